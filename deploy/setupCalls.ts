@@ -26,7 +26,7 @@ export async function rollupSetup({
   const [target, encode] = [await rollup.getAddress(), rollup.interface];
   const calls = [
     encode.encodeFunctionData("setVault", [await vault.getAddress()]),
-    encode.encodeFunctionData("setEntryPrice", [parameters.entryPrice]),
+    encode.encodeFunctionData("setL1QueueGasPrice", [parameters.l1QueueGasPrice]),
   ];
   if (parameters.sequencer !== undefined) {
     calls.push(encode.encodeFunctionData("setSequencer", [parameters.sequencer, true]));

@@ -7,7 +7,7 @@ import {CalldataSegments} from "./CalldataSegments.sol";
 import {IBatchData} from "./IBatchData.sol";
 import {IRollupVerifier, Witness} from "./IRollupVerifier.sol";
 import {Halt} from "./libraries/MovesHalts.sol";
-import {Batch, BatchClaim, QueuedEntry} from "./types/Batch.sol";
+import {Batch, BatchClaim, StoredL1QueueEntry} from "./types/Batch.sol";
 import {LedgerState} from "./types/Ledger.sol";
 
 /// @notice A summary of the latest batch and of the L1 queue, packed into one storage slot.
@@ -135,7 +135,7 @@ interface IRollup is IPayouts {
     );
     /// @notice Emitted when an entry is added to the L1 queue.
     /// @param entry The packed entry, starting with its `queuedAt` timestamp. `DESIGN.md` defines the format.
-    event EntryQueued(uint64 indexed number, bytes entry);
+    event L1QueueEntryAdded(uint64 indexed number, bytes entry);
     /// @notice Emitted when an account commits to a fraud proof.
     event ProofCommitted(bytes32 indexed commitment, address by);
     /// @notice Emitted when a poster pays its bond.
@@ -147,9 +147,9 @@ interface IRollup is IPayouts {
     /// @notice Emitted when an account is added or removed as a sequencer.
     event SequencerSet(address indexed sequencer, bool admitted);
     /// @notice Emitted when the base price of L1 queue entries is set.
-    event EntryPriceSet(uint256 weiPerGas);
+    event L1QueueGasPriceSet(uint256 weiPerGas);
     /// @notice Emitted when the collected L1 queue fees are withdrawn.
-    event EntryFeesWithdrawn(address indexed to, uint256 amount);
+    event L1QueueFeesWithdrawn(address indexed to, uint256 amount);
     /// @notice Emitted when the vault is set, which happens once.
     event VaultSet(address indexed vault);
     /// @notice Emitted when a halt of game moves is scheduled for the Unix times `from` (inclusive) to `to`
@@ -202,7 +202,7 @@ interface IRollup is IPayouts {
     /// @notice The batch's count of consumed entries is below its parent's, or above the length of the L1 queue.
     error QueueOutOfRange(uint256 queue, uint256 min, uint256 max);
     /// @notice The supplied bytes do not match the L1 queue entry with this number.
-    error WrongEntry(uint256 number, bytes27 given, bytes27 expected);
+    error L1QueueEntryMismatch(uint256 number, bytes27 given, bytes27 expected);
     /// @notice Only the vault can call `enqueue`.
     error NotTheVault(address caller);
     /// @notice The vault is already set and cannot be changed.
@@ -238,11 +238,11 @@ interface IRollup is IPayouts {
     /// @notice The fraud proof failed because the segment does produce the claimed state.
     error BatchIsValid(uint64 number, uint256 segment);
     /// @notice The forced transaction is longer than `MAX_FORCED_BYTES`.
-    error EntryTooLong(uint256 length, uint256 max);
+    error ForcedTransactionTooLong(uint256 length, uint256 max);
     /// @notice `msg.value` is less than the current price of the L1 queue entry.
-    error WrongEntryFee(uint256 value, uint256 fee);
-    /// @notice The requested base price exceeds `MAX_ENTRY_PRICE`.
-    error EntryPriceTooHigh(uint256 weiPerGas, uint256 max);
+    error InsufficientL1QueueFee(uint256 value, uint256 fee);
+    /// @notice The requested base price exceeds `MAX_L1_QUEUE_GAS_PRICE`.
+    error L1QueueGasPriceTooHigh(uint256 weiPerGas, uint256 max);
     /// @notice The rollup cannot be frozen before the Unix time `at`.
     error FreezeTooEarly(uint256 at);
     /// @notice The supplied batch is not the last final batch.
@@ -327,8 +327,8 @@ interface IRollup is IPayouts {
 
     /// @notice Sets the base price of L1 queue entries, which applies while there is no backlog. Requires the
     /// `ROLLUP_ADMIN` role.
-    /// @param weiPerGas Price in wei per metered gas, at most `MAX_ENTRY_PRICE`.
-    function setEntryPrice(uint256 weiPerGas) external;
+    /// @param weiPerGas Price in wei per metered gas, at most `MAX_L1_QUEUE_GAS_PRICE`.
+    function setL1QueueGasPrice(uint256 weiPerGas) external;
 
     /// @notice Schedules a halt of game moves, intended for an L1 hard fork that reprices opcodes used by game rules
     /// contracts. Transactions with a timestamp inside the halt do not call these contracts, and the deadlines of game
@@ -342,7 +342,7 @@ interface IRollup is IPayouts {
 
     /// @notice Sends the collected L1 queue fees to `to`. Only the base price is collected, because the backlog
     /// surcharge is burned. Requires the `ROLLUP_ADMIN` role.
-    function withdrawEntryFees(address payable to) external;
+    function withdrawL1QueueFees(address payable to) external;
 
     /// @notice Sets the vault, the only account that can queue deposits. It is called once, during deployment, and
     /// requires the `ADMIN` role.
@@ -366,7 +366,7 @@ interface IRollup is IPayouts {
     function batchHashOf(uint64 number) external view returns (bytes32);
 
     /// @notice Returns the stored hash and timestamp of an L1 queue entry, or zeros if there is no such entry.
-    function entryOf(uint64 number) external view returns (QueuedEntry memory);
+    function l1QueueEntryOf(uint64 number) external view returns (StoredL1QueueEntry memory);
 
     /// @notice Returns an account's bond and its permission to post.
     function posterOf(address account) external view returns (Poster memory);
@@ -399,7 +399,7 @@ interface IRollup is IPayouts {
 
     /// @notice Returns the base price of L1 queue entries, in wei per metered gas. It applies while there is no
     /// backlog.
-    function entryPrice() external view returns (uint256);
+    function l1QueueGasPrice() external view returns (uint256);
 
     /// @notice Returns the time, in Unix microseconds, by which all queued entries could be executed with half of the
     /// batch rate limit. The amount by which it exceeds the current time is the L1 queue's backlog.

@@ -138,9 +138,9 @@ interface IRollupVault is IPayouts {
     /// @notice The number of balance or account proofs differs from the number of players who joined the session.
     error WrongPlayers(uint256 given, uint256 joined);
     /// @notice The entry cannot be refunded because the frozen state already includes it.
-    error EntryConsumed(uint64 number);
+    error L1QueueEntryConsumed(uint64 number);
     /// @notice The entry has already been refunded.
-    error EntryRefunded(uint64 number);
+    error L1QueueEntryRefunded(uint64 number);
     /// @notice The entry is not a deposit.
     error NothingToRefund(uint64 number);
     /// @notice The share exceeds `MAX_REPAYMENT_BPS`.
@@ -250,7 +250,7 @@ interface IRollupVault is IPayouts {
     /// @notice After the rollup is frozen, refunds a deposit that the frozen state does not include. The funds go to
     /// the deposit's receiver, who may not be its sender. Anyone can call this.
     /// @param number Position of the deposit in the L1 queue.
-    /// @param entry The entry's bytes as emitted in `EntryQueued`, starting with `queuedAt`.
+    /// @param entry The entry's bytes as emitted in `L1QueueEntryAdded`, starting with `queuedAt`.
     function refund(uint64 number, bytes calldata entry) external;
 
     /// @notice Sends `to` all units of an item that the vault owes the caller after failed transfers, and returns their

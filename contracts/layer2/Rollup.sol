@@ -6,7 +6,7 @@ import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
 import {IGateway} from "../crosschain/IGateway.sol";
 import {CalldataSegments} from "./CalldataSegments.sol";
-import {EntryQueue} from "./EntryQueue.sol";
+import {L1Queue} from "./L1Queue.sol";
 import {IBatchData} from "./IBatchData.sol";
 import {FraudProof, Head, IRollup, RollupParams} from "./IRollup.sol";
 import {PosterBonds} from "./PosterBonds.sol";
@@ -20,7 +20,7 @@ import {LedgerState} from "./types/Ledger.sol";
 
 /// @title Rollup
 /// @notice Accepts layer 2 batches, verifies fraud proofs and tracks finality. See `IRollup` and `DESIGN.md`.
-contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
+contract Rollup is IRollup, L1Queue, PosterBonds, WorkClock, EIP712 {
     using MovesHalts for Halt[];
 
     /// @notice Maximum seconds by which a batch's timestamp can lag behind its block's.
@@ -63,7 +63,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
         RollupParams memory params
     )
         AccessManaged(authority)
-        EntryQueue(params.rates)
+        L1Queue(params.rates)
         PosterBonds(params.bond, params.challengeSeconds)
         WorkClock(params.rates, params.challengeSeconds)
         EIP712("COS GameNet", "1")
@@ -176,10 +176,10 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
     }
 
     /// @inheritdoc IRollup
-    function withdrawEntryFees(address payable to) external restricted {
+    function withdrawL1QueueFees(address payable to) external restricted {
         uint256 amount = address(this).balance - _owed;
         if (amount == 0) revert NothingToWithdraw(address(this));
-        emit EntryFeesWithdrawn(to, amount);
+        emit L1QueueFeesWithdrawn(to, amount);
         Address.sendValue(to, amount);
     }
 

@@ -302,14 +302,14 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         // Check
         Head memory head = ROLLUP.head();
         if (!head.frozen) revert IRollup.RollupIsNotFrozen();
-        if (number < head.queue) revert EntryConsumed(number);
-        bytes27 before = number == 0 ? bytes27(0) : ROLLUP.entryOf(number - 1).queueHash;
-        (bytes27 given, bytes27 expected) = (nextQueueHash(before, keccak256(entry)), ROLLUP.entryOf(number).queueHash);
-        if (given != expected) revert IRollup.WrongEntry(number, given, expected);
+        if (number < head.queue) revert L1QueueEntryConsumed(number);
+        bytes27 before = number == 0 ? bytes27(0) : ROLLUP.l1QueueEntryOf(number - 1).queueHash;
+        (bytes27 given, bytes27 expected) = (nextQueueHash(before, keccak256(entry)), ROLLUP.l1QueueEntryOf(number).queueHash);
+        if (given != expected) revert IRollup.L1QueueEntryMismatch(number, given, expected);
         bytes memory content = entry;
         bool isItems = content.isItems();
         if (!isItems && !content.isAsset()) revert NothingToRefund(number);
-        if (_refunded.get(number)) revert EntryRefunded(number);
+        if (_refunded.get(number)) revert L1QueueEntryRefunded(number);
 
         // Effect
         _refunded.set(number);

@@ -106,7 +106,7 @@ SEQUENCER_BOND: 100
 # Days in which a batch may be proven false.
 CHALLENGE_DAYS: 7
 # Wei per unit of gas that the proof of a deposit or a forced transaction may cost, while the queue is short.
-ENTRY_PRICE: 100000000
+L1_QUEUE_GAS_PRICE: 100000000
 # Basis points of games' fees in BNB that repay posting, up to its cost.
 POSTING_REPAYMENT_BPS: 500
 # Receives that. Empty: the sequencer, or the multisig.

@@ -16,7 +16,7 @@ export interface RollupParameters {
   /** Time of layer 1 that batches are charged for the work of followers. */
   readonly rates: WorkRates;
   /** Wei that an entry of a short queue pays for each unit of gas that its proof may cost. */
-  readonly entryPrice: bigint;
+  readonly l1QueueGasPrice: bigint;
   /** May post at any time, once it has paid its bond. */
   readonly sequencer: string | undefined;
   /** Receives what posting has cost, of the games' fees in BNB. */
@@ -38,7 +38,7 @@ const LIVE_ROLLUP: Values = {
   openSeconds: DAY,
   rates: LIVE_RATES,
   // Twice BSC's least gas price: whoever fills the queue pays for what it makes others do.
-  entryPrice: 100_000_000n,
+  l1QueueGasPrice: 100_000_000n,
   repaymentBps: 500n,
 };
 
@@ -48,8 +48,8 @@ const LOCAL_ROLLUP: Values = { ...LIVE_ROLLUP, challengeSeconds: MINUTE, rates: 
 /** More is wei or seconds, or a slip. */
 const [MAX_BOND, MAX_CHALLENGE_SECONDS] = [parseEther("10000"), 30n * DAY];
 
-/** `RollupVault.MAX_REPAYMENT_BPS` and `EntryQueue.MAX_ENTRY_PRICE`. */
-const [MAX_REPAYMENT_BPS, MAX_ENTRY_PRICE] = [2_000n, 1_000_000_000n];
+/** `RollupVault.MAX_REPAYMENT_BPS` and `L1Queue.MAX_L1_QUEUE_GAS_PRICE`. */
+const [MAX_REPAYMENT_BPS, MAX_L1_QUEUE_GAS_PRICE] = [2_000n, 1_000_000_000n];
 
 export function localRollup(multisig: string, sequencer: string | undefined): RollupParameters {
   return { ...LOCAL_ROLLUP, sequencer, repaid: sequencer ?? multisig };
@@ -62,7 +62,7 @@ export function readRollup(read: EnvironmentReader, multisig: string): RollupPar
     challengeSeconds: read.integer("CHALLENGE_DAYS", LIVE_ROLLUP.challengeSeconds / DAY) * DAY,
     openSeconds: LIVE_ROLLUP.openSeconds,
     rates: LIVE_ROLLUP.rates,
-    entryPrice: read.integer("ENTRY_PRICE", LIVE_ROLLUP.entryPrice),
+    l1QueueGasPrice: read.integer("L1_QUEUE_GAS_PRICE", LIVE_ROLLUP.l1QueueGasPrice),
     sequencer,
     repaid: readAccount(read, "POSTING_RECEIVER", sequencer ?? multisig),
     repaymentBps: read.integer("POSTING_REPAYMENT_BPS", LIVE_ROLLUP.repaymentBps),
@@ -71,7 +71,7 @@ export function readRollup(read: EnvironmentReader, multisig: string): RollupPar
 
 /** Refuses a rollup behind which nothing stands, or that the contracts would refuse. */
 export function validateRollup(rollup: RollupParameters, accounts: AccountRules): void {
-  const { bond, challengeSeconds, entryPrice, sequencer, repaid, repaymentBps } = rollup;
+  const { bond, challengeSeconds, l1QueueGasPrice, sequencer, repaid, repaymentBps } = rollup;
   if (bond === 0n) throwInvalid("SEQUENCER_BOND", "is 0: a false batch would cost nothing");
   if (bond > MAX_BOND) {
     throwInvalid("SEQUENCER_BOND", `is ${bond / parseEther("1")}: give whole BNB, at most ${MAX_BOND / parseEther("1")}`);
@@ -80,7 +80,7 @@ export function validateRollup(rollup: RollupParameters, accounts: AccountRules)
     throwInvalid("CHALLENGE_DAYS", `is ${challengeSeconds / DAY}: give days, at most ${MAX_CHALLENGE_SECONDS / DAY}`);
   }
   if (challengeSeconds === 0n) throwInvalid("CHALLENGE_DAYS", "is 0: nobody could prove a batch false");
-  if (entryPrice > MAX_ENTRY_PRICE) throwInvalid("ENTRY_PRICE", `is ${entryPrice} wei: at most ${MAX_ENTRY_PRICE}`);
+  if (l1QueueGasPrice > MAX_L1_QUEUE_GAS_PRICE) throwInvalid("L1_QUEUE_GAS_PRICE", `is ${l1QueueGasPrice} wei: at most ${MAX_L1_QUEUE_GAS_PRICE}`);
   if (repaymentBps > MAX_REPAYMENT_BPS) {
     throwInvalid("POSTING_REPAYMENT_BPS", `is ${repaymentBps}: give basis points, at most ${MAX_REPAYMENT_BPS}`);
   }

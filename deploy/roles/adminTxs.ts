@@ -75,7 +75,7 @@ const EXPECTED_STATE_BY_EVENT: {
   },
   Rollup: {
     SequencerSet: ({ sequencer, admitted }) => ({ [`sequencer ${sequencer}`]: admitted }),
-    EntryPriceSet: ({ weiPerGas }) => ({ "Rollup entry price": weiPerGas }),
+    L1QueueGasPriceSet: ({ weiPerGas }) => ({ "Rollup entry price": weiPerGas }),
   },
   RollupVault: {
     PostingRepaymentSet: ({ receiver, shareBps }) => ({

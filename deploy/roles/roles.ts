@@ -158,7 +158,7 @@ export const ROLES: readonly RoleDefinition[] = [
     purpose:
       "admits sequencers, prices entries and takes what they paid, lists assets, caps what posting is repaid, halts moves",
     functions: {
-      Rollup: ["setSequencer", "setEntryPrice", "withdrawEntryFees", "setMovesHalt"],
+      Rollup: ["setSequencer", "setL1QueueGasPrice", "withdrawL1QueueFees", "setMovesHalt"],
       RollupVault: ["listAsset", "setPostingRepayment"],
     },
     members: [{ member: "multisig", delay: "timelock" }],

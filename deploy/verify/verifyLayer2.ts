@@ -13,7 +13,7 @@ export async function verifyLayer2(
 ): Promise<readonly Finding[]> {
   if (contracts === undefined || parameters.rollup === undefined) return [];
   const { rollup, vault, verifier, certificateSlashing } = contracts;
-  const { bond, challengeSeconds, openSeconds, entryPrice, sequencer, repaid, repaymentBps } = parameters.rollup;
+  const { bond, challengeSeconds, openSeconds, l1QueueGasPrice, sequencer, repaid, repaymentBps } = parameters.rollup;
   const { Gateway, RollupVerifier, CalldataSegments, BlobSegments, Rollup, RollupVault } = deploymentFile.contracts;
   const { COSToken, GameAssets, GameRevenue, Marketplace, SessionExecutor, ValidatorRegistry } = deploymentFile.contracts;
   const manager = await accessManager.getAddress();
@@ -33,7 +33,7 @@ export async function verifyLayer2(
       finding(`Rollup ${name}`, rate, rates[name as keyof WorkRates]),
     ),
     finding("Rollup vault", RollupVault?.address, await rollup.vault()),
-    finding("Rollup entry price", entryPrice, await rollup.entryPrice()),
+    finding("Rollup entry price", l1QueueGasPrice, await rollup.l1QueueGasPrice()),
     finding("Rollup frozen", false, (await rollup.head()).frozen),
     ...(sequencer === undefined
       ? []

@@ -15,8 +15,8 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "error CertificateFromOldEpoch(uint64 epoch, uint64 validUntil)",
   "error CommitmentTooYoung(bytes32 commitment, uint256 provableFrom)",
   "error CounterFalls(uint256 claimed, uint256 min)",
-  "error EntryPriceTooHigh(uint256 weiPerGas, uint256 max)",
-  "error EntryTooLong(uint256 length, uint256 max)",
+  "error L1QueueGasPriceTooHigh(uint256 weiPerGas, uint256 max)",
+  "error ForcedTransactionTooLong(uint256 length, uint256 max)",
   "error FailedCall()",
   "error FreezeTooEarly(uint256 at)",
   "error InsufficientBalance(uint256 balance, uint256 needed)",
@@ -53,8 +53,8 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "error VaultIsSet(address vault)",
   "error WindowTooShort(uint256 seconds_, uint256 min)",
   "error WrongBond(uint256 value, uint256 required)",
-  "error WrongEntry(uint256 number, bytes27 given, bytes27 expected)",
-  "error WrongEntryFee(uint256 value, uint256 fee)",
+  "error L1QueueEntryMismatch(uint256 number, bytes27 given, bytes27 expected)",
+  "error InsufficientL1QueueFee(uint256 value, uint256 fee)",
   "error WrongParent(bytes32 given, bytes32 expected)",
   "error WrongParentBlock(uint64 given, uint64 expected)",
   "error WrongSignatureCount(uint256 given, uint256 needed)",
@@ -68,9 +68,9 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "event BondPaid(address indexed poster, uint256 bond)",
   "event BondWithdrawn(address indexed poster, address indexed to, uint256 bond)",
   "event EIP712DomainChanged()",
-  "event EntryFeesWithdrawn(address indexed to, uint256 amount)",
-  "event EntryPriceSet(uint256 weiPerGas)",
-  "event EntryQueued(uint64 indexed number, bytes entry)",
+  "event L1QueueFeesWithdrawn(address indexed to, uint256 amount)",
+  "event L1QueueGasPriceSet(uint256 weiPerGas)",
+  "event L1QueueEntryAdded(uint64 indexed number, bytes entry)",
   "event FraudProven(uint64 indexed number, bytes32 indexed batchHash, address indexed poster, address prover, uint256 reward)",
   "event LeavingAnnounced(address indexed poster, uint256 withdrawableAt)",
   "event MovesHaltSet(uint64 from, uint64 to)",
@@ -88,11 +88,11 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function GATEWAY() view returns (address)",
   "function HALT_NOTICE() view returns (uint256)",
   "function MAX_CLOCK_LAG() view returns (uint256)",
-  "function MAX_ENTRY_PRICE() view returns (uint256)",
+  "function MAX_L1_QUEUE_GAS_PRICE() view returns (uint256)",
   "function MAX_FORCED() view returns (uint256)",
   "function MAX_FORCED_BYTES() view returns (uint256)",
   "function OPEN_SECONDS() view returns (uint256)",
-  "function PEAK_ENTRY_PRICE() view returns (uint256)",
+  "function PEAK_L1_QUEUE_GAS_PRICE() view returns (uint256)",
   "function PROOF_DELAY_BLOCKS() view returns (uint256)",
   "function SEGMENTS_PER_BLOB() view returns (uint256)",
   "function VERIFIER() view returns (address)",
@@ -108,8 +108,8 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function domainSeparator() view returns (bytes32)",
   "function eip712Domain() view returns (bytes1 fields, string name, string version, uint256 chainId, address verifyingContract, bytes32 salt, uint256[] extensions)",
   "function enqueue(bytes entry) payable returns (uint64 number)",
-  "function entryOf(uint64 number) view returns ((bytes27 queueHash, uint40 queuedAt))",
-  "function entryPrice() view returns (uint256)",
+  "function l1QueueEntryOf(uint64 number) view returns ((bytes27 queueHash, uint40 queuedAt))",
+  "function l1QueueGasPrice() view returns (uint256)",
   "function finalState((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch) view returns ((bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas))",
   "function force(bytes transaction) payable returns (uint64 number)",
   "function forcePrice(bytes transaction) view returns (uint256)",
@@ -127,14 +127,14 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function proveFraud(((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, (uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) parent, uint256 segment, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) before, bytes opening, (uint256[] indices, bytes[] leaves, bytes32[] siblings, bytes[] entries) witness, address prover, bytes32 salt) proof)",
   "function queueUntil() view returns (uint64)",
   "function setAuthority(address newAuthority)",
-  "function setEntryPrice(uint256 weiPerGas)",
+  "function setL1QueueGasPrice(uint256 weiPerGas)",
   "function setMovesHalt(uint64 from, uint64 to)",
   "function setSequencer(address sequencer, bool admitted)",
   "function setVault(address vault_)",
   "function vault() view returns (address)",
   "function withdraw(address token, address to) returns (uint256 amount)",
   "function withdrawBond(address to)",
-  "function withdrawEntryFees(address to)",
+  "function withdrawL1QueueFees(address to)",
   "function work() view returns ((uint64 gas, uint32 nextLeaf, uint56 busyUntil, uint48 grownUntil, uint56 postingGwei))",
   "function workRates() view returns ((uint32 batchMicros, uint32 blobMicros, uint32 segmentMicros, uint32 gasPerMicro, uint32 leafMillis))",
 ]);
@@ -149,11 +149,11 @@ export interface RollupAbi {
     GATEWAY: { args: readonly []; outputs: readonly [string] };
     HALT_NOTICE: { args: readonly []; outputs: readonly [Integer] };
     MAX_CLOCK_LAG: { args: readonly []; outputs: readonly [Integer] };
-    MAX_ENTRY_PRICE: { args: readonly []; outputs: readonly [Integer] };
+    MAX_L1_QUEUE_GAS_PRICE: { args: readonly []; outputs: readonly [Integer] };
     MAX_FORCED: { args: readonly []; outputs: readonly [Integer] };
     MAX_FORCED_BYTES: { args: readonly []; outputs: readonly [Integer] };
     OPEN_SECONDS: { args: readonly []; outputs: readonly [Integer] };
-    PEAK_ENTRY_PRICE: { args: readonly []; outputs: readonly [Integer] };
+    PEAK_L1_QUEUE_GAS_PRICE: { args: readonly []; outputs: readonly [Integer] };
     PROOF_DELAY_BLOCKS: { args: readonly []; outputs: readonly [Integer] };
     SEGMENTS_PER_BLOB: { args: readonly []; outputs: readonly [Integer] };
     VERIFIER: { args: readonly []; outputs: readonly [string] };
@@ -169,8 +169,8 @@ export interface RollupAbi {
     domainSeparator: { args: readonly []; outputs: readonly [Bytes] };
     eip712Domain: { args: readonly []; outputs: readonly [fields: Bytes, name: string, version: string, chainId: Integer, verifyingContract: string, salt: Bytes, extensions: readonly Integer[]]; named: { fields: Bytes; name: string; version: string; chainId: Integer; verifyingContract: string; salt: Bytes; extensions: readonly Integer[] } };
     enqueue: { args: readonly [entry: Bytes]; outputs: readonly [number: Integer] };
-    entryOf: { args: readonly [number: Integer]; outputs: readonly [{ queueHash: Bytes; queuedAt: Integer }] };
-    entryPrice: { args: readonly []; outputs: readonly [Integer] };
+    l1QueueEntryOf: { args: readonly [number: Integer]; outputs: readonly [{ queueHash: Bytes; queuedAt: Integer }] };
+    l1QueueGasPrice: { args: readonly []; outputs: readonly [Integer] };
     finalState: { args: readonly [batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }]; outputs: readonly [{ root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }] };
     force: { args: readonly [transaction: Bytes]; outputs: readonly [number: Integer] };
     forcePrice: { args: readonly [transaction: Bytes]; outputs: readonly [Integer] };
@@ -188,14 +188,14 @@ export interface RollupAbi {
     proveFraud: { args: readonly [proof: { batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }; parent: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }; segment: Integer; before: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; opening: Bytes; witness: { indices: readonly Integer[]; leaves: readonly Bytes[]; siblings: readonly Bytes[]; entries: readonly Bytes[] }; prover: string; salt: Bytes }]; outputs: readonly [] };
     queueUntil: { args: readonly []; outputs: readonly [Integer] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
-    setEntryPrice: { args: readonly [weiPerGas: Integer]; outputs: readonly [] };
+    setL1QueueGasPrice: { args: readonly [weiPerGas: Integer]; outputs: readonly [] };
     setMovesHalt: { args: readonly [from: Integer, to: Integer]; outputs: readonly [] };
     setSequencer: { args: readonly [sequencer: string, admitted: boolean]; outputs: readonly [] };
     setVault: { args: readonly [vault_: string]; outputs: readonly [] };
     vault: { args: readonly []; outputs: readonly [string] };
     withdraw: { args: readonly [token: string, to: string]; outputs: readonly [amount: Integer] };
     withdrawBond: { args: readonly [to: string]; outputs: readonly [] };
-    withdrawEntryFees: { args: readonly [to: string]; outputs: readonly [] };
+    withdrawL1QueueFees: { args: readonly [to: string]; outputs: readonly [] };
     work: { args: readonly []; outputs: readonly [{ gas: Integer; nextLeaf: Integer; busyUntil: Integer; grownUntil: Integer; postingGwei: Integer }] };
     workRates: { args: readonly []; outputs: readonly [{ batchMicros: Integer; blobMicros: Integer; segmentMicros: Integer; gasPerMicro: Integer; leafMillis: Integer }] };
   };
@@ -206,9 +206,9 @@ export interface RollupAbi {
     BondPaid: { poster: string; bond: Integer };
     BondWithdrawn: { poster: string; to: string; bond: Integer };
     EIP712DomainChanged: Record<never, never>;
-    EntryFeesWithdrawn: { to: string; amount: Integer };
-    EntryPriceSet: { weiPerGas: Integer };
-    EntryQueued: { number: Integer; entry: Bytes };
+    L1QueueFeesWithdrawn: { to: string; amount: Integer };
+    L1QueueGasPriceSet: { weiPerGas: Integer };
+    L1QueueEntryAdded: { number: Integer; entry: Bytes };
     FraudProven: { number: Integer; batchHash: Bytes; poster: string; prover: string; reward: Integer };
     LeavingAnnounced: { poster: string; withdrawableAt: Integer };
     MovesHaltSet: { from: Integer; to: Integer };
@@ -232,8 +232,8 @@ export interface RollupAbi {
     CertificateFromOldEpoch: readonly [epoch: Integer, validUntil: Integer];
     CommitmentTooYoung: readonly [commitment: Bytes, provableFrom: Integer];
     CounterFalls: readonly [claimed: Integer, min: Integer];
-    EntryPriceTooHigh: readonly [weiPerGas: Integer, max: Integer];
-    EntryTooLong: readonly [length: Integer, max: Integer];
+    L1QueueGasPriceTooHigh: readonly [weiPerGas: Integer, max: Integer];
+    ForcedTransactionTooLong: readonly [length: Integer, max: Integer];
     FailedCall: readonly [];
     FreezeTooEarly: readonly [at: Integer];
     InsufficientBalance: readonly [balance: Integer, needed: Integer];
@@ -270,8 +270,8 @@ export interface RollupAbi {
     VaultIsSet: readonly [vault: string];
     WindowTooShort: readonly [seconds_: Integer, min: Integer];
     WrongBond: readonly [value: Integer, required: Integer];
-    WrongEntry: readonly [number: Integer, given: Bytes, expected: Bytes];
-    WrongEntryFee: readonly [value: Integer, fee: Integer];
+    L1QueueEntryMismatch: readonly [number: Integer, given: Bytes, expected: Bytes];
+    InsufficientL1QueueFee: readonly [value: Integer, fee: Integer];
     WrongParent: readonly [given: Bytes, expected: Bytes];
     WrongParentBlock: readonly [given: Integer, expected: Integer];
     WrongSignatureCount: readonly [given: Integer, needed: Integer];

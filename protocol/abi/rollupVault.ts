@@ -10,8 +10,8 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "error AssetNotListed(uint32 asset)",
   "error DepositToNobody()",
   "error DepositTooLarge(uint256 total, uint256 max)",
-  "error EntryConsumed(uint64 number)",
-  "error EntryRefunded(uint64 number)",
+  "error L1QueueEntryConsumed(uint64 number)",
+  "error L1QueueEntryRefunded(uint64 number)",
   "error ExitPaid(bytes32 exitHash)",
   "error FailedCall()",
   "error GameNotRetired(uint256 gameId)",
@@ -37,7 +37,7 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "error WrongAdvance(uint256 value, uint256 required)",
   "error WrongAmountReceived(uint256 received, uint256 amount)",
   "error WrongDepositPayment(uint256 value, uint256 required)",
-  "error WrongEntry(uint256 number, bytes27 given, bytes27 expected)",
+  "error L1QueueEntryMismatch(uint256 number, bytes27 given, bytes27 expected)",
   "error WrongLeaf(uint32 index, bytes32 root, bytes32 expected)",
   "error WrongLeafKind(uint32 index, uint256 kind)",
   "error WrongPlayers(uint256 given, uint256 joined)",
@@ -174,8 +174,8 @@ export interface RollupVaultAbi {
     AssetNotListed: readonly [asset: Integer];
     DepositToNobody: readonly [];
     DepositTooLarge: readonly [total: Integer, max: Integer];
-    EntryConsumed: readonly [number: Integer];
-    EntryRefunded: readonly [number: Integer];
+    L1QueueEntryConsumed: readonly [number: Integer];
+    L1QueueEntryRefunded: readonly [number: Integer];
     ExitPaid: readonly [exitHash: Bytes];
     FailedCall: readonly [];
     GameNotRetired: readonly [gameId: Integer];
@@ -201,7 +201,7 @@ export interface RollupVaultAbi {
     WrongAdvance: readonly [value: Integer, required: Integer];
     WrongAmountReceived: readonly [received: Integer, amount: Integer];
     WrongDepositPayment: readonly [value: Integer, required: Integer];
-    WrongEntry: readonly [number: Integer, given: Bytes, expected: Bytes];
+    L1QueueEntryMismatch: readonly [number: Integer, given: Bytes, expected: Bytes];
     WrongLeaf: readonly [index: Integer, root: Bytes, expected: Bytes];
     WrongLeafKind: readonly [index: Integer, kind: Integer];
     WrongPlayers: readonly [given: Integer, joined: Integer];

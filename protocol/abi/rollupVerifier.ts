@@ -3,7 +3,7 @@ import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 
 export const ROLLUP_VERIFIER = new ContractAbi<RollupVerifierAbi>([
   "constructor(address sessions)",
-  "error EntryMissing(uint256 number)",
+  "error L1QueueEntryMissing(uint256 number)",
   "error LeafMissing(uint256 index)",
   "error LeafTooShort(uint256 length, uint256 required)",
   "error LeavesNotAscending(uint256 index)",
@@ -22,7 +22,7 @@ export interface RollupVerifierAbi {
   };
   events: Record<never, never>;
   errors: {
-    EntryMissing: readonly [number: Integer];
+    L1QueueEntryMissing: readonly [number: Integer];
     LeafMissing: readonly [index: Integer];
     LeafTooShort: readonly [length: Integer, required: Integer];
     LeavesNotAscending: readonly [index: Integer];

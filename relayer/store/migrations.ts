@@ -176,7 +176,7 @@ export const MIGRATIONS: readonly Migration[] = [
         primary key (chain_id, contract, channel_id)
       )`,
       `create index watched_channels_due on watched_channels (chain_id, contract, check_at)`,
-      `create table rollup_entries (
+      `create table rollup_queue_entries (
         chain_id bigint not null,
         rollup text not null,
         number bigint not null,

@@ -173,7 +173,7 @@ export interface Schema {
     responses: bigint;
   };
   /** Queue entries of rollups, as encoded by layer 1. */
-  rollup_entries: {
+  rollup_queue_entries: {
     chain_id: bigint;
     rollup: string;
     number: bigint;

@@ -1,8 +1,8 @@
 import { ZeroAddress, keccak256, type Provider, type Signer, type TransactionReceipt } from "ethers";
 import type { Args, FunctionName, ParsedLog } from "../../protocol/contractAbi";
 import { TOKEN_TRANSFER_ERRORS } from "../../protocol/abi/tokenTransferErrors";
-import { forcedBytes, needsContext } from "../../protocol/layer2/transactions/entries";
-import { PRICE_MARGIN } from "../../protocol/layer2/entryPrice";
+import { forcedBytes, needsContext } from "../../protocol/layer2/transactions/l1QueueEntries";
+import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
 import {
   TRANSACTIONS,
   contextHashOf,

@@ -110,7 +110,7 @@ export class Exits {
       const { readers } = this.deps.runner;
       const [{ view }, { openSeconds }] = [readers, await readers.domain(signal)];
       const since = await servedAt(head, {
-        entryOf: (number) => view.entry(number, block, signal),
+        l1QueueEntryOf: (number) => view.entry(number, block, signal),
         delayOf: (number) => view.delay(number, block, signal),
       });
       this.judged = { headHash, isSafe: since !== undefined && head.postedAt < since + openSeconds };

@@ -1,6 +1,6 @@
 import { getBytes, keccak256 } from "ethers";
 import { ROLLUP } from "../../protocol/abi/rollup";
-import { PRICE_MARGIN } from "../../protocol/layer2/entryPrice";
+import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
 import { readSigned, type SignedTransaction } from "../../protocol/layer2/transactions/transactions";
 import { RESULT } from "../../protocol/layer2/transition/result";
 import { applyTransaction } from "../../protocol/layer2/transition/transition";

@@ -3,7 +3,7 @@ import type { Args, FunctionName } from "../../protocol/contractAbi";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { ROLLUP_VAULT, type RollupVaultAbi } from "../../protocol/abi/rollupVault";
 import { isTestChain } from "../../protocol/chains";
-import { PRICE_MARGIN } from "../../protocol/layer2/entryPrice";
+import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
 import { HttpError } from "../../runtime/http/httpError";
 import { SdkError } from "../../sdk/errors";
 import { LedgerAccount, payable } from "../../sdk/layer2/ledgerAccount";

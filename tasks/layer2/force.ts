@@ -5,7 +5,7 @@ import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { readSigned } from "../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../protocol/layer2/wireFormat";
-import { PRICE_MARGIN } from "../../protocol/layer2/entryPrice";
+import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
 import { openRollup } from "./layer2";
 import { enqueue } from "./queue";
 

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { formatEther } from "ethers";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import type { RollupContracts } from "../../deploy/deploymentFile/deployedContracts";
-import { PRICE_MARGIN } from "../../protocol/layer2/entryPrice";
+import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
 import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { Session } from "../session";
 import { submit, eventIn, type Call } from "../transactions/submit";
@@ -29,7 +29,7 @@ export async function enqueue(
   { price, ...call }: EntryCall,
 ): Promise<bigint> {
   const receipt = await submit(session, `${what}; the queue asks ${formatEther(price)} BNB`, call);
-  const entry = eventIn(receipt, rollup, ROLLUP, "EntryQueued").number;
+  const entry = eventIn(receipt, rollup, ROLLUP, "L1QueueEntryAdded").number;
   session.say(`  entry ${entry} of the queue`);
   return entry;
 }

@@ -174,7 +174,7 @@ describe("deployment parameters of a live network", () => {
       challengeSeconds: 7n * 86_400n,
       openSeconds: 86_400n,
       rates: LIVE_RATES,
-      entryPrice: 100_000_000n,
+      l1QueueGasPrice: 100_000_000n,
       sequencer: undefined,
       repaid: HOME.MULTISIG,
       repaymentBps: 500n,
@@ -182,13 +182,13 @@ describe("deployment parameters of a live network", () => {
     expect(parameters({}).rollup).to.deep.equal(usual);
     const sequencer = account("sequencer");
     expect(parameters({ SEQUENCER: sequencer }).rollup).to.deep.equal({ ...usual, sequencer, repaid: sequencer });
-    const change = { SEQUENCER: sequencer, SEQUENCER_BOND: "5", CHALLENGE_DAYS: "10", ENTRY_PRICE: "7" };
+    const change = { SEQUENCER: sequencer, SEQUENCER_BOND: "5", CHALLENGE_DAYS: "10", L1_QUEUE_GAS_PRICE: "7" };
     expect(parameters({ ...change, POSTING_REPAYMENT_BPS: "8", POSTING_RECEIVER: HOME.ADVISORS }).rollup).to.deep.equal(
       {
         ...usual,
         bond: 5n * 10n ** 18n,
         challengeSeconds: 10n * 86_400n,
-        entryPrice: 7n,
+        l1QueueGasPrice: 7n,
         sequencer,
         repaid: HOME.ADVISORS,
         repaymentBps: 8n,
@@ -301,7 +301,7 @@ describe("deployment parameters of a live network", () => {
     ["a market's fee above the bound", "MARKET_FEE_BPS", { MARKET_FEE_BPS: "1001" }],
     ["no bond of a sequencer", "SEQUENCER_BOND", { SEQUENCER_BOND: "0" }],
     ["no time to prove a batch false", "CHALLENGE_DAYS", { CHALLENGE_DAYS: "0" }],
-    ["entries that nobody could pay", "ENTRY_PRICE", { ENTRY_PRICE: "1000000001" }],
+    ["entries that nobody could pay", "L1_QUEUE_GAS_PRICE", { L1_QUEUE_GAS_PRICE: "1000000001" }],
     ["a repayment beyond a fifth of the fees", "POSTING_REPAYMENT_BPS", { POSTING_REPAYMENT_BPS: "2001" }],
     ["the deployer as sequencer", "SEQUENCER", { SEQUENCER: DEPLOYER }],
     ["a well-known sequencer", "SEQUENCER", { SEQUENCER: DEV }],

@@ -180,7 +180,7 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "every reader takes any bit of the flag's byte as true",
     ],
   ],
-  "layer2/EntryQueue.sol": [
+  "layer2/L1Queue.sol": [
     [
       "if (burned != 0) Address.sendValue(payable(BURNED), burned);",
       "if (true) Address.sendValue(payable(BURNED), burned);",

@@ -27,7 +27,7 @@ export const TARGETS: readonly Target[] = [
     ),
   },
   {
-    sources: ["layer2/Rollup.sol", "layer2/PosterBonds.sol", "layer2/EntryQueue.sol", "layer2/WorkClock.sol"],
+    sources: ["layer2/Rollup.sol", "layer2/PosterBonds.sol", "layer2/L1Queue.sol", "layer2/WorkClock.sol"],
     contracts: { Rollup: "layer2/Rollup.sol" },
     tests: tests("layer2", "Rollup bonds posting queue freeze fraud certificates halts workClock launch flood blobs"),
   },

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { getBytes, hexlify } from "ethers";
-import { decodeEntry, type Entry } from "../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry, type L1QueueEntry } from "../../protocol/layer2/transactions/l1QueueEntries";
 import { FREE_SEAT, encodeLeaf, type Leaf } from "../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../protocol/layer2/ledger/ledger";
 import type { RulesResult, RulesCall } from "../../protocol/layer2/transition/rulesCall";
@@ -225,7 +225,7 @@ async function segments(): Promise<unknown> {
 
 /** Returns two of each form of the entries that the segments consume: of all kinds, forced in each way, and malformed. */
 function entries(made: readonly Uint8Array[]): readonly unknown[] {
-  const all = made.map((bytes) => ({ bytes, entry: decodeEntry(bytes) as Entry, entryHash: crypto.keccak256(bytes) }));
+  const all = made.map((bytes) => ({ bytes, entry: decodeL1QueueEntry(bytes) as L1QueueEntry, entryHash: crypto.keccak256(bytes) }));
   const forms = all.map(({ entry }) => {
     const fields = Object.entries(entry).flatMap(([name, value]) => (value === undefined ? [] : [name]));
     return [entry.kind, ...fields].join();

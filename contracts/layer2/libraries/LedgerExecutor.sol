@@ -20,7 +20,7 @@ library LedgerExecutor {
     using LedgerTransaction for bytes;
 
     /// @dev The execution needs the queue's entry of this number, which was not given.
-    error EntryMissing(uint256 number);
+    error L1QueueEntryMissing(uint256 number);
 
     /// @param step The leaves, the batch's context and the number of consumed entries; all are updated. `step.leaves` may
     /// be replaced.
@@ -64,7 +64,7 @@ library LedgerExecutor {
         uint256[] memory results
     ) private view returns (uint256 count, uint256 meter) {
         for (; count < wanted && step.queue < step.context.queueTo; ++count) {
-            if (count == entries.length) revert EntryMissing(step.queue);
+            if (count == entries.length) revert L1QueueEntryMissing(step.queue);
             bytes memory entry = entries[count];
             bool valid = true;
             step.forced = entry.kindOf() == LedgerQueue.FORCED;

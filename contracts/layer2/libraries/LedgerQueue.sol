@@ -9,7 +9,7 @@ import {LedgerTransaction, LedgerTx} from "./LedgerTransaction.sol";
 import {LedgerTransfers} from "./LedgerTransfers.sol";
 
 /// @title Execution of the forced queue's entries on the ledger
-/// @notice Only layer 1 creates these bytes. Twin of `protocol/layer2/transactions/entries.ts` and `queue.ts`.
+/// @notice Only layer 1 creates these bytes. Twin of `protocol/layer2/transactions/l1QueueEntries.ts` and `queue.ts`.
 library LedgerQueue {
     using LedgerLeaves for Leaves;
     using LedgerLeaves for bytes;

@@ -52,10 +52,10 @@ struct BatchClaim {
     uint64 queueTime;
 }
 
-/// @notice What the rollup stores for an L1 queue entry. The entry's full bytes are in the `EntryQueued` event.
+/// @notice What the rollup stores for an L1 queue entry. The entry's full bytes are in the `L1QueueEntryAdded` event.
 /// @param queueHash Head of the hash chain over all entries up to and including this one. See `nextQueueHash`.
 /// @param queuedAt Unix time at which the entry was queued. This is also the first field of the entry's bytes.
-struct QueuedEntry {
+struct StoredL1QueueEntry {
     bytes27 queueHash;
     uint40 queuedAt;
 }

@@ -1,7 +1,7 @@
 import { same, type BatchContext } from "../transition/authority";
 import { stateHash, type PostedSegment, type StateHeader } from "./batch";
 import type { LedgerCrypto } from "../crypto";
-import type { Entry } from "../transactions/entries";
+import type { L1QueueEntry } from "../transactions/l1QueueEntries";
 import { decodeLeaf, encodeLeaf, type Leaf } from "../ledger/leaves";
 import type { Witness } from "../ledger/ledger";
 import type { LedgerView } from "../ledger/ledgerView";
@@ -79,11 +79,11 @@ export class BatchReplay implements LedgerView {
   /** Executes the next segment. `entries` are those of the whole batch. */
   *execute(
     { body, claimed }: PostedSegment,
-    entries: readonly Entry[],
+    entries: readonly L1QueueEntry[],
     context: BatchContext,
     observe: StepObserver,
   ): Asking<void> {
-    const entryAt = (number: bigint): Entry => entries[Number(number - this.parent.queue)] as Entry;
+    const entryAt = (number: bigint): L1QueueEntry => entries[Number(number - this.parent.queue)] as L1QueueEntry;
     this.queue = (yield* executeSegment(this, body, this.queue, entryAt, context, observe)).queue;
     const changed = [...this.ofSegment].map((index) => {
       const leaf = this.touched.get(index);

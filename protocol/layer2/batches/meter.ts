@@ -1,4 +1,4 @@
-import type { Entry } from "../transactions/entries";
+import type { L1QueueEntry } from "../transactions/l1QueueEntries";
 import type { TransactionKind } from "../transactions/transactions";
 
 /** Maximum number of transactions and entries in a segment, together. */
@@ -58,7 +58,7 @@ export const DEPOSIT = SIGNED;
 const MALFORMED = LEAF;
 
 /** Proof cost of an entry; a forced transaction costs the same as a signed one. */
-export function meterOf(entry: Entry): number {
+export function meterOf(entry: L1QueueEntry): number {
   if (entry.kind !== "Forced") return DEPOSIT;
   return entry.transaction === undefined ? MALFORMED : METER[entry.transaction.kind];
 }

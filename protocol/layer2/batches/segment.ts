@@ -1,9 +1,9 @@
 import type { BatchContext } from "../transition/authority";
-import type { Entry } from "../transactions/entries";
+import type { L1QueueEntry } from "../transactions/l1QueueEntries";
 import { MAX_IN_SEGMENT, METER, SEGMENT_METER, meterOf } from "./meter";
 import type { Result } from "../transition/result";
 import type { Asking } from "../transition/rulesCall";
-import { applyEntry, applyTransaction } from "../transition/transition";
+import { applyL1QueueEntry, applyTransaction } from "../transition/transition";
 import { readSigned, type SignedTransaction } from "../transactions/transactions";
 import type { LedgerView } from "../ledger/ledgerView";
 import { WireReader } from "../wireFormat";
@@ -18,7 +18,7 @@ export interface SegmentResult {
 
 /** An entry or a transaction, with its result. */
 export type ExecutedStep = { readonly result: Result } & (
-  | { readonly entry: Entry }
+  | { readonly entry: L1QueueEntry }
   | { readonly signed: SignedTransaction }
 );
 export type StepObserver = (step: ExecutedStep) => void;
@@ -32,7 +32,7 @@ export function* executeSegment(
   view: LedgerView,
   body: Uint8Array,
   queueFrom: bigint,
-  entryAt: (number: bigint) => Entry,
+  entryAt: (number: bigint) => L1QueueEntry,
   context: BatchContext,
   observe?: StepObserver,
 ): Asking<SegmentResult> {
@@ -51,7 +51,7 @@ export function* executeSegment(
     const entry = entryAt(queue);
     if (!admits(meterOf(entry))) return { entries, transactions, queue };
     queue += 1n;
-    const result = yield* applyEntry(view, entry, queue, context);
+    const result = yield* applyL1QueueEntry(view, entry, queue, context);
     entries.push(result);
     observe?.({ entry, result });
   }

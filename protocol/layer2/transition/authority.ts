@@ -4,7 +4,7 @@ import type { LedgerCrypto } from "../crypto";
 import { leafContextOf } from "../transactions/leafContext";
 import type { LedgerView } from "../ledger/ledgerView";
 import type { Halt } from "./gameClock";
-import { needsContext, type ForcedEntry } from "../transactions/entries";
+import { needsContext, type ForcedEntry } from "../transactions/l1QueueEntries";
 import { RESULT, type Result } from "./result";
 
 /** Values shared by all transactions of a batch. */

@@ -1,5 +1,5 @@
 import { same } from "./authority";
-import type { PlainEntryOf } from "../transactions/entries";
+import type { PlainEntryOf } from "../transactions/l1QueueEntries";
 import type { LeafOf } from "../ledger/leaves";
 import { RESULT, type Result } from "./result";
 import { AMOUNT_LIMIT, openAccount } from "./transfers";

@@ -1,5 +1,5 @@
 import type { BatchContext, Step } from "./authority";
-import type { Entry } from "../transactions/entries";
+import type { L1QueueEntry } from "../transactions/l1QueueEntries";
 import { changeOwner, grantKey, revokeKey } from "./accounts";
 import { burnItem, buyItem, mintItem, offerItem, transferItem, withdrawItem } from "./items";
 import { closeGame, deposit, depositItem, listGame, listItem } from "./queue";
@@ -60,7 +60,7 @@ export function* applyTransaction(step: Step): Asking<Result> {
 }
 
 /** Applies one queue entry; `queue` is the number of the next one. */
-export function* applyEntry(view: LedgerView, entry: Entry, queue: bigint, context: BatchContext): Asking<Result> {
+export function* applyL1QueueEntry(view: LedgerView, entry: L1QueueEntry, queue: bigint, context: BatchContext): Asking<Result> {
   switch (entry.kind) {
     case "Deposit":
       return deposit(view, entry);

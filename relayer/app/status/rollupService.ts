@@ -17,7 +17,7 @@ export async function rollupService(access: ChainAccess, rollup: string, signal:
   const head = await view("head");
   if (head.frozen) return { state: "frozen", summary: `FROZEN at batch ${head.number}` };
   const since = await servedAt(head, {
-    entryOf: (number) => view("entryOf", number),
+    l1QueueEntryOf: (number) => view("l1QueueEntryOf", number),
     delayOf: (number) => view("delayOf", number),
   });
   if (since === undefined) {

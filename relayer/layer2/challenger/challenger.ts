@@ -107,7 +107,7 @@ export class Challenger {
     const { node, view, constants, emit } = this.deps;
     if (head.frozen) return;
     const since = await servedAt(head, {
-      entryOf: (number) => view.entry(number, block, signal),
+      l1QueueEntryOf: (number) => view.entry(number, block, signal),
       delayOf: (number) => view.delay(number, block, signal),
     });
     if (since === undefined || block.timestamp < since + constants.openSeconds + constants.challengeSeconds) return;

@@ -18,7 +18,7 @@ import type { KnownBatch } from "../follower/replica/knownBatch";
 import type { PostedBatch } from "../follower/replica/replica";
 
 /** A queue entry as stored by layer 1. */
-export type QueuedEntry = Returned<RollupAbi, "entryOf">;
+export type StoredL1QueueEntry = Returned<RollupAbi, "l1QueueEntryOf">;
 
 /** Latest batch and length of the queue, as returned by `head`. */
 export type RollupHead = Returned<RollupAbi, "head">;

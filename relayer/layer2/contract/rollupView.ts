@@ -2,7 +2,7 @@ import { ZeroAddress } from "ethers";
 import type { StateReader, VerifiedBlock } from "../../../runtime/ports";
 import { ContractView } from "./contractView";
 import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
-import { type QueuedEntry, type RollupHead } from "./rollupCalls";
+import { type StoredL1QueueEntry, type RollupHead } from "./rollupCalls";
 import type { Halt } from "../../../protocol/layer2/transition/gameClock";
 import type { Work, WorkRates } from "../../../protocol/layer2/batches/workClock";
 
@@ -64,8 +64,8 @@ export class RollupView {
     return this.contract.read("batchHashOf", [number], block, signal);
   }
 
-  entry(number: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<QueuedEntry> {
-    return this.contract.read("entryOf", [number], block, signal);
+  entry(number: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<StoredL1QueueEntry> {
+    return this.contract.read("l1QueueEntryOf", [number], block, signal);
   }
 
   /** Seconds after which the queue's clock reached an entry. */

@@ -1,8 +1,8 @@
-import type { QueuedEntry, RollupHead } from "./rollupCalls";
+import type { StoredL1QueueEntry, RollupHead } from "./rollupCalls";
 
-/** The views `entryOf` and `delayOf` of a rollup, at the block of its head. */
+/** The views `l1QueueEntryOf` and `delayOf` of a rollup, at the block of its head. */
 export interface QueueViews {
-  entryOf(number: bigint): Promise<Pick<QueuedEntry, "queuedAt">>;
+  l1QueueEntryOf(number: bigint): Promise<Pick<StoredL1QueueEntry, "queuedAt">>;
   delayOf(number: bigint): Promise<bigint>;
 }
 
@@ -17,6 +17,6 @@ export async function servedAt(
 ): Promise<bigint | undefined> {
   if (number === 0n && queueLength === 0n) return undefined;
   if (queue === queueLength) return postedAt;
-  const reachedAt = (await views.entryOf(queue)).queuedAt + (await views.delayOf(queue));
+  const reachedAt = (await views.l1QueueEntryOf(queue)).queuedAt + (await views.delayOf(queue));
   return reachedAt < postedAt ? reachedAt : postedAt;
 }

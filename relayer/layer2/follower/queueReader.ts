@@ -5,13 +5,13 @@ import type { BlockBody, BodyReader, ChainReader, VerifiedBlock } from "../../..
 import type { Layer2Store } from "../layer2Store";
 import { entriesWithin } from "./queuedEntries";
 import { ROLLUP } from "../../../protocol/abi/rollup";
-import { type QueuedEntry } from "../contract/rollupCalls";
+import { type StoredL1QueueEntry } from "../contract/rollupCalls";
 import type { RollupView } from "../contract/rollupView";
 import { EMPTY_QUEUE_HASH, nextQueueHash } from "../../../protocol/layer2/batches/queueHash";
 import { wordToHex } from "../../../protocol/hex";
 
 /** Another node, for entries whose logs no endpoint has any more. */
-export interface EntryPeer {
+export interface L1QueuePeer {
   readonly publicUrl: string;
   entries(
     query: { readonly from: bigint; readonly limit: number },
@@ -20,7 +20,7 @@ export interface EntryPeer {
 }
 
 /** The contract's record of the last one of consecutive entries, and the queue's hash before the first. */
-interface Expected extends QueuedEntry {
+interface Expected extends StoredL1QueueEntry {
   readonly before: string;
 }
 
@@ -35,7 +35,7 @@ const LOG_ATTEMPTS = 3;
 /** Most blocks searched per second of chain time. */
 const BLOCKS_OF_A_SECOND = 16n;
 
-const ENTRY_QUEUED = ROLLUP.getEvent("EntryQueued").topicHash;
+const L1_QUEUE_ENTRY_ADDED = ROLLUP.getEvent("L1QueueEntryAdded").topicHash;
 
 /**
  * Reads layer 1's queue. Entries are stored when their block is final, so their logs are not needed later. Missing ones
@@ -49,7 +49,7 @@ export class QueueReader {
       readonly reader: Pick<ChainReader, "logs" | "timestampOf"> & BodyReader;
       readonly view: Pick<RollupView, "entry">;
       readonly store: Pick<Layer2Store, "rollup">;
-      readonly peers: () => readonly EntryPeer[];
+      readonly peers: () => readonly L1QueuePeer[];
       /** Any block before the first entry that is still needed. */
       readonly startBlock: bigint;
     },
@@ -61,7 +61,7 @@ export class QueueReader {
     for (;;) {
       const cursor = (await store.rollup.queueBlock(this.rollup)) ?? startBlock - 1n;
       if (block.number <= cursor) return;
-      const query = { address: this.rollup.rollup, topics: [ENTRY_QUEUED], from: cursor + 1n, attempt: 0 };
+      const query = { address: this.rollup.rollup, topics: [L1_QUEUE_ENTRY_ADDED], from: cursor + 1n, attempt: 0 };
       const { logs, to } = await reader.logs({ ...query, to: block.number }, signal).catch(async (error: unknown) => {
         if (!(error instanceof RelayerError) || error.code !== "LOGS_INCOMPLETE") throw error;
         const timestamp = await reader.timestampOf(cursor + 1n, signal);
@@ -140,7 +140,7 @@ export class QueueReader {
   ): Promise<Uint8Array | undefined> {
     const [first, last] = [blocks[0], blocks.at(-1)];
     if (first === undefined || last === undefined) return undefined;
-    const topics = [ENTRY_QUEUED, wordToHex(number)];
+    const topics = [L1_QUEUE_ENTRY_ADDED, wordToHex(number)];
     for (let attempt = 1; attempt <= LOG_ATTEMPTS; attempt++) {
       for (let from = first; from <= last;) {
         const query = { address: this.rollup.rollup, topics, from, to: last, attempt };
@@ -206,7 +206,7 @@ export class QueueReader {
 /** Number and bytes of an entry; empty for a log that the contract cannot have emitted. */
 function readLog(topics: readonly string[], data: string): readonly (readonly [bigint, Uint8Array])[] {
   try {
-    const { number, entry } = ROLLUP.decodeEventLog("EntryQueued", { data, topics });
+    const { number, entry } = ROLLUP.decodeEventLog("L1QueueEntryAdded", { data, topics });
     return [[number as bigint, getBytes(entry as string)]];
   } catch {
     return [];

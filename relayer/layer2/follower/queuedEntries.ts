@@ -1,7 +1,7 @@
 import { getBytes } from "ethers";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
-import { encodeEntry } from "../../../protocol/layer2/transactions/entries";
+import { encodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import type { BlockBody, BlockCall } from "../../../runtime/ports";
 
 /** Functions whose queue entry follows from their arguments alone. */
@@ -19,7 +19,7 @@ type Arguments = readonly (string | bigint)[];
 
 /** Hex digits of a selector and of a word. */
 const [SELECTOR, WORD] = [8, 64];
-/** `EntryQueue.MAX_FORCED_BYTES`. */
+/** `L1Queue.MAX_FORCED_BYTES`. */
 const MAX_FORCED_BYTES = 512;
 /** ABI offset of the bytes argument of `force`. */
 const BYTES_OFFSET = "20".padStart(WORD, "0");
@@ -32,12 +32,12 @@ function entriesOf(name: Queueing, args: Arguments, call: BlockCall, queuedAt: b
       // The sender of a forced transaction is the caller: the account itself, or a contract that it called.
       const senders = call.to === undefined ? [call.from] : [call.from, call.to];
       return senders.map((sender) =>
-        encodeEntry({ kind: "Forced", queuedAt, sender: getBytes(sender), body: getBytes(first) }),
+        encodeL1QueueEntry({ kind: "Forced", queuedAt, sender: getBytes(sender), body: getBytes(first) }),
       );
     }
     case "deposit":
       return [
-        encodeEntry({
+        encodeL1QueueEntry({
           kind: "Deposit",
           queuedAt,
           to: getBytes(third),
@@ -48,10 +48,10 @@ function entriesOf(name: Queueing, args: Arguments, call: BlockCall, queuedAt: b
       ];
     case "closeGame":
       // Any call's data can hold a larger number than the entry takes.
-      return [encodeEntry({ kind: "CloseGame", queuedAt, gameId: BigInt.asUintN(64, first), game: Number(second) })];
+      return [encodeL1QueueEntry({ kind: "CloseGame", queuedAt, gameId: BigInt.asUintN(64, first), game: Number(second) })];
     default:
       return [
-        encodeEntry({
+        encodeL1QueueEntry({
           kind: name === "depositItems" ? "ItemDeposit" : "Allow",
           queuedAt,
           to: getBytes(third),

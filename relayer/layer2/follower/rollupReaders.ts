@@ -4,7 +4,7 @@ import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import { TransactionDigests } from "../../../protocol/layer2/transactions/transactions";
 import type { BodyReader, ChainReader, StateReader } from "../../../runtime/ports";
 import type { Layer2Store } from "../layer2Store";
-import { QueueReader, type EntryPeer } from "./queueReader";
+import { QueueReader, type L1QueuePeer } from "./queueReader";
 import { RollupView, type RollupConstants } from "../contract/rollupView";
 import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
 import { sharedExecutors, type SharedExecutors } from "./sharedExecutors";
@@ -33,7 +33,7 @@ export class RollupReaders {
     readonly reader: ChainReader & StateReader & BodyReader;
     readonly store: Pick<Layer2Store, "rollup">;
     readonly crypto: LedgerCrypto;
-    readonly peers: () => readonly EntryPeer[];
+    readonly peers: () => readonly L1QueuePeer[];
   }) {
     const { rollup, reader, store, peers, startBlock } = deps;
     this.crypto = deps.crypto;

@@ -2,7 +2,7 @@ import { hexlify } from "ethers";
 import { LRUCache } from "lru-cache";
 import type { RollupTarget } from "../../../protocol/layer2/batches/certificate";
 import { hexToBytes } from "../../../protocol/hex";
-import { decodeEntry } from "../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { SdkError } from "../../../sdk/errors";
 import type { RulesEvm } from "../../../sdk/rules/engine/rulesEvm";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
@@ -36,7 +36,7 @@ export class StoredRules implements RulesSource {
   /** Stores the code of the games that these entries of the queue list. */
   async keepListed(entries: readonly Uint8Array[]): Promise<void> {
     const listed = entries
-      .map(decodeEntry)
+      .map(decodeL1QueueEntry)
       .flatMap((entry) => (entry?.kind === "ListGame" ? [hexlify(entry.rules)] : []));
     await this.keep(listed);
   }

@@ -41,7 +41,7 @@ export class Layer2Repository {
     await atomically(this.db, async (tx) => {
       for (let at = 0; at < rows.length; at += ROWS) {
         await tx
-          .insertInto("rollup_entries")
+          .insertInto("rollup_queue_entries")
           .values(rows.slice(at, at + ROWS))
           .onConflict((conflict) => conflict.doNothing())
           .execute();
@@ -57,7 +57,7 @@ export class Layer2Repository {
 
   /** Deletes an entry that does not match layer 1's. */
   async dropEntry(rollup: RollupTarget, number: bigint): Promise<void> {
-    await this.db.deleteFrom("rollup_entries").where(isOf(rollup)).where("number", "=", number).execute();
+    await this.db.deleteFrom("rollup_queue_entries").where(isOf(rollup)).where("number", "=", number).execute();
   }
 
   /** Block up to which all entries are stored; undefined if none. */
@@ -69,7 +69,7 @@ export class Layer2Repository {
   /** Stored entries `from` (inclusive) to `to` (exclusive); there may be gaps. */
   async entries(rollup: RollupTarget, from: bigint, to: bigint): Promise<ReadonlyMap<bigint, Uint8Array>> {
     const rows = await this.db
-      .selectFrom("rollup_entries")
+      .selectFrom("rollup_queue_entries")
       .select(["number", "entry"])
       .where(isOf(rollup))
       .where("number", ">=", from)

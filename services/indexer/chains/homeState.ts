@@ -139,7 +139,7 @@ async function rollupOf({ chain, store, block, signal }: ReadContext): Promise<R
   if (Rollup === undefined) return undefined;
   const rollup = chain.views(ROLLUP, Rollup.address, block, signal);
   const [head, window] = await Promise.all([rollup("head"), rollup("CHALLENGE_SECONDS")]);
-  const oldest = head.queue < head.queueLength ? await rollup("entryOf", head.queue) : undefined;
+  const oldest = head.queue < head.queueLength ? await rollup("l1QueueEntryOf", head.queue) : undefined;
   const reserve = SEQUENCER_RESERVE_GAS * quantity(await chain.ask("eth_gasPrice", [], signal), "gas price");
   const lowBalanceSequencers: string[] = [];
   for (const sequencer of (await store.entitiesUnder("sequencer")).keys()) {

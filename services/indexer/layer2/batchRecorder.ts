@@ -4,7 +4,7 @@ import type { IndexedLeaf, ReplayData } from "../../../protocol/api/indexerApi";
 import { DATA_MODE } from "../../../protocol/layer2/batches/batch";
 import { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
 import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
-import { decodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { RelayerError } from "../../../runtime/errors";
@@ -124,7 +124,7 @@ async function execute(
     digests,
     crypto,
   };
-  const entries = inputs.entries.map((bytes) => decodeEntry(bytes) as Entry);
+  const entries = inputs.entries.map((bytes) => decodeL1QueueEntry(bytes) as L1QueueEntry);
   const changes = new Changes();
   const [block, time] = [Number(batch.number), Number(batch.postedAt)];
   /** The shares that the rules have answered last. */

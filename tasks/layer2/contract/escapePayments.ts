@@ -1,6 +1,6 @@
 import { ZeroAddress, getAddress, getBytes, hexlify, keccak256 } from "ethers";
 import type { RollupContracts } from "../../../deploy/deploymentFile/deployedContracts";
-import { decodeEntry } from "../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { decodeLeaf, type Leaf, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import type { ProvenLeaf, Replica } from "../../../relayer/layer2/follower/replica/replica";
 import { abiBatch, firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
@@ -148,7 +148,7 @@ export async function refund(
 ): Promise<readonly bigint[]> {
   const refunded: bigint[] = [];
   for (const [number, bytes] of waiting) {
-    const entry = decodeEntry(bytes);
+    const entry = decodeL1QueueEntry(bytes);
     if (entry === undefined || !("to" in entry)) continue;
     const to = getAddress(hexlify(entry.to));
     if ((scene.owner !== undefined && scene.owner !== to) || (await vault.isRefunded(number))) continue;

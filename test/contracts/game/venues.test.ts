@@ -1,7 +1,7 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress, getBytes } from "ethers";
-import type { Entry } from "../../../protocol/layer2/transactions/entries";
+import type { L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
@@ -58,7 +58,7 @@ function callRules(call: RulesCall): RulesResult {
 function onLayer2(state: string, seconds: number): readonly bigint[] {
   const ledger = new Ledger(crypto);
   const [alice, bob] = [player(0), player(1)];
-  const entries: Entry[] = [alice, bob].map(({ address: to }) => ({
+  const entries: L1QueueEntry[] = [alice, bob].map(({ address: to }) => ({
     kind: "Deposit",
     queuedAt: TIME,
     to,

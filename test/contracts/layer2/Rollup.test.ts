@@ -37,7 +37,7 @@ describe("Rollup", () => {
     expect(await rollup.isProvenInvalid(first.hash)).to.equal(false);
     await expect(rollup.connect(prover).withdraw(ZeroAddress, prover)).to.changeEtherBalance(prover, reward);
     // Only the other poster's bond is still owed: all the rest is fees.
-    await rollup.withdrawEntryFees(BURNED);
+    await rollup.withdrawL1QueueFees(BURNED);
     expect(await ethers.provider.getBalance(rollup)).to.equal(PARAMS.bond);
   });
 

@@ -1,6 +1,6 @@
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { encodeEntry } from "../../../protocol/layer2/transactions/entries";
+import { encodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
@@ -47,8 +47,8 @@ describe("the ledger in Solidity and in TypeScript", () => {
     const nobody = new Uint8Array(20);
     const body = encodeTransaction({ kind: "Withdraw", from: 2, amount: 1n, receiver: PLAYERS[0]!.address, fee: 0n });
     const entries = [
-      encodeEntry({ kind: "Deposit", queuedAt: TIME, to: nobody, balance: 0, asset: 0, amount: 5n }),
-      encodeEntry({ kind: "Forced", queuedAt: TIME, sender: nobody, body }),
+      encodeL1QueueEntry({ kind: "Deposit", queuedAt: TIME, to: nobody, balance: 0, asset: 0, amount: 5n }),
+      encodeL1QueueEntry({ kind: "Forced", queuedAt: TIME, sender: nobody, body }),
     ];
     const times = { time: TIME, queueTime: TIME, movesHalt: NO_HALT };
     const segment = { wanted: 2, entries, parts: [], ...times, leftBehind: 0 };

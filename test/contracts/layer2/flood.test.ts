@@ -6,7 +6,7 @@ import { METER } from "../../../protocol/layer2/batches/meter";
 import { MICROS } from "../../../protocol/layer2/batches/workClock";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { segmentOf } from "../../support/layer2/ledger";
-import { ENTRY_PRICE, IDLE, Layer2, PARAMS, claimOn, deployRollupFrom, launched } from "../../support/layer2/rollup";
+import { L1_QUEUE_GAS_PRICE, IDLE, Layer2, PARAMS, claimOn, deployRollupFrom, launched } from "../../support/layer2/rollup";
 
 const PEAK = 10n ** 10n;
 const BURNED = "0x000000000000000000000000000000000000dEaD";
@@ -54,7 +54,7 @@ describe("a flood of the queue", () => {
   it("raises the price from a minute of backlog to the peak at eleven, and burns what exceeds the floor", async () => {
     const layer2 = await deployed();
     const { rollup, stranger } = layer2.fixture;
-    const deposit = (await rollup.depositPrice()) / ENTRY_PRICE;
+    const deposit = (await rollup.depositPrice()) / L1_QUEUE_GAS_PRICE;
     await flood(layer2, stranger, 100);
     await flood(layer2, stranger, 100);
     const until = await rollup.queueUntil();
@@ -63,9 +63,9 @@ describe("a flood of the queue", () => {
     // The clock stands at a whole second.
     for (const [seconds, perUnit, delay] of [
       [700n, PEAK, 700n],
-      [360n, ENTRY_PRICE + (PEAK - ENTRY_PRICE) / 2n, 360n],
-      [61n, ENTRY_PRICE + (PEAK - ENTRY_PRICE) / 600n, 61n],
-      [60n, ENTRY_PRICE, 0n],
+      [360n, L1_QUEUE_GAS_PRICE + (PEAK - L1_QUEUE_GAS_PRICE) / 2n, 360n],
+      [61n, L1_QUEUE_GAS_PRICE + (PEAK - L1_QUEUE_GAS_PRICE) / 600n, 61n],
+      [60n, L1_QUEUE_GAS_PRICE, 0n],
     ] as const) {
       await time.setNextBlockTimestamp(until / MICROS - seconds);
       const pending = { blockTag: "pending" };
@@ -73,7 +73,7 @@ describe("a flood of the queue", () => {
       expect(await rollup.depositPrice(pending)).to.equal(deposit * perUnit);
       await expect(rollup.connect(stranger).force("0x01", { value: meter * PEAK })).to.changeEtherBalances(
         [stranger, rollup, BURNED],
-        [-meter * perUnit, meter * ENTRY_PRICE, meter * (perUnit - ENTRY_PRICE)],
+        [-meter * perUnit, meter * L1_QUEUE_GAS_PRICE, meter * (perUnit - L1_QUEUE_GAS_PRICE)],
       );
       expect(await rollup.delayOf(200)).to.equal(delay);
       await before.restore();
@@ -81,13 +81,13 @@ describe("a flood of the queue", () => {
   });
 
   for (const [who, price] of [
-    ["stranger", ENTRY_PRICE],
+    ["stranger", L1_QUEUE_GAS_PRICE],
     ["admin", 0n],
   ] as const) {
     it(`buys the ${who} neither the opening nor the freeze at a floor of ${price}, while the sequencer keeps up`, async () => {
       const layer2 = await deployed();
       const { rollup, other } = layer2.fixture;
-      await rollup.setEntryPrice(price);
+      await rollup.setL1QueueGasPrice(price);
       const burned = await ethers.provider.getBalance(BURNED);
       const queuedAt = await flood(layer2, layer2.fixture[who], 100);
       expect(await ethers.provider.getBalance(BURNED)).to.be.greaterThan(burned);

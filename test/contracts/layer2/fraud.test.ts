@@ -169,13 +169,13 @@ describe("proving fraud", () => {
     const other = { ...posted, segments: posted.segments.slice(0, 1) };
     await rejected({ ...proof, opening: Layer2.openingOf(other, 0) }, "WrongSegments", calldataSegments);
     const entry = "0x1234";
-    await rejected({ ...proof, witness: { ...proof.witness, entries: [entry] } }, "WrongEntry").withArgs(
+    await rejected({ ...proof, witness: { ...proof.witness, entries: [entry] } }, "L1QueueEntryMismatch").withArgs(
       2,
-      nextQueueHash((await rollup.entryOf(1)).queueHash, ethers.getBytes(entry)),
-      (await rollup.entryOf(2)).queueHash,
+      nextQueueHash((await rollup.l1QueueEntryOf(1)).queueHash, ethers.getBytes(entry)),
+      (await rollup.l1QueueEntryOf(2)).queueHash,
     );
     const witness = { ...proof.witness, entries: [...proof.witness.entries, entry] };
-    await rejected({ ...proof, witness }, "WrongEntry").withArgs(3, anyValue, anyValue);
+    await rejected({ ...proof, witness }, "L1QueueEntryMismatch").withArgs(3, anyValue, anyValue);
   });
 
   it("refuses the beginning, and a batch of another rollup", async () => {

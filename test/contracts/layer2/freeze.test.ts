@@ -52,7 +52,7 @@ describe("the end of a rollup", () => {
     const { rollup, layer2 } = played;
     // More entries than a batch must consume: the last one is not served.
     for (let i = 0; i <= 128; i++) await layer2.deposit(0, 1n);
-    const { queuedAt } = await rollup.entryOf(130);
+    const { queuedAt } = await rollup.l1QueueEntryOf(130);
     const last = await postIdle(played, layer2.latest, queuedAt + 2n * HOUR, 128n);
     const at = queuedAt + PARAMS.openSeconds + PARAMS.challengeSeconds;
     expect(at).to.be.lessThan(last.batch.postedAt + PARAMS.openSeconds + PARAMS.challengeSeconds);
@@ -68,7 +68,7 @@ describe("the end of a rollup", () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     for (let i = 0; i <= 256; i++) await layer2.deposit(0, 1n);
-    const { queuedAt } = await rollup.entryOf(258);
+    const { queuedAt } = await rollup.l1QueueEntryOf(258);
     const { batch: first } = layer2.latest;
     const second = await postIdle(played, layer2.latest, queuedAt + 2n * HOUR, 128n);
     const third = await postIdle(played, second, queuedAt + 7n * DAY, 128n);

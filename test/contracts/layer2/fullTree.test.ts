@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { hexlify } from "ethers";
 import { network } from "hardhat";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
-import { decodeEntry, encodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry, encodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import type { LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { executeSegment } from "../../../protocol/layer2/batches/segment";
@@ -62,7 +62,7 @@ function withAccount() {
 function executed(tree: FullTree, body: Uint8Array, entries: readonly Uint8Array[] = []) {
   tree.nextLeaf = TREE_CAPACITY;
   const context: BatchContext = contextOf({ queueTo: QUEUE + BigInt(entries.length) });
-  const entryAt = (number: bigint): Entry => decodeEntry(entries[Number(number - QUEUE)]!) as Entry;
+  const entryAt = (number: bigint): L1QueueEntry => decodeL1QueueEntry(entries[Number(number - QUEUE)]!) as L1QueueEntry;
   const step = executeSegment(tree, body, QUEUE, entryAt, context).next();
   if (step.done !== true) throw new Error("no rules are called");
   const { indices, leaves, siblings, before, after } = tree.proof();
@@ -77,10 +77,10 @@ function executed(tree: FullTree, body: Uint8Array, entries: readonly Uint8Array
 }
 
 /** Result of this entry if alice has an account and a balance. */
-function deposit(entry: Omit<Extract<Entry, { readonly kind: "Deposit" }>, "kind" | "queuedAt">, own: number) {
+function deposit(entry: Omit<Extract<L1QueueEntry, { readonly kind: "Deposit" }>, "kind" | "queuedAt">, own: number) {
   const { tree, account } = withAccount();
   const balance = tree.plant({ kind: "Balance", account, asset: 0, amount: FUNDS });
-  const bytes = encodeEntry({ kind: "Deposit", queuedAt: TIME - 100n, ...entry, balance: own === 0 ? 0 : balance });
+  const bytes = encodeL1QueueEntry({ kind: "Deposit", queuedAt: TIME - 100n, ...entry, balance: own === 0 ? 0 : balance });
   const done = executed(tree, segmentOf(1), [bytes]);
   return { ...done, amount: (tree.leaf(balance) as LeafOf<"Balance">).amount };
 }

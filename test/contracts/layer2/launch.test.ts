@@ -45,7 +45,7 @@ describe("a rollup before its first batch", () => {
     await expectWaiting(fixture);
     await launch(rollup, sequencer);
     const value = await rollup.forcePrice("0x01");
-    await expect(rollup.connect(stranger).force("0x01", { value })).to.emit(rollup, "EntryQueued");
+    await expect(rollup.connect(stranger).force("0x01", { value })).to.emit(rollup, "L1QueueEntryAdded");
   });
 
   it("waits again if that batch is rolled back before anything was queued", async () => {
@@ -60,7 +60,7 @@ describe("a rollup before its first batch", () => {
     const fixture = await loadFixture(deployRollup);
     const { rollup, beginning } = fixture;
     await rollBackFirst(fixture, (layer2) => layer2.deposit(0, 5n));
-    const at = (await rollup.entryOf(0)).queuedAt + PARAMS.openSeconds + PARAMS.challengeSeconds;
+    const at = (await rollup.l1QueueEntryOf(0)).queuedAt + PARAMS.openSeconds + PARAMS.challengeSeconds;
     await expect(rollup.freeze(beginning, beginning))
       .to.be.revertedWithCustomError(rollup, "FreezeTooEarly")
       .withArgs(at);

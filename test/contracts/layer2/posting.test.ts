@@ -112,7 +112,7 @@ describe("posting", () => {
     const { rollup, other, layer2, sequencer } = played;
     // More entries are due than a batch must consume.
     for (let i = 0; i <= MAX_FORCED; i++) await layer2.deposit(0, 1n);
-    const last = await rollup.entryOf(130);
+    const last = await rollup.l1QueueEntryOf(130);
     await time.increase(23n * HOUR);
     const now = (await layer2.now()) + 1n;
     await time.setNextBlockTimestamp(now);
@@ -177,7 +177,7 @@ describe("posting", () => {
       .to.be.revertedWithCustomError(rollup, "QueueTimeTooLate")
       .withArgs(clock + 1n, clock);
     await layer2.deposit(0, 1n);
-    const { queuedAt } = await rollup.entryOf(2);
+    const { queuedAt } = await rollup.l1QueueEntryOf(2);
     await expect(post(played, { time: queuedAt, queueTime: queuedAt }))
       .to.be.revertedWithCustomError(rollup, "QueueSkipped")
       .withArgs(2, queuedAt);
@@ -201,7 +201,7 @@ describe("posting", () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     for (let i = 0; i <= MAX_FORCED; i++) await layer2.deposit(0, 1n);
-    const { queuedAt } = await rollup.entryOf(130);
+    const { queuedAt } = await rollup.l1QueueEntryOf(130);
     const state = consuming(played, 130n);
     for (const age of [HOUR, 2n * HOUR]) {
       await time.increaseTo(queuedAt + age);
@@ -226,7 +226,7 @@ describe("posting", () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     await layer2.deposit(0, 1n);
-    const { queuedAt } = await rollup.entryOf(2);
+    const { queuedAt } = await rollup.l1QueueEntryOf(2);
     await time.setNextBlockTimestamp(queuedAt + HOUR);
     await expect(post(played, { time: queuedAt + HOUR }))
       .to.be.revertedWithCustomError(rollup, "QueueSkipped")
@@ -239,7 +239,7 @@ describe("posting", () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     await layer2.deposit(0, 1n);
-    const { queuedAt } = await rollup.entryOf(2);
+    const { queuedAt } = await rollup.l1QueueEntryOf(2);
     await time.setNextBlockTimestamp(queuedAt + HOUR - 1n);
     await expect(post(played, { time: queuedAt + HOUR - 1n })).to.emit(rollup, "BatchPosted");
   });
@@ -250,7 +250,7 @@ describe("posting", () => {
     expect(await rollup.MAX_FORCED()).to.equal(MAX_FORCED);
     for (let i = 0; i <= MAX_FORCED; i++) await layer2.deposit(0, 1n);
     await time.increase(2n * HOUR);
-    const skipped = await rollup.entryOf(129);
+    const skipped = await rollup.l1QueueEntryOf(129);
     await expect(post(played, consuming(played, 129n)))
       .to.be.revertedWithCustomError(rollup, "QueueSkipped")
       .withArgs(129, skipped.queuedAt);

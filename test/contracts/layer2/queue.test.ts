@@ -1,14 +1,14 @@
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { concat, hexlify, keccak256, toBeHex } from "ethers";
-import { encodeEntry } from "../../../protocol/layer2/transactions/entries";
+import { encodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { METER } from "../../../protocol/layer2/batches/meter";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import type { OperatorMock } from "../../../typechain-types";
 import { deploy } from "../../support/contracts/crosschain";
 import { player } from "../../support/layer2/ledger";
-import { ENTRY_PRICE, bodyOf, loadPlayed } from "../../support/layer2/rollup";
+import { L1_QUEUE_GAS_PRICE, bodyOf, loadPlayed } from "../../support/layer2/rollup";
 import { WORK_RATES } from "../../../protocol/layer2/batches/workClock";
 
 const GWEI = 10n ** 9n;
@@ -19,21 +19,21 @@ describe("the forced queue", () => {
     const played = await loadPlayed();
     const { rollup, stranger, layer2 } = played;
     const bytes = encodeTransaction(WITHDRAW);
-    const price = BigInt(METER.Withdraw) * ENTRY_PRICE;
+    const price = BigInt(METER.Withdraw) * L1_QUEUE_GAS_PRICE;
     expect(await rollup.forcePrice(bytes)).to.equal(price);
     for (const value of [price - 1n, 0n]) {
       await expect(rollup.connect(stranger).force(bytes, { value }))
-        .to.be.revertedWithCustomError(rollup, "WrongEntryFee")
+        .to.be.revertedWithCustomError(rollup, "InsufficientL1QueueFee")
         .withArgs(value, price);
     }
     const forcing = rollup.connect(stranger).force(bytes, { value: price });
     await expect(forcing).to.changeEtherBalance(rollup, price);
     const queuedAt = await layer2.now();
     const entry = concat([toBeHex(queuedAt, 8), "0x03", await stranger.getAddress(), bytes]);
-    await expect(forcing).to.emit(rollup, "EntryQueued").withArgs(2, entry);
-    const words = concat([(await rollup.entryOf(1)).queueHash, "0x0000000000", keccak256(entry)]);
-    expect([...(await rollup.entryOf(2))]).to.deep.equal([keccak256(words).slice(0, 56), queuedAt]);
-    expect([...(await rollup.entryOf(3))]).to.deep.equal([`0x${"0".repeat(54)}`, 0n]);
+    await expect(forcing).to.emit(rollup, "L1QueueEntryAdded").withArgs(2, entry);
+    const words = concat([(await rollup.l1QueueEntryOf(1)).queueHash, "0x0000000000", keccak256(entry)]);
+    expect([...(await rollup.l1QueueEntryOf(2))]).to.deep.equal([keccak256(words).slice(0, 56), queuedAt]);
+    expect([...(await rollup.l1QueueEntryOf(3))]).to.deep.equal([`0x${"0".repeat(54)}`, 0n]);
     expect((await rollup.head()).queueLength).to.equal(3);
   });
 
@@ -42,14 +42,14 @@ describe("the forced queue", () => {
     const malformed = await rollup.forcePrice("0x");
     expect(malformed).to.be.greaterThan(0);
     for (const bytes of ["0x00", "0x16", "0xff1234"]) expect(await rollup.forcePrice(bytes)).to.equal(malformed);
-    expect(await rollup.forcePrice("0x01")).to.equal(BigInt(METER.Transfer) * ENTRY_PRICE);
-    expect(await rollup.forcePrice("0x0d")).to.equal(BigInt(METER.SessionJoin) * ENTRY_PRICE);
-    expect(await rollup.forcePrice("0x12")).to.equal(BigInt(METER.CollectFees) * ENTRY_PRICE);
+    expect(await rollup.forcePrice("0x01")).to.equal(BigInt(METER.Transfer) * L1_QUEUE_GAS_PRICE);
+    expect(await rollup.forcePrice("0x0d")).to.equal(BigInt(METER.SessionJoin) * L1_QUEUE_GAS_PRICE);
+    expect(await rollup.forcePrice("0x12")).to.equal(BigInt(METER.CollectFees) * L1_QUEUE_GAS_PRICE);
   });
 
   it("prices a transaction of a session key like its owner's", async () => {
     const { rollup } = await loadPlayed();
-    const price = BigInt(METER.SessionMove) * ENTRY_PRICE;
+    const price = BigInt(METER.SessionMove) * L1_QUEUE_GAS_PRICE;
     for (const signerSlot of [0, 1, 2, 3, 4]) {
       const bytes = encodeTransaction({
         kind: "SessionMove",
@@ -60,7 +60,7 @@ describe("the forced queue", () => {
       });
       expect(await rollup.forcePrice(bytes)).to.equal(price);
       await expect(rollup.force(bytes, { value: price - 1n }))
-        .to.be.revertedWithCustomError(rollup, "WrongEntryFee")
+        .to.be.revertedWithCustomError(rollup, "InsufficientL1QueueFee")
         .withArgs(price - 1n, price);
     }
   });
@@ -76,7 +76,7 @@ describe("the forced queue", () => {
       vault,
       "NativeTransferRejected",
     );
-    await expect(vault.execute(rollup, call, { value: price })).to.emit(rollup, "EntryQueued");
+    await expect(vault.execute(rollup, call, { value: price })).to.emit(rollup, "L1QueueEntryAdded");
   });
 
   it("takes 512 bytes and no more", async () => {
@@ -84,9 +84,9 @@ describe("the forced queue", () => {
     const bytes = `0x${"00".repeat(513)}`;
     const value = await rollup.forcePrice(bytes);
     await expect(rollup.force(bytes, { value }))
-      .to.be.revertedWithCustomError(rollup, "EntryTooLong")
+      .to.be.revertedWithCustomError(rollup, "ForcedTransactionTooLong")
       .withArgs(513, 512);
-    await expect(rollup.force(`0x${"00".repeat(512)}`, { value })).to.emit(rollup, "EntryQueued");
+    await expect(rollup.force(`0x${"00".repeat(512)}`, { value })).to.emit(rollup, "L1QueueEntryAdded");
   });
 
   it("takes a contract's transaction, which layer 2 executes as its", async () => {
@@ -109,20 +109,20 @@ describe("the forced queue", () => {
     const played = await loadPlayed();
     const { rollup, vault, admin, layer2 } = played;
     const { address: to } = player(3);
-    const entry = encodeEntry({ kind: "Deposit", queuedAt: 0n, to, balance: 0, asset: 1, amount: 3n }).subarray(8);
+    const entry = encodeL1QueueEntry({ kind: "Deposit", queuedAt: 0n, to, balance: 0, asset: 1, amount: 3n }).subarray(8);
     const price = await rollup.depositPrice();
-    expect(price % ENTRY_PRICE).to.equal(0);
+    expect(price % L1_QUEUE_GAS_PRICE).to.equal(0);
     await expect(rollup.connect(admin).enqueue(entry, { value: price }))
       .to.be.revertedWithCustomError(rollup, "NotTheVault")
       .withArgs(await admin.getAddress());
     const call = rollup.interface.encodeFunctionData("enqueue", [entry]);
     await expect(vault.execute(rollup, call, { value: price - 1n }))
-      .to.be.revertedWithCustomError(rollup, "WrongEntryFee")
+      .to.be.revertedWithCustomError(rollup, "InsufficientL1QueueFee")
       .withArgs(price - 1n, price);
     const queuing = vault.execute(rollup, call, { value: price });
-    await expect(queuing).to.emit(rollup, "EntryQueued");
+    await expect(queuing).to.emit(rollup, "L1QueueEntryAdded");
     const bytes = concat([toBeHex(await layer2.now(), 8), hexlify(entry)]);
-    await expect(queuing).to.emit(rollup, "EntryQueued").withArgs(2, bytes);
+    await expect(queuing).to.emit(rollup, "L1QueueEntryAdded").withArgs(2, bytes);
   });
 
   it("has one vault, for good: whoever could be put in its place could mint", async () => {
@@ -150,14 +150,14 @@ describe("the forced queue", () => {
 
   it("has a price that cannot keep anybody out", async () => {
     const { rollup, stranger } = await loadPlayed();
-    await expect(rollup.connect(stranger).setEntryPrice(0)).to.be.revertedWithCustomError(
+    await expect(rollup.connect(stranger).setL1QueueGasPrice(0)).to.be.revertedWithCustomError(
       rollup,
       "AccessManagedUnauthorized",
     );
-    await expect(rollup.setEntryPrice(GWEI + 1n))
-      .to.be.revertedWithCustomError(rollup, "EntryPriceTooHigh")
+    await expect(rollup.setL1QueueGasPrice(GWEI + 1n))
+      .to.be.revertedWithCustomError(rollup, "L1QueueGasPriceTooHigh")
       .withArgs(GWEI + 1n, GWEI);
-    await expect(rollup.setEntryPrice(GWEI)).to.emit(rollup, "EntryPriceSet").withArgs(GWEI);
+    await expect(rollup.setL1QueueGasPrice(GWEI)).to.emit(rollup, "L1QueueGasPriceSet").withArgs(GWEI);
     const prices = await Promise.all(Array.from({ length: 22 }, (_, kind) => rollup.forcePrice(toBeHex(kind, 1))));
     for (const price of prices) expect(price).to.be.lessThan(3n * 10n ** 15n);
   });
@@ -168,14 +168,14 @@ describe("the forced queue", () => {
     // Two deposits have paid.
     const fees = 2n * (await rollup.depositPrice());
     const receiver = ethers.Wallet.createRandom().address;
-    await expect(rollup.connect(stranger).withdrawEntryFees(receiver)).to.be.revertedWithCustomError(
+    await expect(rollup.connect(stranger).withdrawL1QueueFees(receiver)).to.be.revertedWithCustomError(
       rollup,
       "AccessManagedUnauthorized",
     );
-    const withdrawing = rollup.withdrawEntryFees(receiver);
+    const withdrawing = rollup.withdrawL1QueueFees(receiver);
     await expect(withdrawing).to.changeEtherBalances([rollup, receiver], [-fees, fees]);
-    await expect(withdrawing).to.emit(rollup, "EntryFeesWithdrawn").withArgs(receiver, fees);
-    await expect(rollup.withdrawEntryFees(receiver))
+    await expect(withdrawing).to.emit(rollup, "L1QueueFeesWithdrawn").withArgs(receiver, fees);
+    await expect(rollup.withdrawL1QueueFees(receiver))
       .to.be.revertedWithCustomError(rollup, "NothingToWithdraw")
       .withArgs(await rollup.getAddress());
   });

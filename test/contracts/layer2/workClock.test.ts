@@ -142,7 +142,7 @@ describe("The work clock", () => {
     } finally {
       await ethers.provider.send("evm_setAutomine", [true]);
     }
-    const { queuedAt } = await rollup.entryOf(127);
+    const { queuedAt } = await rollup.l1QueueEntryOf(127);
     const drained = queuedAt + HOUR - 1n;
     await claim(layer2, drained, { gas: HOUR_OF_GAS });
     const segments = Math.ceil(128 / Math.floor(SEGMENT_METER / METER.SessionTimeout));

@@ -301,7 +301,7 @@ describe("verifyState", () => {
         challengeSeconds: 61n,
         openSeconds: 1n,
         rates: { ...rollup.rates, segmentMicros: 1n },
-        entryPrice: 2n,
+        l1QueueGasPrice: 2n,
         sequencer: guardian,
         repaid: guardian,
         repaymentBps: 3n,

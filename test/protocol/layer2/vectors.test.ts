@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { getBytes, hexlify } from "ethers";
-import { decodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { decodeLeaf, encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
 import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
@@ -71,7 +71,7 @@ describe("the ledger's vectors in TypeScript", () => {
 
   it("reads each entry of the queue", () => {
     for (const { bytes, entry, entryHash } of entryVectors()) {
-      expect(readable(decodeEntry(getBytes(bytes)))).to.deep.equal(entry);
+      expect(readable(decodeL1QueueEntry(getBytes(bytes)))).to.deep.equal(entry);
       expect(hexlify(crypto.keccak256(getBytes(bytes)))).to.equal(entryHash);
     }
   });
@@ -95,13 +95,13 @@ describe("the ledger's vectors in TypeScript", () => {
       const { before, context, body, witness, answers, results, after } = vector;
       const from = ledger.queue;
       expect(hexlify(ledger.state().root), `segment ${number}`).to.equal(before.root);
-      const entries = witness.entries.map((entry) => decodeEntry(getBytes(entry)) as Entry);
+      const entries = witness.entries.map((entry) => decodeL1QueueEntry(getBytes(entry)) as L1QueueEntry);
       const { time, queueTime, queueTo, movesHalt } = context;
       const steps = executeSegment(
         ledger,
         getBytes(body),
         from,
-        (at) => entries[Number(at - from)] as Entry,
+        (at) => entries[Number(at - from)] as L1QueueEntry,
         contextOf({
           time: BigInt(time),
           queueTime: BigInt(queueTime),

@@ -3,7 +3,7 @@ import { servedAt } from "../../../relayer/layer2/contract/servedAt";
 
 describe("the time from which a rollup is unserved", () => {
   const head = { number: 3n, postedAt: 1_000n, queue: 5n, queueLength: 6n };
-  const delayed = (delay: bigint) => ({ entryOf: async () => ({ queuedAt: 700n }), delayOf: async () => delay });
+  const delayed = (delay: bigint) => ({ l1QueueEntryOf: async () => ({ queuedAt: 700n }), delayOf: async () => delay });
 
   it("counts an entry's age from the time at which the queue's clock reached it", async () => {
     expect(await servedAt(head, delayed(100n))).to.equal(800n);

@@ -1,6 +1,6 @@
 import { TypedDataEncoder, getBytes, id } from "ethers";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
-import { decodeEntry, encodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry, encodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { FREE_SEAT, RUNNING, WAITING, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import { MAX_IN_SEGMENT, METER, SEGMENT_METER, meterOf } from "../../../protocol/layer2/batches/meter";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
@@ -52,7 +52,7 @@ export interface HeavySegment {
 
 /** Possible content of a segment: a transaction, or an entry of the queue, forced or not. */
 export type Part = TransactionKind | `Forced${TransactionKind}` | "Malformed" | PlainEntry;
-type PlainEntry = Exclude<Entry["kind"], "Forced">;
+type PlainEntry = Exclude<L1QueueEntry["kind"], "Forced">;
 
 const PLAYERS = 8;
 const STATE_BYTES = 1_024;
@@ -274,12 +274,12 @@ class Maker {
     switch (part) {
       case "Deposit":
         // Names another owner's balance: its account is read too, and then a new one opened.
-        return encodeEntry({ kind: part, queuedAt, to, balance: named(this.balance()), asset: ASSET, amount: AMOUNT });
+        return encodeL1QueueEntry({ kind: part, queuedAt, to, balance: named(this.balance()), asset: ASSET, amount: AMOUNT });
       case "ItemDeposit":
       case "Allow":
-        return encodeEntry({ kind: part, queuedAt, to, account: named(this.account()), id: ID, amount: PIECES });
+        return encodeL1QueueEntry({ kind: part, queuedAt, to, account: named(this.account()), id: ID, amount: PIECES });
       case "ListGame":
-        return encodeEntry({
+        return encodeL1QueueEntry({
           kind: part,
           queuedAt,
           gameId: LONG,
@@ -290,15 +290,15 @@ class Maker {
         });
       case "ListItem": {
         const terms = { id: itemOf(ID), asset: ASSET, royaltyBps: BPS, feeBps: BPS };
-        return encodeEntry({ kind: part, queuedAt, market: named(0), ...terms });
+        return encodeL1QueueEntry({ kind: part, queuedAt, market: named(0), ...terms });
       }
       case "CloseGame":
-        return encodeEntry({ kind: part, queuedAt, game: named(this.game("state")), gameId: LONG });
+        return encodeL1QueueEntry({ kind: part, queuedAt, game: named(this.game("state")), gameId: LONG });
       case "Malformed":
-        return encodeEntry({ kind: "Forced", queuedAt, sender: to, body: new Uint8Array(MAX_FORCED_BYTES).fill(255) });
+        return encodeL1QueueEntry({ kind: "Forced", queuedAt, sender: to, body: new Uint8Array(MAX_FORCED_BYTES).fill(255) });
       default: {
         const body = this.signed(part.slice("Forced".length) as TransactionKind);
-        return encodeEntry({ kind: "Forced", queuedAt, sender: to, body });
+        return encodeL1QueueEntry({ kind: "Forced", queuedAt, sender: to, body });
       }
     }
   }
@@ -322,7 +322,7 @@ const isTransaction = (part: Part): part is TransactionKind => part in TRANSACTI
 /** Charged meter of a part. */
 export function meterOfPart(part: Part): number {
   if (isTransaction(part)) return METER[part];
-  return meterOf(decodeEntry(new Maker(new Random(1), DOMAIN).entry(part)) as Entry);
+  return meterOf(decodeL1QueueEntry(new Maker(new Random(1), DOMAIN).entry(part)) as L1QueueEntry);
 }
 
 /**
@@ -348,7 +348,7 @@ export function heavySegment(
   const digests = new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(domain)));
   const context = contextOf({ queueTo: queue + BigInt(entries.length), digests });
   const { nextLeaf, gas } = tree;
-  const entryAt = (number: bigint): Entry => decodeEntry(entries[Number(number - queue)] as Uint8Array) as Entry;
+  const entryAt = (number: bigint): L1QueueEntry => decodeL1QueueEntry(entries[Number(number - queue)] as Uint8Array) as L1QueueEntry;
   const steps = executeSegment(tree, body, queue, entryAt, context);
   let step = steps.next();
   while (step.done !== true) step = steps.next(resultOf(step.value));

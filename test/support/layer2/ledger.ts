@@ -10,7 +10,7 @@ import {
 } from "ethers";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
-import { forcedBytes, type Entry } from "../../../protocol/layer2/transactions/entries";
+import { forcedBytes, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { Ledger, type Undo } from "../../../protocol/layer2/ledger/ledger";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { executeSegment, type SegmentResult } from "../../../protocol/layer2/batches/segment";
@@ -159,7 +159,7 @@ export function contextOf(overrides: Partial<BatchContext> = {}): BatchContext {
 export function run(
   ledger: Ledger,
   body: Uint8Array,
-  entries: readonly Entry[] = [],
+  entries: readonly L1QueueEntry[] = [],
   overrides: Partial<BatchContext> = {},
   callRules: (call: RulesCall) => RulesResult = () => undefined,
 ): SegmentResult & { readonly undo: Undo } {
@@ -169,7 +169,7 @@ export function run(
     ledger,
     body,
     from,
-    (number) => entries[Number(number - from)] as Entry,
+    (number) => entries[Number(number - from)] as L1QueueEntry,
     contextOf({ queueTo, ...overrides }),
   );
   let step = steps.next();

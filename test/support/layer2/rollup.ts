@@ -21,7 +21,7 @@ import {
   type StateHeader,
 } from "../../../protocol/layer2/batches/batch";
 import { encodeBlobs } from "../../../protocol/layer2/batches/blobs";
-import { decodeEntry, encodeEntry, type Entry, type ForcedEntry } from "../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry, encodeL1QueueEntry, type L1QueueEntry, type ForcedEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { Ledger, type Undo, type Witness } from "../../../protocol/layer2/ledger/ledger";
 import type { Result } from "../../../protocol/layer2/transition/result";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
@@ -49,7 +49,7 @@ export const HOUR = 3_600n;
 export const DAY = 86_400n;
 export const PARAMS = { bond: 10n ** 18n, challengeSeconds: 7n * DAY, openSeconds: DAY, rates: WORK_RATES };
 /** Price of entries, in wei per unit of the meter. */
-export const ENTRY_PRICE = 1_000n;
+export const L1_QUEUE_GAS_PRICE = 1_000n;
 
 /** The words of `Batch`, as ethers takes them. */
 export interface BatchStruct {
@@ -197,7 +197,7 @@ export async function deployRollupFrom(
   const time = BigInt((await provider.getBlock(blockNumber))!.timestamp);
   for (const transaction of [
     await rollup.setVault(vaultFor === undefined ? vault : await vaultFor(rollup)),
-    await rollup.setEntryPrice(ENTRY_PRICE),
+    await rollup.setL1QueueGasPrice(L1_QUEUE_GAS_PRICE),
     await rollup.setSequencer(sequencer, true),
     await rollup.connect(sequencer).payBond({ value: params.bond }),
     await rollup.connect(other).payBond({ value: params.bond }),
@@ -343,10 +343,10 @@ export class Layer2 {
   }
 
   /** Queues an entry of the vault. */
-  async enqueue(entry: Exclude<Entry, ForcedEntry>): Promise<bigint> {
+  async enqueue(entry: Exclude<L1QueueEntry, ForcedEntry>): Promise<bigint> {
     await this.launch();
     const { rollup, vault } = this.fixture;
-    const bytes = encodeEntry(entry).subarray(8);
+    const bytes = encodeL1QueueEntry(entry).subarray(8);
     const call = rollup.interface.encodeFunctionData("enqueue", [bytes]);
     const transaction = await vault.execute(rollup, call, { value: await rollup.depositPrice() });
     return this.recordEntry(await transaction.wait());
@@ -370,7 +370,7 @@ export class Layer2 {
     const logs = (receipt?.logs ?? []).map(({ topics, data }) =>
       rollup.interface.parseLog({ topics: [...topics], data }),
     );
-    const queued = logs.find((log) => log?.name === "EntryQueued");
+    const queued = logs.find((log) => log?.name === "L1QueueEntryAdded");
     if (queued === undefined || queued === null) throw new Error("no entry was queued");
     this.entries.push(getBytes(queued.args[1] as string));
     return queued.args[0] as bigint;
@@ -382,7 +382,7 @@ export class Layer2 {
     const consumed = bodies.reduce((sum, body) => sum + (body[0] ?? 0), 0);
     const queueTo = this.ledger.queue + BigInt(consumed);
     const next = this.entries[Number(queueTo)];
-    const queueTime = options.queueTime ?? (next === undefined ? time : (decodeEntry(next) as Entry).queuedAt - 1n);
+    const queueTime = options.queueTime ?? (next === undefined ? time : (decodeL1QueueEntry(next) as L1QueueEntry).queuedAt - 1n);
     const { digests } = this.fixture;
     const movesHalt = options.movesHalt ?? NO_HALT;
     const context: BatchContext = { time, queueTime, queueTo, movesHalt, digests, crypto };
@@ -407,7 +407,7 @@ export class Layer2 {
   }
 
   private steps(body: Uint8Array, context: BatchContext, callRules: (call: RulesCall) => RulesResult): SegmentResult {
-    const entryAt = (number: bigint): Entry => decodeEntry(this.entries[Number(number)] as Uint8Array) as Entry;
+    const entryAt = (number: bigint): L1QueueEntry => decodeL1QueueEntry(this.entries[Number(number)] as Uint8Array) as L1QueueEntry;
     const steps = executeSegment(this.ledger, body, this.ledger.queue, entryAt, context);
     let step = steps.next();
     while (step.done !== true) step = steps.next(callRules(step.value));
@@ -534,7 +534,7 @@ export async function claimOn(layer2: Layer2, change: Partial<ClaimStruct> = {})
 
 /** Valid `queueTime` of a batch with this clock that consumes the queue up to this position. */
 async function queueTimeOf({ rollup }: RollupFixture, queue: bigint, clock: bigint): Promise<bigint> {
-  const { queuedAt } = await rollup.entryOf(queue);
+  const { queuedAt } = await rollup.l1QueueEntryOf(queue);
   return queuedAt === 0n || queuedAt > clock ? clock : queuedAt - 1n;
 }
 

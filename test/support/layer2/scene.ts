@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { getBytes } from "ethers";
 import { NO_ADDRESS, RUNNING, type Leaf, type SessionLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
-import { encodeEntry } from "../../../protocol/layer2/transactions/entries";
+import { encodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { signingOf } from "../../../protocol/layer2/transactions/signing";
 import {
   SCOPE,
@@ -47,7 +47,7 @@ export const LISTING = {
   feeBps: 250,
 } as const;
 
-export type Queued = Parameters<typeof encodeEntry>[0];
+export type Queued = Parameters<typeof encodeL1QueueEntry>[0];
 /** A transaction, its expected result, and its signer unless that is the right one. */
 export type Case = readonly [Transaction, Result, number?];
 
@@ -96,7 +96,7 @@ export class Scene {
   async run(parts: readonly Uint8Array[], options: SegmentOptions = {}): Promise<readonly Result[]> {
     const { entries = [], wanted = entries.length, lag = 0n } = options;
     const { time, twins, ledger } = this;
-    const queued = [...this.waiting, ...entries.map((entry) => encodeEntry(entry))];
+    const queued = [...this.waiting, ...entries.map((entry) => encodeL1QueueEntry(entry))];
     const times = { time, queueTime: time - lag, movesHalt: this.halt };
     const segment = { wanted, entries: queued, parts, ...times, leftBehind: 0 };
     const from = ledger.queue;

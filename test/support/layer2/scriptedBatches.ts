@@ -1,6 +1,6 @@
 import { hexlify } from "ethers";
 import { batchHash, type PostedSegment } from "../../../protocol/layer2/batches/batch";
-import { decodeEntry, encodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry, encodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
@@ -79,13 +79,13 @@ export class ScriptedBatches {
     const time = parent.batch.time + INTERVAL;
     const entries = this.players.map(({ address }) => depositFor(address, time));
     const segments: PostedSegment[] = [];
-    const add = (body: Uint8Array, queued: readonly Entry[]): void => {
+    const add = (body: Uint8Array, queued: readonly L1QueueEntry[]): void => {
       run(ledger, body, queued, { time, queueTime: time, crypto });
       segments.push({ body, claimed: ledger.state().hash });
     };
     add(
       segmentOf(entries.length),
-      entries.map((bytes) => decodeEntry(bytes) as Entry),
+      entries.map((bytes) => decodeL1QueueEntry(bytes) as L1QueueEntry),
     );
     for (let i = 0; i < SEGMENTS; i++) add(segmentOf(0, ...this.transfers()), []);
     const { root, nextLeaf, queue, gas } = ledger.state();
@@ -115,5 +115,5 @@ export class ScriptedBatches {
 }
 
 function depositFor(to: Uint8Array, time: bigint): Uint8Array {
-  return encodeEntry({ kind: "Deposit", queuedAt: time - 1n, to, balance: 0, asset: 0, amount: 1_000n });
+  return encodeL1QueueEntry({ kind: "Deposit", queuedAt: time - 1n, to, balance: 0, asset: 0, amount: 1_000n });
 }

@@ -3,7 +3,7 @@ import { itemOf } from "../../../protocol/game/assetId";
 import { NO_ADDRESS, RUNNING, WAITING, type Leaf, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { leafOf } from "../../../protocol/layer2/ledger/ledgerView";
-import { encodeEntry, forcedBytes } from "../../../protocol/layer2/transactions/entries";
+import { encodeL1QueueEntry, forcedBytes } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext";
 import { signingOf } from "../../../protocol/layer2/transactions/signing";
 import {
@@ -241,7 +241,7 @@ export class SegmentGenerator {
         const amount = random.below(3) === 0 ? 1n << 127n : this.amount() + 1_000n;
         const leaf = this.ledger.leaf(balance);
         const asset = leaf?.kind === "Balance" ? leaf.asset : this.asset();
-        return encodeEntry({
+        return encodeL1QueueEntry({
           kind: "Deposit",
           queuedAt,
           to: this.owner(this.holder(balance), to),
@@ -254,7 +254,7 @@ export class SegmentGenerator {
       case 3: {
         const kind = random.pick(["ItemDeposit", "Allow"] as const);
         const account = random.below(4) === 0 ? 0 : this.of("Account");
-        return encodeEntry({ kind, queuedAt, to: this.owner(account, to), account, id, amount: this.items() });
+        return encodeL1QueueEntry({ kind, queuedAt, to: this.owner(account, to), account, id, amount: this.items() });
       }
       case 4:
         return this.gameEntry(queuedAt);
@@ -263,22 +263,22 @@ export class SegmentGenerator {
         const renewed = random.below(5) === 0 ? undefined : this.leaf(market, "Market");
         const terms = { id: renewed?.id ?? itemOf(id), asset: renewed?.asset ?? this.asset() };
         const [royaltyBps, feeBps] = [random.below(1_001), random.pick([0, 250, 250, 1_000])];
-        return encodeEntry({ kind: "ListItem", queuedAt, market, ...terms, royaltyBps, feeBps });
+        return encodeL1QueueEntry({ kind: "ListItem", queuedAt, market, ...terms, royaltyBps, feeBps });
       }
       default:
-        return encodeEntry({ kind: "Forced", queuedAt, ...this.forced(to) });
+        return encodeL1QueueEntry({ kind: "Forced", queuedAt, ...this.forced(to) });
     }
   }
 
   private gameEntry(queuedAt: bigint): Uint8Array {
     const { random } = this;
     const gameId = BigInt(1 + random.below(3));
-    if (random.below(3) === 0) return encodeEntry({ kind: "CloseGame", queuedAt, game: this.of("Game"), gameId });
+    if (random.below(3) === 0) return encodeL1QueueEntry({ kind: "CloseGame", queuedAt, game: this.of("Game"), gameId });
     const rules = random.below(10) === 0 ? random.bytes(20) : random.pick(this.games).rules;
     const rakeBps = random.below(1_001);
     // With the least gas some calls of the sample games fail.
     const callGas = [10_000, 25_001][rakeBps % 6] ?? 1_000_000;
-    return encodeEntry({ kind: "ListGame", queuedAt, gameId, rules, asset: this.asset(), rakeBps, callGas });
+    return encodeL1QueueEntry({ kind: "ListGame", queuedAt, gameId, rules, asset: this.asset(), rakeBps, callGas });
   }
 
   private asset(): number {

@@ -3,7 +3,7 @@ import { hexlify } from "ethers";
 import type { RollupAbi } from "../../../protocol/abi/rollup";
 import type { ErrorName } from "../../../protocol/contractAbi";
 import { batchHash, calldataCommitment, claimedState, type Batch } from "../../../protocol/layer2/batches/batch";
-import { encodeEntry } from "../../../protocol/layer2/transactions/entries";
+import { encodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
@@ -45,8 +45,8 @@ const FIRST = { number: 0n, segments: 0, mode: 0 } as const;
 
 export const now = (): bigint => BigInt(Math.floor(Date.now() / 1_000));
 
-type PlainEntry = Parameters<typeof encodeEntry>[0];
-type Unqueued<Entry> = Entry extends unknown ? Omit<Entry, "queuedAt"> : never;
+type PlainEntry = Parameters<typeof encodeL1QueueEntry>[0];
+type Unqueued<L1QueueEntry> = L1QueueEntry extends unknown ? Omit<L1QueueEntry, "queuedAt"> : never;
 
 /** A layer 1 in memory: accepts batches that follow the latest one, as the contract does. */
 export class MemoryChain implements PostingChain, QueueSource {
@@ -97,7 +97,7 @@ export class MemoryChain implements PostingChain, QueueSource {
   }
 
   enqueue(entry: Unqueued<PlainEntry>): bigint {
-    this.entries.push(encodeEntry({ ...entry, queuedAt: this.time - 2n } as PlainEntry));
+    this.entries.push(encodeL1QueueEntry({ ...entry, queuedAt: this.time - 2n } as PlainEntry));
     return BigInt(this.entries.length - 1);
   }
 

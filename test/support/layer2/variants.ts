@@ -1,5 +1,5 @@
 import { NO_ADDRESS, WAITING, type Leaf } from "../../../protocol/layer2/ledger/leaves";
-import { decodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import {
   MAX_KEYS,
   TRANSACTIONS,
@@ -15,7 +15,7 @@ import type { SegmentRun } from "../../../relayer/layer2/follower/replica/segmen
 
 /** An entry or a transaction that was applied, with the session or offer that it names as it was before its segment. */
 interface Applied {
-  readonly entry?: Entry | undefined;
+  readonly entry?: L1QueueEntry | undefined;
   readonly transaction?: Transaction | undefined;
   readonly at?: number | undefined;
   readonly session?: Extract<Leaf, { readonly kind: "Session" }> | undefined;
@@ -70,7 +70,7 @@ export function variantsOf(
 ): readonly string[] {
   const reader = new WireReader(body.subarray(1));
   const entries = run.entries.map((result, number) => {
-    const entry = decodeEntry(run.read[number] as Uint8Array);
+    const entry = decodeL1QueueEntry(run.read[number] as Uint8Array);
     return { result, entry, transaction: entry?.kind === "Forced" ? entry.transaction : undefined };
   });
   const steps = [...entries, ...run.transactions.map((result) => ({ result, ...readSigned(reader) }))];

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import type { Entry } from "../../../protocol/layer2/transactions/entries";
+import type { L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import type { TransactionKind } from "../../../protocol/layer2/transactions/transactions";
 
 /** `test/vectors/ledger`, written by tools/snapshots/ledgerVectors.ts: bytes as 0x hex, large numbers as decimal strings. */
@@ -37,7 +37,7 @@ export interface TreeVector {
 export interface EntryVector {
   readonly bytes: string;
   readonly entry:
-    | { readonly kind: Exclude<Entry["kind"], "Forced">; readonly queuedAt: string }
+    | { readonly kind: Exclude<L1QueueEntry["kind"], "Forced">; readonly queuedAt: string }
     | {
         readonly kind: "Forced";
         readonly queuedAt: string;

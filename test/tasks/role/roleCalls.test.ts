@@ -29,7 +29,7 @@ const OUT_OF_REACH = [
   "ValidatorRegistry.setLiveness",
   "ValidatorRegistry.jail",
   "Gateway.restoreEpoch",
-  "Rollup.withdrawEntryFees",
+  "Rollup.withdrawL1QueueFees",
   "AirdropVault.fund",
   // It needs a complaint of a week's age: see world.test.ts.
   "Files.rule",
@@ -81,7 +81,7 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
     "ReleaseSchedule.setPhase": "6,1",
     "ReleaseSchedule.setRecipient": somebody,
     "Rollup.setSequencer": `${somebody},true`,
-    "Rollup.setEntryPrice": "2",
+    "Rollup.setL1QueueGasPrice": "2",
     "RollupVault.listAsset": await token.getAddress(),
     "RollupVault.setPostingRepayment": `${somebody},3`,
     "AccessManager.grantRole": `8,${somebody},100`,

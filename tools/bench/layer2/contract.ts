@@ -58,8 +58,8 @@ export async function contractGas(): Promise<Record<string, Curve | Record<strin
 async function queuePrices(): Promise<Curve> {
   const layer2 = new Layer2(await deployRollupFrom(await ethers.getSigners(), { ...PARAMS, rates: LIVE_RATES }));
   const { rollup, stranger } = layer2.fixture;
-  const [floor, peak] = [localRollup(ZeroAddress, undefined).entryPrice, await rollup.PEAK_ENTRY_PRICE()];
-  await rollup.setEntryPrice(floor);
+  const [floor, peak] = [localRollup(ZeroAddress, undefined).l1QueueGasPrice, await rollup.PEAK_L1_QUEUE_GAS_PRICE()];
+  await rollup.setL1QueueGasPrice(floor);
   const hours: bigint[] = [];
   // Type 0 stands for bytes that are no transaction.
   for (const type of [0, ...Object.values(TRANSACTIONS).map((definition) => definition.type)]) {

@@ -126,7 +126,7 @@ export class Forger {
     const posting = transaction && decodePosting(transaction.data);
     if (posting === undefined || posting === null) throw new Error(`no call of batch ${head.number} was found`);
     const before = posting.claim.state;
-    const { queuedAt } = await rollup.entryOf(before.queue);
+    const { queuedAt } = await rollup.l1QueueEntryOf(before.queue);
     const now = BigInt((await provider.getBlock("latest"))?.timestamp ?? 0);
     const time = now > head.time ? now : head.time;
     const queueTime = queuedAt === 0n || queuedAt > time ? time : queuedAt - 1n;

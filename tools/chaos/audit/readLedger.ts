@@ -30,7 +30,7 @@ export async function readLedger(
   const { provider } = home;
   const crypto = await createLedgerCrypto();
   const logs = await rollup.queryFilter(rollup.filters.BatchPosted(), deploymentFile.contracts.Rollup?.block ?? 0);
-  const entries = (await rollup.queryFilter(rollup.filters.EntryQueued())).map(({ args }) => getBytes(args.entry));
+  const entries = (await rollup.queryFilter(rollup.filters.L1QueueEntryAdded())).map(({ args }) => getBytes(args.entry));
   const [beginning] = logs;
   const block = beginning && (await provider.getBlock(beginning.blockNumber));
   if (beginning === undefined || block === null || block === undefined)

@@ -1,11 +1,11 @@
 import type { KnownEventName } from "../../../protocol/abi/all";
 import type { EventName } from "../../../protocol/contractAbi";
 import type { DeployedAbis } from "../../../protocol/deployedAbis";
-import type { Entry } from "../../../protocol/layer2/transactions/entries";
+import type { L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
 import { untranslated } from "../ui/language";
 
-type Layer2Name = Transaction["kind"] | Entry["kind"];
+type Layer2Name = Transaction["kind"] | L1QueueEntry["kind"];
 type SentenceKey =
   | KnownEventName
   | Layer2Name
@@ -161,9 +161,9 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   BondWithdrawn: "{poster} got back a sequencer’s bond of {bond_coin}",
   LeavingAnnounced: "{poster} stopped posting batches",
   SequencerSet: "The admission of the sequencer {sequencer} changed",
-  EntryQueued: "Entry {number} was queued for layer 2",
-  EntryPriceSet: "The price of entries for layer 2 was set",
-  EntryFeesWithdrawn: "{to} got {amount_coin} of fees for entries",
+  L1QueueEntryAdded: "Entry {number} was queued for layer 2",
+  L1QueueGasPriceSet: "The price of entries for layer 2 was set",
+  L1QueueFeesWithdrawn: "{to} got {amount_coin} of fees for entries",
   Deposited: "{from} paid {amount_asset} into layer 2",
   ItemDeposited: "{from} sent {amount} pieces of an item to layer 2",
   AllowanceDeposited: "{from} allowed {amount} pieces of an item to be minted on layer 2",

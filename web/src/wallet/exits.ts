@@ -1,6 +1,6 @@
 import { getBytes, hexlify } from "ethers";
 import { exitFee, type SponsorAdvances } from "../../../protocol/api/siteNetwork";
-import { PRICE_MARGIN } from "../../../protocol/layer2/entryPrice";
+import { PRICE_MARGIN } from "../../../protocol/layer2/l1QueueFee";
 import { SdkError } from "../../../sdk/errors";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import { askSponsor, askToForce } from "../../../sdk/site/sponsor";

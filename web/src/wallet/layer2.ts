@@ -2,7 +2,7 @@ import { ZeroAddress } from "ethers";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
-import { PRICE_MARGIN } from "../../../protocol/layer2/entryPrice";
+import { PRICE_MARGIN } from "../../../protocol/layer2/l1QueueFee";
 import { SdkError } from "../../../sdk/errors";
 import type { LeafNamed, LedgerHolder, SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";

@@ -6,14 +6,14 @@ import { RelayerError } from "../../../../runtime/errors";
 import type { SignedCertificate } from "../../../../runtime/ports";
 import { PEER_TIMEOUT_MS, peerUrl, type PeerRequest } from "../../../role/peerRequest";
 import type { CertificatePeer } from "../../certifier/certificateCollector";
-import type { EntryPeer } from "../queueReader";
+import type { L1QueuePeer } from "../queueReader";
 import { certificatesPage, entriesPage } from "./nodeMessages";
 
 /** Largest answer that is read, in bytes; full pages are smaller. */
 const MAX_RESPONSE_BYTES = 1_048_576;
 
 /** Another rollup node over HTTP. Only the format of answers is checked here; callers verify the content. */
-export class NodePeer implements CertificatePeer, EntryPeer {
+export class NodePeer implements CertificatePeer, L1QueuePeer {
   /** @param request The default reaches any host: give `peerRequest` for an endpoint of the registry. */
   constructor(
     readonly publicUrl: string,

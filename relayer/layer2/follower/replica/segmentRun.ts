@@ -1,5 +1,5 @@
 import type { BatchContext } from "../../../../protocol/layer2/transition/authority";
-import { decodeEntry, type Entry } from "../../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry, type L1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
 import type { Ledger } from "../../../../protocol/layer2/ledger/ledger";
 import { executeSegment, type SegmentResult } from "../../../../protocol/layer2/batches/segment";
 import type { RulesExecutor } from "../../../../sdk/rules/rulesExecutor";
@@ -22,9 +22,9 @@ export async function runSegment(
   rules: RulesExecutor,
 ): Promise<SegmentRun> {
   const read: Uint8Array[] = [];
-  const entry = (number: bigint): Entry => {
+  const entry = (number: bigint): L1QueueEntry => {
     const bytes = entryAt(number);
-    const decoded = decodeEntry(bytes);
+    const decoded = decodeL1QueueEntry(bytes);
     if (decoded === undefined) throw new RangeError(`entry ${number} is malformed: layer 1 never queues it`);
     read.push(bytes);
     return decoded;

@@ -1,4 +1,4 @@
-import { decodeEntry } from "../../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
 import type { Halt } from "../../../../protocol/layer2/transition/gameClock";
 import type { Clock } from "../../../../runtime/ports";
 import type { BatchHeader, Engine } from "../execution/engine";
@@ -68,7 +68,7 @@ export function headerFor(
   const entries = queue.entries.slice(0, max);
   const left = queue.entries[max];
   const bounds = [time, queue.knownUntil - 1n];
-  if (left !== undefined) bounds.push((decodeEntry(left)?.queuedAt ?? 0n) - 1n);
+  if (left !== undefined) bounds.push((decodeL1QueueEntry(left)?.queuedAt ?? 0n) - 1n);
   const queueTime = bounds.reduce((a, b) => (a < b ? a : b));
   return movesHaltAt(time).then((movesHalt) => ({ number: parent.number + 1n, time, queueTime, movesHalt, entries }));
 }

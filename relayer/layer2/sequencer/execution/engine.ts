@@ -1,7 +1,7 @@
 import type { BatchContext } from "../../../../protocol/layer2/transition/authority";
 import type { PostedSegment } from "../../../../protocol/layer2/batches/batch";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
-import { decodeEntry } from "../../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
 import type { Ledger, LedgerState, Undo } from "../../../../protocol/layer2/ledger/ledger";
 import { METER, meterOf } from "../../../../protocol/layer2/batches/meter";
 import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
@@ -11,7 +11,7 @@ import {
   type SignedTransaction,
   type TransactionDigests,
 } from "../../../../protocol/layer2/transactions/transactions";
-import { applyEntry, applyTransaction } from "../../../../protocol/layer2/transition/transition";
+import { applyL1QueueEntry, applyTransaction } from "../../../../protocol/layer2/transition/transition";
 import type { GasMeter } from "../../../../sdk/rules/rules";
 import { hexlify } from "ethers";
 import { RelayerError } from "../../../../runtime/errors";
@@ -197,7 +197,7 @@ export class Engine {
       if (bytes === undefined) throw new TypeError(`batch ${batch.header.number} has no entry ${batch.queue}`);
       const entry = requireEntry(bytes);
       const draft = new Draft(this.ledger);
-      const result = await this.drive(applyEntry(draft, entry, batch.queue + 1n, batch.context), { used: 0n });
+      const result = await this.drive(applyL1QueueEntry(draft, entry, batch.queue + 1n, batch.context), { used: 0n });
       batch.queue += 1n;
       segment.entries += 1;
       segment.meter += meterOf(entry);
@@ -319,8 +319,8 @@ function newSegment(): OpenSegment {
   return { entries: 0, meter: 0, bytes: SEGMENT_HEAD, parts: [], results: [] };
 }
 
-function requireEntry(bytes: Uint8Array): NonNullable<ReturnType<typeof decodeEntry>> {
-  const entry = decodeEntry(bytes);
+function requireEntry(bytes: Uint8Array): NonNullable<ReturnType<typeof decodeL1QueueEntry>> {
+  const entry = decodeL1QueueEntry(bytes);
   if (entry === undefined) throw new TypeError("malformed queue entry");
   return entry;
 }

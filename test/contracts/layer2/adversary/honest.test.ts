@@ -170,13 +170,13 @@ describe("an honest sequencer", () => {
       "SiblingsLeft",
       (proof) => witness(proof, { siblings: [...proof.witness.siblings, ethers.ZeroHash] }),
     ],
-    "no entries": ["EntryMissing", (proof) => witness(proof, { entries: [] })],
+    "no entries": ["L1QueueEntryMissing", (proof) => witness(proof, { entries: [] })],
     "an entry of its own": [
-      "WrongEntry",
+      "L1QueueEntryMismatch",
       (proof) => witness(proof, { entries: proof.witness.entries.map((each) => `${each}00`) }),
     ],
     "the entries of another place": [
-      "WrongEntry",
+      "L1QueueEntryMismatch",
       (proof, layer2) => witness(proof, { entries: [ethers.hexlify(layer2.entries[0] as Uint8Array)] }),
     ],
     "another state before": [

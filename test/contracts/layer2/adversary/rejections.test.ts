@@ -12,7 +12,7 @@ describe("a sequencer whose batch layer 1 does not take", () => {
     const entry = await layer2.deposit(ALICE.number, 5n);
     await time.increase(HOUR);
     const skipping = await draft([body()]);
-    const { queuedAt } = await rollup.entryOf(entry);
+    const { queuedAt } = await rollup.l1QueueEntryOf(entry);
     await expect(rollup.connect(sequencer).postBatch(layer2.claimOf(skipping), encodeSegments(skipping.segments)))
       .to.be.revertedWithCustomError(rollup, "QueueSkipped")
       .withArgs(entry, queuedAt);

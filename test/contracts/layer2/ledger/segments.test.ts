@@ -79,6 +79,6 @@ describe("the end of a segment, in Solidity and in TypeScript", () => {
       await expect(execute()).to.be.revertedWithCustomError(verifier, "LeafMissing").withArgs(NEXT);
     }
     const { verifier, execute } = await verify(scene, Uint8Array.of(1));
-    await expect(execute()).to.be.revertedWithCustomError(verifier, "EntryMissing").withArgs(scene.ledger.queue);
+    await expect(execute()).to.be.revertedWithCustomError(verifier, "L1QueueEntryMissing").withArgs(scene.ledger.queue);
   });
 });

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { forcedBytes } from "../../../../protocol/layer2/transactions/entries";
+import { forcedBytes } from "../../../../protocol/layer2/transactions/l1QueueEntries";
 import { encodeTransaction, placedAt } from "../../../../protocol/layer2/transactions/transactions";
 import { RESULT } from "../../../../protocol/layer2/transition/result";
 import { TIME } from "../../../support/layer2/ledger";

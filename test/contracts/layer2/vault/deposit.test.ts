@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress, getBytes, hexlify, toBeHex } from "ethers";
-import { encodeEntry } from "../../../../protocol/layer2/transactions/entries";
+import { encodeL1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
 import { deploy } from "../../../support/contracts/crosschain";
 import type { GameAssets, HostileERC20Mock } from "../../../../typechain-types";
 import { RAKE_BPS } from "../../../support/contracts/gamesFixture";
@@ -192,7 +192,7 @@ describe("RollupVault: deposits", () => {
         [GOLD_ASSET, price],
         [SILVER_ASSET, price],
       ] as const) {
-        const entry = encodeEntry({
+        const entry = encodeL1QueueEntry({
           kind: "Deposit",
           queuedAt: 0n,
           to: getBytes(alice.address),
@@ -205,7 +205,7 @@ describe("RollupVault: deposits", () => {
         await expect(sent)
           .to.emit(bank, "Deposited")
           .withArgs(number, await payer.getAddress(), alice.address, asset, 500);
-        const queued = (await rollup.queryFilter(rollup.filters.EntryQueued(number)))[0];
+        const queued = (await rollup.queryFilter(rollup.filters.L1QueueEntryAdded(number)))[0];
         expect("0x" + queued!.args.entry.slice(18)).to.equal(hexlify(entry.subarray(8)));
         await expect(sent).to.changeEtherBalances([bank, rollup], [value - price, price]);
         expect(await bank.heldOf(asset)).to.equal(500);
@@ -271,12 +271,12 @@ describe("RollupVault: deposits", () => {
         ["Allow", "depositAllowance", "AllowanceDeposited", sword],
       ] as const) {
         const to = getBytes(alice.address);
-        const entry = encodeEntry({ kind, queuedAt: 0n, to, account: 3, id, amount: 1n });
+        const entry = encodeL1QueueEntry({ kind, queuedAt: 0n, to, account: 3, id, amount: 1n });
         const number = (await rollup.head()).queueLength;
         await expect(bank.connect(payer)[name](id, 1, alice.address, 3, { value: price }))
           .to.emit(bank, event)
           .withArgs(number, from, alice.address, id, 1);
-        const queued = (await rollup.queryFilter(rollup.filters.EntryQueued(number)))[0];
+        const queued = (await rollup.queryFilter(rollup.filters.L1QueueEntryAdded(number)))[0];
         expect("0x" + queued!.args.entry.slice(18)).to.equal(hexlify(entry.subarray(8)));
         expect(await assets.balanceOf(bank, id)).to.equal(1);
         expect(await bank.heldItemsOf(id)).to.equal(1);
@@ -383,7 +383,7 @@ describe("RollupVault: deposits", () => {
       const { bank, rollup, games, payer, price } = await load(deployed);
       const { rules } = await games.registry.gameOf(GAME);
       const gameId = GAME;
-      const entry = encodeEntry({
+      const entry = encodeL1QueueEntry({
         kind: "ListGame",
         queuedAt: 0n,
         gameId,
@@ -395,7 +395,7 @@ describe("RollupVault: deposits", () => {
       await expect(bank.connect(payer).listGame(GAME, SILVER_ASSET, { value: price }))
         .to.emit(bank, "GameListed")
         .withArgs(0, GAME, SILVER_ASSET);
-      const queued = (await rollup.queryFilter(rollup.filters.EntryQueued(0)))[0];
+      const queued = (await rollup.queryFilter(rollup.filters.L1QueueEntryAdded(0)))[0];
       expect("0x" + queued!.args.entry.slice(18)).to.equal(hexlify(entry.subarray(8)));
     });
   });

@@ -221,7 +221,7 @@ describe("RollupVault: refunds", () => {
     const { bank, entries } = await load(waitingForEver);
     for (const number of [0, 1]) {
       await expect(bank.refund(number, entries[number]!))
-        .to.be.revertedWithCustomError(bank, "EntryConsumed")
+        .to.be.revertedWithCustomError(bank, "L1QueueEntryConsumed")
         .withArgs(number);
     }
   });
@@ -235,7 +235,7 @@ describe("RollupVault: refunds", () => {
       [7, entries[2]!],
       [2, "0x"],
     ] as const) {
-      await expect(bank.refund(number, entry)).to.be.revertedWithCustomError(rollup, "WrongEntry");
+      await expect(bank.refund(number, entry)).to.be.revertedWithCustomError(rollup, "L1QueueEntryMismatch");
     }
   });
 
@@ -253,7 +253,7 @@ describe("RollupVault: refunds", () => {
     for (const number of [2, 3, 4]) {
       await bank.refund(number, entries[number]!);
       await expect(bank.refund(number, entries[number]!))
-        .to.be.revertedWithCustomError(bank, "EntryRefunded")
+        .to.be.revertedWithCustomError(bank, "L1QueueEntryRefunded")
         .withArgs(number);
       expect(await bank.isRefunded(number)).to.equal(true);
     }

@@ -403,7 +403,7 @@ class Run {
     }
     let queueHash = EMPTY_QUEUE_HASH;
     for (const [number, { queuedAt, bytes }] of model.entries.entries()) {
-      const entry = await rollup.entryOf(number);
+      const entry = await rollup.l1QueueEntryOf(number);
       queueHash = nextQueueHash(queueHash, getBytes(bytes));
       expect([...entry]).to.deep.equal([queueHash, queuedAt]);
     }

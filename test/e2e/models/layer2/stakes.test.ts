@@ -2,7 +2,7 @@ import { expect } from "chai";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { RUNNING, type LeafOf, type SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
-import { decodeEntry, encodeEntry, forcedBytes, type Entry } from "../../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry, encodeL1QueueEntry, forcedBytes, type L1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
 import { leafContextOf } from "../../../../protocol/layer2/transactions/leafContext";
 import { signingOf } from "../../../../protocol/layer2/transactions/signing";
 import {
@@ -15,7 +15,7 @@ import {
 import { same, type BatchContext } from "../../../../protocol/layer2/transition/authority";
 import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
 import type { Asking, RulesResult, RulesCall } from "../../../../protocol/layer2/transition/rulesCall";
-import { applyEntry, applyTransaction } from "../../../../protocol/layer2/transition/transition";
+import { applyL1QueueEntry, applyTransaction } from "../../../../protocol/layer2/transition/transition";
 import { MAX_EXTENSIONS } from "../../../../protocol/layer2/transition/turns";
 import { Timeouts } from "../../../../relayer/layer2/sequencer/execution/timeouts";
 import { rejected } from "../../../../relayer/layer2/sequencer/intake/rejections";
@@ -81,7 +81,7 @@ class World {
   now = TIME;
   /** Context of the latest batch. */
   batch: BatchContext = contextOf({ crypto });
-  readonly queue: Entry[] = [];
+  readonly queue: L1QueueEntry[] = [];
   /** Every signature that anyone has made. */
   readonly signatures: SignedTransaction[] = [];
   /** Openings of the player's own tables that have started. */
@@ -134,7 +134,7 @@ class World {
   }
 
   force(body: Uint8Array, sender = STRANGER): void {
-    this.queue.push(decodeEntry(encodeEntry({ kind: "Forced", queuedAt: this.now, sender, body })) as Entry);
+    this.queue.push(decodeL1QueueEntry(encodeL1QueueEntry({ kind: "Forced", queuedAt: this.now, sender, body })) as L1QueueEntry);
   }
 
   /** Opens a batch that will consume the first `entries` of the queue. */
@@ -144,7 +144,7 @@ class World {
 
   consume(): void {
     for (const entry of this.queue.splice(0, Number(this.batch.queueTo - this.consumed))) {
-      this.drive(applyEntry(this.ledger, entry, ++this.consumed, this.batch));
+      this.drive(applyL1QueueEntry(this.ledger, entry, ++this.consumed, this.batch));
     }
   }
 

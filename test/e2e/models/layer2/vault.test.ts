@@ -2,7 +2,7 @@ import { time, setBalance } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { Wallet, getAddress, hexlify, parseEther } from "ethers";
-import { decodeEntry, type Entry } from "../../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry, type L1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
 import {
   NO_ADDRESS,
   encodeLeaf,
@@ -194,7 +194,7 @@ class Run {
     const from = Number(this.bankOf.ledger.queue);
     this.layer2.entries.slice(from).forEach((bytes, i) => {
       if (this.refunded.has(from + i)) return;
-      const entry = decodeEntry(bytes) as Entry;
+      const entry = decodeL1QueueEntry(bytes) as L1QueueEntry;
       if (entry.kind === "Deposit") sums.add(Sums.asset(entry.asset), entry.amount);
       if (entry.kind === "ItemDeposit" || entry.kind === "Allow") sums.add(Sums.item(entry.id), entry.amount);
     });

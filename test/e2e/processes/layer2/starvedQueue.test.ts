@@ -43,7 +43,7 @@ describe("a sequencer that starves the forced queue", function () {
     // Alice uses layer 1.
     const leave = encodeTransaction(withdraw(leafOf.balance(ALICE), FORCED, player(ALICE).address));
     const entry = await layer2.force(await onLayer1(layer1, ALICE), leave);
-    const { queuedAt } = await rollup.entryOf(entry);
+    const { queuedAt } = await rollup.l1QueueEntryOf(entry);
 
     // Its key posts once more without her entry, as long as the contract allows it, and keeps the head young.
     await layer1.pass(HOUR - 10n * MINUTE);

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
-import type { Entry } from "../../../../protocol/layer2/transactions/entries";
+import type { L1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
 import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
 import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import { TIME, crypto, player, run, segmentOf, sign } from "../../../support/layer2/ledger";
@@ -8,7 +8,7 @@ import { TIME, crypto, player, run, segmentOf, sign } from "../../../support/lay
 const alice = player(0);
 const bob = player(1);
 
-const depositFor = (to: Uint8Array, amount: bigint, asset = 0, balance = 0): Entry => {
+const depositFor = (to: Uint8Array, amount: bigint, asset = 0, balance = 0): L1QueueEntry => {
   return { kind: "Deposit", queuedAt: TIME - 100n, to, balance, asset, amount };
 };
 

@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { concat, getBytes, hexlify, zeroPadValue, toBeHex } from "ethers";
-import { encodeEntry } from "../../../../protocol/layer2/transactions/entries";
+import { encodeL1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
 import { RelayerError } from "../../../../runtime/errors";
 import type { BlockBody, BlockCall, ChainLog, VerifiedBlock } from "../../../../runtime/ports";
 import { QueueReader } from "../../../../relayer/layer2/follower/queueReader";
 import { ROLLUP } from "../../../../protocol/abi/rollup";
 import { Store } from "../../../../relayer/store/store";
-import { EntryQueue__factory, RollupVault__factory } from "../../../../typechain-types";
+import { L1Queue__factory, RollupVault__factory } from "../../../../typechain-types";
 import { EMPTY_QUEUE_HASH, nextQueueHash } from "../../../../protocol/layer2/batches/queueHash";
 
 const TARGET = { chainId: 31_337n, rollup: `0x${"11".repeat(20)}` };
@@ -16,12 +16,12 @@ const FORCER = `0x${"f0".repeat(20)}`;
 const { signal } = new AbortController();
 
 function logOf(number: bigint, data: string, logIndex: number): ChainLog {
-  const topics = [ROLLUP.getEvent("EntryQueued")!.topicHash, zeroPadValue(toBeHex(number), 32)];
+  const topics = [ROLLUP.getEvent("L1QueueEntryAdded")!.topicHash, zeroPadValue(toBeHex(number), 32)];
   const place = { blockNumber: 5n, blockHash: `0x${"33".repeat(32)}`, transactionHash: `0x${"44".repeat(32)}` };
   return { address: TARGET.rollup, topics, data, logIndex, ...place };
 }
 
-const emitted = (entry: string): string => ROLLUP.dynamic.encodeEventLog("EntryQueued", [0n, entry]).data;
+const emitted = (entry: string): string => ROLLUP.dynamic.encodeEventLog("L1QueueEntryAdded", [0n, entry]).data;
 
 describe("queue reader", () => {
   let store: Store;
@@ -79,7 +79,7 @@ describe("queue reader", () => {
       startBlock: 1n,
     });
   const forcing = (transaction: string): BlockCall => {
-    const input = EntryQueue__factory.createInterface().encodeFunctionData("force", [transaction]);
+    const input = L1Queue__factory.createInterface().encodeFunctionData("force", [transaction]);
     return { hash: `0x${"44".repeat(32)}`, from: FORCER, to: TARGET.rollup, input, blobHashes: [] };
   };
   const FORCED = concat([toBeHex(5, 8), toBeHex(3, 1), FORCER, "0xabcd"]);
@@ -105,15 +105,15 @@ describe("queue reader", () => {
     for (const [data, entry] of [
       [
         vault.encodeFunctionData("deposit", [7, 2n ** 127n, FORCER, 9]),
-        encodeEntry({ kind: "Deposit", ...place, asset: 7, amount: 2n ** 127n, balance: 9 }),
+        encodeL1QueueEntry({ kind: "Deposit", ...place, asset: 7, amount: 2n ** 127n, balance: 9 }),
       ],
       [
         vault.encodeFunctionData("depositItems", [2n ** 255n, 3, FORCER, 9]),
-        encodeEntry({ kind: "ItemDeposit", ...place, id: 2n ** 255n, amount: 3n, account: 9 }),
+        encodeL1QueueEntry({ kind: "ItemDeposit", ...place, id: 2n ** 255n, amount: 3n, account: 9 }),
       ],
       [
         concat([vault.encodeFunctionData("closeGame", [2n ** 255n, 9]), vault.encodeFunctionData("closeGame", [4, 9])]),
-        encodeEntry({ kind: "CloseGame", queuedAt: 5n, gameId: 4n, game: 9 }),
+        encodeL1QueueEntry({ kind: "CloseGame", queuedAt: 5n, gameId: 4n, game: 9 }),
       ],
     ] as const) {
       await store.rollup.dropEntry(TARGET, 0n);

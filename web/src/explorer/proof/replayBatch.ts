@@ -7,7 +7,7 @@ import { same } from "../../../../protocol/layer2/transition/authority";
 import { DATA_MODE, batchHash, type Batch } from "../../../../protocol/layer2/batches/batch";
 import { BatchReplay } from "../../../../protocol/layer2/batches/batchReplay";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
-import { decodeEntry, type Entry } from "../../../../protocol/layer2/transactions/entries";
+import { decodeL1QueueEntry, type L1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
 import { NO_HALT, type Halt } from "../../../../protocol/layer2/transition/gameClock";
 import type { Witness } from "../../../../protocol/layer2/ledger/ledger";
 import { nextQueueHash } from "../../../../protocol/layer2/batches/queueHash";
@@ -169,7 +169,7 @@ function batchOf({ state, mode, ...json }: Replay["batch"]): Batch {
   };
 }
 
-async function entriesOf(hints: Replay, parent: Batch, batch: Batch, wordAt: WordAt): Promise<Entry[]> {
+async function entriesOf(hints: Replay, parent: Batch, batch: Batch, wordAt: WordAt): Promise<L1QueueEntry[]> {
   const hashAfter = async ({ state: { queue } }: Batch): Promise<string> =>
     `0x${wordToHex(queue === 0n ? 0n : await wordAt(mappingSlot(ROLLUP_SLOT._entries, queue - 1n))).slice(-54)}`;
   const entries = hints.entries.map(hexToBytes);
@@ -179,7 +179,7 @@ async function entriesOf(hints: Replay, parent: Batch, batch: Batch, wordAt: Wor
     "inputs",
     t("The deposits and forced transactions are not those of the queue."),
   );
-  return entries.map((entry) => decodeEntry(entry) as Entry);
+  return entries.map((entry) => decodeL1QueueEntry(entry) as L1QueueEntry);
 }
 
 /** Twin of `Rollup.movesHaltAt`. */
@@ -196,7 +196,7 @@ async function haltAt(time: bigint, wordAt: WordAt): Promise<Halt> {
 /** Proves the code of all games before the execution, which may take longer than nodes keep a state. */
 async function rulesOf(
   chain: ProvenChain,
-  inputs: readonly (Entry | ReturnType<typeof decodeLeaf>)[],
+  inputs: readonly (L1QueueEntry | ReturnType<typeof decodeLeaf>)[],
 ): Promise<RulesBookExecutor> {
   const codes = new Map<string, string>();
   for (const address of new Set(

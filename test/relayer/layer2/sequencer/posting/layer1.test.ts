@@ -248,7 +248,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     const { layer1, signal, fixture, rollup } = await begin();
     const layer2 = new Layer2(fixture);
     const { batch: first } = fixture.first!;
-    const logs = await rollup.queryFilter(rollup.filters.EntryQueued());
+    const logs = await rollup.queryFilter(rollup.filters.L1QueueEntryAdded());
     for (const { args } of logs) layer2.entries.push(Uint8Array.from(Buffer.from(args[1].slice(2), "hex")));
     const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 2)]), 0));
     const hash = (await layer1.head(signal)).hash;

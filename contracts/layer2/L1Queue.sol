@@ -9,19 +9,19 @@ import {Head, IRollup, WorkRates} from "./IRollup.sol";
 import {LedgerMeter} from "./libraries/LedgerMeter.sol";
 import {LedgerQueue} from "./libraries/LedgerQueue.sol";
 import {LedgerTransaction} from "./libraries/LedgerTransaction.sol";
-import {QueuedEntry, nextQueueHash} from "./types/Batch.sol";
+import {StoredL1QueueEntry, nextQueueHash} from "./types/Batch.sol";
 
 /// @title L1 queue
 /// @notice Queues deposits from the vault and forced transactions from anyone, which batches must consume in order.
 /// @dev Entries are budgeted half of the batch rate limit. A backlog beyond that raises their price, and does not count
 /// toward the waiting time that opens posting.
-abstract contract EntryQueue is IRollup, AccessManaged {
+abstract contract L1Queue is IRollup, AccessManaged {
     /// @notice Maximum length of a forced transaction; every valid one is shorter.
     uint256 public constant MAX_FORCED_BYTES = 512;
-    /// @notice Maximum `entryPrice`, so that no role can make the L1 queue unaffordable.
-    uint256 public constant MAX_ENTRY_PRICE = 1 gwei;
+    /// @notice Maximum `l1QueueGasPrice`, so that no role can make the L1 queue unaffordable.
+    uint256 public constant MAX_L1_QUEUE_GAS_PRICE = 1 gwei;
     /// @notice Price in wei per metered gas once the backlog reaches 11 minutes.
-    uint256 public constant PEAK_ENTRY_PRICE = 10 gwei;
+    uint256 public constant PEAK_L1_QUEUE_GAS_PRICE = 10 gwei;
     /// @notice Maximum number of overdue entries that one batch is required to consume.
     uint256 public constant MAX_FORCED = 128;
     /// @dev Receives burned bonds and prices.
@@ -45,8 +45,8 @@ abstract contract EntryQueue is IRollup, AccessManaged {
     /// @inheritdoc IRollup
     uint64 public queueUntil;
     /// @inheritdoc IRollup
-    uint256 public entryPrice;
-    mapping(uint256 number => QueuedEntry) private _entries;
+    uint256 public l1QueueGasPrice;
+    mapping(uint256 number => StoredL1QueueEntry) private _entries;
     /// @inheritdoc IRollup
     mapping(uint256 number => uint256) public delayOf;
 
@@ -59,7 +59,7 @@ abstract contract EntryQueue is IRollup, AccessManaged {
 
     /// @inheritdoc IRollup
     function force(bytes calldata transaction) external payable returns (uint64 number) {
-        if (transaction.length > MAX_FORCED_BYTES) revert EntryTooLong(transaction.length, MAX_FORCED_BYTES);
+        if (transaction.length > MAX_FORCED_BYTES) revert ForcedTransactionTooLong(transaction.length, MAX_FORCED_BYTES);
         uint256 kind = _kindOf(transaction);
         bytes memory entry = abi.encodePacked(
             uint64(block.timestamp),
@@ -77,10 +77,10 @@ abstract contract EntryQueue is IRollup, AccessManaged {
     }
 
     /// @inheritdoc IRollup
-    function setEntryPrice(uint256 weiPerGas) external restricted {
-        if (weiPerGas > MAX_ENTRY_PRICE) revert EntryPriceTooHigh(weiPerGas, MAX_ENTRY_PRICE);
-        entryPrice = weiPerGas;
-        emit EntryPriceSet(weiPerGas);
+    function setL1QueueGasPrice(uint256 weiPerGas) external restricted {
+        if (weiPerGas > MAX_L1_QUEUE_GAS_PRICE) revert L1QueueGasPriceTooHigh(weiPerGas, MAX_L1_QUEUE_GAS_PRICE);
+        l1QueueGasPrice = weiPerGas;
+        emit L1QueueGasPriceSet(weiPerGas);
     }
 
     /// @inheritdoc IRollup
@@ -92,7 +92,7 @@ abstract contract EntryQueue is IRollup, AccessManaged {
     }
 
     /// @inheritdoc IRollup
-    function entryOf(uint64 number) external view returns (QueuedEntry memory) {
+    function l1QueueEntryOf(uint64 number) external view returns (StoredL1QueueEntry memory) {
         return _entries[number];
     }
 
@@ -115,7 +115,7 @@ abstract contract EntryQueue is IRollup, AccessManaged {
         for (uint256 i = 0; i < entries.length; ++i) {
             bytes27 given = _queueHashWith(first + i, keccak256(entries[i]));
             bytes27 expected = _entries[first + i].queueHash;
-            if (given != expected) revert WrongEntry(first + i, given, expected);
+            if (given != expected) revert L1QueueEntryMismatch(first + i, given, expected);
         }
     }
 
@@ -131,7 +131,7 @@ abstract contract EntryQueue is IRollup, AccessManaged {
     /// @dev Wei per unit of the meter.
     function _priceAt(uint256 backlog) private view returns (uint256) {
         uint256 risen = Math.min(Math.saturatingSub(backlog, FREE_BACKLOG_MICROS), RISING_MICROS);
-        return entryPrice + ((PEAK_ENTRY_PRICE - entryPrice) * risen) / RISING_MICROS;
+        return l1QueueGasPrice + ((PEAK_L1_QUEUE_GAS_PRICE - l1QueueGasPrice) * risen) / RISING_MICROS;
     }
 
     function _kindOf(bytes calldata transaction) private pure returns (uint256) {
@@ -145,17 +145,17 @@ abstract contract EntryQueue is IRollup, AccessManaged {
         if (_head.number == 0 && _head.queueLength == 0) revert RollupNotLaunched();
         uint256 backlog = _backlog();
         uint256 price = meter * _priceAt(backlog);
-        if (msg.value < price) revert WrongEntryFee(msg.value, price);
+        if (msg.value < price) revert InsufficientL1QueueFee(msg.value, price);
 
         // Effect
         number = _head.queueLength++;
-        _entries[number] = QueuedEntry(_queueHashWith(number, keccak256(entry)), uint40(block.timestamp));
+        _entries[number] = StoredL1QueueEntry(_queueHashWith(number, keccak256(entry)), uint40(block.timestamp));
         if (backlog > FREE_BACKLOG_MICROS) delayOf[number] = backlog / MICROS;
         queueUntil = uint64(block.timestamp * MICROS + backlog + _ENTRY_MICROS + calls * _CALL_MICROS);
-        emit EntryQueued(number, entry);
+        emit L1QueueEntryAdded(number, entry);
 
         // Interaction: burn the surcharge, so that the fee recipient cannot flood the queue and recover its cost.
-        uint256 burned = price - meter * entryPrice;
+        uint256 burned = price - meter * l1QueueGasPrice;
         if (burned != 0) Address.sendValue(payable(BURNED), burned);
         if (msg.value != price) Address.sendValue(payable(msg.sender), msg.value - price);
     }

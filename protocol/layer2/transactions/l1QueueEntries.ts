@@ -34,7 +34,7 @@ export interface ForcedEntry {
   readonly contextHash?: Uint8Array;
 }
 
-export type Entry = { [Kind in PlainKind]: PlainEntryOf<Kind> }[PlainKind] | ForcedEntry;
+export type L1QueueEntry = { [Kind in PlainKind]: PlainEntryOf<Kind> }[PlainKind] | ForcedEntry;
 
 const FORCED_KIND = 3;
 const NONCE_BYTES = 8;
@@ -44,7 +44,7 @@ const KINDS = new Map<number, PlainKind>(
 );
 
 /** Decodes a queue entry; undefined for bytes that layer 1 never queues. */
-export function decodeEntry(bytes: Uint8Array): Entry | undefined {
+export function decodeL1QueueEntry(bytes: Uint8Array): L1QueueEntry | undefined {
   const reader = new WireReader(bytes);
   const head = reader.readAll({ queuedAt: "u64", kind: "u8" });
   if (head === undefined) return undefined;
@@ -53,7 +53,7 @@ export function decodeEntry(bytes: Uint8Array): Entry | undefined {
   const kind = KINDS.get(head.kind);
   const values = kind === undefined ? undefined : reader.readAll(ENTRIES[kind].fields as Fields);
   if (values === undefined || reader.left !== 0) return undefined;
-  return { kind, queuedAt, ...values } as unknown as Entry;
+  return { kind, queuedAt, ...values } as unknown as L1QueueEntry;
 }
 
 function readForced(reader: WireReader, queuedAt: bigint): ForcedEntry | undefined {
@@ -86,9 +86,9 @@ export function forcedBytes(transaction: Transaction, lastNonce?: bigint, contex
 }
 
 /** Encodes an entry as layer 1 does; a forced one contains a signed transaction, or the result of {@link forcedBytes}. */
-export function encodeEntry(
+export function encodeL1QueueEntry(
   entry:
-    | Exclude<Entry, ForcedEntry>
+    | Exclude<L1QueueEntry, ForcedEntry>
     | (Omit<ForcedEntry, "transaction" | "signature" | "lastNonce" | "contextHash"> & { readonly body: Uint8Array }),
 ): Uint8Array {
   const writer = new WireWriter().write("u64", entry.queuedAt);
