@@ -60,7 +60,7 @@ struct FraudProof {
     bytes32 salt;
 }
 
-/// @notice Parameters of the batch rate limit: how much time each part of a batch is charged. See `Work`.
+/// @notice Parameters of the batch rate limit: how much time each part of a batch is charged. See `RateLimitState`.
 /// @dev Every rate is greater than zero.
 /// @param batchMicros Microseconds charged per batch.
 /// @param blobMicros Microseconds charged per blob.
@@ -84,7 +84,7 @@ struct WorkRates {
 /// @param busyUntil Time up to which execution work has been charged, in Unix microseconds. It never decreases.
 /// @param grownUntil Time up to which state growth has been charged, in Unix milliseconds. A rollback resets it.
 /// @param postingGwei A lower bound on the total transaction fees that posters have paid for batches, in gwei.
-struct Work {
+struct RateLimitState {
     uint64 gas;
     uint32 nextLeaf;
     uint56 busyUntil;
@@ -213,10 +213,10 @@ interface IRollup is IPayouts {
     error SegmentsOutOfRange(uint256 segments, uint256 max);
     /// @notice The batch exceeds the rate limit on execution work. Post it later, or post a smaller batch. Both
     /// arguments are in Unix microseconds.
-    error TooMuchWork(uint256 busyUntil, uint256 max);
+    error BatchRateLimitExceeded(uint256 busyUntil, uint256 max);
     /// @notice The batch exceeds the rate limit on new state leaves. Post it later, or post a smaller batch. Both
     /// arguments are in Unix milliseconds.
-    error TooManyLeaves(uint256 grownUntil, uint256 max);
+    error LeafRateLimitExceeded(uint256 grownUntil, uint256 max);
     /// @notice The claimed `gas` or `nextLeaf` counter is lower than that of the latest batch.
     error CounterFalls(uint256 claimed, uint256 min);
     /// @notice The constructor was given a `WorkRates` value of zero.
@@ -255,7 +255,7 @@ interface IRollup is IPayouts {
     /// @notice Posts the next batch, with its segments in calldata. The caller must be a bonded EOA. Sequencers can
     /// post at any time, and other accounts once posting is open (see `OPEN_SECONDS`).
     /// @dev Reverts with `NotOnTheLatest` unless the batch extends the latest one, with `QueueSkipped` if it omits a
-    /// required L1 queue entry, and with `TooMuchWork` or `TooManyLeaves` if it exceeds the batch rate limit.
+    /// required L1 queue entry, and with `BatchRateLimitExceeded` or `LeafRateLimitExceeded` if it exceeds the batch rate limit.
     /// @param segments The concatenated segments. Each is a `uint16` length and a body. Every segment except the last
     /// is followed by the 32-byte hash of the state after it.
     function postBatch(BatchClaim calldata claim, bytes calldata segments) external returns (bytes32 batchHash);
@@ -357,7 +357,7 @@ interface IRollup is IPayouts {
     function head() external view returns (Head memory);
 
     /// @notice Returns the state of the batch rate limit after the latest batch.
-    function work() external view returns (Work memory);
+    function rateLimitState() external view returns (RateLimitState memory);
 
     /// @notice Returns the parameters of the batch rate limit, which are fixed at deployment.
     function workRates() external view returns (WorkRates memory);

@@ -53,7 +53,7 @@ abstract contract L1Queue is IRollup, AccessManaged {
     constructor(WorkRates memory rates) {
         uint256 batch = uint256(rates.batchMicros) + rates.blobMicros;
         _ENTRY_MICROS = SPARE_MICROS + 2 * (rates.segmentMicros + batch / MAX_FORCED);
-        // `WorkClock` refuses a rate of zero.
+        // `BatchRateLimiter` refuses a rate of zero.
         _CALL_MICROS = (2 * GameCall.MAX_GAS) / Math.max(rates.gasPerMicro, 1);
     }
 

@@ -11,7 +11,7 @@ import {IBatchData} from "./IBatchData.sol";
 import {FraudProof, Head, IRollup, RollupParams} from "./IRollup.sol";
 import {PosterBonds} from "./PosterBonds.sol";
 import {IRollupVerifier} from "./IRollupVerifier.sol";
-import {WorkClock} from "./WorkClock.sol";
+import {BatchRateLimiter} from "./BatchRateLimiter.sol";
 import {BatchCertificate} from "./libraries/BatchCertificate.sol";
 import {BatchContext} from "./libraries/LedgerAuthority.sol";
 import {Halt, MovesHalts} from "./libraries/MovesHalts.sol";
@@ -20,7 +20,7 @@ import {LedgerState} from "./types/Ledger.sol";
 
 /// @title Rollup
 /// @notice Accepts layer 2 batches, verifies fraud proofs and tracks finality. See `IRollup` and `DESIGN.md`.
-contract Rollup is IRollup, L1Queue, PosterBonds, WorkClock, EIP712 {
+contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
     using MovesHalts for Halt[];
 
     /// @notice Maximum seconds by which a batch's timestamp can lag behind its block's.
@@ -65,7 +65,7 @@ contract Rollup is IRollup, L1Queue, PosterBonds, WorkClock, EIP712 {
         AccessManaged(authority)
         L1Queue(params.rates)
         PosterBonds(params.bond, params.challengeSeconds)
-        WorkClock(params.rates, params.challengeSeconds)
+        BatchRateLimiter(params.rates, params.challengeSeconds)
         EIP712("COS GameNet", "1")
     {
         if (params.openSeconds == 0) revert WindowTooShort(0, 1);

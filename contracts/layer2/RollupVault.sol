@@ -517,7 +517,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     function _repay(uint256 reserved) private {
         Repayment storage repayment = postingRepayment;
         uint256 reserve = repayment.reserve + reserved;
-        uint256 amount = Math.min(reserve, uint256(ROLLUP.work().postingGwei) * 1 gwei - repayment.repaid);
+        uint256 amount = Math.min(reserve, uint256(ROLLUP.rateLimitState().postingGwei) * 1 gwei - repayment.repaid);
         // No overflow: all BNB together is far below 2^128 wei.
         (repayment.reserve, repayment.repaid) = (uint128(reserve - amount), uint128(repayment.repaid + amount));
         emit PostingRepaid(repayment.receiver, amount);

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import * as z from "zod";
-import type { WorkRates } from "../../protocol/layer2/batches/workClock";
+import type { WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
 import { DeploymentError } from "../deploymentError";
 
 const RESULTS = resolve(__dirname, "../../tools/bench/results/layer2.json");

@@ -3,7 +3,7 @@ import { throwInvalid } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 import { readAccount, type AccountRules } from "./accounts";
 import { DAY, MINUTE } from "./time";
-import { WORK_RATES, type WorkRates } from "../../protocol/layer2/batches/workClock";
+import { WORK_RATES, type WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
 
 /** Layer 2, on the home chain, where what it holds comes from. */
 export interface RollupParameters {

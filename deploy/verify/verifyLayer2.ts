@@ -4,7 +4,7 @@ import type { ContractTypes } from "../contracts";
 import type { Deployment } from "../deployment";
 import { eventsSince } from "../eventLogs";
 import { finding, withoutLogs, type Finding } from "../finding";
-import type { WorkRates } from "../../protocol/layer2/batches/workClock";
+import type { WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
 
 /** Layer 2: what its contracts were made with, and what they were told. */
 export async function verifyLayer2(

@@ -48,8 +48,8 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "error SignaturesLength(uint256 length, uint256 expected)",
   "error SignerBitOutOfRange(uint256 signers, uint256 setSize)",
   "error StringTooLong(string str)",
-  "error TooManyLeaves(uint256 grownUntil, uint256 max)",
-  "error TooMuchWork(uint256 busyUntil, uint256 max)",
+  "error LeafRateLimitExceeded(uint256 grownUntil, uint256 max)",
+  "error BatchRateLimitExceeded(uint256 busyUntil, uint256 max)",
   "error VaultIsSet(address vault)",
   "error WindowTooShort(uint256 seconds_, uint256 min)",
   "error WrongBond(uint256 value, uint256 required)",
@@ -135,7 +135,7 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function withdraw(address token, address to) returns (uint256 amount)",
   "function withdrawBond(address to)",
   "function withdrawL1QueueFees(address to)",
-  "function work() view returns ((uint64 gas, uint32 nextLeaf, uint56 busyUntil, uint48 grownUntil, uint56 postingGwei))",
+  "function rateLimitState() view returns ((uint64 gas, uint32 nextLeaf, uint56 busyUntil, uint48 grownUntil, uint56 postingGwei))",
   "function workRates() view returns ((uint32 batchMicros, uint32 blobMicros, uint32 segmentMicros, uint32 gasPerMicro, uint32 leafMillis))",
 ]);
 
@@ -196,7 +196,7 @@ export interface RollupAbi {
     withdraw: { args: readonly [token: string, to: string]; outputs: readonly [amount: Integer] };
     withdrawBond: { args: readonly [to: string]; outputs: readonly [] };
     withdrawL1QueueFees: { args: readonly [to: string]; outputs: readonly [] };
-    work: { args: readonly []; outputs: readonly [{ gas: Integer; nextLeaf: Integer; busyUntil: Integer; grownUntil: Integer; postingGwei: Integer }] };
+    rateLimitState: { args: readonly []; outputs: readonly [{ gas: Integer; nextLeaf: Integer; busyUntil: Integer; grownUntil: Integer; postingGwei: Integer }] };
     workRates: { args: readonly []; outputs: readonly [{ batchMicros: Integer; blobMicros: Integer; segmentMicros: Integer; gasPerMicro: Integer; leafMillis: Integer }] };
   };
   events: {
@@ -265,8 +265,8 @@ export interface RollupAbi {
     SignaturesLength: readonly [length: Integer, expected: Integer];
     SignerBitOutOfRange: readonly [signers: Integer, setSize: Integer];
     StringTooLong: readonly [str: string];
-    TooManyLeaves: readonly [grownUntil: Integer, max: Integer];
-    TooMuchWork: readonly [busyUntil: Integer, max: Integer];
+    LeafRateLimitExceeded: readonly [grownUntil: Integer, max: Integer];
+    BatchRateLimitExceeded: readonly [busyUntil: Integer, max: Integer];
     VaultIsSet: readonly [vault: string];
     WindowTooShort: readonly [seconds_: Integer, min: Integer];
     WrongBond: readonly [value: Integer, required: Integer];

@@ -5,7 +5,7 @@ import type { FunctionName } from "../contractAbi";
 import { opcodeName } from "./opcodes";
 import { inspectCode } from "./purity";
 import { likelyCause } from "./purityCause";
-import { MICROS, WORK_RATES } from "../layer2/batches/workClock";
+import { MICROS, WORK_RATES } from "../layer2/batches/batchRateLimiter";
 
 const FUNCTIONS = [
   "start(bytes,uint256)",

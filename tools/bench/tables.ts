@@ -11,7 +11,7 @@ import { percentile } from "../../devnet/traffic/observer";
 import type { GameWithRules } from "../../protocol/api/hostedGames";
 import type { Wish } from "../../protocol/api/lobby";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
-import { WORK_RATES } from "../../protocol/layer2/batches/workClock";
+import { WORK_RATES } from "../../protocol/layer2/batches/batchRateLimiter";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { networkOf, serverAt } from "../../sdk/command/studio";
 import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
@@ -136,7 +136,7 @@ async function inTurns(what: string, work: (table: number) => Promise<unknown>):
 
 /** Microseconds of the work clock that the posted batches have taken. */
 async function workOf({ network }: Playground, server: Server): Promise<number> {
-  const { gas } = await network.home.deployment.rollup!.rollup.work();
+  const { gas } = await network.home.deployment.rollup!.rollup.rateLimitState();
   let micros = Number(gas / WORK_RATES.gasPerMicro);
   for (let before: string | undefined = ""; before !== undefined;) {
     const page: { rows: { execution?: { segments: number } }[]; next?: string } = await ask(
@@ -192,7 +192,7 @@ async function measure(local: Playground) {
     ...{ tables: TABLES, moves: times.length, seconds: Math.round(seconds), lostMoves: times.length - arrived.length },
     ...{ moveP50Ms: Math.round(percentile(arrived, 50)), moveP95Ms: Math.round(percentile(arrived, 95)) },
     requestsPerGame: percentile(requests, 50),
-    workClockShare: Number((((await workOf(local, server)) - worked) / seconds / 1e6).toFixed(3)),
+    rateLimitShare: Number((((await workOf(local, server)) - worked) / seconds / 1e6).toFixed(3)),
   };
 }
 

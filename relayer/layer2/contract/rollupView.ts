@@ -4,7 +4,7 @@ import { ContractView } from "./contractView";
 import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
 import { type StoredL1QueueEntry, type RollupHead } from "./rollupCalls";
 import type { Halt } from "../../../protocol/layer2/transition/gameClock";
-import type { Work, WorkRates } from "../../../protocol/layer2/batches/workClock";
+import type { RateLimitState, WorkRates } from "../../../protocol/layer2/batches/batchRateLimiter";
 
 /** State of a rollup's contract at the end of a final block. */
 export interface RollupAt {
@@ -55,8 +55,8 @@ export class RollupView {
     };
   }
 
-  async work(block: VerifiedBlock, signal: AbortSignal): Promise<Work> {
-    const { gas, nextLeaf, busyUntil, grownUntil } = await this.contract.read("work", [], block, signal);
+  async rateLimitState(block: VerifiedBlock, signal: AbortSignal): Promise<RateLimitState> {
+    const { gas, nextLeaf, busyUntil, grownUntil } = await this.contract.read("rateLimitState", [], block, signal);
     return { gas, nextLeaf, busyUntil, grownUntil };
   }
 

@@ -3,7 +3,7 @@ import type { ErrorName } from "../../../protocol/contractAbi";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { SealedBatch } from "./execution/engine";
 import type { Halt } from "../../../protocol/layer2/transition/gameClock";
-import type { Work } from "../../../protocol/layer2/batches/workClock";
+import type { RateLimitState } from "../../../protocol/layer2/batches/batchRateLimiter";
 
 /** Final part of layer 1's queue. */
 export interface QueueView {
@@ -39,7 +39,7 @@ export type SettledHead = Pick<ChainHead, "number" | "hash" | "postedAt" | "bloc
 export interface SettledWork {
   /** Latest batch that they count. */
   readonly number: bigint;
-  readonly work: Work;
+  readonly work: RateLimitState;
   /** Unix seconds that layer 1's time has reached. */
   readonly now: bigint;
 }

@@ -3,7 +3,7 @@ import { task } from "hardhat/config";
 import { openRollup, sequencerUrl, type SequencerArgs } from "../layer2";
 import { onLayer2 } from "../onLayer2";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
-import { MICROS } from "../../../protocol/layer2/batches/workClock";
+import { MICROS } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { servedAt } from "../../../relayer/layer2/contract/servedAt";
 import { formatTime } from "../../explain";
 import { openSession } from "../../session";

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import type { Signer } from "ethers";
 import { ethers } from "hardhat";
 import { METER } from "../../../protocol/layer2/batches/meter";
-import { MICROS } from "../../../protocol/layer2/batches/workClock";
+import { MICROS } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { segmentOf } from "../../support/layer2/ledger";
 import { L1_QUEUE_GAS_PRICE, IDLE, Layer2, PARAMS, claimOn, deployRollupFrom, launched } from "../../support/layer2/rollup";
@@ -94,7 +94,7 @@ describe("a flood of the queue", () => {
 
       // Four time-outs take almost 8.12 seconds of the work clock. Layer 1 does not execute the claims.
       for (let queue = 4n; queue < 100n; queue += 4n) {
-        const at = ((await rollup.work()).busyUntil + 8_120_000n) / MICROS + 1n;
+        const at = ((await rollup.rateLimitState()).busyUntil + 8_120_000n) / MICROS + 1n;
         await time.increaseTo(at > (await layer2.now()) ? at : (await layer2.now()) + 1n);
         const { batch } = layer2.latest;
         await expect(

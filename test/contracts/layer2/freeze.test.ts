@@ -93,7 +93,7 @@ describe("the end of a rollup", () => {
     const head = await rollup.head();
     expect([head.number, head.queue, head.queueLength, head.frozen]).to.deep.equal([3n, 130n, 259n, true]);
     // The growth clock is reset, as in any rollback.
-    expect((await rollup.work()).grownUntil).to.equal(0);
+    expect((await rollup.rateLimitState()).grownUntil).to.equal(0);
     await expect(rollup.finalState(third.batch))
       .to.be.revertedWithCustomError(rollup, "NotCanonical")
       .withArgs(4, third.hash);

@@ -9,7 +9,7 @@ import type { OperatorMock } from "../../../typechain-types";
 import { deploy } from "../../support/contracts/crosschain";
 import { player } from "../../support/layer2/ledger";
 import { L1_QUEUE_GAS_PRICE, bodyOf, loadPlayed } from "../../support/layer2/rollup";
-import { WORK_RATES } from "../../../protocol/layer2/batches/workClock";
+import { WORK_RATES } from "../../../protocol/layer2/batches/batchRateLimiter";
 
 const GWEI = 10n ** 9n;
 const WITHDRAW = { kind: "Withdraw", from: 2, amount: 5n, receiver: player(0).address, fee: 0n } as const;

@@ -42,7 +42,7 @@ import type {
 import { deploy, deployGatewayFrom } from "../contracts/crosschain";
 import { crypto, leafContextIn, player, segmentOf, signerAccountIn, type Seen } from "./ledger";
 import { NO_HALT, type Halt } from "../../../protocol/layer2/transition/gameClock";
-import { WORK_RATES } from "../../../protocol/layer2/batches/workClock";
+import { WORK_RATES } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { signCompact } from "../signCompact";
 
 export const HOUR = 3_600n;

@@ -32,15 +32,15 @@ import { temporaryFolder } from "../temporaryFolder";
 import {
   WORK_RATES,
   charged,
-  isWithinClocks,
-  type Work,
-  type WorkTerms,
-} from "../../../protocol/layer2/batches/workClock";
+  isWithinRateLimit,
+  type RateLimitState,
+  type RateLimitParams,
+} from "../../../protocol/layer2/batches/batchRateLimiter";
 import { NO_HALT, type Halt } from "../../../protocol/layer2/transition/gameClock";
 import type { LeafOf } from "../../../protocol/layer2/ledger/leaves";
 
 const SCOPE = `${DOMAIN.chainId}:${DOMAIN.verifyingContract}`;
-const WORK: WorkTerms = { rates: WORK_RATES, challengeSeconds: 604_800n };
+const WORK: RateLimitParams = { rates: WORK_RATES, challengeSeconds: 604_800n };
 const FIRST = { number: 0n, segments: 0, mode: 0 } as const;
 
 export const now = (): bigint => BigInt(Math.floor(Date.now() / 1_000));
@@ -68,7 +68,7 @@ export class MemoryChain implements PostingChain, QueueSource {
   ahead = 0n;
   block = 1n;
   /** Its clocks after the latest batch. */
-  clocks: Work = { gas: 0n, nextLeaf: 1n, busyUntil: 0n, grownUntil: 0n };
+  clocks: RateLimitState = { gas: 0n, nextLeaf: 1n, busyUntil: 0n, grownUntil: 0n };
   terms = WORK;
   /** Gas of each posted batch. */
   gasUsed = 0n;
@@ -126,7 +126,7 @@ export class MemoryChain implements PostingChain, QueueSource {
     return { number: this.latest.batch.number, work: this.clocks, now: this.time };
   }
 
-  private clocksAfter({ state, header, segments }: SealedBatch): Work {
+  private clocksAfter({ state, header, segments }: SealedBatch): RateLimitState {
     const load = { ...state, entries: header.entries.length, segments: segments.length, blobs: 0 };
     return charged(this.terms, this.clocks, load, this.time);
   }
@@ -156,8 +156,8 @@ export class MemoryChain implements PostingChain, QueueSource {
     if (Buffer.compare(parent.hash, this.latest.hash) !== 0) {
       return { kind: "rejected", error: "NotOnTheLatest", message: "another one was first" };
     }
-    if (!isWithinClocks(this.clocksAfter(sealed), this.time)) {
-      return { kind: "rejected", error: "TooMuchWork", message: "too early" };
+    if (!isWithinRateLimit(this.clocksAfter(sealed), this.time)) {
+      return { kind: "rejected", error: "BatchRateLimitExceeded", message: "too early" };
     }
     this.take(sealed, this.poster);
     return { kind: "posted", transactionHash: "0x", gasUsed: this.gasUsed, blobs: 0 };

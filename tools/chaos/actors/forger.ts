@@ -5,7 +5,7 @@ import type { Actor } from "./actor";
 import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
 import { encodeSegments, stateHash, type StateHeader } from "../../../protocol/layer2/batches/batch";
 import { METER, SEGMENT_METER } from "../../../protocol/layer2/batches/meter";
-import { MICROS, MILLIS, charged } from "../../../protocol/layer2/batches/workClock";
+import { MICROS, MILLIS, charged } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { crypto, segmentOf } from "../../../test/support/layer2/ledger";
 
 /** Time for attempts: the sequencer may be faster, and other disturbances keep transactions out of blocks. */
@@ -133,7 +133,7 @@ export class Forger {
     const [rates, challengeSeconds, work] = await Promise.all([
       rollup.workRates(),
       rollup.CHALLENGE_SECONDS(),
-      rollup.work(),
+      rollup.rateLimitState(),
     ]);
     const load = { ...before, entries: 0, segments: SEGMENTS, blobs: 0 };
     const { busyUntil, grownUntil } = charged({ rates, challengeSeconds }, work, load, now);

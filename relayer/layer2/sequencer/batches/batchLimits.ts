@@ -4,7 +4,7 @@ import { MAX_IN_SEGMENT, METER, SEGMENT_METER } from "../../../../protocol/layer
 import type { SignedTransaction } from "../../../../protocol/layer2/transactions/transactions";
 import type { DataRoute } from "../../../config/config";
 import type { Engine } from "../execution/engine";
-import { MICROS, savedMicros, type WorkTerms } from "../../../../protocol/layer2/batches/workClock";
+import { MICROS, savedMicros, type RateLimitParams } from "../../../../protocol/layer2/batches/batchRateLimiter";
 import { MAX_CALL_GAS } from "../../../../protocol/game/gameCall";
 
 /** Limits of a batch and its parts. */
@@ -63,7 +63,7 @@ function within(bytes: number, segments: number, segmentBytes: number): HardLimi
  * Limits that keep a batch's work below what layer 1's clock saves up, or it could never be posted: rules get half of
  * that, and at most a minute.
  */
-export function workLimits({ rates, challengeSeconds }: WorkTerms): Pick<BatchLimits, "gas" | "entries"> {
+export function workLimits({ rates, challengeSeconds }: RateLimitParams): Pick<BatchLimits, "gas" | "entries"> {
   const half = savedMicros(challengeSeconds) / 2n;
   const gas = (half < MAX_RULES_MICROS ? half : MAX_RULES_MICROS) * rates.gasPerMicro;
   return { gas, entries: entriesFor(gas) };

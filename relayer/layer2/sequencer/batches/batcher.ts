@@ -22,8 +22,8 @@ const RETRIABLE: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>([
   "NotOnTheLatest",
   "WrongParentBlock",
   "QueueOutOfRange",
-  "TooMuchWork",
-  "TooManyLeaves",
+  "BatchRateLimitExceeded",
+  "LeafRateLimitExceeded",
 ]);
 /** Contract errors that need a new clock or another part of the queue. */
 const REBASING: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>([

@@ -3,11 +3,11 @@ import {
   MICROS,
   MILLIS,
   charged,
-  isWithinClocks,
+  isWithinRateLimit,
   type BatchLoad,
-  type Work,
-  type WorkTerms,
-} from "../../../../protocol/layer2/batches/workClock";
+  type RateLimitState,
+  type RateLimitParams,
+} from "../../../../protocol/layer2/batches/batchRateLimiter";
 import type { Engine, SealedBatch } from "../execution/engine";
 import type { SettledWork } from "../sequencerPorts";
 import { entriesFor } from "./batchLimits";
@@ -26,10 +26,10 @@ const RESERVED_GROWTH_SECONDS = 60n;
  */
 export class WorkBudget {
   /** Sealed batches that `settled` does not count, in order, each with the clocks after it. */
-  private readonly later: { readonly number: bigint; readonly load: BatchLoad; readonly work: Work }[] = [];
+  private readonly later: { readonly number: bigint; readonly load: BatchLoad; readonly work: RateLimitState }[] = [];
 
   constructor(
-    private readonly terms: WorkTerms,
+    private readonly terms: RateLimitParams,
     private settled: SettledWork,
   ) {}
 
@@ -45,7 +45,7 @@ export class WorkBudget {
   /** True if a sealed batch must wait for layer 1's time. */
   isEarly(number: bigint): boolean {
     const batch = this.later.find((each) => each.number === number);
-    return batch !== undefined && !isWithinClocks(batch.work, this.settled.now);
+    return batch !== undefined && !isWithinRateLimit(batch.work, this.settled.now);
   }
 
   /**
@@ -85,7 +85,7 @@ export class WorkBudget {
     if (number > this.settled.number) this.later.push({ number, load, work: this.after(load) });
   }
 
-  private after(load: BatchLoad): Work {
+  private after(load: BatchLoad): RateLimitState {
     return charged(this.terms, this.later.at(-1)?.work ?? this.settled.work, load, this.settled.now);
   }
 }

@@ -1,5 +1,5 @@
 import { hexlify } from "ethers";
-import type { WorkRates } from "../../../../protocol/layer2/batches/workClock";
+import type { WorkRates } from "../../../../protocol/layer2/batches/batchRateLimiter";
 import { NO_ADDRESS } from "../../../../protocol/layer2/ledger/leaves";
 import type { Leaves } from "../../../../protocol/layer2/transactions/leafContext";
 import { readSigned, encodeTransaction, type Transaction } from "../../../../protocol/layer2/transactions/transactions";

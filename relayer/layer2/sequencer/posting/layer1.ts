@@ -34,7 +34,7 @@ import type {
 import type { Poster } from "./poster";
 import type { Sidecars } from "./sidecars";
 import type { Halt } from "../../../../protocol/layer2/transition/gameClock";
-import type { Work } from "../../../../protocol/layer2/batches/workClock";
+import type { RateLimitState } from "../../../../protocol/layer2/batches/batchRateLimiter";
 
 export interface Layer1Deps {
   readonly rollup: string;
@@ -52,7 +52,7 @@ export class Layer1 implements QueueSource, PostingChain {
   private seen: RollupAt | undefined;
   /** The entries that were read last: each poll asks for them until a batch takes them, and final ones do not change. */
   private read: { readonly from: bigint; readonly to: bigint; readonly entries: QueueView["entries"] } | undefined;
-  private clocks: { readonly at: string; readonly work: Work } | undefined;
+  private clocks: { readonly at: string; readonly work: RateLimitState } | undefined;
   /** Parent and data route of the batches that this process has posted. */
   private readonly sent = new WeakMap<SealedBatch, Pick<Batch, "parent" | "mode">>();
 
@@ -108,7 +108,7 @@ export class Layer1 implements QueueSource, PostingChain {
 
   async work(signal: AbortSignal): Promise<SettledWork> {
     const { block, head } = await this.final(signal);
-    const work = this.clocks?.at === block.hash ? this.clocks.work : await this.deps.view.work(block, signal);
+    const work = this.clocks?.at === block.hash ? this.clocks.work : await this.deps.view.rateLimitState(block, signal);
     this.clocks = { at: block.hash, work };
     return { number: head.number, work, now: this.nowAfter(block) };
   }

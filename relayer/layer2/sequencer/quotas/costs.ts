@@ -1,5 +1,5 @@
 import { MAX_IN_SEGMENT, METER, SEGMENT_METER } from "../../../../protocol/layer2/batches/meter";
-import { WORK_RATES, type WorkRates } from "../../../../protocol/layer2/batches/workClock";
+import { WORK_RATES, type WorkRates } from "../../../../protocol/layer2/batches/batchRateLimiter";
 import type { TransactionKind } from "../../../../protocol/layer2/transactions/transactions";
 
 /** Microseconds of work that layer 1's clock admits in a second. */

@@ -1,4 +1,4 @@
-import type { WorkRates } from "../../../../protocol/layer2/batches/workClock";
+import type { WorkRates } from "../../../../protocol/layer2/batches/batchRateLimiter";
 import { RUNNING, type Leaf, type LeafOf, type SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import type { Change } from "../execution/draft";
 import { WHOLE_CLOCK, gasMicros, segmentMicros } from "./costs";

@@ -28,7 +28,7 @@ import { WriteAheadLog } from "./writeAheadLog";
 import { FreeLeaves, placeAgain } from "../execution/freeLeaves";
 import { Timeouts } from "../execution/timeouts";
 import { WorkBudget } from "../batches/workBudget";
-import type { WorkTerms } from "../../../../protocol/layer2/batches/workClock";
+import type { RateLimitParams } from "../../../../protocol/layer2/batches/batchRateLimiter";
 
 /** Most batches that work off the queue so that acknowledged transactions apply again; a flood may never end. */
 const MAX_CATCH_UPS = 16;
@@ -61,7 +61,7 @@ export interface RecoveryOptions {
   /** Identifies the rollup; the log of another one is rejected. */
   readonly scope: string;
   readonly limits: BatchLimits;
-  readonly work: WorkTerms;
+  readonly work: RateLimitParams;
   /** True: continue from batches that another process posted with this account. */
   readonly takeOver: boolean;
   /** Poll interval of layer 1. */

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { getBytes } from "ethers";
 import { ethers } from "hardhat";
 import { METER, SEGMENT_METER } from "../../../../protocol/layer2/batches/meter";
-import { MICROS } from "../../../../protocol/layer2/batches/workClock";
+import { MICROS } from "../../../../protocol/layer2/batches/batchRateLimiter";
 import { deployFurnace } from "../../../support/games/furnace";
 import { ChallengerRig } from "../../../support/layer2/adversary";
 import { callRules, furnaceScene, settling } from "../../../support/layer2/furnaceScene";
@@ -62,7 +62,7 @@ async function expectProven(layer2: Layer2, rig: ChallengerRig): Promise<void> {
 describe("A poster that tries to outrun the challenger", () => {
   it("cannot post a window of true work in front of its false batch", async () => {
     const { layer2, rig, rollup, now } = await begin();
-    await expect(post(layer2, now, 256 * CALLS)).to.be.revertedWithCustomError(rollup, "TooMuchWork");
+    await expect(post(layer2, now, 256 * CALLS)).to.be.revertedWithCustomError(rollup, "BatchRateLimitExceeded");
     await post(layer2, now + 1n, CALLS, true);
     await expectProven(layer2, rig);
   });
@@ -95,11 +95,11 @@ describe("A poster that tries to outrun the challenger", () => {
 
   it("is proven false within 30 seconds behind all the work that the clock admits", async () => {
     const { layer2, rig, rollup, now } = await begin();
-    await expect(post(layer2, now, 296)).to.be.revertedWithCustomError(rollup, "TooMuchWork");
+    await expect(post(layer2, now, 296)).to.be.revertedWithCustomError(rollup, "BatchRateLimitExceeded");
     await post(layer2, now + 1n, 295);
     await post(layer2, now + 2n, 18, true);
     // Less than one more call.
-    expect((now + 2n) * MICROS - (await rollup.work()).busyUntil).to.be.below(50_000n);
+    expect((now + 2n) * MICROS - (await rollup.rateLimitState()).busyUntil).to.be.below(50_000n);
     await expectProven(layer2, rig);
   });
 });

@@ -110,7 +110,7 @@ describe("RollupVault: fees", () => {
 
   it("repay no more than posting has cost, and keep the rest of their share for later batches", async () => {
     const { bank, bankOf, batch, rollup, games } = await load(collectedMuch);
-    const cost = async (): Promise<bigint> => (await rollup.work()).postingGwei * 10n ** 9n;
+    const cost = async (): Promise<bigint> => (await rollup.rateLimitState()).postingGwei * 10n ** 9n;
     const [rake, reserved, first] = [10n ** 18n, 5n * 10n ** 16n, await cost()];
     await expect(bank.claimFees(batch, bankOf.proof(7))).to.changeEtherBalances(
       [REPAID, games.splitter],

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { MICROS } from "../../../../../protocol/layer2/batches/workClock";
+import { MICROS } from "../../../../../protocol/layer2/batches/batchRateLimiter";
 import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { OPTIONS, player, stakesOf, until } from "../../../../support/layer2/sequencer";
 import { DEFAULTS, SequencerScene, tally } from "../../../../support/layer2/sequencerScene";

@@ -78,7 +78,7 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     };
     const state = { ...chain.latest.batch.state, hash: chain.latest.hash };
     batcher.add({ header, state, segments: [], results: [], transactions: 0 } satisfies SealedBatch);
-    for (const rejection of ["NotOnTheLatest", "TooMuchWork", "TooManyLeaves"] as const) {
+    for (const rejection of ["NotOnTheLatest", "BatchRateLimitExceeded", "LeafRateLimitExceeded"] as const) {
       chain.rejection = rejection;
       expect(await batcher.step(new AbortController().signal)).to.equal(false);
     }

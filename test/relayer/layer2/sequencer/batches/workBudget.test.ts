@@ -2,7 +2,7 @@ import { expect } from "chai";
 import type { RulesResult, RulesCall } from "../../../../../protocol/layer2/transition/rulesCall";
 import { encodeTransaction, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { signingOf } from "../../../../../protocol/layer2/transactions/signing";
-import { MICROS, MILLIS } from "../../../../../protocol/layer2/batches/workClock";
+import { MICROS, MILLIS } from "../../../../../protocol/layer2/batches/batchRateLimiter";
 import { MAX_FORCED, workLimits } from "../../../../../relayer/layer2/sequencer/batches/batchLimits";
 import { systemClock } from "../../../../../runtime/systemClock";
 import { NEVER, OPEN_TABLE } from "../../../../support/layer2/ledger";

@@ -2,14 +2,14 @@
 pragma solidity 0.8.30;
 
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
-import {IRollup, Work, WorkRates} from "./IRollup.sol";
+import {IRollup, RateLimitState, WorkRates} from "./IRollup.sol";
 import {LedgerState} from "./types/Ledger.sol";
 
 /// @title Batch rate limit
 /// @notice Limits the execution work and new state leaves that batches can add per second. Otherwise a poster could
 /// hide an invalid batch behind more valid ones than a challenger can execute within the challenge window.
-/// @dev Mirrors `protocol/layer2/batches/workClock.ts`.
-abstract contract WorkClock is IRollup {
+/// @dev Mirrors `protocol/layer2/batches/batchRateLimiter.ts`.
+abstract contract BatchRateLimiter is IRollup {
     /// @dev Idle time that can be spent later as work, unless half the challenge window is less.
     uint256 private constant MAX_SAVED_WORK = 1 hours;
     /// @dev Idle time that can be spent later on leaves.
@@ -33,7 +33,7 @@ abstract contract WorkClock is IRollup {
     uint32 private immutable _GAS_PER_MICRO;
     uint32 private immutable _LEAF_MILLIS;
 
-    Work private _work;
+    RateLimitState private _rateLimitState;
 
     constructor(WorkRates memory rates, uint256 challengeSeconds) {
         if (rates.batchMicros == 0 || rates.blobMicros == 0 || rates.segmentMicros == 0) revert ZeroRate();
@@ -47,8 +47,8 @@ abstract contract WorkClock is IRollup {
     }
 
     /// @inheritdoc IRollup
-    function work() external view returns (Work memory) {
-        return _work;
+    function rateLimitState() external view returns (RateLimitState memory) {
+        return _rateLimitState;
     }
 
     /// @inheritdoc IRollup
@@ -56,9 +56,9 @@ abstract contract WorkClock is IRollup {
         return WorkRates(_BATCH_MICROS, _BLOB_MICROS, _SEGMENT_MICROS, _GAS_PER_MICRO, _LEAF_MILLIS);
     }
 
-    /// @dev Charges a batch to both rate limits (see `Work`), and reverts if it exceeds either.
+    /// @dev Charges a batch to both rate limits (see `RateLimitState`), and reverts if it exceeds either.
     function _charge(LedgerState calldata state, uint256 entries, uint256 segments, uint256 blobs) internal {
-        Work memory before = _work;
+        RateLimitState memory before = _rateLimitState;
         (uint64 gas, uint32 nextLeaf) = (state.gas, state.nextLeaf);
         if (gas < before.gas) revert CounterFalls(gas, before.gas);
         if (nextLeaf < before.nextLeaf) revert CounterFalls(nextLeaf, before.nextLeaf);
@@ -67,15 +67,15 @@ abstract contract WorkClock is IRollup {
             uint256 max = block.timestamp * MICROS;
             uint256 busyUntil = Math.max(before.busyUntil, max - _SAVED_MICROS) + _BATCH_MICROS;
             busyUntil += blobs * _BLOB_MICROS + segments * _SEGMENT_MICROS + (gas - before.gas) / _GAS_PER_MICRO;
-            if (busyUntil > max) revert TooMuchWork(busyUntil, max);
+            if (busyUntil > max) revert BatchRateLimitExceeded(busyUntil, max);
 
             max = block.timestamp * MILLIS;
             uint256 grownUntil = Math.max(before.grownUntil, max - MAX_SAVED_GROWTH * MILLIS);
             grownUntil +=
                 Math.saturatingSub(nextLeaf - before.nextLeaf, FREE_LEAVES_PER_ENTRY * entries) * _LEAF_MILLIS;
-            if (grownUntil > max) revert TooManyLeaves(grownUntil, max);
+            if (grownUntil > max) revert LeafRateLimitExceeded(grownUntil, max);
 
-            _work = Work(gas, nextLeaf, uint56(busyUntil), uint48(grownUntil), before.postingGwei + _postingGwei());
+            _rateLimitState = RateLimitState(gas, nextLeaf, uint56(busyUntil), uint48(grownUntil), before.postingGwei + _postingGwei());
         }
     }
 
@@ -90,6 +90,6 @@ abstract contract WorkClock is IRollup {
     /// @dev Resets the counters to `state`. `busyUntil` is kept, because nodes have already done that work.
     /// `grownUntil` is cleared, so that one invalid batch cannot use up a week's budget of new leaves.
     function _countFrom(LedgerState memory state) internal {
-        (_work.gas, _work.nextLeaf, _work.grownUntil) = (state.gas, state.nextLeaf, 0);
+        (_rateLimitState.gas, _rateLimitState.nextLeaf, _rateLimitState.grownUntil) = (state.gas, state.nextLeaf, 0);
     }
 }

@@ -5,7 +5,7 @@ import { ethers } from "hardhat";
 import { BLOB_BYTES } from "../../../protocol/layer2/batches/blobs";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
-import { MICROS, MILLIS, charged, isWithinClocks } from "../../../protocol/layer2/batches/workClock";
+import { MICROS, MILLIS, charged, isWithinRateLimit } from "../../../protocol/layer2/batches/batchRateLimiter";
 import type { Rollup } from "../../../typechain-types";
 import { deployFurnace } from "../../support/games/furnace";
 import { player, segmentOf } from "../../support/layer2/ledger";
@@ -89,19 +89,19 @@ describe("The work clock", () => {
     const { rollup, layer2, now } = await idle();
     const rejects = (at: bigint, gas: bigint) =>
       expect(claim(layer2, at, { gas }))
-        .to.be.revertedWithCustomError(rollup, "TooMuchWork")
+        .to.be.revertedWithCustomError(rollup, "BatchRateLimitExceeded")
         .withArgs(at * MICROS + 1n, at * MICROS);
     await rejects(now, HOUR_OF_GAS + 20n);
     await claim(layer2, now, { gas: HOUR_OF_GAS });
     await rejects(now + 1n, 17_965_020n);
     await claim(layer2, now + 2n, { gas: 37_965_000n });
-    expect((await rollup.work()).busyUntil).to.equal((now + 2n) * MICROS);
+    expect((await rollup.rateLimitState()).busyUntil).to.equal((now + 2n) * MICROS);
   });
 
   it("saves up no more than half the challenge window", async () => {
     const fixture = await deployRollupFrom(await ethers.getSigners(), { ...TERMS, challengeSeconds: 20n });
     const { batch } = await new Layer2(fixture).run([segmentOf(0)]);
-    expect((await fixture.rollup.work()).busyUntil).to.equal((batch.postedAt - 10n) * MICROS + 101_750n);
+    expect((await fixture.rollup.rateLimitState()).busyUntil).to.equal((batch.postedAt - 10n) * MICROS + 101_750n);
   });
 
   it("refuses counters that fall, or that are at their ends", async () => {
@@ -113,10 +113,10 @@ describe("The work clock", () => {
     await expect(claim(layer2, now + 1n, { leaves: -1 }))
       .to.be.revertedWithCustomError(rollup, "CounterFalls")
       .withArgs(2, 3);
-    await expect(claim(layer2, now + 1n, { gas: 2n ** 64n - 6n })).to.be.revertedWithCustomError(rollup, "TooMuchWork");
+    await expect(claim(layer2, now + 1n, { gas: 2n ** 64n - 6n })).to.be.revertedWithCustomError(rollup, "BatchRateLimitExceeded");
     await expect(claim(layer2, now + 1n, { leaves: 2 ** 32 - 4 })).to.be.revertedWithCustomError(
       rollup,
-      "TooManyLeaves",
+      "LeafRateLimitExceeded",
     );
   });
 
@@ -126,7 +126,7 @@ describe("The work clock", () => {
     await rollup
       .connect(wallet)
       .postBlobs(await claimOn(layer2, { time: now }), 1, blobTransaction(Array<typeof ZERO_BLOB>(6).fill(ZERO_BLOB)));
-    expect((await rollup.work()).busyUntil).to.equal((now - HOUR) * MICROS + 161_750n);
+    expect((await rollup.rateLimitState()).busyUntil).to.equal((now - HOUR) * MICROS + 161_750n);
   });
 
   it("admits 128 due timeouts of the heaviest game 13 seconds after it was drained, and no batch without them", async () => {
@@ -147,7 +147,7 @@ describe("The work clock", () => {
     await claim(layer2, drained, { gas: HOUR_OF_GAS });
     const segments = Math.ceil(128 / Math.floor(SEGMENT_METER / METER.SessionTimeout));
     const all = { entries: 128, segments, gas: 128n * 2_000_000n };
-    await expect(claim(layer2, drained + 12n, all)).to.be.revertedWithCustomError(rollup, "TooMuchWork");
+    await expect(claim(layer2, drained + 12n, all)).to.be.revertedWithCustomError(rollup, "BatchRateLimitExceeded");
     for (const entries of [0, 127]) {
       await expect(claim(layer2, drained + 13n, { entries }))
         .to.be.revertedWithCustomError(rollup, "QueueSkipped")
@@ -163,7 +163,7 @@ describe("The work clock", () => {
     for (let i = 1n; i <= ROLLBACKS; i++) {
       await rollBack(layer2, await claim(layer2, (await layer2.now()) + 1n, { gas: 69_965_000n }));
       // Each is charged 3.6 seconds.
-      expect((await rollup.work()).slice(0, 4)).to.deep.equal([0n, 1n, now * MICROS + i * 3_600_000n, 0n]);
+      expect((await rollup.rateLimitState()).slice(0, 4)).to.deep.equal([0n, 1n, now * MICROS + i * 3_600_000n, 0n]);
     }
   });
 
@@ -185,16 +185,16 @@ describe("The work clock", () => {
     const random = new Random(5);
     const seen = new Set<boolean>();
     for (let now = first + 1n; now < first + 40n; now++) {
-      const before = await rollup.work();
+      const before = await rollup.rateLimitState();
       const more = { gas: BigInt(random.below(70_000_000)), leaves: random.below(9), segments: 1 + random.below(4) };
       const load = { ...more, gas: before.gas + more.gas, nextLeaf: Number(before.nextLeaf) + more.leaves };
       const after = charged(TERMS, before, { ...load, entries: 0, blobs: 0 }, now);
-      seen.add(isWithinClocks(after, now));
-      if (isWithinClocks(after, now)) {
+      seen.add(isWithinRateLimit(after, now));
+      if (isWithinRateLimit(after, now)) {
         await claim(layer2, now, more);
-        expect((await rollup.work()).slice(0, 4)).to.deep.equal(Object.values(after));
+        expect((await rollup.rateLimitState()).slice(0, 4)).to.deep.equal(Object.values(after));
       } else {
-        const error = after.busyUntil > now * MICROS ? "TooMuchWork" : "TooManyLeaves";
+        const error = after.busyUntil > now * MICROS ? "BatchRateLimitExceeded" : "LeafRateLimitExceeded";
         await expect(claim(layer2, now, more)).to.be.revertedWithCustomError(rollup, error);
       }
     }
@@ -207,9 +207,9 @@ describe("The cost of posting", () => {
 
   /** Wei that a posting is counted with; never more than its sender has paid. */
   async function counted(rollup: Rollup, send: () => Promise<ContractTransactionResponse>): Promise<bigint> {
-    const before = (await rollup.work()).postingGwei;
+    const before = (await rollup.rateLimitState()).postingGwei;
     const { fee } = (await (await send()).wait())!;
-    const cost = ((await rollup.work()).postingGwei - before) * GWEI;
+    const cost = ((await rollup.rateLimitState()).postingGwei - before) * GWEI;
     expect(cost).to.be.at.most(fee);
     return cost;
   }
@@ -249,7 +249,7 @@ describe("The growth clock", () => {
     const { rollup, wallet, layer2, now } = await idle();
     const rejects = (at: bigint, more: { leaves: number; entries?: number }, beyond: bigint) =>
       expect(claim(layer2, at, more))
-        .to.be.revertedWithCustomError(rollup, "TooManyLeaves")
+        .to.be.revertedWithCustomError(rollup, "LeafRateLimitExceeded")
         .withArgs(at * MILLIS + beyond, at * MILLIS);
     await layer2.launch();
     await time.setNextBlockTimestamp(now - 1n);
@@ -265,14 +265,14 @@ describe("The growth clock", () => {
     const next = await claimOn(layer2, { state: { ...state, nextLeaf: state.nextLeaf + 3 } });
     await time.setNextBlockTimestamp(now + 8n);
     const posting = rollup.connect(wallet).postBlobs(next, 1, blobTransaction([ZERO_BLOB]));
-    await expect(posting).to.be.revertedWithCustomError(rollup, "TooManyLeaves");
+    await expect(posting).to.be.revertedWithCustomError(rollup, "LeafRateLimitExceeded");
   });
 
   it("returns the leaves that a false batch claimed", async () => {
     const { rollup, layer2, now } = await idle();
     await rollBack(layer2, await claim(layer2, now, { leaves: WEEK_OF_LEAVES }));
     await claim(layer2, (await layer2.now()) + 1n, { leaves: WEEK_OF_LEAVES });
-    expect((await rollup.work()).nextLeaf).to.equal(1 + WEEK_OF_LEAVES);
+    expect((await rollup.rateLimitState()).nextLeaf).to.equal(1 + WEEK_OF_LEAVES);
   });
 });
 
@@ -283,12 +283,12 @@ describe("The gas in a state", () => {
   /** Posts a true batch of one segment; returns its results, its gas, and the microseconds that it is charged. */
   async function cost(layer2: Layer2, body: Uint8Array) {
     const { rollup } = layer2.fixture;
-    const before = await rollup.work();
+    const before = await rollup.rateLimitState();
     const posted = await layer2.run([body], { callRules });
     await expect(prove(layer2, posted))
       .to.be.revertedWithCustomError(rollup, "BatchIsValid")
       .withArgs(posted.batch.number, 0);
-    const { gas, busyUntil } = await rollup.work();
+    const { gas, busyUntil } = await rollup.rateLimitState();
     return [posted.segments[0]?.results, gas - before.gas, busyUntil - (posted.batch.postedAt - HOUR) * MICROS];
   }
 
@@ -309,6 +309,6 @@ describe("The gas in a state", () => {
     const draft = await layer2.draft([settling(2), settling(1)], { callRules });
     const posted = await layer2.post(Layer2.lie(draft, 1, (state) => ({ ...state, gas: state.gas - 1n })));
     await expectCaught({ fixture: layer2.fixture, layer2 }, posted, 1);
-    expect((await layer2.fixture.rollup.work()).gas).to.equal(CALL_GAS);
+    expect((await layer2.fixture.rollup.rateLimitState()).gas).to.equal(CALL_GAS);
   });
 });

@@ -1,4 +1,4 @@
-/** Layer 1's bounds on the work and the leaves that batches cause. Twin of `contracts/layer2/WorkClock.sol`. */
+/** Layer 1's bounds on the work and the leaves that batches cause. Twin of `contracts/layer2/BatchRateLimiter.sol`. */
 
 /** Time of layer 1 that a batch is charged; fixed at deployment. */
 export interface WorkRates {
@@ -21,13 +21,13 @@ export const WORK_RATES: WorkRates = {
 };
 
 /** A rollup's constants that its clocks depend on. */
-export interface WorkTerms {
+export interface RateLimitParams {
   readonly rates: WorkRates;
   readonly challengeSeconds: bigint;
 }
 
-/** The clocks after a batch, with the counters of its state: the answer of `Rollup.work`. */
-export interface Work {
+/** The clocks after a batch, with the counters of its state: the answer of `Rollup.rateLimitState`. */
+export interface RateLimitState {
   readonly gas: bigint;
   readonly nextLeaf: bigint;
   /** The work clock, in Unix microseconds. */
@@ -60,7 +60,7 @@ export function savedMicros(challengeSeconds: bigint): bigint {
 }
 
 /** Returns the clocks after a batch that is posted at `now`, in Unix seconds. A counter that falls costs nothing. */
-export function charged({ rates, challengeSeconds }: WorkTerms, before: Work, load: BatchLoad, now: bigint): Work {
+export function charged({ rates, challengeSeconds }: RateLimitParams, before: RateLimitState, load: BatchLoad, now: bigint): RateLimitState {
   const nextLeaf = BigInt(load.nextLeaf);
   const data = rates.batchMicros + BigInt(load.blobs) * rates.blobMicros + BigInt(load.segments) * rates.segmentMicros;
   const rules = max(0n, load.gas - before.gas) / rates.gasPerMicro;
@@ -74,6 +74,6 @@ export function charged({ rates, challengeSeconds }: WorkTerms, before: Work, lo
 }
 
 /** True if layer 1 accepts, at `now`, a batch that leads to these clocks. */
-export function isWithinClocks({ busyUntil, grownUntil }: Work, now: bigint): boolean {
+export function isWithinRateLimit({ busyUntil, grownUntil }: RateLimitState, now: bigint): boolean {
   return busyUntil <= now * MICROS && grownUntil <= now * MILLIS;
 }
