@@ -16,7 +16,7 @@ export const LOCAL = {
   /** The rest is merged into `site.yaml`. Test coins are plenty. */
   stake: 0.1,
   /** All visitors have one network address, here and in the next three. */
-  sponsor: { gift: 1, dailyGifts: 2_000, dailyGas: 100, maxAdvance: 1_000, ipPercent: 100 },
+  sponsor: { gift: 1, dailyGifts: 2_000, dailyGas: 100, maxFastWithdrawal: 1_000, ipPercent: 100 },
   web: { callsPerSecond: 1_000, totalCallsPerSecond: 2_000 },
   nostr: { connectionsPerIp: 250 },
   /** A published game needs no operator; all visitors have one network address. */

@@ -106,7 +106,7 @@ sponsor:
   # Fee for an advance, beside 0.1 %. The default is the gas of advance and claim at 0.1 gwei.
   # exitFee: 0.00003
   # Largest withdrawal that is advanced. Its coins return after the challenge window.
-  # maxAdvance: 0.25
+  # maxFastWithdrawal: 0.25
   # A name that the sponsor's account holds. Each player can then take one below it for free, such as ada@dice.
   # e.g. domain: dice
   # Time that the sequencer gets to post a transaction before that is forced.

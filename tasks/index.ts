@@ -109,7 +109,7 @@ export const TASK_MODULES: readonly string[] = [
   "layer2/collect",
   "layer2/closeGame",
   "layer2/retireGame",
-  "layer2/advance",
+  "layer2/fillExit",
   "layer2/force",
   "swap/swap",
   "swap/pool",

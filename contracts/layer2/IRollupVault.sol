@@ -72,7 +72,7 @@ interface IRollupVault is IPayouts {
     /// @notice Emitted when `payer` fills a fast withdrawal. `PayoutDeferred` follows if the transfer to the receiver
     /// fails.
     /// @param amount The withdrawal's amount minus its fee.
-    event ExitAdvanced(bytes32 indexed exitHash, address indexed payer, address indexed receiver, uint256 amount);
+    event ExitFilled(bytes32 indexed exitHash, address indexed payer, address indexed receiver, uint256 amount);
     /// @notice Emitted when a withdrawal or royalties are paid, or a balance after a freeze. For a game session, it is
     /// emitted once per player. `PayoutDeferred` follows if the transfer fails.
     /// @param owner The account that is paid.
@@ -111,7 +111,7 @@ interface IRollupVault is IPayouts {
     /// @notice The withdrawal has already been filled or claimed.
     error ExitPaid(bytes32 exitHash);
     /// @notice `msg.value` must be the withdrawal's amount minus its fee for BNB, and zero for a token.
-    error WrongAdvance(uint256 value, uint256 required);
+    error WrongFillPayment(uint256 value, uint256 required);
     /// @notice The address has no code, does not implement the ERC-20 `balanceOf`, or is the game item contract.
     error NotAToken(address token);
     /// @notice `msg.value` does not cover the price of the L1 queue entry plus, for a BNB deposit, the deposited
@@ -207,9 +207,9 @@ interface IRollupVault is IPayouts {
     /// @dev The vault does not verify that the withdrawal exists. If no final state ever contains exactly these bytes,
     /// the caller loses the payment. Send BNB as `msg.value`, or approve the token first.
     /// @param exit The packed bytes of the `Exit` leaf.
-    function advanceExit(bytes calldata exit) external payable;
+    function fillExit(bytes calldata exit) external payable;
 
-    /// @notice Pays a withdrawal from a final batch. The funds go to the account that filled it with `advanceExit`, if
+    /// @notice Pays a withdrawal from a final batch. The funds go to the account that filled it with `fillExit`, if
     /// there is one, and otherwise to its receiver. Anyone can call this.
     /// @dev Reverts with `BatchNotFinal` during the challenge window, `WrongLeaf` if the proof is invalid, and
     /// `LeafClaimed` if the withdrawal was already claimed.
@@ -265,7 +265,7 @@ interface IRollupVault is IPayouts {
     /// @notice Returns the status of a withdrawal, identified by the keccak256 of its `Exit` leaf.
     /// @return payer The account that filled it as a fast withdrawal, or the zero address.
     /// @return claimed True once `claimExit` has paid it.
-    function advanceOf(bytes32 exitHash) external view returns (address payer, bool claimed);
+    function fillOf(bytes32 exitHash) external view returns (address payer, bool claimed);
 
     /// @notice Returns true if the game or item with this ID has been listed for the asset.
     function isListed(uint256 id, uint32 asset) external view returns (bool);

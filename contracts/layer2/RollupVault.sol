@@ -43,7 +43,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         uint128 repaid;
     }
 
-    struct Advance {
+    struct Fill {
         address payer;
         bool claimed;
     }
@@ -73,7 +73,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     /// @inheritdoc IRollupVault
     mapping(address owner => mapping(uint256 id => uint256)) public owedItems;
     /// @inheritdoc IRollupVault
-    mapping(bytes32 exitHash => Advance) public advanceOf;
+    mapping(bytes32 exitHash => Fill) public fillOf;
     /// @inheritdoc IRollupVault
     mapping(uint256 id => mapping(uint32 asset => bool)) public isListed;
     /// @inheritdoc IRollupVault
@@ -194,23 +194,23 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     }
 
     /// @inheritdoc IRollupVault
-    function advanceExit(bytes calldata exit) external payable nonReentrant {
+    function fillExit(bytes calldata exit) external payable nonReentrant {
         // Check
         bytes memory leaf = exit;
         if (leaf.length != LedgerLeaves.EXIT_BYTES || leaf.get(LedgerLeaves.KIND) != LedgerLeaves.EXIT)
             revert NotAnExit();
         bytes32 exitHash = keccak256(leaf);
-        Advance storage advance = advanceOf[exitHash];
-        if (advance.claimed || advance.payer != address(0)) revert ExitPaid(exitHash);
+        Fill storage fill = fillOf[exitHash];
+        if (fill.claimed || fill.payer != address(0)) revert ExitPaid(exitHash);
         address token = tokenOf(uint32(leaf.get(LedgerLeaves.EXIT_ASSET)));
         uint256 amount = Math.saturatingSub(leaf.get(LedgerLeaves.EXIT_AMOUNT), leaf.get(LedgerLeaves.EXIT_FEE));
         uint256 value = token == BNB ? amount : 0;
-        if (msg.value != value) revert WrongAdvance(msg.value, value);
+        if (msg.value != value) revert WrongFillPayment(msg.value, value);
 
         // Effect
-        advance.payer = msg.sender;
+        fill.payer = msg.sender;
         address receiver = address(uint160(leaf.get(LedgerLeaves.EXIT_RECEIVER)));
-        emit ExitAdvanced(exitHash, msg.sender, receiver, amount);
+        emit ExitFilled(exitHash, msg.sender, receiver, amount);
 
         // Interaction
         if (token != BNB) _pull(IERC20(token), amount);
@@ -223,9 +223,9 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         if (kind != LedgerLeaves.EXIT && kind != LedgerLeaves.ITEM_EXIT) revert WrongLeafKind(exit.index, kind);
         _claim(exit.index);
         if (kind == LedgerLeaves.EXIT) {
-            Advance storage advance = advanceOf[keccak256(leaf)];
-            advance.claimed = true;
-            address to = advance.payer;
+            Fill storage fill = fillOf[keccak256(leaf)];
+            fill.claimed = true;
+            address to = fill.payer;
             if (to == address(0)) to = address(uint160(leaf.get(LedgerLeaves.EXIT_RECEIVER)));
             _payLeaf(exit.index, to, leaf.get(LedgerLeaves.EXIT_ASSET), leaf.get(LedgerLeaves.EXIT_AMOUNT));
         } else {

@@ -1140,27 +1140,27 @@ tests:
       - eval_time: 20m
         alertname: SponsorBudgetLow
         exp_alerts: []
-  - name: ExitsNotAdvanced fires
+  - name: ExitsNotFilled fires
     interval: 1m
     input_series:
       - series: relayer_sponsor_exits{job="relayer",instance="site",state="offered"}
         values: 2+0x240
     alert_rule_test:
       - eval_time: 20m
-        alertname: ExitsNotAdvanced
+        alertname: ExitsNotFilled
         exp_alerts:
           - exp_labels: { severity: warning, job: relayer, instance: site, state: offered }
             exp_annotations:
               summary: "Withdrawals wait that the sponsor cannot advance"
-              runbook: docs/OPERATING.md#exitsnotadvanced
-  - name: ExitsNotAdvanced is silent
+              runbook: docs/OPERATING.md#exitsnotfilled
+  - name: ExitsNotFilled is silent
     interval: 1m
     input_series:
       - series: relayer_sponsor_exits{job="relayer",instance="site",state="offered"}
         values: 0+0x240
     alert_rule_test:
       - eval_time: 20m
-        alertname: ExitsNotAdvanced
+        alertname: ExitsNotFilled
         exp_alerts: []
   - name: SenderBalanceLow fires for one of a site's two senders
     interval: 1m

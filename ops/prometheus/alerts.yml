@@ -381,7 +381,7 @@ groups:
         annotations:
           summary: "The sponsor has spent nine tenths of today's budget for {{ $labels.purpose }}"
           runbook: docs/OPERATING.md#sponsorbudgetlow
-      - alert: ExitsNotAdvanced
+      - alert: ExitsNotFilled
         expr: >-
           relayer_sponsor_exits{state="offered"} > 0
         for: 15m
@@ -389,4 +389,4 @@ groups:
           severity: warning
         annotations:
           summary: "Withdrawals wait that the sponsor cannot advance"
-          runbook: docs/OPERATING.md#exitsnotadvanced
+          runbook: docs/OPERATING.md#exitsnotfilled

@@ -34,7 +34,7 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "error SafeERC20FailedOperation(address token)",
   "error SiblingsLeft(uint256 given, uint256 used)",
   "error TokenNotAllowed(address token)",
-  "error WrongAdvance(uint256 value, uint256 required)",
+  "error WrongFillPayment(uint256 value, uint256 required)",
   "error WrongAmountReceived(uint256 received, uint256 amount)",
   "error WrongDepositPayment(uint256 value, uint256 required)",
   "error L1QueueEntryMismatch(uint256 number, bytes27 given, bytes27 expected)",
@@ -47,7 +47,7 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "event AssetListed(uint32 indexed asset, address indexed token)",
   "event AuthorityUpdated(address authority)",
   "event Deposited(uint64 indexed entry, address indexed from, address indexed to, uint32 asset, uint128 amount)",
-  "event ExitAdvanced(bytes32 indexed exitHash, address indexed payer, address indexed receiver, uint256 amount)",
+  "event ExitFilled(bytes32 indexed exitHash, address indexed payer, address indexed receiver, uint256 amount)",
   "event ExitClaimed(uint32 indexed leaf, address indexed owner, uint32 indexed asset, uint256 amount)",
   "event FeesClaimed(uint32 indexed leaf, uint256 indexed gameId, uint32 indexed asset, uint256 amount, uint256 reserved)",
   "event GameClosed(uint64 indexed entry, uint256 indexed gameId, uint32 game)",
@@ -68,8 +68,8 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "function MAX_REPAYMENT_BPS() view returns (uint256)",
   "function REVENUE() view returns (address)",
   "function ROLLUP() view returns (address)",
-  "function advanceExit(bytes exit) payable",
-  "function advanceOf(bytes32 exitHash) view returns (address payer, bool claimed)",
+  "function fillExit(bytes exit) payable",
+  "function fillOf(bytes32 exitHash) view returns (address payer, bool claimed)",
   "function assetCount() view returns (uint32)",
   "function authority() view returns (address)",
   "function claimExit((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, (uint32 index, bytes leaf, bytes32[] siblings) exit)",
@@ -110,8 +110,8 @@ export interface RollupVaultAbi {
     MAX_REPAYMENT_BPS: { args: readonly []; outputs: readonly [Integer] };
     REVENUE: { args: readonly []; outputs: readonly [string] };
     ROLLUP: { args: readonly []; outputs: readonly [string] };
-    advanceExit: { args: readonly [exit: Bytes]; outputs: readonly [] };
-    advanceOf: { args: readonly [exitHash: Bytes]; outputs: readonly [payer: string, claimed: boolean]; named: { payer: string; claimed: boolean } };
+    fillExit: { args: readonly [exit: Bytes]; outputs: readonly [] };
+    fillOf: { args: readonly [exitHash: Bytes]; outputs: readonly [payer: string, claimed: boolean]; named: { payer: string; claimed: boolean } };
     assetCount: { args: readonly []; outputs: readonly [Integer] };
     authority: { args: readonly []; outputs: readonly [string] };
     claimExit: { args: readonly [batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }, exit: { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }]; outputs: readonly [] };
@@ -149,7 +149,7 @@ export interface RollupVaultAbi {
     AssetListed: { asset: Integer; token: string };
     AuthorityUpdated: { authority: string };
     Deposited: { entry: Integer; from: string; to: string; asset: Integer; amount: Integer };
-    ExitAdvanced: { exitHash: Bytes; payer: string; receiver: string; amount: Integer };
+    ExitFilled: { exitHash: Bytes; payer: string; receiver: string; amount: Integer };
     ExitClaimed: { leaf: Integer; owner: string; asset: Integer; amount: Integer };
     FeesClaimed: { leaf: Integer; gameId: Integer; asset: Integer; amount: Integer; reserved: Integer };
     GameClosed: { entry: Integer; gameId: Integer; game: Integer };
@@ -198,7 +198,7 @@ export interface RollupVaultAbi {
     SafeERC20FailedOperation: readonly [token: string];
     SiblingsLeft: readonly [given: Integer, used: Integer];
     TokenNotAllowed: readonly [token: string];
-    WrongAdvance: readonly [value: Integer, required: Integer];
+    WrongFillPayment: readonly [value: Integer, required: Integer];
     WrongAmountReceived: readonly [received: Integer, amount: Integer];
     WrongDepositPayment: readonly [value: Integer, required: Integer];
     L1QueueEntryMismatch: readonly [number: Integer, given: Bytes, expected: Bytes];

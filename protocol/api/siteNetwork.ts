@@ -73,8 +73,8 @@ export interface StartingNetwork extends Pick<ReadyNetwork, "name" | "stake"> {
 
 export type Network = StartingNetwork | ReadyNetwork;
 
-/** A sponsor's answer to `GET /sponsor/advances`. */
-export interface SponsorAdvances {
+/** A sponsor's answer to `GET /sponsor/fast-withdrawals`. */
+export interface FastWithdrawalLimit {
   /** Largest withdrawal that it would pay at once now, in wei, decimal. */
   readonly max: string;
 }

@@ -147,7 +147,7 @@ export class Layer2 {
    */
   async unpaid(owner: string): Promise<readonly Exit[]> {
     const exits = (await this.sequencer.exitsOf(owner)).filter((leaf) => leaf.kind === "Exit");
-    const states = await Promise.all(exits.map((exit) => this.contracts.advanceOf(exit)));
+    const states = await Promise.all(exits.map((exit) => this.contracts.fillOf(exit)));
     return exits.filter((_, i) => states[i]?.claimed === false && states[i].payer === undefined);
   }
 
@@ -185,16 +185,16 @@ export class Layer2 {
     await this.sequencer.lend(loan, await wallet.signTypedData(ledgerDomain(this.venue), LOAN_TYPES, loan));
   }
 
-  private async claimUnless(isAdvanceEnough: boolean, exit: Exit, payer: Signer, signal: AbortSignal): Promise<void> {
+  private async claimUnless(isFillEnough: boolean, exit: Exit, payer: Signer, signal: AbortSignal): Promise<void> {
     for (let wait = POLL_MS; ; wait = Math.min(2 * wait, SLOWEST_POLL_MS)) {
-      const advance = await this.contracts.advanceOf(exit);
-      if (advance.claimed || (isAdvanceEnough && advance.payer !== undefined)) return;
+      const fill = await this.contracts.fillOf(exit);
+      if (fill.claimed || (isFillEnough && fill.payer !== undefined)) return;
       const proof = await this.sequencer.proof(await this.indexOf(exit), "final");
       // The vault pays what the proof's leaf says: with these bytes, a claim that succeeds has paid this exit.
       if (proof?.leaf === exitBytes(exit)) {
         return void (await this.contracts.claimExit(payer, proof).catch(async (error: unknown) => {
           // Anyone can claim it, and may have been first.
-          if (!(await this.contracts.advanceOf(exit)).claimed) throw error;
+          if (!(await this.contracts.fillOf(exit)).claimed) throw error;
         }));
       }
       signal.throwIfAborted();

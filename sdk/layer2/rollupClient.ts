@@ -167,11 +167,11 @@ export class RollupClient {
    *
    * The contract does not check that the withdrawal exists. If it never becomes final, `payer` loses the payment.
    */
-  async advanceExit(payer: Signer, exit: Exit): Promise<TransactionReceipt> {
+  async fillExit(payer: Signer, exit: Exit): Promise<TransactionReceipt> {
     const token = await this.vault.read("tokenOf", [exit.asset]);
     return this.vault.write(
       payer,
-      "advanceExit",
+      "fillExit",
       [exitBytes(exit)],
       token === ZeroAddress ? exit.amount - exit.fee : 0n,
     );
@@ -183,8 +183,8 @@ export class RollupClient {
    * @returns `payer` is the account that filled the withdrawal early, if any. `claimed` is true once the vault has paid
    *   it out.
    */
-  async advanceOf(exit: Exit): Promise<{ readonly payer: string | undefined; readonly claimed: boolean }> {
-    const [payer, claimed] = await this.vault.read("advanceOf", [keccak256(exitBytes(exit))]);
+  async fillOf(exit: Exit): Promise<{ readonly payer: string | undefined; readonly claimed: boolean }> {
+    const [payer, claimed] = await this.vault.read("fillOf", [keccak256(exitBytes(exit))]);
     return { payer: payer === ZeroAddress ? undefined : payer, claimed };
   }
 

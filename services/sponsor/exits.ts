@@ -17,7 +17,7 @@ import { GWEI, gweiOf } from "./sponsorTables";
 
 /** Gas of a claim, and of an advance with its claim, rounded up. */
 const CLAIM_GAS = 170_000n;
-const ADVANCE_GAS = 300_000n;
+const FILL_GAS = 300_000n;
 /** Leaves that one step searches. */
 const SEARCHED = 20_000;
 /** Transactions of one step. A node keeps only so many of one account. */
@@ -53,7 +53,7 @@ export class Exits {
     const { account, config } = this.deps;
     if (!(await readForRequest(this.deps, (node, limited) => this.outlastsFreeze(node, limited), signal))) return 0n;
     const spare = await account.spare(signal);
-    return spare < 0n ? 0n : spare < config.maxAdvance ? spare : config.maxAdvance;
+    return spare < 0n ? 0n : spare < config.maxFastWithdrawal ? spare : config.maxFastWithdrawal;
   }
 
   /** Promises to claim an exit for its receiver, at the expense of the client's limit. Throws UNKNOWN_EXIT, and as `Budget`. */
@@ -72,7 +72,7 @@ export class Exits {
     if (this.hasFee(exit) && !isFinal) return;
     if (await db.selectFrom("sponsor_exits").select("leaf").where("leaf", "=", BigInt(index)).executeTakeFirst())
       return;
-    const { payer, isClaimed } = await this.advanceOf(hexlify(encodeLeaf(exit)), block, signal);
+    const { payer, isClaimed } = await this.fillOf(hexlify(encodeLeaf(exit)), block, signal);
     if (isClaimed || payer !== ZeroAddress) return;
     const cost = await account.costOf(CLAIM_GAS, signal);
     // Requests at once would all pass the same limit.
@@ -95,7 +95,7 @@ export class Exits {
     const max = (await offered.executeTakeFirst()) === undefined ? 0n : await this.max(signal);
     await settleAll([
       ...final.map((row) => this.claim(row, seen.block, signal)),
-      this.advanceAll(await offered.where("gwei", "<=", max / GWEI).execute(), signal),
+      this.fillAll(await offered.where("gwei", "<=", max / GWEI).execute(), signal),
     ]);
   }
 
@@ -151,11 +151,11 @@ export class Exits {
     await cursor.onConflict((conflict) => conflict.column("id").doUpdateSet({ leaf })).execute();
   }
 
-  private async advanceAll(rows: readonly Row[], signal: AbortSignal): Promise<void> {
+  private async fillAll(rows: readonly Row[], signal: AbortSignal): Promise<void> {
     if (rows.length === 0) return;
     const { account, budget, runner } = this.deps;
-    const gas = await account.costOf(ADVANCE_GAS, signal);
-    const advances: (() => Promise<void>)[] = [];
+    const gas = await account.costOf(FILL_GAS, signal);
+    const fills: (() => Promise<void>)[] = [];
     let losses = 0n;
     for (const row of rows) {
       // The row may be another process's, whose follower is ahead; and a database is not what the sponsor trusts.
@@ -164,18 +164,18 @@ export class Exits {
       const loss = gas - exit.fee;
       if (loss > 0n && !(await budget.covers("exits", EVERYBODY, losses + loss))) continue;
       if (loss > 0n) losses += loss;
-      advances.push(() => this.advance(row, loss, signal));
+      fills.push(() => this.fill(row, loss, signal));
     }
-    await settleAll(advances.map((advance) => advance()));
+    await settleAll(fills.map((fill) => fill()));
   }
 
   /** @param loss Wei by which the gas exceeds the fee. */
-  private async advance(row: Row, loss: bigint, signal: AbortSignal): Promise<void> {
+  private async fill(row: Row, loss: bigint, signal: AbortSignal): Promise<void> {
     const { account, budget, config, log } = this.deps;
     const { amount, fee } = decodeLeaf(getBytes(row.bytes)) as Exit;
-    const data = ROLLUP_VAULT.encodeFunctionData("advanceExit", [row.bytes]);
+    const data = ROLLUP_VAULT.encodeFunctionData("fillExit", [row.bytes]);
     const call = { to: config.vault, data, value: amount - fee };
-    const sent = await account.send(`advance ${keccak256(row.bytes)}`, call, signal);
+    const sent = await account.send(`fill ${keccak256(row.bytes)}`, call, signal);
     if (sent === UNAFFORDABLE) return;
     // It reverts if somebody else was faster. The claim finds that out.
     await this.toClaim(row);
@@ -188,7 +188,7 @@ export class Exits {
   private async claim(row: Row, block: VerifiedBlock, signal: AbortSignal): Promise<void> {
     const { db, account, budget, config, runner, log } = this.deps;
     const forget = async () => void (await db.deleteFrom("sponsor_exits").where("leaf", "=", row.leaf).execute());
-    const { payer, isClaimed } = await this.advanceOf(row.bytes, block, signal);
+    const { payer, isClaimed } = await this.fillOf(row.bytes, block, signal);
     const proof = await runner.between(({ replica }) => replica.prove(Number(row.leaf), "final") ?? null);
     if (proof === undefined) return;
     const isOthers = payer !== ZeroAddress && payer !== account.address;
@@ -205,10 +205,10 @@ export class Exits {
     if (typeof sent !== "string" && !sent.known) log.info({ leaf: row.leaf, ...sent.outcome }, "exit claimed");
   }
 
-  private async advanceOf(bytes: string, block: VerifiedBlock, signal: AbortSignal) {
-    const asked = ROLLUP_VAULT.encodeFunctionData("advanceOf", [keccak256(bytes)]);
+  private async fillOf(bytes: string, block: VerifiedBlock, signal: AbortSignal) {
+    const asked = ROLLUP_VAULT.encodeFunctionData("fillOf", [keccak256(bytes)]);
     const response = await this.deps.reader.callAt(this.deps.config.vault, asked, block, signal);
-    const [payer, isClaimed] = ROLLUP_VAULT.decodeFunctionResult("advanceOf", response);
+    const [payer, isClaimed] = ROLLUP_VAULT.decodeFunctionResult("fillOf", response);
     return { payer: payer as string, isClaimed: isClaimed as boolean };
   }
 

@@ -16,7 +16,7 @@ export const sponsorSettings = z.strictObject({
   dailyGas: nativeAmount.prefault(0.02),
   ipPercent: z.number(PERCENT).positive(PERCENT).max(100, PERCENT).default(20),
   exitFee: nativeAmount.prefault(0.00003),
-  maxAdvance: nativeAmount.prefault(0.25),
+  maxFastWithdrawal: nativeAmount.prefault(0.25),
   domain: nameLabel.optional(),
   forceAfterSeconds: z.int("give whole seconds").min(1, "give at least 1").max(600, "give at most 600").default(60),
 });

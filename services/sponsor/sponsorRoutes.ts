@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as z from "zod";
-import type { SponsorAdvances } from "../../protocol/api/siteNetwork";
+import type { FastWithdrawalLimit } from "../../protocol/api/siteNetwork";
 import { clientIp, subscriberOf } from "../../runtime/http/clientIp";
 import { closingSignal } from "../../runtime/http/closingSignal";
 import { parseRequest, rateLimited } from "../../runtime/http/httpError";
@@ -60,7 +60,7 @@ export function sponsorRoutes(
     const given = await guests.welcome(parseRequest(guestBody, request.body).address, clientOf(request));
     return { given: given.toString() };
   });
-  app.get("/sponsor/advances", async (request): Promise<SponsorAdvances> => {
+  app.get("/sponsor/fast-withdrawals", async (request): Promise<FastWithdrawalLimit> => {
     clientOf(request);
     return { max: `${await exits.max(closing)}` };
   });

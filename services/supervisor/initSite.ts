@@ -12,7 +12,7 @@ export function initSite(options: InitOptions, signal: AbortSignal): Promise<rea
     const bond = await view("BOND");
     const [sequencer, sponsor] = [await keyOf("sequencer"), await keyOf("sponsor")];
     const isAdmitted = (await view("posterOf", sequencer.address)).sequencer;
-    const { dailyGifts, maxAdvance } = sponsorSettings.parse({});
+    const { dailyGifts, maxFastWithdrawal } = sponsorSettings.parse({});
     const gifts = isTestChain(access.config.chainId) ? dailyGifts : 0n;
     return {
       settings: {
@@ -22,7 +22,7 @@ export function initSite(options: InitOptions, signal: AbortSignal): Promise<rea
       },
       funds: [
         { key: sequencer, wei: bond + gasMoney(access), use: `its bond of ${formatEther(bond)}, and gas` },
-        { key: sponsor, wei: gifts + maxAdvance + gasMoney(access), use: "guests, advances and gas" },
+        { key: sponsor, wei: gifts + maxFastWithdrawal + gasMoney(access), use: "guests, advances and gas" },
       ],
       steps: [
         ...(isAdmitted ? [] : [`Let ROLLUP_ADMIN admit ${sequencer.address} (setSequencer): it is no sequencer yet.`]),

@@ -65,13 +65,13 @@ export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise
 /** Says what a launch pays for, and what the site may spend afterwards. */
 export function formatLaunch({ sponsor }: SiteConfig, { bond, games }: Launch): string {
   const gasBudgets = BigInt(PURPOSES.filter((purpose) => purpose !== "gifts").length);
-  const [gas, advance] = [gasBudgets * sponsor.dailyGas, sponsor.maxAdvance].map(formatEther);
+  const [gas, fastWithdrawal] = [gasBudgets * sponsor.dailyGas, sponsor.maxFastWithdrawal].map(formatEther);
   return [
     "This is the site's first start. It will",
     ...(bond === 0n ? [] : [`- pay the sequencer's bond of ${formatEther(bond)} BNB, which a false batch loses;`]),
     ...(games.length === 0 ? [] : [`- register ${games.join(", ")} without a rake, with the sponsor as developer;`]),
     `- let the sponsor spend up to ${gas} BNB a day on guests' gas, on a test network ${formatEther(sponsor.dailyGifts)} on gifts,`,
-    `  and advance withdrawals of up to ${advance} BNB each.`,
+    `  and advance withdrawals of up to ${fastWithdrawal} BNB each.`,
   ].join("\n");
 }
 

@@ -28,7 +28,7 @@ withSpending(
 )
   .addOptionalParam("amount", "How much leaves layer 2, such as 1.5")
   .addOptionalParam("to", "Its receiver on layer 1; default: the account that sends")
-  .addOptionalParam("fee", "Part of the amount for whoever pays the receiver at once (layer2:advance)", "0")
+  .addOptionalParam("fee", "Part of the amount for whoever pays the receiver at once (layer2:fill-exit)", "0")
   .addOptionalParam("claim", "Pay this exit here: its leaf, or `all` that are final")
   .setAction(async (args: WithdrawArgs, hre): Promise<Withdrawn> => {
     const session = await openSession(hre, args);
@@ -44,8 +44,8 @@ async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Prom
   const receiver = await session.accountOrSender("to", args.to);
   const fee = asset.parse("fee", args.fee);
   if (fee >= amount) throw new TaskError(`--fee ${args.fee}: it is a part of the amount, so less than that`);
-  const advance = fee === 0n ? "" : `; whoever pays at once keeps ${asset.show(fee)} of it`;
-  await session.confirm(`Take ${asset.show(amount)} off layer 2, to ${receiver}${advance}`);
+  const feeNote = fee === 0n ? "" : `; whoever pays at once keeps ${asset.show(fee)} of it`;
+  await session.confirm(`Take ${asset.show(amount)} off layer 2, to ${receiver}${feeNote}`);
   const receipt = await onLayer2(() => account.withdraw({ index: from, asset: asset.number }, amount, receiver, fee));
   const exit = receipt.exit.index;
   const window = await layer2.contracts.rollup.CHALLENGE_SECONDS();
@@ -54,7 +54,7 @@ async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Prom
   );
   session.say(`  npx hardhat layer2:withdraw --network ${session.network} --claim ${exit}`);
   if (fee > 0n)
-    session.say(`  Anybody can pay it sooner: npx hardhat layer2:advance --network ${session.network} --exit ${exit}`);
+    session.say(`  Anybody can pay it sooner: npx hardhat layer2:fill-exit --network ${session.network} --exit ${exit}`);
   return { exits: [exit] };
 }
 
@@ -102,7 +102,7 @@ async function describeExit(
   if (leaf?.kind === "ItemExit")
     return `exit ${exit}, ${leaf.amount} of item ${leaf.id} to ${getAddress(leaf.receiver)}`;
   if (leaf?.kind !== "Exit") throw new TaskError(`--claim ${exit}: leaf ${exit} of layer 2 is no exit`);
-  const { payer } = await contracts.vault.advanceOf(keccak256(exitBytes(leaf)));
+  const { payer } = await contracts.vault.fillOf(keccak256(exitBytes(leaf)));
   const to = payer === ZeroAddress ? getAddress(leaf.receiver) : `${payer}, who advanced it`;
   return `exit ${exit}, ${(await assetOf(session, contracts, leaf.asset)).show(leaf.amount)} to ${to}`;
 }

@@ -23,7 +23,7 @@ export const TARGETS: readonly Target[] = [
     contracts: { RollupVault: "layer2/RollupVault.sol" },
     tests: tests(
       "layer2",
-      "vault/deposit vault/exit vault/advance vault/escape vault/fees vault/session vault/market launch",
+      "vault/deposit vault/exit vault/fillExit vault/escape vault/fees vault/session vault/market launch",
     ),
   },
   {

@@ -115,8 +115,8 @@ async function paymentOf(scene: Scene, index: number): Promise<Payment | undefin
     }
     case "Exit":
     case "ItemExit": {
-      const advance = content.kind === "Exit" ? await contracts.vault.advanceOf(keccak256(found.leaf)) : undefined;
-      const paid = advance === undefined || advance.payer === ZeroAddress ? content.receiver : getBytes(advance.payer);
+      const fill = content.kind === "Exit" ? await contracts.vault.fillOf(keccak256(found.leaf)) : undefined;
+      const paid = fill === undefined || fill.payer === ZeroAddress ? content.receiver : getBytes(fill.payer);
       if (!isOf(scene, content.owner) && !isOf(scene, paid)) return undefined;
       const data = abi.encodeFunctionData("claimExit", [batch, leaf] as never);
       return { what: await pays(scene, content, paid), data };

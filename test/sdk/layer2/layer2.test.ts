@@ -123,18 +123,18 @@ describe("Layer2, with the contracts and a sequencer", () => {
   });
 
   it("ends a withdrawal with a fee once it is advanced, and pays the advancer when it is final", async () => {
-    const [advancer, { address: receiver }] = [await funded(), Wallet.createRandom()];
+    const [filler, { address: receiver }] = [await funded(), Wallet.createRandom()];
     const paid = layer2.withdraw(account, ASSET.BNB, 1_000n, payer, WAIT, { receiver, fee: 30n });
     const exit = await nextExit();
-    await layer2.contracts.advanceExit(advancer, exit);
+    await layer2.contracts.fillExit(filler, exit);
     expect(await paid).to.deep.equal(exit);
-    expect(await layer2.contracts.advanceOf(exit)).to.deep.equal({ payer: advancer.address, claimed: false });
+    expect(await layer2.contracts.fillOf(exit)).to.deep.equal({ payer: filler.address, claimed: false });
     expect(await layer2.unpaid(alice.address)).to.deep.equal([]);
 
     await passWindow(exit);
-    const had = await ethers.provider.getBalance(advancer.address);
+    const had = await ethers.provider.getBalance(filler.address);
     await layer2.claim(exit, payer, WAIT);
-    expect((await ethers.provider.getBalance(advancer.address)) - had).to.equal(1_000n);
+    expect((await ethers.provider.getBalance(filler.address)) - had).to.equal(1_000n);
     expect(await ethers.provider.getBalance(receiver)).to.equal(970n);
   });
 

@@ -33,7 +33,7 @@ import { running } from "../../tasks/support";
 const GIFT = parseEther("1");
 const FIXED_FEE = parseEther("0.001");
 /** An address gets three gifts, and all together fifteen. */
-const LIMITS = { gift: 1, dailyGifts: 15, ipPercent: 20, dailyGas: 1, exitFee: 0.001, maxAdvance: 0.5 };
+const LIMITS = { gift: 1, dailyGifts: 15, ipPercent: 20, dailyGas: 1, exitFee: 0.001, maxFastWithdrawal: 0.5 };
 
 describe("The sponsor", () => {
   const key = Wallet.createRandom();
@@ -100,8 +100,8 @@ describe("The sponsor", () => {
     return (await account.withdraw(balance, amount, Wallet.createRandom().address, fee)).exit;
   }
   const received = ({ receiver }: Exit): Promise<bigint> => ethers.provider.getBalance(receiver);
-  const advanced = (exit: Exit) => until(async () => (await client.advanceOf(exit)).payer === key.address);
-  const claimed = (exit: Exit) => until(async () => (await client.advanceOf(exit)).claimed);
+  const filled = (exit: Exit) => until(async () => (await client.fillOf(exit)).payer === key.address);
+  const claimed = (exit: Exit) => until(async () => (await client.fillOf(exit)).claimed);
 
   before(async () => {
     const { deployment: deployed, file } = await running();
@@ -152,7 +152,7 @@ describe("The sponsor", () => {
     const ada = await guest();
     isDown = true;
     const exit = await withdraw(ada, "0.4");
-    await advanced(exit);
+    await filled(exit);
     await restart();
     const before = await ethers.provider.getBalance(key.address);
     await layer2.wait(await rollup.CHALLENGE_SECONDS());
@@ -170,7 +170,7 @@ describe("The sponsor", () => {
     await sponsor.stop();
     await (await openTables(engine)).insertInto("sponsor_exits").values(row).execute();
     await engine.close().then(() => start());
-    await advanced(await withdraw(ada, "0.1"));
+    await filled(await withdraw(ada, "0.1"));
     expect(await received(real)).to.equal(0n);
   });
 
@@ -181,8 +181,8 @@ describe("The sponsor", () => {
       await withdraw(ada, "0.1", false),
       await withdraw(ada, "0.6"),
     ];
-    await advanced(await withdraw(ada, "0.1"));
-    expect(await (await fetch(`${sponsor.url}/sponsor/advances`)).json()).to.deep.equal({
+    await filled(await withdraw(ada, "0.1"));
+    expect(await (await fetch(`${sponsor.url}/sponsor/fast-withdrawals`)).json()).to.deep.equal({
       max: `${parseEther("0.5")}`,
     });
     expect([
@@ -201,12 +201,12 @@ describe("The sponsor", () => {
     const [large, small] = [await withdraw(ada, "0.4"), await withdraw(ada, "0.3")];
     await until(async () => (await api.proof(small.index, "posted")) !== undefined);
     await start();
-    await advanced(large);
-    await advanced(await withdraw(ada, "0.05"));
+    await filled(large);
+    await filled(await withdraw(ada, "0.05"));
     expect(await received(small)).to.equal(0n);
     await setBalance(key.address, parseEther("100"));
     await restart();
-    await advanced(small);
+    await filled(small);
   });
 
   it("keeps the games that bring a quest nearer, across a restart, and claims it once they are final", async () => {

@@ -11,7 +11,7 @@ describe("The sponsor's limits", () => {
       ...systemClock,
       monotonic: () => 0,
     });
-    for (let count = 0; count < 60; count++) await api.inject("/sponsor/advances");
+    for (let count = 0; count < 60; count++) await api.inject("/sponsor/fast-withdrawals");
     expect(turns).to.equal(50n);
   });
 });

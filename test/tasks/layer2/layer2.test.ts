@@ -379,7 +379,7 @@ describe("tasks of layer 2", () => {
       expect(await rejected("layer2:withdraw", ALICE, { amount: "0.1", fee: "0.1" })).to.contain("--fee 0.1");
       const [exit = 0] = (await ask<Withdrawn>("layer2:withdraw", ALICE, { amount: "0.1", fee: "0.01", to })).exits;
       await until(() => api.proof(exit, "posted"));
-      await ask("layer2:advance", DAVE, { exit: `${exit}` });
+      await ask("layer2:fill-exit", DAVE, { exit: `${exit}` });
       expect(await ethers.provider.getBalance(to)).to.equal(parseEther("0.09"));
       await finalize(exit);
       const before = await ethers.provider.getBalance(await address(DAVE));

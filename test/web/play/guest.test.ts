@@ -66,7 +66,7 @@ interface Script {
   /** Seconds by which layer 1 is behind the sequencer. */
   lag?: bigint;
   /** Hash of the exit that layer 1 has advanced. */
-  advanced?: string;
+  filled?: string;
   /** Requests to the sponsor to force a transaction. */
   forced?: { signed: string }[];
 }
@@ -77,8 +77,8 @@ function serverOf({ baseUrl, api }: Scene, script: Script): Server {
     if (method !== "eth_call") return { timestamp: toQuantity(now() - (script.lag ?? 0n)) };
     const call = ROLLUP_VAULT.parseTransaction(params[0]);
     if (call?.name === "owed") return ROLLUP_VAULT.dynamic.encodeFunctionResult("owed", [script.owed ?? 0n]);
-    return ROLLUP_VAULT.dynamic.encodeFunctionResult("advanceOf", [
-      call?.args[0] === script.advanced ? VENUE.rollup : ZeroAddress,
+    return ROLLUP_VAULT.dynamic.encodeFunctionResult("fillOf", [
+      call?.args[0] === script.filled ? VENUE.rollup : ZeroAddress,
       false,
     ]);
   };
@@ -306,7 +306,7 @@ describe("A guest of the pages", () => {
 
   it("cashes out to any address, and is paid when layer 1 has paid this very exit", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const script: Script = { advanced: keccak256("0x") };
+      const script: Script = { filled: keccak256("0x") };
       const [{ user, reviews, nativeToken }, to] = [accountAt(scene, script), Wallet.createRandom().address];
       await cashOut(user, nativeToken, FUNDS / 2n, to);
       expect(reviews).to.have.lengthOf(1);
@@ -315,7 +315,7 @@ describe("A guest of the pages", () => {
       expect(exit).to.include({ receiver: to.toLowerCase(), amount: FUNDS / 2n, fee: FUNDS / 2_000n + 7n });
       const isPaid = async () => (await inTransit(user)).map(({ state }) => state === "Paid");
       expect(await isPaid()).to.deep.equal([false]);
-      script.advanced = keccak256(exitBytes(exit));
+      script.filled = keccak256(exitBytes(exit));
       expect(await isPaid()).to.deep.equal([true]);
       script.owed = exit.amount;
       expect(await isPaid()).to.deep.equal([false]);

@@ -165,7 +165,7 @@ export class Gamers {
 
   /** Returns the number of payments that an exit's receiver got, once the vault has paid the exit; 0 before. */
   async timesPaid(exit: Exit): Promise<number> {
-    const { payer, claimed } = await this.client.advanceOf(exit);
+    const { payer, claimed } = await this.client.fillOf(exit);
     const due = payer === undefined ? exit.amount : exit.amount - exit.fee;
     return claimed ? Number(await this.network.home.provider.getBalance(exit.receiver)) / Number(due) : 0;
   }

@@ -168,7 +168,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   ItemDeposited: "{from} sent {amount} pieces of an item to layer 2",
   AllowanceDeposited: "{from} allowed {amount} pieces of an item to be minted on layer 2",
   Refunded: "A deposit was returned to {to}",
-  ExitAdvanced: "{receiver} got a cash-out at once",
+  ExitFilled: "{receiver} got a cash-out at once",
   ExitClaimed: "A cash-out of {amount_asset} by {owner} became final",
   ItemExitClaimed: "{amount} pieces of an item left layer 2 for {owner}",
   ItemsOwed: "{amount} pieces of an item are kept for {owner}",

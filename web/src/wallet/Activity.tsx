@@ -9,7 +9,7 @@ import { t, withoutGaps } from "../ui/language";
 
 const [READ, SHOWN] = [100, 12];
 /** Events that tell a holder nothing beside the others of their transaction, or are too many. */
-const LEFT_OUT = /^(SessionMove|MoveMade|Approval|DelegateVotesChanged|MessageSent|OpenBalance|ExitAdvanced)$/;
+const LEFT_OUT = /^(SessionMove|MoveMade|Approval|DelegateVotesChanged|MessageSent|OpenBalance|ExitFilled)$/;
 /** Events that stand for their transaction only if it has no other. */
 const LESSER = /^(Transfer|DelegateChanged)$/;
 /** Events that say more than the transfer which follows them. */

@@ -1,5 +1,5 @@
 import { getBytes, hexlify } from "ethers";
-import { exitFee, type SponsorAdvances } from "../../../protocol/api/siteNetwork";
+import { exitFee, type FastWithdrawalLimit } from "../../../protocol/api/siteNetwork";
 import { PRICE_MARGIN } from "../../../protocol/layer2/l1QueueFee";
 import { SdkError } from "../../../sdk/errors";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
@@ -17,7 +17,7 @@ const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((total, amoun
 
 /** Returns the wei of the largest withdrawal that the sponsor pays at once; zero if it does not answer. */
 export const maxInstantWithdrawal = ({ server }: Site): Promise<bigint> =>
-  askSponsor<SponsorAdvances>(server, "advances")
+  askSponsor<FastWithdrawalLimit>(server, "fast-withdrawals")
     .then(({ max }) => BigInt(max))
     .catch(() => 0n);
 

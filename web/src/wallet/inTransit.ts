@@ -14,7 +14,7 @@ import { sequencerOf, unitOf, vaultOf } from "./layer2";
 import { t } from "../ui/language";
 
 /** Time after its batch in which an exit's advance is expected. */
-const ADVANCE_SECONDS = 120n;
+const FILL_SECONDS = 120n;
 
 type AnyExit = LeafNamed<"Exit" | "ItemExit">;
 
@@ -76,7 +76,7 @@ async function isPaid(site: Site, exit: AnyExit): Promise<boolean> {
   if (site.finished.has(id)) return true;
   const vault = vaultOf(site);
   const [payer, isClaimed] =
-    typeof id === "string" ? await vault.read("advanceOf", [id]) : [ZeroAddress, await vault.read("isClaimed", [id])];
+    typeof id === "string" ? await vault.read("fillOf", [id]) : [ZeroAddress, await vault.read("isClaimed", [id])];
   if (isClaimed || payer !== ZeroAddress) site.finished.add(id);
   return site.finished.has(id);
 }
@@ -103,7 +103,7 @@ async function exitState(
   if (postedAt === undefined) return { state: t("On its way, also with this page closed."), isMoving: true };
   store.setItem(key, `${postedAt}`);
   const [from, until] = [BigInt(postedAt), BigInt(postedAt) + BigInt(site.network.challengeSeconds)];
-  const isMoving = exit.kind === "Exit" && exit.fee > 0n && chainSeconds(site.network) < from + ADVANCE_SECONDS;
+  const isMoving = exit.kind === "Exit" && exit.fee > 0n && chainSeconds(site.network) < from + FILL_SECONDS;
   const time = momentText(until);
   return { state: t("On its way. It is due by {time}.", { time }), lock: { from, until }, isMoving };
 }

@@ -377,7 +377,7 @@ describe("RollupVault: exits", () => {
         abi.encodeFunctionData("listGame", [GAME, GOLD_ASSET]),
         abi.encodeFunctionData("closeGame", [GAME, 1]),
         abi.encodeFunctionData("listItem", [sword, GOLD_ASSET, 0]),
-        abi.encodeFunctionData("advanceExit", [gold.leaf]),
+        abi.encodeFunctionData("fillExit", [gold.leaf]),
       ];
       const before = await takeSnapshot();
       for (const reaction of reactions) {

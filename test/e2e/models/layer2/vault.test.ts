@@ -104,7 +104,7 @@ class Run {
   private readonly exits: Exit[] = [];
   private readonly claimed = new Set<number>();
   /** Payers of advances, by the exit's bytes. */
-  private readonly advanced = new Map<string, string>();
+  private readonly filled = new Map<string, string>();
   /** All shares of fees that were kept for posting. */
   private reserved = 0n;
   private readonly refunded = new Set<number>();
@@ -149,7 +149,7 @@ class Run {
     if (kind < 34) await this.deposit();
     else if (kind < 62) await this.postBatch();
     else if (kind < 78) await this.claim();
-    else if (kind < 84) await this.advance();
+    else if (kind < 84) await this.fill();
     else if (kind < 88) await this.attack();
     else if (kind < 91) await this.lie();
     else if (kind < 96) await this.withdrawOwed();
@@ -437,7 +437,7 @@ class Run {
     const { bank } = this.fixture;
     const sent = (isFees(leaf) ? bank.claimFees : bank.claimExit)(batch, proof, OVERRIDES);
     if (leaf.kind === "Exit") {
-      const payer = this.advanced.get(proof.leaf);
+      const payer = this.filled.get(proof.leaf);
       await expect(sent)
         .to.emit(bank, "ExitClaimed")
         .withArgs(proof.index, payer ?? getAddress(hexlify(leaf.receiver)), leaf.asset, leaf.amount);
@@ -450,7 +450,7 @@ class Run {
   }
 
   /** Advances a recent exit, sometimes one that never comes. Neither changes what the vault holds for layer 2. */
-  private async advance(): Promise<void> {
+  private async fill(): Promise<void> {
     const { bank, payer } = this.fixture;
     const exit = this.exits.slice(-6).find(({ leaf }) => leaf.kind === "Exit");
     if (exit?.leaf.kind !== "Exit" || (exit.leaf.asset === SILVER_ASSET && !this.silverMoves)) return this.deposit();
@@ -459,13 +459,13 @@ class Run {
       ? exit.proof.leaf
       : hexlify(encodeLeaf({ ...exit.leaf, nonce: NEVER + BigInt(this.operations) }));
     const value = exit.leaf.asset === BNB_ASSET ? exit.leaf.amount - exit.leaf.fee : 0n;
-    const sent = bank.connect(payer).advanceExit(bytes, { ...OVERRIDES, value });
-    if (isReal && (this.advanced.has(bytes) || this.claimed.has(exit.proof.index))) {
+    const sent = bank.connect(payer).fillExit(bytes, { ...OVERRIDES, value });
+    if (isReal && (this.filled.has(bytes) || this.claimed.has(exit.proof.index))) {
       await expect(sent).to.be.revertedWithCustomError(bank, "ExitPaid");
       return;
     }
     await this.settle(sent);
-    this.advanced.set(bytes, await payer.getAddress());
+    this.filled.set(bytes, await payer.getAddress());
   }
 
   private async assetOf(token: string): Promise<number> {

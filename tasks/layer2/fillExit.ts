@@ -12,7 +12,7 @@ import { assetOf, openLayer2, parseLeaf, withSequencer, type SequencerArgs } fro
 import { onLayer2 } from "./onLayer2";
 
 withSequencer(
-  withCommonParams(task("layer2:advance", "Pays somebody's exit at once, and earns its fee when it is final")),
+  withCommonParams(task("layer2:fill-exit", "Pays somebody's exit at once, and earns its fee when it is final")),
 )
   .addParam("exit", "Leaf of the exit, which must be in a batch on layer 1")
   .setAction(async (args: SequencerArgs & { readonly exit: string }, hre): Promise<void> => {
@@ -28,7 +28,7 @@ withSequencer(
     const hash = await provenBatch(contracts, evidence);
     const { address: token, show } = await assetOf(session, contracts, exit.asset);
     const amount = exit.amount - exit.fee;
-    const data = vault.interface.encodeFunctionData("advanceExit", [evidence.leaf]);
+    const data = vault.interface.encodeFunctionData("fillExit", [evidence.leaf]);
     const call = { to: await vault.getAddress(), data, value: token === ZeroAddress ? amount : 0n };
     await allowPayment(session, { token, amount, show, payee: call.to, name: "the vault" }, call);
     const what =

@@ -49,30 +49,30 @@ describe("RollupVault: advances", () => {
   it("pay the receiver at once, less the fee, and the payer everything once the exit is final", async () => {
     const { bank, bankOf, paying, payer } = await load(funded);
     const hash = keccak256(exitOf());
-    const sent = paying.advanceExit(exitOf(), { value });
-    await expect(sent).to.emit(bank, "ExitAdvanced").withArgs(hash, payer, bob.address, value);
+    const sent = paying.fillExit(exitOf(), { value });
+    await expect(sent).to.emit(bank, "ExitFilled").withArgs(hash, payer, bob.address, value);
     await expect(sent).to.changeEtherBalances([payer, bob.address, bank], [-value, value, 0]);
-    expect(await bank.advanceOf(hash)).to.deep.equal([await payer.getAddress(), false]);
+    expect(await bank.fillOf(hash)).to.deep.equal([await payer.getAddress(), false]);
     const claim = bank.claimExit(await final(bankOf, [alice.key, toBob(2), 0n]), bankOf.proof(5));
     await expect(claim).to.changeEtherBalances([payer, bob.address, bank], [AMOUNT, 0, -AMOUNT]);
-    expect(await bank.advanceOf(hash)).to.deep.equal([await payer.getAddress(), true]);
+    expect(await bank.fillOf(hash)).to.deep.equal([await payer.getAddress(), true]);
   });
 
   it("do so in a token, which must arrive whole", async () => {
     const { bank, bankOf, paying, payer, games } = await load(funded);
     const exit = exitOf({ asset: GOLD_ASSET, account: 3 });
     await games.gold.setFee(5_000);
-    await expect(paying.advanceExit(exit)).to.be.revertedWithCustomError(bank, "WrongAmountReceived");
+    await expect(paying.fillExit(exit)).to.be.revertedWithCustomError(bank, "WrongAmountReceived");
     await games.gold.setFee(0);
     const parties = [payer, bob.address, bank];
-    await expect(paying.advanceExit(exit)).to.changeTokenBalances(games.gold, parties, [-value, value, 0]);
+    await expect(paying.fillExit(exit)).to.changeTokenBalances(games.gold, parties, [-value, value, 0]);
     const claim = bank.claimExit(await final(bankOf, [alice.key, toBob(4), 0n]), bankOf.proof(5));
     await expect(claim).to.changeTokenBalances(games.gold, parties, [AMOUNT, 0, -AMOUNT]);
   });
 
   it("are repaid once, also if a rollback gives the exit another leaf, and not by an equal later exit", async () => {
     const { bank, bankOf, paying, payer } = await load(funded);
-    await paying.advanceExit(exitOf(), { value });
+    await paying.fillExit(exitOf(), { value });
     await bankOf.lieAndProve(bankOf.body([alice.key, toBob(2), 0n]));
     const batch = await final(bankOf, [alice.key, toBob(4), 0n], [alice.key, toBob(2), 0n], [alice.key, toBob(2), 1n]);
     await expect(bank.claimExit(batch, bankOf.proof(6))).to.changeEtherBalances([payer, bob.address], [AMOUNT, 0]);
@@ -82,7 +82,7 @@ describe("RollupVault: advances", () => {
 
   it("are the payer's loss alone if the exit never becomes final", async () => {
     const { bank, bankOf, paying } = await load(funded);
-    await expect(paying.advanceExit(exitOf(), { value })).to.changeEtherBalance(bank, 0);
+    await expect(paying.fillExit(exitOf(), { value })).to.changeEtherBalance(bank, 0);
     await bankOf.lieAndProve(bankOf.body([alice.key, toBob(2), 0n]));
     const escaping = bank.escape(await bankOf.freeze(), bankOf.proof(2), bankOf.proof(1));
     await expect(escaping).to.changeEtherBalance(alice.address, 1_000);
@@ -102,9 +102,9 @@ describe("RollupVault: advances", () => {
       [{ account: 3 }, value],
       [{ nonce: 1n }, value],
     ] as const) {
-      await paying.advanceExit(exitOf(change), { value: paid });
+      await paying.fillExit(exitOf(change), { value: paid });
     }
-    await bank.connect(stranger).advanceExit(exitOf(), { value });
+    await bank.connect(stranger).fillExit(exitOf(), { value });
     const claim = bank.claimExit(await final(bankOf, [alice.key, toBob(2), 0n]), bankOf.proof(5));
     await expect(claim).to.changeEtherBalances([payer, stranger], [0, AMOUNT]);
   });
@@ -116,22 +116,22 @@ describe("RollupVault: advances", () => {
       [exitOf(), value + 1n, value],
       [exitOf({ asset: GOLD_ASSET }), 1n, 0n],
     ] as const) {
-      await expect(paying.advanceExit(exit, { value: paid }))
-        .to.be.revertedWithCustomError(bank, "WrongAdvance")
+      await expect(paying.fillExit(exit, { value: paid }))
+        .to.be.revertedWithCustomError(bank, "WrongFillPayment")
         .withArgs(paid, required);
     }
     for (const bytes of ["0x", `${exitOf()}00`, exitOf().slice(0, -2), `0x08${exitOf().slice(4)}`]) {
-      await expect(paying.advanceExit(bytes, { value })).to.be.revertedWithCustomError(bank, "NotAnExit");
+      await expect(paying.fillExit(bytes, { value })).to.be.revertedWithCustomError(bank, "NotAnExit");
     }
-    await expect(paying.advanceExit(exitOf({ asset: 9 }))).to.be.revertedWithCustomError(bank, "AssetNotListed");
+    await expect(paying.fillExit(exitOf({ asset: 9 }))).to.be.revertedWithCustomError(bank, "AssetNotListed");
   });
 
   it("revert for an exit that is advanced or claimed", async () => {
     const { bank, bankOf, paying } = await load(funded);
     await bank.claimExit(await final(bankOf, [alice.key, toBob(2), 0n]), bankOf.proof(5));
-    await bank.advanceExit(exitOf({ nonce: 1n }), { value });
+    await bank.fillExit(exitOf({ nonce: 1n }), { value });
     for (const exit of [exitOf(), exitOf({ nonce: 1n })]) {
-      await expect(paying.advanceExit(exit, { value }))
+      await expect(paying.fillExit(exit, { value }))
         .to.be.revertedWithCustomError(bank, "ExitPaid")
         .withArgs(keccak256(exit));
     }
@@ -141,7 +141,7 @@ describe("RollupVault: advances", () => {
     const { bank, paying } = await load(funded);
     const contract = await deploy<OperatorMock>("OperatorMock");
     await contract.setRejects(true);
-    const sent = paying.advanceExit(exitOf({ receiver: bytesOf(await contract.getAddress()) }), { value });
+    const sent = paying.fillExit(exitOf({ receiver: bytesOf(await contract.getAddress()) }), { value });
     await expect(sent).to.changeEtherBalance(bank, value);
     expect(await bank.owed(contract, ZeroAddress)).to.equal(value);
   });
