@@ -7,10 +7,10 @@ import { SCOPE } from "../protocol/layer2/transactions/transactions";
 import { ACCOUNTS, startLocalNetwork, type LocalNetwork } from "../devnet/network";
 import { SdkError } from "../sdk/errors";
 import { nobleSignatures } from "../sdk/keys/nobleSignatures";
-import { LedgerAccount } from "../sdk/layer2/ledgerAccount";
+import { L2Account } from "../sdk/layer2/l2Account";
 import { ASSET, RollupClient } from "../sdk/layer2/rollupClient";
 import { SequencerApi } from "../sdk/layer2/sequencerApi";
-import { keySigner, walletSigner } from "../sdk/layer2/ledgerSigner";
+import { keySigner, walletSigner } from "../sdk/layer2/l2Signer";
 
 /**
  * A studio deposits for two players who have no BNB on layer 1. Each grants a session key once; that key can only play,
@@ -39,9 +39,9 @@ interface Player {
   readonly name: string;
   readonly wallet: { readonly address: string };
   /** The account, signed for by the wallet. */
-  readonly owner: LedgerAccount;
+  readonly owner: L2Account;
   /** The same account, signed for by the session key. */
-  readonly keyed: LedgerAccount;
+  readonly keyed: L2Account;
   readonly balance: number;
 }
 
@@ -120,7 +120,7 @@ async function enter(
   layer2: SequencerApi,
 ): Promise<Player> {
   const signer = await walletSigner(wallet, venue);
-  const owner = await seen(async () => (await LedgerAccount.of(layer2, signer))[0]);
+  const owner = await seen(async () => (await L2Account.of(layer2, signer))[0]);
   const { index: balance } = await seen(() => owner.balance(ASSET.BNB));
   const secret = Wallet.createRandom();
   const expiry = BigInt(Math.floor(Date.now() / 1_000) + DAY_SECONDS);
@@ -133,7 +133,7 @@ async function enter(
     asset: ASSET.BNB,
   });
   const key = keySigner(nobleSignatures.keyOf(secret.privateKey), venue);
-  return { name, wallet, owner, keyed: new LedgerAccount(layer2, owner.index, key), balance };
+  return { name, wallet, owner, keyed: new L2Account(layer2, owner.index, key), balance };
 }
 
 /** Polls until `look` returns a value. */

@@ -99,13 +99,13 @@ export const SDK_ERRORS = {
   ],
   SEQUENCER_UNAVAILABLE: [
     "the sequencer does not answer",
-    "repeat the call on the same LedgerAccount, or force the transaction on layer 1 with the nonce in the context",
+    "repeat the call on the same L2Account, or force the transaction on layer 1 with the nonce in the context",
   ],
   SEQUENCER_REJECTED: ["the sequencer did not take the request", "see `error` and `message` in the context"],
   SEQUENCER_FAILED: ["the sequencer's answer is not one of this protocol", "use the same version of the SDK"],
-  LEDGER_REJECTED: ["the sequencer refused the transaction", "see `error` and `message` in the context"],
-  UNKNOWN_LEDGER_LEAF: ["a leaf that the transaction names does not exist, or is of another kind", "look it up again"],
-  UNKNOWN_LEDGER_ACCOUNT: ["there is no such account on layer 2", "deposit to it first"],
+  L2_REJECTED: ["the sequencer refused the transaction", "see `error` and `message` in the context"],
+  UNKNOWN_L2_LEAF: ["a leaf that the transaction names does not exist, or is of another kind", "look it up again"],
+  UNKNOWN_L2_ACCOUNT: ["there is no such account on layer 2", "deposit to it first"],
   AMOUNT_NOT_PAYABLE: [
     "a transfer carries 35 bits of digits and a power of ten: this amount has more digits",
     "use the nearest amount (`payable`); a withdrawal carries any",
@@ -121,7 +121,7 @@ export const SDK_ERRORS = {
   NO_FREE_SLOT: ["the account has four session keys", "name the `slot` of the one to replace"],
   TRANSACTION_LOST: [
     "the batch was rolled back, and the transaction is no longer valid",
-    "sign it again with the same LedgerAccount",
+    "sign it again with the same L2Account",
   ],
   NONCE_MOVED: [
     "an earlier transaction was refused or not answered, but its nonce is used: it may have been executed",
@@ -129,7 +129,7 @@ export const SDK_ERRORS = {
   ],
   NONCE_WENT_BACK: [
     "the account already signed for later nonces, and those transactions can still be executed",
-    "check which of them would do harm; then continue with a new LedgerAccount",
+    "check which of them would do harm; then continue with a new L2Account",
   ],
 } as const satisfies Readonly<Record<string, readonly [means: string, remedy: string]>>;
 

@@ -4,9 +4,9 @@ import { encodeTransaction, type Transaction } from "../../protocol/layer2/trans
 import { ASSET, RollupClient } from "../../sdk/layer2/rollupClient";
 import { leafContextFor } from "../../sdk/layer2/leafContextFor";
 import { within } from "../../runtime/async/abort";
-import { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
+import { L2Account } from "../../sdk/layer2/l2Account";
 import { SequencerApi, type LeafNamed, type Receipt } from "../../sdk/layer2/sequencerApi";
-import { walletSigner, type LedgerSigner } from "../../sdk/layer2/ledgerSigner";
+import { walletSigner, type L2Signer } from "../../sdk/layer2/l2Signer";
 import { ACCOUNTS, type LocalNetwork } from "../network";
 import { ticTacToeAt } from "./guests";
 
@@ -43,9 +43,9 @@ const TIMEOUT_MS = 240_000;
 
 interface Player {
   readonly wallet: HDNodeWallet;
-  readonly account: LedgerAccount;
+  readonly account: L2Account;
   readonly balance: number;
-  readonly signer: LedgerSigner;
+  readonly signer: L2Signer;
 }
 
 /**
@@ -81,7 +81,7 @@ async function play(
     wallets.map(async (wallet): Promise<Player> => {
       const signer = await walletSigner(wallet, venue);
       for (;;) {
-        const [account] = await LedgerAccount.of(api, signer);
+        const [account] = await L2Account.of(api, signer);
         const balance = await account?.balance(ASSET.BNB);
         if (account !== undefined && balance !== undefined) return { wallet, account, balance: balance.index, signer };
         await delay(POLL_MS, undefined, { signal: deadline });

@@ -7,7 +7,7 @@ import type { GameWithRules } from "../../protocol/api/hostedGames";
 import { EngineSeat } from "../site/engineSeat";
 import { keyName, returning, type KeyStore } from "../site/guest";
 import { ask, chainSeconds } from "../site/server";
-import { apiOf } from "../site/siteLedger";
+import { apiOf } from "../site/siteL2";
 import { FileStore } from "../store/fileStore";
 import { CommandError } from "./commandError";
 import { networkOf, serverAt, waitFor } from "./studio";

@@ -5,7 +5,7 @@ import { ContractClient } from "../chain/contractClient";
 import { uploadFiles } from "../files/uploadFiles";
 import { ASSET, RollupClient } from "../layer2/rollupClient";
 import { rulesOfCode } from "../rules/ruleBook";
-import { apiOf } from "../site/siteLedger";
+import { apiOf } from "../site/siteL2";
 import { checkRules, readRules } from "./checkRules";
 import { CommandError } from "./commandError";
 import { GAME_FILE, packGame, type PackedGame } from "./packGame";

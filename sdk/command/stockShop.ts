@@ -1,6 +1,6 @@
 import { parseEther } from "ethers";
 import { KIND, equipmentId } from "../../protocol/game/assetId";
-import type { LedgerAccount } from "../layer2/ledgerAccount";
+import type { L2Account } from "../layer2/l2Account";
 import { Layer2 } from "../layer2/layer2";
 import { ASSET } from "../layer2/rollupClient";
 import { firstItems } from "../layer2/sequencerApi";
@@ -86,7 +86,7 @@ async function mint(
 }
 
 /** Finds the account's leaf with most pieces: strangers can give it others. */
-export async function stockOf(account: Pick<LedgerAccount, "items">, id: bigint) {
+export async function stockOf(account: Pick<L2Account, "items">, id: bigint) {
   const { rows: items } = await firstItems((after) => account.items(after));
   return items.filter((item) => item.id === id && item.amount > 0n).sort((a, b) => Number(b.amount - a.amount))[0];
 }

@@ -7,11 +7,11 @@ import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import type { Fetch } from "../transport/fetch";
 import { exitBytes, type Exit } from "./exit";
-import { LedgerAccount } from "./ledgerAccount";
-import { ledgerDomain, type LedgerVenue } from "./ledgerDomain";
-import { walletSigner } from "./ledgerSigner";
+import { L2Account } from "./l2Account";
+import { l2Domain, type L2Venue } from "./l2Domain";
+import { walletSigner } from "./l2Signer";
 import { ASSET, RollupClient } from "./rollupClient";
-import { SequencerApi, type LedgerHolder, type LedgerLeaf } from "./sequencerApi";
+import { SequencerApi, type L2Holder, type L2Leaf } from "./sequencerApi";
 
 const POLL_MS = 1_000;
 /** A withdrawal takes seven days on live networks: its polls become rarer, down to this. */
@@ -21,7 +21,7 @@ const RANKED_BALANCES = 16;
 
 /**
  * The entry point for layer 2. It combines the sequencer's API with the rollup's contracts on layer 1 to deposit, find
- * a wallet's account, and withdraw. Use the returned `LedgerAccount` to transfer and play.
+ * a wallet's account, and withdraw. Use the returned `L2Account` to transfer and play.
  *
  * Methods throw the errors of `SequencerApi` and `RollupClient`. Those that wait for a result take an `AbortSignal`.
  * Aborting it stops the wait and throws the signal's reason, but does not undo a transaction.
@@ -40,7 +40,7 @@ export class Layer2 {
     /** The client for the sequencer's HTTP API. */
     readonly sequencer: SequencerApi,
     /** The chain ID and rollup address that transactions are signed for. */
-    readonly venue: LedgerVenue,
+    readonly venue: L2Venue,
   ) {}
 
   /**
@@ -68,17 +68,17 @@ export class Layer2 {
    *
    * An address can own several accounts, because anyone can open one for it. This method prefers accounts that have a
    * session key, and among those the one with the largest balance in `asset`. It skips accounts with 16 or more
-   * balances. Use `LedgerAccount.of` to get the other accounts.
+   * balances. Use `L2Account.of` to get the other accounts.
    *
    * @param asset The layer 2 asset ID. Defaults to BNB.
    * @returns The account, which signs with `wallet`, or `undefined` if there is none, as before the first deposit.
    */
-  async account(wallet: Signer, asset: number = ASSET.BNB): Promise<LedgerAccount | undefined> {
+  async account(wallet: Signer, asset: number = ASSET.BNB): Promise<L2Account | undefined> {
     const all = await this.sequencer.accountsOf((await wallet.getAddress()).toLowerCase());
     const usable = all.filter(({ balances }) => balances.length < RANKED_BALANCES);
     const keyed = usable.filter(({ keys }) => keys.some(({ expiry }) => expiry !== 0n));
     const [found] = (keyed.length > 0 ? keyed : usable).sort((a, b) => Number(heldBy(b, asset) - heldBy(a, asset)));
-    return found && new LedgerAccount(this.sequencer, found.index, await walletSigner(wallet, this.venue));
+    return found && new L2Account(this.sequencer, found.index, await walletSigner(wallet, this.venue));
   }
 
   /**
@@ -90,9 +90,9 @@ export class Layer2 {
    * @param asset The layer 2 asset ID. See `ASSET`.
    * @param amount The amount, in the asset's smallest unit.
    * @returns The account, once the sequencer has processed the deposit.
-   * @throws `UNKNOWN_LEDGER_ACCOUNT` if no account of the wallet holds the amount after a first deposit.
+   * @throws `UNKNOWN_L2_ACCOUNT` if no account of the wallet holds the amount after a first deposit.
    */
-  async deposit(wallet: Signer, asset: number, amount: bigint, signal: AbortSignal): Promise<LedgerAccount> {
+  async deposit(wallet: Signer, asset: number, amount: bigint, signal: AbortSignal): Promise<L2Account> {
     const before = await this.account(wallet, asset);
     const balance = before === undefined ? 0 : await balanceOf(before, asset);
     const entry = await this.contracts.deposit(wallet, asset, amount, await wallet.getAddress(), balance);
@@ -123,11 +123,11 @@ export class Layer2 {
    * @param terms `receiver` defaults to the account's owner. `fee` is the part of `amount` that is offered for a fast
    *   withdrawal, and defaults to 0.
    * @returns The withdrawal that was paid.
-   * @throws `UNKNOWN_LEDGER_LEAF` if the account has no balance in `asset`. Also throws the errors of
-   *   `LedgerAccount.send` and `paid`.
+   * @throws `UNKNOWN_L2_LEAF` if the account has no balance in `asset`. Also throws the errors of
+   *   `L2Account.send` and `paid`.
    */
   async withdraw(
-    account: LedgerAccount,
+    account: L2Account,
     asset: number,
     amount: bigint,
     payer: Signer,
@@ -135,7 +135,7 @@ export class Layer2 {
     terms: { readonly receiver?: string; readonly fee?: bigint } = {},
   ): Promise<Exit> {
     const balance = await account.balance(asset);
-    if (balance === undefined) throw new SdkError("UNKNOWN_LEDGER_LEAF", { context: { asset } });
+    if (balance === undefined) throw new SdkError("UNKNOWN_L2_LEAF", { context: { asset } });
     const { exit } = await account.withdraw(balance, amount, terms.receiver, terms.fee);
     await this.paid(exit, payer, signal);
     return exit;
@@ -182,7 +182,7 @@ export class Layer2 {
    */
   async lend(wallet: Pick<Signer, "signTypedData">, terms: Loan): Promise<void> {
     const loan = { ...terms, borrower: await addressOf(terms.borrower, this.sequencer.names) };
-    await this.sequencer.lend(loan, await wallet.signTypedData(ledgerDomain(this.venue), LOAN_TYPES, loan));
+    await this.sequencer.lend(loan, await wallet.signTypedData(l2Domain(this.venue), LOAN_TYPES, loan));
   }
 
   private async claimUnless(isFillEnough: boolean, exit: Exit, payer: Signer, signal: AbortSignal): Promise<void> {
@@ -204,7 +204,7 @@ export class Layer2 {
 
   /** Returns an exit's present leaf, which a rollback may have changed. */
   private async indexOf(exit: Exit): Promise<number> {
-    const isIt = (leaf: LedgerLeaf | undefined): boolean =>
+    const isIt = (leaf: L2Leaf | undefined): boolean =>
       leaf?.kind === "Exit" && exitBytes(leaf) === exitBytes(exit);
     if (isIt(await this.sequencer.leaf(exit.index))) return exit.index;
     const found = (await this.sequencer.exitsOf(exit.owner)).find(isIt);
@@ -213,21 +213,21 @@ export class Layer2 {
   }
 
   /** Returns the account that a first deposit has opened, among those that strangers may have opened meanwhile. */
-  private async creditedWith(wallet: Signer, asset: number, amount: bigint): Promise<LedgerAccount> {
+  private async creditedWith(wallet: Signer, asset: number, amount: bigint): Promise<L2Account> {
     const accounts = await this.sequencer.accountsOf((await wallet.getAddress()).toLowerCase());
     const found = accounts.find((account) => heldBy(account, asset) >= amount);
-    if (found === undefined) throw new SdkError("UNKNOWN_LEDGER_ACCOUNT", { context: { asset, amount } });
-    return new LedgerAccount(this.sequencer, found.index, await walletSigner(wallet, this.venue));
+    if (found === undefined) throw new SdkError("UNKNOWN_L2_ACCOUNT", { context: { asset, amount } });
+    return new L2Account(this.sequencer, found.index, await walletSigner(wallet, this.venue));
   }
 }
 
-/** Amount of the balance that `LedgerAccount.balance` returns. */
-function heldBy({ balances }: LedgerHolder, asset: number): bigint {
+/** Amount of the balance that `L2Account.balance` returns. */
+function heldBy({ balances }: L2Holder, asset: number): bigint {
   return balances.find((balance) => balance.asset === asset)?.amount ?? 0n;
 }
 
 /** Returns the account's balance in an asset, and opens it if needed: a deposit without one opens a second account. */
-async function balanceOf(account: LedgerAccount, asset: number): Promise<number> {
+async function balanceOf(account: L2Account, asset: number): Promise<number> {
   const balance = await account.balance(asset);
   return balance?.index ?? ((await account.openBalance(asset)).leaves[0] as number);
 }

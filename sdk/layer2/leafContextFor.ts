@@ -6,7 +6,7 @@ import type { SequencerApi } from "./sequencerApi";
 
 /**
  * Reads from the sequencer the content of the leaves that a transaction names. It is signed with the transaction, which
- * has no effect if the leaves differ at execution. Throws UNKNOWN_LEDGER_LEAF if a leaf does not exist or is of another
+ * has no effect if the leaves differ at execution. Throws UNKNOWN_L2_LEAF if a leaf does not exist or is of another
  * kind.
  * @param known Cache of leaves; leaves read here are added.
  */
@@ -27,7 +27,7 @@ export async function leafContextFor(
     else if (leafContext !== undefined) return leafContext;
     else {
       known.clear();
-      throw new SdkError("UNKNOWN_LEDGER_LEAF", { context: { ...transaction } });
+      throw new SdkError("UNKNOWN_L2_LEAF", { context: { ...transaction } });
     }
   }
 }

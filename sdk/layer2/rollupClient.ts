@@ -16,7 +16,7 @@ import { ROLLUP_VAULT, type RollupVaultAbi } from "../../protocol/abi/rollupVaul
 import { SdkError } from "../errors";
 import type { LeafEvidence } from "./sequencerApi";
 import { exitBytes, type Exit } from "./exit";
-import { hashing } from "./ledgerDomain";
+import { hashing } from "./l2Domain";
 
 /** An event of the vault that reports a new queue entry. */
 type QueueEvent = Extract<ParsedLog<RollupVaultAbi>, { args: { entry: bigint } }>;
@@ -77,7 +77,7 @@ export class RollupClient {
 
   /**
    * Deposits items as a minting allowance, which lets `to` mint the same number of them on layer 2 with
-   * `LedgerAccount.mintItem`. The parameters are the same as for `depositItems`.
+   * `L2Account.mintItem`. The parameters are the same as for `depositItems`.
    *
    * @returns The number of the L1 queue entry.
    */
@@ -124,7 +124,7 @@ export class RollupClient {
    * Forces the inclusion of a signed layer 2 transaction by adding it to the L1 queue. Anyone can do this on behalf of
    * the transaction's signer.
    *
-   * @param signed The encoded transaction with its signature, such as the result of `LedgerAccount.signOnly`.
+   * @param signed The encoded transaction with its signature, such as the result of `L2Account.signOnly`.
    */
   async forceSigned(sender: Signer, signed: Uint8Array): Promise<TransactionReceipt> {
     return this.rollup.write(

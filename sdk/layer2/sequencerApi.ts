@@ -109,15 +109,15 @@ const LEAF = z.discriminatedUnion("kind", [
  * - `Exit` and `ItemExit`: a withdrawal of funds or items to layer 1.
  * - `FeeExit` and `MarketExit`: a withdrawal of a game's or a market's earnings to layer 1.
  */
-export type LedgerLeaf = z.infer<typeof LEAF>;
-/** The variant of `LedgerLeaf` with the given `kind`. */
-export type LeafNamed<Kind extends LedgerLeaf["kind"]> = Extract<LedgerLeaf, { kind: Kind }>;
+export type L2Leaf = z.infer<typeof LEAF>;
+/** The variant of `L2Leaf` with the given `kind`. */
+export type LeafNamed<Kind extends L2Leaf["kind"]> = Extract<L2Leaf, { kind: Kind }>;
 
 const HOLDER = ACCOUNT.extend({ balances: z.array(BALANCE) }).refine(({ index, balances }) =>
   balances.every(({ account }) => account === index),
 );
 /** An account leaf together with its balance leaves. */
-export type LedgerHolder = z.infer<typeof HOLDER>;
+export type L2Holder = z.infer<typeof HOLDER>;
 
 const PAGE = z.object({ leaves: z.array(LEAF), next: index.optional() });
 /** One page of a list of leaves. `next` is the cursor of the next page, and is `undefined` on the last page. */
@@ -189,10 +189,10 @@ const SESSION = z.object({
  *   `balance`, its `owner`, and the `nonce` of its next move. Besides the owner, the session key `key` in the account's
  *   key slot `slot` can move. If `slot` is 0, only the owner can.
  */
-export type LedgerSession = z.infer<typeof SESSION>;
+export type L2Session = z.infer<typeof SESSION>;
 
 /** Parses a session that a socket has pushed; undefined if it is none. */
-export const parseSession = (json: unknown): LedgerSession | undefined => SESSION.safeParse(json).data;
+export const parseSession = (json: unknown): L2Session | undefined => SESSION.safeParse(json).data;
 
 const BATCH = z.object({
   number: whole,
@@ -233,7 +233,7 @@ const INFO = z.object({
  * The sequencer's configuration and progress. `sealed`, `posted`, `certified` and `final` are the numbers of the latest
  * batch at each stage, and `pending` describes the batch that is being built.
  */
-export type LedgerInfo = z.infer<typeof INFO>;
+export type L2Info = z.infer<typeof INFO>;
 
 /** Pages of a whole list: a quarter of a million exits or seats. */
 const MAX_PAGES = 1_000;
@@ -262,14 +262,14 @@ export class SequencerApi {
     private readonly baseUrl: string,
     private readonly fetcher: Fetch,
     /**
-     * Resolves names that are passed in place of addresses, both here and in any `LedgerAccount` that uses this client.
+     * Resolves names that are passed in place of addresses, both here and in any `L2Account` that uses this client.
      * The sequencer is never trusted to resolve a name.
      */
     readonly names?: NameSource,
   ) {}
 
   /** Returns the rollup that the sequencer serves, its wager limits for fast tables, and its latest batch numbers. */
-  info(): Promise<LedgerInfo> {
+  info(): Promise<L2Info> {
     return this.get("/rollup", INFO);
   }
 
@@ -298,7 +298,7 @@ export class SequencerApi {
   }
 
   /** Returns the leaf at an index, or `undefined` if that leaf is empty. */
-  async leaf(leaf: number): Promise<LedgerLeaf | undefined> {
+  async leaf(leaf: number): Promise<L2Leaf | undefined> {
     return about(await this.find(`/rollup/leaves/${leaf}`, LEAF), { index: leaf });
   }
 
@@ -323,7 +323,7 @@ export class SequencerApi {
   }
 
   /** Returns the account at a leaf index with its balances, or `undefined` if that leaf is not an account. */
-  async account(account: number): Promise<LedgerHolder | undefined> {
+  async account(account: number): Promise<L2Holder | undefined> {
     return about(await this.find(`/rollup/accounts/${account}`, HOLDER), { index: account });
   }
 
@@ -337,7 +337,7 @@ export class SequencerApi {
    *
    * @param account The owner's address or name.
    */
-  async accountsOf(account: string): Promise<readonly LedgerHolder[]> {
+  async accountsOf(account: string): Promise<readonly L2Holder[]> {
     const owner = (await addressOf(account, this.names)).toLowerCase();
     const { accounts } = await this.get(`/rollup/owners/${owner}/accounts`, z.object({ accounts: z.array(HOLDER) }));
     return accounts.map((each) => about(each, { owner }));
@@ -415,7 +415,7 @@ export class SequencerApi {
    *
    * @param session The session's ID, or a leaf index to get whichever session is at that leaf now.
    */
-  async session(session: SessionId | number): Promise<LedgerSession | undefined> {
+  async session(session: SessionId | number): Promise<L2Session | undefined> {
     if (typeof session === "number")
       return about(await this.find(`/rollup/sessions/${session}`, SESSION), { index: session });
     const found = await this.session(session.index);
@@ -464,7 +464,7 @@ export class SequencerApi {
     throw new SdkError("SEQUENCER_FAILED", { context: { pages: pages.length } });
   }
 
-  private async page(path: string, asked: Partial<LedgerLeaf>): Promise<LeafPage> {
+  private async page(path: string, asked: Partial<L2Leaf>): Promise<LeafPage> {
     const page = await this.get(path, PAGE);
     for (const leaf of page.leaves) about(leaf, asked);
     return page;

@@ -3,14 +3,14 @@ import { MAX_KEYS, SCOPE } from "../../protocol/layer2/transactions/transactions
 import { SdkError } from "../errors";
 import type { Signatures } from "../keys/channelKey";
 import { nobleSignatures } from "../keys/nobleSignatures";
-import { LedgerAccount } from "../layer2/ledgerAccount";
-import { SequencerApi, type LeafNamed, type LedgerHolder, type LedgerSession } from "../layer2/sequencerApi";
-import { keySigner, type LedgerSigner } from "../layer2/ledgerSigner";
+import { L2Account } from "../layer2/l2Account";
+import { SequencerApi, type LeafNamed, type L2Holder, type L2Session } from "../layer2/sequencerApi";
+import { keySigner, type L2Signer } from "../layer2/l2Signer";
 import type { SessionId } from "../layer2/terms";
 import { after } from "./layer1";
 import { ServerError, chainSeconds, type Server } from "./server";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
-import { apiOf, venueOf } from "./siteLedger";
+import { apiOf, venueOf } from "./siteL2";
 import { requestFunds } from "./sponsor";
 
 /** Asset number of BNB on layer 2. */
@@ -43,7 +43,7 @@ export interface Owner {
   /** The owner's address. */
   readonly address: string;
   /** Returns a signer for the owner's layer 2 transactions. This call, and each signature, may prompt the user. */
-  signer(network: ReadyNetwork): Promise<LedgerSigner>;
+  signer(network: ReadyNetwork): Promise<L2Signer>;
 }
 
 /**
@@ -56,7 +56,7 @@ export interface Guest {
   /** A client for the site's sequencer. */
   readonly api: SequencerApi;
   /** The player's layer 2 account, which signs with the session key. */
-  readonly account: LedgerAccount;
+  readonly account: L2Account;
   /** The leaf index of the BNB balance that pays the player's wagers. */
   readonly balance: number;
   /** The address of the session key, in lower case. */
@@ -70,10 +70,10 @@ export interface Guest {
   signText(text: string): Promise<string>;
 }
 
-export type Seat = LedgerSession["players"][number];
+export type Seat = L2Session["players"][number];
 
 /** Clients by account and key. They are kept, because each remembers the signatures that were not acknowledged. */
-const clients = new WeakMap<KeyStore, Map<string, LedgerAccount>>();
+const clients = new WeakMap<KeyStore, Map<string, L2Account>>();
 
 /** Creates an in-memory `KeyStore`. Its contents are lost when the process exits or the page reloads. */
 export function memoryKeyStore(): KeyStore {
@@ -85,7 +85,7 @@ export function memoryKeyStore(): KeyStore {
   };
 }
 
-type KeySigner = LedgerSigner & Pick<Guest, "signText">;
+type KeySigner = L2Signer & Pick<Guest, "signText">;
 
 function signerOf(network: ReadyNetwork, secret: string, signatures = nobleSignatures): KeySigner {
   const key = signatures.keyOf(secret);
@@ -118,7 +118,7 @@ export const keyOwner = (address: string, unlock: () => Promise<string>): Owner 
  * @throws `ServerError` with `NO_FUNDS` if the owner still has no account after the sponsor was asked,
  *   `KEY_NOT_GRANTED` if the account does not show the key after the grant, or the code of a failed request to the
  *   sponsor.
- * @throws `SdkError` if a sequencer request or the grant fails. See `LedgerAccount.send`.
+ * @throws `SdkError` if a sequencer request or the grant fails. See `L2Account.send`.
  * @example
  * ```ts
  * const server = { origin: "https://play.example", fetcher: fetch };
@@ -140,7 +140,7 @@ export async function enter(
   const account = known?.account.index ?? (await openedAccount(server, owner.address));
   return grant(server, network, keys, {
     address: owner.address,
-    account: new LedgerAccount(apiOf(server), account, signer),
+    account: new L2Account(apiOf(server), account, signer),
     budget: BUDGET_STAKES * stake,
   });
 }
@@ -154,7 +154,7 @@ export async function takeOverSeat(
   { stake, ...session }: SessionId & { readonly stake: bigint },
   seat: Pick<Seat, "account" | "player">,
 ): Promise<void> {
-  const account = new LedgerAccount(apiOf(server), seat.account, await owner.signer(network));
+  const account = new L2Account(apiOf(server), seat.account, await owner.signer(network));
   const known = await returning(server, network, owner.address, keys, { account: seat.account });
   const { key } =
     known !== undefined && known.budget >= stake
@@ -194,8 +194,8 @@ export async function returning(
   const [key, balance] = [keyIn(chosen, signer), balanceIn(chosen)];
   if (key === undefined || balance === undefined) return undefined;
   const budget = key.expiry < chainSeconds(network) + DAY_SECONDS ? -1n : key.budget;
-  const [known, name] = [clients.get(keys) ?? new Map<string, LedgerAccount>(), `${chosen.index} ${key.address}`];
-  const client = known.get(name) ?? new LedgerAccount(api, chosen.index, signer);
+  const [known, name] = [clients.get(keys) ?? new Map<string, L2Account>(), `${chosen.index} ${key.address}`];
+  const client = known.get(name) ?? new L2Account(api, chosen.index, signer);
   clients.set(keys, known.set(name, client));
   const { signText } = signer;
   return { address: owner, api, account: client, balance: balance.index, key: key.address, budget, signText };
@@ -228,20 +228,20 @@ export const playsAt = ({ key }: Pick<Guest, "key">, seat: Seat): boolean =>
   seat.owner === key || (seat.slot !== 0 && seat.key === key);
 
 /** Returns an owner's seat. One with a key comes first: strangers can hand the owner an account that sits there too. */
-export function seatOf({ players }: LedgerSession, owner: string | undefined): Seat | undefined {
+export function seatOf({ players }: L2Session, owner: string | undefined): Seat | undefined {
   const own = players.filter((seat) => seat.owner === owner?.toLowerCase());
   return own.find(({ slot }) => slot !== 0) ?? own[0];
 }
 
 /** Returns the sessions in which this browser plays. */
-export async function tablesOf(guest: Guest): Promise<readonly LedgerSession[]> {
+export async function tablesOf(guest: Guest): Promise<readonly L2Session[]> {
   const { api, account } = guest;
   const sessions = await Promise.all((await api.sessionsOf(account.index)).map((index) => api.session(index)));
   return sessions.flatMap((session) => (session?.players.some((seat) => playsAt(guest, seat)) ? [session] : []));
 }
 
 export function ignoreRejection(error: unknown): void {
-  if (!(error instanceof SdkError) || error.code !== "LEDGER_REJECTED") throw error;
+  if (!(error instanceof SdkError) || error.code !== "L2_REJECTED") throw error;
 }
 
 /** Grants this browser's key a budget. @param account The account, signed for by its owner at `address`. */
@@ -277,7 +277,7 @@ async function storedSigner(network: ReadyNetwork, owner: string, keys: KeyStore
 }
 
 /** Creates a key, and stores it before it is granted: a granted key that was lost would waste a slot. */
-async function newKey(network: ReadyNetwork, owner: string, keys: KeyStore): Promise<LedgerSigner> {
+async function newKey(network: ReadyNetwork, owner: string, keys: KeyStore): Promise<L2Signer> {
   const secret = hexlify(crypto.getRandomValues(new Uint8Array(32)));
   await keys.put(keyName(network, owner), secret);
   return signerOf(network, secret);
@@ -295,17 +295,17 @@ export async function openedAccount(server: Server, owner: string): Promise<numb
 }
 
 /** Returns the owner's accounts with a balance of coins, richest first. */
-async function accountsByBalance(api: SequencerApi, owner: string): Promise<readonly LedgerHolder[]> {
+async function accountsByBalance(api: SequencerApi, owner: string): Promise<readonly L2Holder[]> {
   const accounts = await api.accountsOf(owner.toLowerCase());
   return accounts.filter(balanceIn).sort((a, b) => Number(nativeBalanceIn(b) - nativeBalanceIn(a)));
 }
 
-const balanceIn = ({ balances }: LedgerHolder): LeafNamed<"Balance"> | undefined =>
+const balanceIn = ({ balances }: L2Holder): LeafNamed<"Balance"> | undefined =>
   balances.find(({ asset }) => asset === ASSET);
 
-const nativeBalanceIn = (account: LedgerHolder): bigint => balanceIn(account)?.amount ?? 0n;
+const nativeBalanceIn = (account: L2Holder): bigint => balanceIn(account)?.amount ?? 0n;
 
-const keyIn = ({ keys }: LedgerHolder, signer: LedgerSigner): LedgerHolder["keys"][number] | undefined =>
+const keyIn = ({ keys }: L2Holder, signer: L2Signer): L2Holder["keys"][number] | undefined =>
   keys.find(({ address }) => address === signer.address.toLowerCase());
 
 /** Name of an owner's session key in a `KeyStore`. */

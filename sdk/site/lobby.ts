@@ -9,7 +9,7 @@ import {
 } from "../../protocol/api/lobby";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
-import type { LedgerSession } from "../layer2/sequencerApi";
+import type { L2Session } from "../layer2/sequencerApi";
 import { NO_ITEM, type ItemId, type SessionId } from "../layer2/terms";
 import { Mutex } from "../mutex";
 import { ignoreRejection, type Guest } from "./guest";
@@ -65,7 +65,7 @@ export interface Seeking {
  * - `BUSY`: the lobby cannot take the ticket now, for example because the player is already joining a match.
  * - `REPLACED`: a newer ticket of the same player replaced this one.
  * - `TOO_SLOW`: the player did not take the seat in time.
- * @throws `SdkError` if a layer 2 transaction fails. See `LedgerAccount.send`.
+ * @throws `SdkError` if a layer 2 transaction fails. See `L2Account.send`.
  * @example
  * ```ts
  * const game = await ask<GameWithRules>(server, `/games/${gameId}`);
@@ -192,7 +192,7 @@ class Seat {
   }
 
   /** One lost answer must not abandon a game that runs. */
-  private async read(table: SessionId, attempt = 1): Promise<LedgerSession | undefined> {
+  private async read(table: SessionId, attempt = 1): Promise<L2Session | undefined> {
     return this.seeking.guest.api.session(table).catch(async (error: unknown) => {
       if (attempt === READ_ATTEMPTS) throw error;
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS));

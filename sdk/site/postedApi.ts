@@ -1,7 +1,7 @@
 import { getBytes, hexlify } from "ethers";
 import type { IndexedBatch, IndexedLeaf, Page } from "../../protocol/api/indexerApi";
 import { RUNNING, decodeLeaf, type Leaf, type LeafOf } from "../../protocol/layer2/ledger/leaves";
-import { SequencerApi, type LedgerHolder, type LedgerSession } from "../layer2/sequencerApi";
+import { SequencerApi, type L2Holder, type L2Session } from "../layer2/sequencerApi";
 import type { SessionId } from "../layer2/terms";
 import { ServerError, ask, type Server } from "./server";
 
@@ -22,7 +22,7 @@ export interface PostedTable {
   readonly stake: bigint;
   /** Resolves to true if validators have certified the batch that last changed it. */
   isCertified(): Promise<boolean>;
-  whole(): Promise<LedgerSession>;
+  whole(): Promise<L2Session>;
 }
 
 export const progressOf = (seats: readonly { readonly nonce: bigint }[]): bigint =>
@@ -47,7 +47,7 @@ export class PostedApi extends SequencerApi {
     return slot === 0 ? nonce : (keys[slot - 1]?.nonce ?? 0n);
   }
 
-  override async accountsOf(address: string): Promise<readonly LedgerHolder[]> {
+  override async accountsOf(address: string): Promise<readonly L2Holder[]> {
     const [owner, rows] = [address.toLowerCase(), [] as IndexedLeaf[]];
     for (let [count, before] = [0, "" as string | undefined]; count < PAGES && before !== undefined; count++) {
       const page: Page<IndexedLeaf> = await ask(this.server, `/api/addresses/${owner}/leaves?limit=100${before}`);
@@ -83,7 +83,7 @@ export class PostedApi extends SequencerApi {
   }
 
   /** Its deadlines leave out halts of all games, so they may be too early, and are never too late. */
-  private async sessionOf(index: number, session: LeafOf<"Session">): Promise<LedgerSession> {
+  private async sessionOf(index: number, session: LeafOf<"Session">): Promise<L2Session> {
     const players = session.seats.map(async ({ balance, key: bytes, nonce }, player) => {
       const [{ account }, key] = [await this.leafOf("Balance", balance), hexlify(bytes)];
       const { owner, keys } = await this.leafOf("Account", account);

@@ -1,5 +1,5 @@
 import { getBytes } from "ethers";
-import type { LedgerSession } from "../layer2/sequencerApi";
+import type { L2Session } from "../layer2/sequencerApi";
 import { ANYONE, type Rules } from "../rules/rules";
 import { progressOf, type PostedTable } from "./postedApi";
 import { isFast } from "./tableTerms";
@@ -81,7 +81,7 @@ export class PostedWatch {
    * @param found The sequencer's session; undefined if it has none.
    * @param hasEnded True if it has shown the game's end.
    */
-  async contradicts(found: LedgerSession | undefined, hasEnded: boolean, seat: number | undefined): Promise<boolean> {
+  async contradicts(found: L2Session | undefined, hasEnded: boolean, seat: number | undefined): Promise<boolean> {
     const { table, history } = this;
     const progress = found?.phase === "running" ? progressOf(found.players) : -1n;
     if (found !== undefined && !history.get(progress)?.includes(found.state))
@@ -105,7 +105,7 @@ export class PostedWatch {
   }
 
   /** True if the sequencer has denied the player's seat for longer than its handover takes to be posted. */
-  async shutsOut(found: LedgerSession | undefined, plays: (session: LedgerSession) => boolean): Promise<boolean> {
+  async shutsOut(found: L2Session | undefined, plays: (session: L2Session) => boolean): Promise<boolean> {
     const posted = found === undefined || plays(found) ? undefined : await this.table?.whole().catch(() => null);
     if (posted !== null) this.deniedSince = posted && plays(posted) ? (this.deniedSince ?? this.now()) : undefined;
     return this.now() > (this.deniedSince ?? Infinity) + POSTING_TIMEOUT_SECONDS;

@@ -5,7 +5,7 @@ import type { BoardError } from "../../protocol/game/tableProtocol";
 import type { Move, Position } from "../board/host";
 import { sharesOf } from "../board/localTable";
 import { SdkError } from "../errors";
-import { parseSession, type LedgerSession, type SequencerApi } from "../layer2/sequencerApi";
+import { parseSession, type L2Session, type SequencerApi } from "../layer2/sequencerApi";
 import type { SessionId } from "../layer2/terms";
 import { ANYONE, type Rules } from "../rules/rules";
 import { Mutex } from "../mutex";
@@ -34,7 +34,7 @@ export interface TableView {
    */
   readonly phase: "waiting" | "playing" | "over" | "gone";
   /** The most recently loaded session. */
-  readonly session?: LedgerSession;
+  readonly session?: L2Session;
   /** The player's seat, counted from 0. It is `undefined` for a spectator. */
   readonly seat?: number | undefined;
   /**
@@ -138,7 +138,7 @@ export class Table {
   private readonly mutex = new Mutex();
   private saved: readonly SavedMove[] = [];
   private pending: SavedMove | undefined;
-  private pushed: LedgerSession | undefined;
+  private pushed: L2Session | undefined;
   private signed: { readonly for: SavedMove; readonly bytes: Uint8Array; acknowledgedAt?: number } | undefined;
   private heldSince: number | undefined;
   private isForceWanted = false;
@@ -245,7 +245,7 @@ export class Table {
     return `table:${this.options.session.opening}:${this.options.guest?.account.index}`;
   }
 
-  private playsIn({ players }: LedgerSession): boolean {
+  private playsIn({ players }: L2Session): boolean {
     const { guest } = this.options;
     return players.some((seat) => seat.account === guest?.account.index && playsAt(guest, seat));
   }
@@ -303,12 +303,12 @@ export class Table {
     if (whole !== undefined) await this.take(whole);
   }
 
-  private take(session: LedgerSession): Promise<void> {
+  private take(session: L2Session): Promise<void> {
     return this.mutex.runExclusive(() => this.describe(session));
   }
 
   /** Shows a session, with this player's move if one is on its way; only within a turn. */
-  private async describe(session: LedgerSession): Promise<void> {
+  private async describe(session: L2Session): Promise<void> {
     const { guest, rules } = this.options;
     const own = session.players.find(({ account }) => account === guest?.account.index);
     const [seat, isElsewhere] = [own?.player, own !== undefined && guest !== undefined && !playsAt(guest, own)];
@@ -336,7 +336,7 @@ export class Table {
 
   /** Returns the state after a move; undefined if the rules refuse it. */
   private async after(
-    { state }: Pick<LedgerSession, "state">,
+    { state }: Pick<L2Session, "state">,
     seat: number,
     move: string,
   ): Promise<string | undefined> {
@@ -345,7 +345,7 @@ export class Table {
   }
 
   /** In a game for two, an empty move that does not lose means something else, such as passing. */
-  private async resigns(session: LedgerSession, seat: number): Promise<boolean> {
+  private async resigns(session: L2Session, seat: number): Promise<boolean> {
     const next = await this.after(session, seat, "0x");
     return next !== undefined && (session.seats > 2 || (await sharesOf(this.options.rules, next, 2))?.[seat] === 0);
   }
@@ -362,7 +362,7 @@ export class Table {
   }
 
   /** True at a low stake, if this very move is legal in a certified state, or if time runs out. Nothing here is the sequencer's word. */
-  private async mayReveal(session: LedgerSession, seat: number, move: string): Promise<boolean> {
+  private async mayReveal(session: L2Session, seat: number, move: string): Promise<boolean> {
     const { table } = this.posted;
     const stake = BigInt((this.options.agreed ?? table ?? session).stake);
     if (this.posted.isFast || stake <= (this.options.forcing?.certifiedAbove ?? stake)) return true;
@@ -383,10 +383,10 @@ export class Table {
     if (signed.acknowledgedAt) {
       // A sequencer that acknowledges a move and does not show it is treated as one that refuses it.
       if (performance.now() < signed.acknowledgedAt + CERTIFICATE_MS) return;
-      throw new SdkError("LEDGER_REJECTED", { context: { error: "BUSY" } });
+      throw new SdkError("L2_REJECTED", { context: { error: "BUSY" } });
     }
     const [result] = await this.options.api.submit([signed.bytes]);
-    if (result === undefined || !("status" in result)) throw new SdkError("LEDGER_REJECTED", { context: { ...result } });
+    if (result === undefined || !("status" in result)) throw new SdkError("L2_REJECTED", { context: { ...result } });
     signed.acknowledgedAt = performance.now();
   }
 
@@ -424,7 +424,7 @@ export class Table {
   private explain(error: unknown): void {
     if (!(error instanceof SdkError)) throw error;
     this.isOld = true;
-    if (error.code === "LEDGER_REJECTED") {
+    if (error.code === "L2_REJECTED") {
       const code = String(error.context.error);
       // The move stays while the rules allow it: a refusal is not believed, and ends in forcing.
       const [delay, rejection] = DELAYS.includes(code) ? [code] : [undefined, code];

@@ -2,7 +2,7 @@ import type { HostedGame } from "../../protocol/api/hostedGames";
 import { START_SECONDS, type TableTerms, type Wish } from "../../protocol/api/lobby";
 import { MAX_LIFE_SECONDS, MIN_MOVES_IN_LIFE, MIN_MOVE_SECONDS } from "../../protocol/layer2/transition/seats";
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
-import type { LedgerSession, SequencerApi } from "../layer2/sequencerApi";
+import type { L2Session, SequencerApi } from "../layer2/sequencerApi";
 
 /** Max time until a table's start deadline. It is twice what an opener asks for, because clocks differ. */
 const MAX_START_DELAY_SECONDS = 2n * BigInt(START_SECONDS);
@@ -64,7 +64,7 @@ export function tablesOffered(
  *
  * @param now Layer 1's time, in Unix seconds.
  */
-export function waitsOn(session: LedgerSession, wish: Wish, now: bigint): boolean {
+export function waitsOn(session: L2Session, wish: Wish, now: bigint): boolean {
   const { phase, state, game, stake, seats, moveSeconds, lifeSeconds, items, startBy, guests, players } = session;
   if (startBy < now || startBy > now + MAX_START_DELAY_SECONDS) return false;
   if ([players[0]?.owner ?? "", ...guests].some((owner) => wish.players?.includes(owner) === false)) return false;

@@ -6,8 +6,8 @@ import { isTestChain } from "../../protocol/chains";
 import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
 import { HttpError } from "../../runtime/http/httpError";
 import { SdkError } from "../../sdk/errors";
-import { LedgerAccount, payable } from "../../sdk/layer2/ledgerAccount";
-import type { LedgerSigner } from "../../sdk/layer2/ledgerSigner";
+import { L2Account, payable } from "../../sdk/layer2/l2Account";
+import type { L2Signer } from "../../sdk/layer2/l2Signer";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import type { LeafNamed } from "../../sdk/layer2/sequencerApi";
 import { Mutex } from "../../sdk/mutex";
@@ -40,7 +40,7 @@ export class Guests {
 
   constructor(
     private readonly deps: SponsorDeps,
-    private readonly signer: LedgerSigner,
+    private readonly signer: L2Signer,
     chainId: bigint,
   ) {
     const { gift, dailyGifts, games } = deps.config;
@@ -140,7 +140,7 @@ export class Guests {
     if (purse === undefined || purse.amount < amount) {
       throw new HttpError(503, "SPONSOR_BALANCE_LOW", "the sponsor has no coins on layer 2: tell this site's operator");
     }
-    const own = new LedgerAccount(sequencer, purse.account, this.signer);
+    const own = new L2Account(sequencer, purse.account, this.signer);
     const [from, to] = [purse.index, getBytes(guest)];
     const signed = await (held === undefined
       ? own.signOnly({ kind: "TransferToNew", from, to, amount }, { asset: ASSET.BNB })

@@ -18,7 +18,7 @@ import type { Log } from "../../runtime/log/log";
 import { observeFailure } from "../../runtime/log/observeFailure";
 import type { LeasedTxManager } from "../../runtime/txManager/leasedTxManager";
 import { whileSending } from "../../runtime/txManager/whileSending";
-import { walletSigner } from "../../sdk/layer2/ledgerSigner";
+import { walletSigner } from "../../sdk/layer2/l2Signer";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { Budget, PURPOSES } from "./budget";
 import { Exits } from "./exits";

@@ -4,7 +4,7 @@ import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import { SCOPE } from "../../protocol/layer2/transactions/transactions";
-import type { LedgerHolder, Receipt } from "../../sdk/layer2/sequencerApi";
+import type { L2Holder, Receipt } from "../../sdk/layer2/sequencerApi";
 import { formatTime } from "../explain";
 import {
   assetOf,
@@ -22,12 +22,12 @@ withSequencer(
   withCommonParams(task("layer2:accounts", "Lists all accounts of an owner, with balances and session keys")),
 )
   .addOptionalParam("owner", "Their owner; default: the account that sends")
-  .setAction(async (args: SequencerArgs & { readonly owner?: string }, hre): Promise<readonly LedgerHolder[]> => {
+  .setAction(async (args: SequencerArgs & { readonly owner?: string }, hre): Promise<readonly L2Holder[]> => {
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     const { sequencer } = layer2;
     const owner = await session.accountOrSender("owner", args.owner);
-    const accounts: LedgerHolder[] = [];
+    const accounts: L2Holder[] = [];
     for (let after = 0; ;) {
       const { leaves, next } = await onLayer2(() => sequencer.allAccountsOf(owner.toLowerCase(), after));
       for (const { index, kind } of leaves) {
@@ -43,7 +43,7 @@ withSequencer(
     return accounts;
   });
 
-async function show(session: Session, { contracts }: Layer2, { index, balances, keys }: LedgerHolder): Promise<void> {
+async function show(session: Session, { contracts }: Layer2, { index, balances, keys }: L2Holder): Promise<void> {
   const inAsset = async (asset: number, amount: bigint) => (await assetOf(session, contracts, asset)).show(amount);
   session.say(`Account ${index}`);
   for (const each of balances) session.say(`  balance ${each.index}: ${await inAsset(each.asset, each.amount)}`);

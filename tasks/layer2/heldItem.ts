@@ -1,4 +1,4 @@
-import type { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
+import type { L2Account } from "../../sdk/layer2/l2Account";
 import type { LeafNamed, LeafPage } from "../../sdk/layer2/sequencerApi";
 import { parseWhole } from "../parseValues";
 import { TaskError } from "../taskError";
@@ -17,7 +17,7 @@ export async function* itemsIn(read: (after: number) => Promise<LeafPage>): Asyn
 }
 
 /** A leaf of the account with at least `pieces` of the item that `--item` names; for 0 pieces, one that is offered. */
-export async function heldItem(account: LedgerAccount, text: string, pieces: bigint): Promise<Item> {
+export async function heldItem(account: L2Account, text: string, pieces: bigint): Promise<Item> {
   const wanted = parseWhole("item", text);
   for await (const item of itemsIn((after) => account.items(after))) {
     if (item.id === wanted && (pieces === 0n ? item.offer !== undefined : item.amount >= pieces)) return item;

@@ -1,8 +1,8 @@
 import type { ConfigurableTaskDefinition } from "hardhat/types";
 import type { RollupContracts } from "../../deploy/deploymentFile/deployedContracts";
-import { LedgerAccount, payable } from "../../sdk/layer2/ledgerAccount";
-import { SequencerApi, type LeafNamed, type LedgerHolder } from "../../sdk/layer2/sequencerApi";
-import { walletSigner, type LedgerSigner } from "../../sdk/layer2/ledgerSigner";
+import { L2Account, payable } from "../../sdk/layer2/l2Account";
+import { SequencerApi, type LeafNamed, type L2Holder } from "../../sdk/layer2/sequencerApi";
+import { walletSigner, type L2Signer } from "../../sdk/layer2/l2Signer";
 import { openCurrency, type Currency } from "../currency";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
@@ -41,7 +41,7 @@ export interface SpendingArgs extends AccountArgs {
 
 /** An amount of an asset, and the balance that it comes from. */
 export interface Spending {
-  readonly account: LedgerAccount;
+  readonly account: L2Account;
   readonly asset: Asset;
   readonly amount: bigint;
   /** Leaf of the balance. */
@@ -118,15 +118,15 @@ export async function assetOf(session: Session, { vault }: RollupContracts, numb
 }
 
 /** Signs with the task's account for this rollup. */
-async function signerOf(session: Session, { contracts }: Layer2): Promise<LedgerSigner> {
+async function signerOf(session: Session, { contracts }: Layer2): Promise<L2Signer> {
   const venue = { chainId: session.chainId, rollup: await contracts.rollup.getAddress() };
   return walletSigner(await session.signer(), venue);
 }
 
 /** The accounts that the task's signer owns, as `SequencerApi.accountsOf` chooses them. */
-export async function openAccounts(session: Session, layer2: Layer2): Promise<readonly LedgerAccount[]> {
+export async function openAccounts(session: Session, layer2: Layer2): Promise<readonly L2Account[]> {
   const signer = await signerOf(session, layer2);
-  return onLayer2(() => LedgerAccount.of(layer2.sequencer, signer, signer.address));
+  return onLayer2(() => L2Account.of(layer2.sequencer, signer, signer.address));
 }
 
 /**
@@ -138,7 +138,7 @@ export async function openAccount(
   layer2: Layer2,
   asset: number | undefined,
   chosen: string | undefined,
-): Promise<LedgerAccount> {
+): Promise<L2Account> {
   if (chosen !== undefined) return namedAccount(session, layer2, chosen);
   const accounts = await openAccounts(session, layer2);
   const [first] = accounts;
@@ -146,7 +146,7 @@ export async function openAccount(
     const { address } = await session.signer();
     throw new TaskError(`${address} has no account on layer 2: it gets one with its first layer2:deposit`);
   }
-  const having: LedgerAccount[] = [];
+  const having: L2Account[] = [];
   for (const account of accounts) {
     if (asset === undefined || (await onLayer2(() => account.balance(asset))) !== undefined) having.push(account);
   }
@@ -158,7 +158,7 @@ export async function openAccount(
 }
 
 /** Reads an account by its leaf, so that no list can hide it. */
-async function namedAccount(session: Session, layer2: Layer2, chosen: string): Promise<LedgerAccount> {
+async function namedAccount(session: Session, layer2: Layer2, chosen: string): Promise<L2Account> {
   const signer = await signerOf(session, layer2);
   const address = signer.address.toLowerCase();
   const index = parseLeaf("account", chosen);
@@ -166,7 +166,7 @@ async function namedAccount(session: Session, layer2: Layer2, chosen: string): P
   if (leaf?.kind !== "Account" || (leaf.owner !== address && !leaf.keys.some((key) => key.address === address))) {
     throw new TaskError(`--account ${chosen}: not of ${signer.address}`);
   }
-  return new LedgerAccount(layer2.sequencer, index, signer);
+  return new L2Account(layer2.sequencer, index, signer);
 }
 
 /** Returns the Unix second that a parameter's seconds are ahead on layer 1. */
@@ -175,7 +175,7 @@ export async function timeAfter(session: Session, key: string, seconds: string):
 }
 
 /** The account's balance in an asset, of which it is about to spend. */
-export async function openBalance(account: LedgerAccount, asset: Asset, amount: bigint): Promise<LeafNamed<"Balance">> {
+export async function openBalance(account: L2Account, asset: Asset, amount: bigint): Promise<LeafNamed<"Balance">> {
   const balance = await onLayer2(() => account.balance(asset.number));
   if (balance === undefined) {
     throw new TaskError(
@@ -218,7 +218,7 @@ export function parsePayment(asset: Asset, text: string): bigint {
   return amount;
 }
 
-export function balancesIn(accounts: readonly LedgerHolder[], asset: number): readonly LeafNamed<"Balance">[] {
+export function balancesIn(accounts: readonly L2Holder[], asset: number): readonly LeafNamed<"Balance">[] {
   return accounts.flatMap(({ balances }) => balances).filter((balance) => balance.asset === asset);
 }
 

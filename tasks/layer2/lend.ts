@@ -5,7 +5,7 @@ import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import { LOAN_TYPES, type Loan } from "../../protocol/layer2/loan";
-import { ledgerDomain } from "../../sdk/layer2/ledgerDomain";
+import { l2Domain } from "../../sdk/layer2/l2Domain";
 import { formatTime } from "../explain";
 import { openLayer2, timeAfter, withSequencer, type SequencerArgs } from "./layer2";
 import { onLayer2 } from "./onLayer2";
@@ -34,7 +34,7 @@ withSequencer(withCommonParams(task("layer2:lend", "Lends a part of the quota th
     };
     const to = args.to ?? `the players of game ${loan.gameId}`;
     await session.confirm(`Lend ${args.percent} % of your quota on layer 2 to ${to}, until ${formatTime(loan.until)}`);
-    const domain = ledgerDomain({ chainId: session.chainId, rollup: await contracts.rollup.getAddress() });
+    const domain = l2Domain({ chainId: session.chainId, rollup: await contracts.rollup.getAddress() });
     const signature = await (await session.signer()).signTypedData(domain, LOAN_TYPES, loan);
     await onLayer2(() => sequencer.lend(loan, signature));
     session.say("  lent");

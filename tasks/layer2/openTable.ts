@@ -7,7 +7,7 @@ import {
   MIN_MOVE_SECONDS,
 } from "../../protocol/layer2/transition/seats";
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
-import type { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
+import type { L2Account } from "../../sdk/layer2/l2Account";
 import { NO_ITEM, type GameTerms, type ItemId } from "../../sdk/layer2/terms";
 import { formatTime } from "../explain";
 import { parseNumber } from "../parseValues";
@@ -36,7 +36,7 @@ export interface TableArgs extends SpendingArgs {
 export async function openTable(
   session: Session,
   layer2: Layer2,
-  account: LedgerAccount,
+  account: L2Account,
   asset: Asset,
   args: TableArgs,
 ): Promise<number> {
@@ -79,7 +79,7 @@ export async function openTable(
 export const formatGame = ({ gameId, rules, rakeBps }: GameTerms): string =>
   `game ${gameId} (rules ${rules}, rake ${rakeBps / 100} %)`;
 
-export async function shownItem(account: LedgerAccount, { item }: TableArgs): Promise<ItemId> {
+export async function shownItem(account: L2Account, { item }: TableArgs): Promise<ItemId> {
   return item === undefined ? NO_ITEM : heldItem(account, item, 1n);
 }
 

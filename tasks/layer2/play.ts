@@ -2,8 +2,8 @@ import { resolve } from "node:path";
 import { getBytes, hexlify } from "ethers";
 import { task } from "hardhat/config";
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
-import type { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
-import type { LedgerSession } from "../../sdk/layer2/sequencerApi";
+import type { L2Account } from "../../sdk/layer2/l2Account";
+import type { L2Session } from "../../sdk/layer2/sequencerApi";
 import type { Board, Position } from "../game/board";
 import { boardOf } from "../game/boards";
 import { playInTerminal, turnOf, formatTurn, rulesAt, type Seat, type SeatView } from "../game/terminal";
@@ -40,7 +40,7 @@ interface PlayArgs extends TableArgs {
 }
 
 /** A session on layer 2 as an account sees it. One that is over is gone: its stakes are paid. */
-export interface LedgerTable extends SeatView {
+export interface L2Table extends SeatView {
   readonly session: number;
   readonly phase: "waiting" | "playing" | "over";
   /** The move of `--sign`, in hex. */
@@ -67,7 +67,7 @@ withSpending(withCommonParams(task("layer2:play", "Plays a session on layer 2, w
   .addFlag("leave", "Give the seat back before the start")
   .addFlag("expire", "Have a missed deadline decided")
   .addFlag("show", "Only show the session")
-  .setAction(async (args: PlayArgs, hre): Promise<LedgerTable> => {
+  .setAction(async (args: PlayArgs, hre): Promise<L2Table> => {
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     if ((args.game === undefined) === (args.session === undefined)) {
@@ -83,7 +83,7 @@ withSpending(withCommonParams(task("layer2:play", "Plays a session on layer 2, w
     const seated = given?.players.find(({ owner }) => owner === own)?.account.toString();
     const account = await openAccount(session, layer2, asset.number, args.account ?? seated);
     const found = given ?? (await sessionAt(layer2, await openTable(session, layer2, account, asset, args)));
-    const player = new LedgerPlayer(session, layer2, account, found, asset, await boardOf(session, found.game.rules));
+    const player = new L2Player(session, layer2, account, found, asset, await boardOf(session, found.game.rules));
     const plays = args.show !== true && args.leave !== true && args.expire !== true && args.giveSeat === undefined;
     if (plays && given !== undefined) await player.join(args);
     if (args.leave === true) await player.leave();
@@ -95,29 +95,29 @@ withSpending(withCommonParams(task("layer2:play", "Plays a session on layer 2, w
     return player.show();
   });
 
-async function sessionAt({ sequencer }: Layer2, index: number): Promise<LedgerSession> {
+async function sessionAt({ sequencer }: Layer2, index: number): Promise<L2Session> {
   const found = await onLayer2(() => sequencer.session(index));
   if (found === undefined) throw new TaskError(`--session ${index}: there is none, or it is over`);
   return found;
 }
 
 /** One account at one session of layer 2. */
-class LedgerPlayer implements Seat<LedgerTable> {
+class L2Player implements Seat<L2Table> {
   private readonly index: number;
 
   constructor(
     private readonly session: Session,
     private readonly layer2: Layer2,
-    private readonly account: LedgerAccount,
+    private readonly account: L2Account,
     /** The session as it was last seen: it may be gone by now. */
-    private last: LedgerSession,
+    private last: L2Session,
     private readonly asset: Asset,
     private readonly board: Board,
   ) {
     this.index = last.index;
   }
 
-  async table(): Promise<LedgerTable> {
+  async table(): Promise<L2Table> {
     const found = await onLayer2(() => this.layer2.sequencer.session(this.last));
     if (found !== undefined) this.last = found;
     const { players, state, deadline } = this.last;
@@ -129,7 +129,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
     return { session: this.index, phase, isOver, accounts, seat, turn, state, deadline, owed: 0n };
   }
 
-  async show(): Promise<LedgerTable> {
+  async show(): Promise<L2Table> {
     const table = await this.table();
     const { say } = this.session;
     say(`Session ${this.index} on layer 2, ${table.phase}, stake ${this.asset.show(this.last.stake)} each`);
@@ -204,7 +204,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
     await onLayer2(() => this.account.timeOut(this.last));
   }
 
-  async hint(table: LedgerTable): Promise<string> {
+  async hint(table: L2Table): Promise<string> {
     return this.board.hint(await this.position(table));
   }
 
@@ -221,7 +221,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
   }
 
   /** Signs a move without sending it. */
-  async sign(text: string, where: string): Promise<LedgerTable> {
+  async sign(text: string, where: string): Promise<L2Table> {
     const move = await this.parseMove(text, where);
     const signed = hexlify(await onLayer2(async () => this.account.signMove(this.last, await this.seat(), move)));
     this.session.say(`  signed, not sent. Anybody can force it; do that before ${formatTime(this.last.deadline)}:`);
@@ -259,7 +259,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
     return outcome?.over === true;
   }
 
-  private async position({ state, seat }: LedgerTable): Promise<Position> {
+  private async position({ state, seat }: L2Table): Promise<Position> {
     const { address } = await this.session.signer();
     const folder = resolve(this.session.hre.config.paths.root, ".data", "secrets");
     const secretFile = resolve(

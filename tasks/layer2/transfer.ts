@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { payable } from "../../sdk/layer2/ledgerAccount";
+import { payable } from "../../sdk/layer2/l2Account";
 import type { Receipt, SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";

@@ -149,7 +149,7 @@ export type TransactionOf<Kind extends TransactionKind> = {
 
 /**
  * A layer 2 transaction without its signature. `kind` selects the type, and `TRANSACTIONS` lists the fields of each
- * type. The methods of `LedgerAccount` build most of them for you.
+ * type. The methods of `L2Account` build most of them for you.
  */
 export type Transaction = { [Kind in TransactionKind]: TransactionOf<Kind> }[TransactionKind];
 

@@ -7,7 +7,7 @@ import {
   type Wish,
 } from "../../../protocol/api/lobby";
 import type { Clock } from "../../../runtime/ports";
-import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import { waitsOn } from "../../../sdk/site/tableTerms";
 
@@ -30,7 +30,7 @@ interface LobbyPorts {
   readonly clock: Pick<Clock, "monotonic">;
   send(client: number, message: FromLobby): void;
   /** Reads a session, at the expense of a network address. */
-  session(index: number, source: string): Promise<LedgerSession | undefined>;
+  session(index: number, source: string): Promise<L2Session | undefined>;
   /** Reads layer 1's time in Unix seconds, at the expense of a network address. */
   chainTime(source: string): Promise<bigint>;
   /** Returns a whole number below `bound`. */

@@ -2,9 +2,9 @@ import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
 import { Watchtower } from "../../../sdk/channel/disputes/watchtower";
 import { SdkError } from "../../../sdk/errors";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import { L2Account } from "../../../sdk/layer2/l2Account";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
-import { keySigner } from "../../../sdk/layer2/ledgerSigner";
+import { keySigner } from "../../../sdk/layer2/l2Signer";
 import { IndexedDbStore } from "../../../sdk/store/indexedDbStore";
 
 /** The network's addresses, and keys, for a studio's page. */
@@ -24,7 +24,7 @@ async function studio({ sequencer, tower, chainId, rollup, now, secrets }: Studi
   const api = new SequencerApi(sequencer, fetch);
   const venue = { chainId: BigInt(chainId), rollup };
   const owner = keySigner(nobleSignatures.keyOf(secrets[0]), venue);
-  const [mine] = await LedgerAccount.of(api, owner, owner.address);
+  const [mine] = await L2Account.of(api, owner, owner.address);
   const purse = await mine?.balance(0);
   const [game] = await api.games();
   if (mine === undefined || purse === undefined || game === undefined) throw new Error("nothing to play with");
@@ -32,7 +32,7 @@ async function studio({ sequencer, tower, chainId, rollup, now, secrets }: Studi
   const key = nobleSignatures.keyOf(secrets[1]);
   const expiry = BigInt(now + 3_600);
   await mine.grantKey({ key: key.address, expiry, scope: SCOPE.Games, gameId: game.gameId, asset: 0, budget: 1_000n });
-  const [player] = await LedgerAccount.of(api, keySigner(key, venue), owner.address);
+  const [player] = await L2Account.of(api, keySigner(key, venue), owner.address);
   const times = { moveSeconds: 7_200, lifeSeconds: 720_000, startBy: BigInt(now + 300) };
   const terms = { game, stake: 1_000n, players: 2, setup: new Uint8Array(), ...times };
   const opened = await player?.openSession(purse.index, terms);

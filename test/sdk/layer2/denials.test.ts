@@ -2,8 +2,8 @@ import { expect } from "chai";
 import { getBytes, keccak256 } from "ethers";
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
 import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
-import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
+import { L2Account } from "../../../sdk/layer2/l2Account";
+import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { SequencerApi, type LeafNamed, type Submitted } from "../../../sdk/layer2/sequencerApi";
 import { codeOf } from "../../support/failures";
 import { NEVER } from "../../support/layer2/ledger";
@@ -33,10 +33,10 @@ async function deceived({ baseUrl, account, game }: Scene) {
   const [liar, signer] = [new Denying(baseUrl, fetch), await walletSigner(walletOf(0), VENUE)];
   const terms = { ...TERMS, game, startBy: now() + 3_600n };
   const open = async (number: number) => (await (await account(number)).openSession(balanceOf(number), terms)).session;
-  return { liar, terms, open, client: () => new LedgerAccount(liar, accountOf(0), signer) };
+  return { liar, terms, open, client: () => new L2Account(liar, accountOf(0), signer) };
 }
 
-describe("LedgerAccount, with a sequencer that denies what it has taken", () => {
+describe("L2Account, with a sequencer that denies what it has taken", () => {
   it("stops after any transaction that was executed all the same, and signs no other", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { api, chain, account } = scene;
@@ -59,7 +59,7 @@ describe("LedgerAccount, with a sequencer that denies what it has taken", () => 
       const [session, other] = [await open(1), await open(1)];
       const key = { key: walletOf(9).address, expiry: NEVER, scope: SCOPE.Games, gameId: 1n, asset: 0, budget: FUNDS };
 
-      type Call = (alice: LedgerAccount) => Promise<unknown>;
+      type Call = (alice: L2Account) => Promise<unknown>;
       const replacement: Call = (alice) => alice.joinSession(other, MINE, NEVER);
       const move: Call = (alice) => alice.play(session, 1, Uint8Array.of(1));
       const flows: Readonly<Record<string, readonly [denied: Call, next?: Call]>> = {
@@ -88,7 +88,7 @@ describe("LedgerAccount, with a sequencer that denies what it has taken", () => 
       for (const [name, [denied, next = replacement]] of Object.entries(flows)) {
         const alice = client();
         const codes = [await codeOf(denied(alice)), await codeOf(next(alice))];
-        expect([...codes, liar.kept.splice(0).length], name).to.deep.equal(["LEDGER_REJECTED", "NONCE_MOVED", 1]);
+        expect([...codes, liar.kept.splice(0).length], name).to.deep.equal(["L2_REJECTED", "NONCE_MOVED", 1]);
       }
       expect(await api.session(other)).to.include({ phase: "waiting" });
     }));
@@ -101,7 +101,7 @@ describe("LedgerAccount, with a sequencer that denies what it has taken", () => 
         liar.executes = executes;
         if (executes) liar.nonce = async () => 0n;
         for (let tables = 0; tables < 5; tables++) {
-          expect(await codeOf(alice.joinSession(await open(1), MINE, NEVER))).to.equal("LEDGER_REJECTED");
+          expect(await codeOf(alice.joinSession(await open(1), MINE, NEVER))).to.equal("L2_REJECTED");
           liar.executes = false;
         }
         for (const signed of liar.kept) await scene.api.submit([signed]);

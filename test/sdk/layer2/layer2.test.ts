@@ -6,8 +6,8 @@ import type { Deployment } from "../../../deploy/deployment";
 import { pause } from "../../../sdk/chain/pause";
 import { SdkError } from "../../../sdk/errors";
 import type { Exit } from "../../../sdk/layer2/exit";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
-import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
+import { L2Account } from "../../../sdk/layer2/l2Account";
+import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
 import { until } from "../../support/layer2/sequencer";
 import { Layer2 } from "../../../sdk/layer2/layer2";
@@ -26,7 +26,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
   let rollup: string;
   let alice: HDNodeWallet;
   let payer: Signer;
-  let account: LedgerAccount;
+  let account: L2Account;
 
   before(async () => {
     ({ deployment } = await running());
@@ -181,12 +181,12 @@ describe("Layer2, with the contracts and a sequencer", () => {
     const [key, startBy] = [await walletSigner(Wallet.createRandom(), layer2.venue), await layer2.after(3_600)];
     await account.grantKey({ key: key.address, expiry: startBy, scope: SCOPE.Games, gameId, asset: 0, budget: 100n });
     const table = { game, stake: 100n, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array() };
-    const keyed = new LedgerAccount(layer2.sequencer, account.index, key);
+    const keyed = new L2Account(layer2.sequencer, account.index, key);
     const { session } = await keyed.openSession((await account.balance(ASSET.BNB))!.index, { ...table, startBy });
     await bob.joinSession(session, (await bob.balance(ASSET.BNB))!.index, startBy);
     const seen = (await layer2.sequencer.session(session))!;
 
-    const offline = new LedgerAccount(
+    const offline = new L2Account(
       new SequencerApi(local.url, () => Promise.reject(new Error("down"))),
       account.index,
       key,

@@ -2,8 +2,8 @@ import { expect } from "chai";
 import { Wallet, type BaseWallet } from "ethers";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
-import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
+import { L2Account } from "../../../sdk/layer2/l2Account";
+import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import type { GameTerms } from "../../../sdk/layer2/terms";
 import { grantGameKey } from "../../../sdk/site/gameKey";
 import { keyOwner } from "../../../sdk/site/guest";
@@ -37,7 +37,7 @@ async function portalOf({ api, chain, baseUrl }: Scene) {
         ...{ key: key.address, gameId, budget, expiry: now() + 3_600n },
       },
     );
-  const as = async (key: BaseWallet) => new LedgerAccount(api, accountOf(0), await walletSigner(key, VENUE));
+  const as = async (key: BaseWallet) => new L2Account(api, accountOf(0), await walletSigner(key, VENUE));
   const stake = async (key: BaseWallet, id: bigint, stakes: bigint) =>
     (await as(key)).openSession(balanceOf(0), {
       ...{ game: games.find(({ gameId }) => gameId === id) as GameTerms, stake: stakes * STAKE, players: 2 },

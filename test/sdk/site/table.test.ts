@@ -3,8 +3,8 @@ import { ZeroAddress, getBytes, hexlify, keccak256, toBeHex } from "ethers";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
-import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
+import { L2Account } from "../../../sdk/layer2/l2Account";
+import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
@@ -60,7 +60,7 @@ class Game {
     const signer = await walletSigner(walletOf(0), VENUE);
     const table = new Table({
       ...{ api, session: this.session, store: this.store, rules: await rulesOfCode(SAMPLE_RULES.TicTacToe) },
-      guest: { account: new LedgerAccount(api, accountOf(0), signer), key: signer.address.toLowerCase() },
+      guest: { account: new L2Account(api, accountOf(0), signer), key: signer.address.toLowerCase() },
       forcing: {
         ask: async (signed) => void this.handed.push(signed),
         afterMs: Infinity,

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { HttpError } from "../../../runtime/http/httpError";
 import { openSqlite } from "../../../runtime/sql/sqlite";
-import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
+import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import type { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { SdkError } from "../../../sdk/errors";
 import { Budget } from "../../../services/sponsor/budget";

@@ -14,10 +14,10 @@ import { createLog } from "../../../runtime/log/log";
 import type { ReadinessReport } from "../../../runtime/metrics/readiness";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
-import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
+import { L2Account } from "../../../sdk/layer2/l2Account";
+import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { RollupClient } from "../../../sdk/layer2/rollupClient";
-import { SequencerApi, type LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import { SequencerApi, type L2Session } from "../../../sdk/layer2/sequencerApi";
 import { PostedApi } from "../../../sdk/site/postedApi";
 import { openTables } from "../../../services/sponsor/sponsorTables";
 import { startSponsor } from "../../../services/sponsor/startSponsor";
@@ -91,7 +91,7 @@ describe("The sponsor", () => {
     expect(await post("fund", { address: wallet.address })).to.equal("OK");
     const [balance] = await balancesOf(wallet.address);
     const signer = await walletSigner(wallet, { chainId: 31_337n, rollup: await rollup.getAddress() });
-    return { signer, balance: balance!, account: new LedgerAccount(api, balance!.account, signer) };
+    return { signer, balance: balance!, account: new L2Account(api, balance!.account, signer) };
   }
 
   async function withdraw({ account, balance }: Awaited<ReturnType<typeof guest>>, coins: string, hasFee = true) {
@@ -247,7 +247,7 @@ describe("The sponsor", () => {
     const startBy = (await client.time()) + 600n;
     const { session } = await ada.account.openSession(ada.balance.index, { ...terms, game: game!, startBy });
     await bob.account.joinSession(session, bob.balance.index, startBy);
-    const seen = (await api.session(session)) as LedgerSession;
+    const seen = (await api.session(session)) as L2Session;
     const move = async ({ account }: typeof ada, player: number, cell: number) => ({
       signed: hexlify(await account.signMove(seen, player, Uint8Array.of(cell))),
     });
@@ -283,7 +283,7 @@ describe("The sponsor", () => {
 
     // The row of the first withdrawal is still there.
     const next = { kind: "Withdraw", from: bob.balance.index, amount: 7n, receiver, fee: 0n } as const;
-    const signed = hexlify(await new LedgerAccount(api, bob.balance.account, bob.signer).signOnly(next));
+    const signed = hexlify(await new L2Account(api, bob.balance.account, bob.signer).signOnly(next));
     await until(async () => (await post("forces", { signed })) === "OK");
     await until(async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 13n);
   });

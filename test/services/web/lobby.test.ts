@@ -6,7 +6,7 @@ import { WebSocket } from "ws";
 import { SIT_MS, START_SECONDS, type FromLobby, type Wish } from "../../../protocol/api/lobby";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { systemClock } from "../../../runtime/systemClock";
-import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import { grantGameKey } from "../../../sdk/site/gameKey";
 import { enter, keyOwner, memoryKeyStore } from "../../../sdk/site/guest";
 import { findTable } from "../../../sdk/site/lobby";
@@ -26,7 +26,7 @@ describe("The lobby", () => {
 
   beforeEach(() => {
     [now, told, sessions] = [0, new Map(), new Map()];
-    const session = async (index: number) => sessions.get(index) as LedgerSession | undefined;
+    const session = async (index: number) => sessions.get(index) as L2Session | undefined;
     lobby = new Lobby({
       clock: { monotonic: () => now },
       send: (client, message) => told.set(client, message),
@@ -162,7 +162,7 @@ describe("The lobby", () => {
       if (told.get(1)?.type === "join") {
         offered.push(ahead);
         for (const delay of [-5n, 0n, 15n])
-          expect(waitsOn(sessions.get(0) as LedgerSession, WISH, CHAIN_TIME + delay), `${ahead} s`).to.equal(true);
+          expect(waitsOn(sessions.get(0) as L2Session, WISH, CHAIN_TIME + delay), `${ahead} s`).to.equal(true);
       }
       await pass(SIT_MS);
     }

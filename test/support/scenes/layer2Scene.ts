@@ -6,9 +6,9 @@ import { HttpError } from "../../../runtime/http/httpError";
 import { addRollupRoutes } from "../../../relayer/layer2/sequencer/api/layer2Routes";
 import { SubmissionRate } from "../../../relayer/layer2/sequencer/api/submissionRate";
 import { systemClock } from "../../../runtime/systemClock";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import { L2Account } from "../../../sdk/layer2/l2Account";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
-import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
+import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { DOMAIN, player } from "../layer2/ledger";
 import { MemoryChain, accountOf, fund, newDirectory, start, until, type StartOptions } from "../layer2/sequencer";
 import type { GameTerms } from "../../../sdk/layer2/terms";
@@ -22,7 +22,7 @@ export interface Scene {
   readonly api: SequencerApi;
   readonly chain: MemoryChain;
   /** The account of player `number`, signed for by its wallet. */
-  account(number: number): Promise<LedgerAccount>;
+  account(number: number): Promise<L2Account>;
   readonly game: GameTerms;
 }
 
@@ -66,7 +66,7 @@ export async function withScene(
       api,
       chain,
       game: game as GameTerms,
-      account: async (number) => new LedgerAccount(api, accountOf(number), await walletSigner(walletOf(number), VENUE)),
+      account: async (number) => new L2Account(api, accountOf(number), await walletSigner(walletOf(number), VENUE)),
     });
   } finally {
     await app.close();

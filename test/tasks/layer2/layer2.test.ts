@@ -6,9 +6,9 @@ import { ethers } from "hardhat";
 import { impersonateAccount, setBalance } from "@nomicfoundation/hardhat-network-helpers";
 import { Wallet, ZeroAddress, parseEther, type Signer } from "ethers";
 import type { Rollup, RollupVault } from "../../../typechain-types";
-import { SequencerApi, type LeafEvidence, type LedgerHolder, type Receipt } from "../../../sdk/layer2/sequencerApi";
+import { SequencerApi, type LeafEvidence, type L2Holder, type Receipt } from "../../../sdk/layer2/sequencerApi";
 import type { Deposit } from "../../../tasks/layer2/deposit";
-import type { LedgerTable } from "../../../tasks/layer2/play";
+import type { L2Table } from "../../../tasks/layer2/play";
 import type { Withdrawn } from "../../../tasks/layer2/withdraw";
 import type { RollupStatus } from "../../../tasks/layer2/contract/status";
 import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
@@ -50,7 +50,7 @@ describe("tasks of layer 2", () => {
   const ask = <Result>(name: string, from: string, args: Args = {}): Promise<Result> =>
     run<Result>(fixture.file, name, { from, sequencer: layer2.url, ...args });
   const rejected = (name: string, from: string, args: Args = {}): Promise<string> => errorMessageOf(ask(name, from, args));
-  const holderOf = async (account: string): Promise<LedgerHolder> =>
+  const holderOf = async (account: string): Promise<L2Holder> =>
     (await api.accountsOf((await address(account)).toLowerCase()))[0]!;
   const finalize = async (leaf: number): Promise<void> => {
     await until(() => api.proof(leaf, "posted"));
@@ -91,7 +91,7 @@ describe("tasks of layer 2", () => {
       await token.cos.connect(await ethers.getSigner(rich)).transfer(await address(ALICE), parseEther("5"));
       await ask("layer2:deposit", ALICE, { amount: "5", asset: "COS" });
       expect(await balanceOf(ALICE, 1)).to.equal(parseEther("5"));
-      const owned = await ask<readonly LedgerHolder[]>("layer2:accounts", ALICE);
+      const owned = await ask<readonly L2Holder[]>("layer2:accounts", ALICE);
       expect(owned.map(({ balances }) => balances.map(({ asset }) => asset))).to.deep.equal([[0, 1]]);
       expect(await token.cos.allowance(await address(ALICE), vault)).to.equal(0n);
       expect(await token.cos.balanceOf(vault)).to.equal(parseEther("5"));
@@ -151,12 +151,12 @@ describe("tasks of layer 2", () => {
   describe("layer2:list-game and layer2:play", () => {
     before(() => ask("layer2:list-game", ALICE, { game: TIC_TAC_TOE }));
 
-    const play = (from: string, session: number, args: Args): Promise<LedgerTable> =>
-      ask<LedgerTable>("layer2:play", from, { session: `${session}`, ...args });
+    const play = (from: string, session: number, args: Args): Promise<L2Table> =>
+      ask<L2Table>("layer2:play", from, { session: `${session}`, ...args });
 
     it("plays a game for a stake to its end, which pays the winner", async () => {
       const [alice, bob] = [await balanceOf(ALICE), await balanceOf(BOB)];
-      const opened = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE, stake: "0.5" });
+      const opened = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE, stake: "0.5" });
       expect([opened.phase, opened.seat, opened.accounts.length]).to.deep.equal(["waiting", 0, 1]);
       const { session } = opened;
       expect(await errorMessageOf(play(BOB, session, { stake: "0.25" }))).to.contain("0.5 BNB each");
@@ -184,7 +184,7 @@ describe("tasks of layer 2", () => {
     });
 
     it("gives a seat back before the start", async () => {
-      const { session } = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE, stake: "0.5" });
+      const { session } = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE, stake: "0.5" });
       const before = await balanceOf(ALICE);
       const left = await play(ALICE, session, { leave: true });
       expect([left.phase, left.isOver]).to.deep.equal(["over", true]);
@@ -196,7 +196,7 @@ describe("tasks of layer 2", () => {
       const terms = { game: TIC_TAC_TOE, moveTime: "60", guests: await address(BOB), allowItems: true, startIn: "500" };
       expect(await rejected("layer2:play", ALICE, terms)).to.contain("--fast");
       expect(await rejected("layer2:play", ALICE, { ...terms, fast: true, stake: "0.5" })).to.contain("0.01 BNB");
-      const { session } = await ask<LedgerTable>("layer2:play", ALICE, { ...terms, fast: true });
+      const { session } = await ask<L2Table>("layer2:play", ALICE, { ...terms, fast: true });
       const table = (await api.session(session))!;
       expect(table).to.deep.include({ moveSeconds: 60, guests: opened(terms.guests), items: [0n] });
       expect(table.startBy - (await client.time())).to.be.within(400n, 600n);
@@ -205,7 +205,7 @@ describe("tasks of layer 2", () => {
     });
 
     it("signs a move that somebody else forces", async () => {
-      const { session } = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE });
+      const { session } = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE });
       await play(BOB, session, {});
       const { signed, turn } = await play(ALICE, session, { move: "5", sign: true });
       expect(turn).to.equal(0);
@@ -215,7 +215,7 @@ describe("tasks of layer 2", () => {
     });
 
     it("shows a session to whoever looks, without joining it", async () => {
-      const { session } = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE });
+      const { session } = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE });
       const seen = await play(BOB, session, { show: true });
       expect([seen.phase, seen.seat, seen.accounts]).to.deep.equal([
         "waiting",
@@ -253,7 +253,7 @@ describe("tasks of layer 2", () => {
   describe("session keys and owners", () => {
     it("grants a key a budget in a slot, gives it a seat, and revokes it", async () => {
       const [key, account] = [await address(DAVE), `${(await holderOf(ALICE)).index}`];
-      const keyOf = async () => (await ask<readonly LedgerHolder[]>("layer2:accounts", ALICE))[0]?.keys[0];
+      const keyOf = async () => (await ask<readonly L2Holder[]>("layer2:accounts", ALICE))[0]?.keys[0];
       expect(await rejected("layer2:grant-key", ALICE, { key, scope: "all" })).to.contain("--scope all");
       expect(await rejected("layer2:grant-key", ALICE, { key, scope: "items", game: "1" })).to.contain("--scope items");
       expect(await rejected("layer2:grant-key", ALICE, { key, slot: "5" })).to.contain("--slot 5");
@@ -262,7 +262,7 @@ describe("tasks of layer 2", () => {
       expect(await rejected("layer2:play", DAVE, { account, game: TIC_TAC_TOE, stake: "0.002" })).to.contain("BUDGET");
       expect(await keyOf()).to.include({ address: key.toLowerCase(), gameId: 1n, budget: parseEther("0.001") });
 
-      const { session } = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE, stake: "0.001" });
+      const { session } = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE, stake: "0.001" });
       await ask("layer2:play", ALICE, { session: `${session}`, giveSeat: key });
       expect((await api.session(session))?.players[0]).to.include({ key: key.toLowerCase(), slot: 1 });
       await ask("layer2:revoke-key", ALICE, { key });
@@ -274,7 +274,7 @@ describe("tasks of layer 2", () => {
       const [owner, newOwner] = [await address(ERIN), Wallet.createRandom().address];
       for (let count = 1n; count <= 40n; count++) await client.deposit(accounts[Number(BOB)]!, 0, count, owner);
       const all = await until(async () => {
-        const found = await ask<readonly LedgerHolder[]>("layer2:accounts", ERIN);
+        const found = await ask<readonly L2Holder[]>("layer2:accounts", ERIN);
         return found.length === 40 ? found : undefined;
       });
       const { index } = all.at(-2)!;
@@ -329,7 +329,7 @@ describe("tasks of layer 2", () => {
       expect(royalties).to.equal(parseEther("0.0375"));
       expect((await balanceOf(CAROL)) - before).to.equal(parseEther("0.375") - royalties - fees);
       expect(await rejected("layer2:buy", ALICE, { item, price: "0.2" })).to.contain("nobody offers");
-      const { session } = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE, item });
+      const { session } = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE, item });
       expect((await api.session(session))?.items).to.deep.equal([BigInt(item)]);
     });
 
@@ -388,7 +388,7 @@ describe("tasks of layer 2", () => {
     });
 
     it("takes a join and moves that the SDK forces, and shows the finished session to the quests", async () => {
-      const { session } = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE });
+      const { session } = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE });
       const shown = (await api.session(session))!;
       const alice = accounts[Number(ALICE)]!;
       const join = {

@@ -3,7 +3,7 @@ import { Wallet, ZeroAddress, getBytes, hexlify, keccak256, toQuantity } from "e
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
-import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import {
   enter,
@@ -143,7 +143,7 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
     const onStage = (stage: string): void => void (stage === "offline" && ended.abort());
     return findTable({ server, guest: guest ?? (await signIn()), wish, onStage, signal: ended.signal });
   };
-  const open = async (more = {}): Promise<LedgerSession> => {
+  const open = async (more = {}): Promise<L2Session> => {
     const { account, balance } = await signIn();
     const terms = {
       ...WISH,
@@ -155,13 +155,13 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
     };
     return (await scene.api.session(
       (await account.openSession(balance, { ...terms, ...more })).session,
-    )) as LedgerSession;
+    )) as L2Session;
   };
   return { server, owner, keys, signIn, seek, open };
 }
 
 const OPEN: FromLobby = { type: "open", guests: [walletOf(1).address.toLowerCase()] };
-const join = ({ index }: LedgerSession): FromLobby => ({ type: "join", session: index });
+const join = ({ index }: L2Session): FromLobby => ({ type: "join", session: index });
 
 /** The first player as a holder, with the coin and the reviews that it was shown. */
 function accountAt(scene: Scene, script: Script) {

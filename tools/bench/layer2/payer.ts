@@ -2,8 +2,8 @@ import { execFile } from "node:child_process";
 import { setTimeout as delay } from "node:timers/promises";
 import { promisify } from "node:util";
 import { Wallet } from "ethers";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
-import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
+import { L2Account } from "../../../sdk/layer2/l2Account";
+import { walletSigner, type L2Signer } from "../../../sdk/layer2/l2Signer";
 import { ASSET } from "../../../sdk/layer2/rollupClient";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 
@@ -43,9 +43,9 @@ async function pay({ sequencer, chainId, rollup, privateKey }: Payer): Promise<r
 }
 
 /** Waits for the payer's deposit, and opens an account for somebody else. @returns Makes a transfer to that one. */
-async function firstTransfer(api: SequencerApi, signer: LedgerSigner): Promise<() => Promise<unknown>> {
+async function firstTransfer(api: SequencerApi, signer: L2Signer): Promise<() => Promise<unknown>> {
   for (;;) {
-    const [account] = await LedgerAccount.of(api, signer);
+    const [account] = await L2Account.of(api, signer);
     const balance = await account?.balance(ASSET.BNB);
     if (account !== undefined && balance !== undefined) {
       const receiver = Wallet.createRandom().address;

@@ -2,9 +2,9 @@ import { setTimeout as delay } from "node:timers/promises";
 import { Wallet, parseEther } from "ethers";
 import { SdkError } from "../../../sdk/errors";
 import { within } from "../../../runtime/async/abort";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import { L2Account } from "../../../sdk/layer2/l2Account";
 import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
-import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
+import { walletSigner, type L2Signer } from "../../../sdk/layer2/l2Signer";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
 import { Random } from "../../../test/support/random";
@@ -16,8 +16,8 @@ import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
 interface Burner {
   /** Asks from the burner's own network address. */
   readonly api: SequencerApi;
-  readonly signer: LedgerSigner;
-  account: LedgerAccount;
+  readonly signer: L2Signer;
+  account: L2Account;
   readonly session: SessionId;
   readonly player: number;
 }
@@ -92,7 +92,7 @@ export class Burners {
       await client.deposit(stranger, ASSET.BNB, FUNDS, wallet.address);
       const signer = await walletSigner(wallet, domain);
       return async () => {
-        const account = await until(async () => (await LedgerAccount.of(own, signer))[0]);
+        const account = await until(async () => (await L2Account.of(own, signer))[0]);
         return { api: own, signer, account, balance: (await until(() => account.balance(ASSET.BNB))).index };
       };
     };
@@ -102,7 +102,7 @@ export class Burners {
       const { leaves } = await purse.account.transferToNew(purse.balance, wallet.address, 1n, ASSET.BNB);
       const [index, balance] = [leaves[0] as number, leaves[1] as number];
       const signer = await walletSigner(wallet, domain);
-      return { api: own, signer, account: new LedgerAccount(own, index, signer), balance };
+      return { api: own, signer, account: new L2Account(own, index, signer), balance };
     };
     const openings: (() => Promise<Opened>)[] = [];
     for (let number = 1; number <= 2 * TABLES; number++) {
@@ -145,7 +145,7 @@ export class Burners {
           if (!(error instanceof SdkError)) throw error;
           // After a rollback the account starts again: its lost moves do not matter.
           if (error.code === "NONCE_WENT_BACK") {
-            burner.account = new LedgerAccount(burner.api, burner.account.index, burner.signer);
+            burner.account = new L2Account(burner.api, burner.account.index, burner.signer);
           }
           return String(error.context?.error ?? error.code);
         },

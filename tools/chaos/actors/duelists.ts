@@ -5,16 +5,16 @@ import { until } from "../../../devnet/site/passTime";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { MIN_MOVES_IN_LIFE, MIN_MOVE_SECONDS } from "../../../protocol/layer2/transition/seats";
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
-import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
+import { L2Account } from "../../../sdk/layer2/l2Account";
+import { walletSigner, type L2Signer } from "../../../sdk/layer2/l2Signer";
 import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
-import { SequencerApi, type LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import { SequencerApi, type L2Session } from "../../../sdk/layer2/sequencerApi";
 import type { GameTerms } from "../../../sdk/layer2/terms";
 import { fetchFrom, type Actor } from "./actor";
 import { forcing } from "./flooder";
 
 interface Duelist {
-  readonly signer: LedgerSigner;
+  readonly signer: L2Signer;
   readonly account: number;
   readonly balance: number;
 }
@@ -26,7 +26,7 @@ interface Pair {
   /** True: a player forces a move that the sequencer has not taken. False: it only tries again. */
   readonly forces: boolean;
   /** Their table as it was last seen. */
-  table: LedgerSession | undefined;
+  table: L2Session | undefined;
   /** Unix second from which they force again. */
   forceAt: number;
 }
@@ -155,20 +155,20 @@ export class Duelists {
     else if (pair.forces) send("moves", await accountOf(pair, next.player).signMove(table, next.player, next.move));
   }
 
-  private isOverdue({ opening, deadline }: LedgerSession): boolean {
+  private isOverdue({ opening, deadline }: L2Session): boolean {
     if (now() > deadline) this.missed.add(`${opening} ${deadline}`);
     return now() > deadline;
   }
 }
 
 /** A new client each time: it does not matter here what became of earlier signatures. */
-function accountOf({ api, players }: Pair, player: number): LedgerAccount {
+function accountOf({ api, players }: Pair, player: number): L2Account {
   const { account, signer } = players[player] as Duelist;
-  return new LedgerAccount(api, account, signer);
+  return new L2Account(api, account, signer);
 }
 
 /** Returns the next move of the draw; undefined if the game is over. */
-function nextMove({ state }: LedgerSession): { readonly player: number; readonly move: Uint8Array } | undefined {
+function nextMove({ state }: L2Session): { readonly player: number; readonly move: Uint8Array } | undefined {
   const { cells, late } = ticTacToe.read(getBytes(state));
   const made = cells.filter((cell) => cell !== undefined).length;
   const cell = DRAW[made];

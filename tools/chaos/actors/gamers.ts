@@ -4,10 +4,10 @@ import { within } from "../../../runtime/async/abort";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { SdkError } from "../../../sdk/errors";
 import type { Exit } from "../../../sdk/layer2/exit";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import { L2Account } from "../../../sdk/layer2/l2Account";
 import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
 import { SequencerApi, type Receipt } from "../../../sdk/layer2/sequencerApi";
-import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
+import { walletSigner, type L2Signer } from "../../../sdk/layer2/l2Signer";
 import { Random } from "../../../test/support/random";
 import { ACCOUNTS } from "../../../devnet/network";
 import { AMPLE_PRICE, type Actor } from "./actor";
@@ -18,8 +18,8 @@ import type { GameTerms } from "../../../sdk/layer2/terms";
 
 interface Gamer {
   readonly address: string;
-  readonly signer: LedgerSigner;
-  account: LedgerAccount;
+  readonly signer: L2Signer;
+  account: L2Account;
   readonly balance: number;
 }
 
@@ -108,7 +108,7 @@ export class Gamers {
     for (const wallet of wallets) {
       const signer = await walletSigner(wallet, { chainId, rollup });
       for (;;) {
-        const [account] = await LedgerAccount.of(this.api, signer);
+        const [account] = await L2Account.of(this.api, signer);
         const balance = await account?.balance(ASSET.BNB);
         if (account !== undefined && balance !== undefined) {
           players.push({ address: wallet.address, signer, account, balance: balance.index });
@@ -194,7 +194,7 @@ export class Gamers {
   /** Continues with new account clients: it does not matter here which of the undone payments are still executed. */
   private goOn(): void {
     for (const player of this.players) {
-      player.account = new LedgerAccount(this.api, player.account.index, player.signer);
+      player.account = new L2Account(this.api, player.account.index, player.signer);
     }
   }
 
@@ -208,7 +208,7 @@ export class Gamers {
   private async rejected(error: unknown, signal: AbortSignal): Promise<void> {
     const code = error instanceof SdkError ? String(error.context?.error ?? error.code) : "LAYER_1";
     this.rejections.set(code, (this.rejections.get(code) ?? 0) + 1);
-    if (error instanceof SdkError && typeof error.context?.hash === "string" && error.code !== "LEDGER_REJECTED") {
+    if (error instanceof SdkError && typeof error.context?.hash === "string" && error.code !== "L2_REJECTED") {
       this.pending.add(error.context.hash);
     }
     await delay(QUIET_MS, undefined, { signal }).catch(() => undefined);

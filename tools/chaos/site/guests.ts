@@ -2,9 +2,9 @@ import { join } from "node:path";
 import { Wallet, getBytes, hexlify } from "ethers";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import { systemClock } from "../../../runtime/systemClock";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
-import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
-import { apiOf } from "../../../sdk/site/siteLedger";
+import { L2Account } from "../../../sdk/layer2/l2Account";
+import { walletSigner } from "../../../sdk/layer2/l2Signer";
+import { apiOf } from "../../../sdk/site/siteL2";
 import { requestFunds, askToForce } from "../../../sdk/site/sponsor";
 import { Budget } from "../../../services/sponsor/budget";
 import { openTables } from "../../../services/sponsor/sponsorTables";
@@ -68,7 +68,7 @@ export async function leaver({ network, promises }: Visit): Promise<Step> {
       next = undefined;
       const { index: from, account, amount: held } = await balance();
       const withdrawal = { kind: "Withdraw", from, amount: 1n, receiver, fee: 0n } as const;
-      next = { signed: hexlify(await new LedgerAccount(api, account, signer).signOnly(withdrawal)), held, steps: 0 };
+      next = { signed: hexlify(await new L2Account(api, account, signer).signOnly(withdrawal)), held, steps: 0 };
     }
     const { signed, held, steps } = next;
     if (steps < FORCE_STEPS.first) return;

@@ -12,7 +12,7 @@ import { t } from "../ui/language";
 import { Skeleton } from "../ui/parts";
 import { exactText, momentText, parseAmountOrZero } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
-import { ledgerSigner } from "../wallet/layer2";
+import { l2Signer } from "../wallet/layer2";
 import { AccountFrame, type AccountProps } from "./AccountFrame";
 
 const DAY_SECONDS = 86_400;
@@ -42,7 +42,7 @@ function Grant({ user }: AccountProps) {
       leaves: t("at most {amount}", { amount: exactText(budget, nativeToken()) }),
       warning: t("Confirm only if a program on your own device has shown this link. It can lose the whole budget."),
     });
-    const owner = { address, signer: () => ledgerSigner(user) };
+    const owner = { address, signer: () => l2Signer(user) };
     await grantGameKey(site.server, site.network, owner, { key, expiry, budget, gameId: game.id }).catch((cause) => {
       const sentence = REJECTIONS[cause.code];
       throw sentence === undefined ? cause : new UserFacingError(dynamicCode(cause.code), sentence, { cause });

@@ -1,7 +1,7 @@
 import { computed } from "@preact/signals";
 import type { TableTerms } from "../../../protocol/api/lobby";
 import { paidOf } from "../../../protocol/layer2/transition/turns";
-import { apiOf } from "../../../sdk/site/siteLedger";
+import { apiOf } from "../../../sdk/site/siteL2";
 import { requestFunds } from "../../../sdk/site/sponsor";
 import { ownWords, signOut, store } from "./owner";
 import { remembered, type Remembered } from "./remembered";
@@ -35,8 +35,8 @@ function ownerOf(account: Remembered): Owner {
   const { address, wallet } = account;
   if (wallet === undefined) return keyOwner(address, ownWords(account).unlock);
   const signer: Owner["signer"] = async () => {
-    const [{ requireAccount }, { ledgerSigner }] = await Promise.all([import("./connectedAccount"), import("../wallet/layer2")]);
-    return ledgerSigner(await requireAccount());
+    const [{ requireAccount }, { l2Signer }] = await Promise.all([import("./connectedAccount"), import("../wallet/layer2")]);
+    return l2Signer(await requireAccount());
   };
   return { address, signer };
 }

@@ -16,7 +16,7 @@ import type { ConnectedAccount } from "../chain/transact";
 import { askWallet, prepareWallet } from "../chain/wallet";
 import { server } from "../shell/networkState";
 import { t } from "../ui/language";
-import { ledgerSigner } from "../wallet/layer2";
+import { l2Signer } from "../wallet/layer2";
 
 export const PROVIDER_NAMES: Readonly<Record<ProviderName, string>> = { google: "Google", apple: "Apple" };
 
@@ -50,7 +50,7 @@ export async function prove(user: ConnectedAccount, query?: string): Promise<{ r
   }
   await prepareWallet(user, site.home);
   const signature = await askWallet(user.wallet, "personal_sign", hexlify(toUtf8Bytes(text)), address);
-  return { proof: { ...fields, signature }, owner: { address, signer: () => ledgerSigner(user) } };
+  return { proof: { ...fields, signature }, owner: { address, signer: () => l2Signer(user) } };
 }
 
 /** A visit to Google or Apple: for a game's request, or to bind the account of a proof. */

@@ -2,7 +2,7 @@ import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import type { IndexedOrder } from "../../../protocol/api/indexerApi";
 import { chainSeconds } from "../../../sdk/site/server";
-import { apiOf } from "../../../sdk/site/siteLedger";
+import { apiOf } from "../../../sdk/site/siteL2";
 import { connectedAccount, requireAccount } from "../account/connectedAccount";
 import { SiteFrame, type AccountProps } from "../account/AccountFrame";
 import { useGame, useGames } from "../play/games";

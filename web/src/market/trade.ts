@@ -9,7 +9,7 @@ import { nativeTokenOf } from "../chain/site";
 import { requireFunds, transact, type ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 import { exactText, momentText, percentText } from "../ui/text";
-import { accountsOf, asMaybeSent, balancesIn, depositFee, ledgerAccount, sequencerOf, vaultOf } from "../wallet/layer2";
+import { accountsOf, asMaybeSent, balancesIn, depositFee, l2Account, sequencerOf, vaultOf } from "../wallet/layer2";
 
 const BUY_SECONDS = 120;
 export const OFFER_SECONDS = 30 * 86_400;
@@ -53,7 +53,7 @@ export async function buy(user: ConnectedAccount, item: Offered, name: string): 
   const now = await sequencerOf(site).leaf(item.index);
   if (balance === undefined || now?.kind !== "Item" || now.offer?.price !== price || now.offer.amount === 0n)
     throw new UserFacingError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
-  const account = await ledgerAccount(user, balance.account);
+  const account = await l2Account(user, balance.account);
   const into = (await account.items()).leaves.find((leaf) => leaf.kind === "Item" && leaf.id === item.id)?.index;
   await orMaybeSent(
     account.buyItem(item, { amount: 1n, price, validUntil: await after(site.server, BUY_SECONDS) }, balance, into),
@@ -62,7 +62,7 @@ export async function buy(user: ConnectedAccount, item: Offered, name: string): 
 
 /** Offers one piece for thirty days, in place of an earlier offer; with a price of 0 it only ends that. */
 export async function offer(user: ConnectedAccount, item: Item, price: bigint, name: string): Promise<void> {
-  const [{ site, review }, account] = [user, await ledgerAccount(user, item.account)];
+  const [{ site, review }, account] = [user, await l2Account(user, item.account)];
   const [market, until, nativeToken] = [
     await marketOf(sequencerOf(site), item.id),
     await after(site.server, OFFER_SECONDS),
@@ -101,7 +101,7 @@ export async function takeOut(user: ConnectedAccount, item: Item, name: string):
     when: t("Around {time}. It cannot be called back.", { time }),
     fee: t("You collect it in your wallet, for gas."),
   });
-  await orMaybeSent((await ledgerAccount(user, item.account)).withdrawItem(item, 1n));
+  await orMaybeSent((await l2Account(user, item.account)).withdrawItem(item, 1n));
 }
 
 /** Lets a contract move the holder's items, unless it may. */

@@ -2,7 +2,7 @@ import type { ItemId } from "../../../sdk/layer2/terms";
 import { firstItems, type LeafNamed, type SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { Guest } from "../../../sdk/site/guest";
 import { ServerError } from "../../../sdk/site/server";
-import { apiOf } from "../../../sdk/site/siteLedger";
+import { apiOf } from "../../../sdk/site/siteL2";
 import { remembered } from "../account/remembered";
 import { readyNetwork, server } from "../shell/networkState";
 import { useCachedQuery, type QueryResult } from "../shell/queries";

@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import type { GameQuests, IndexedQuest } from "../../../protocol/api/indexerApi";
-import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import { ask, chainSeconds, type ServerError } from "../../../sdk/site/server";
 import { requireNetwork, server } from "../shell/networkState";
 import { t } from "../ui/language";
@@ -22,7 +22,7 @@ export const isOpen = (quest: IndexedQuest): boolean =>
 /** Asks the sponsor to count the player's table for the game's quests. Returns a sentence if it will not. */
 export function useCounting(
   game: HostedGame,
-  { index, players }: LedgerSession,
+  { index, players }: L2Session,
   seat: number | undefined,
 ): string | undefined {
   const problem = useSignal<string | undefined>(undefined);

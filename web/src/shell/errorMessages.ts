@@ -33,7 +33,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   ),
   WRONG_PHASE: t("Somebody was faster: this seat is taken."),
   UNKNOWN_LEAF: t("This table is not there any more."),
-  UNKNOWN_LEDGER_LEAF: t("This table is not there any more."),
+  UNKNOWN_L2_LEAF: t("This table is not there any more."),
   UNDERFUNDED: t("Too few of your coins are ready to play. Press Add in your wallet."),
   TERMS_CHANGED: t("This table is played for something else than was shown. Nothing was paid."),
   RULES_REJECTED: t("The rules do not allow this move."),

@@ -2,7 +2,7 @@ import { getBytes, hexlify } from "ethers";
 import { exitFee, type FastWithdrawalLimit } from "../../../protocol/api/siteNetwork";
 import { PRICE_MARGIN } from "../../../protocol/layer2/l1QueueFee";
 import { SdkError } from "../../../sdk/errors";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import { L2Account } from "../../../sdk/layer2/l2Account";
 import { askSponsor, askToForce } from "../../../sdk/site/sponsor";
 import { UserFacingError } from "../chain/userFacingError";
 import type { Site, Token } from "../chain/site";
@@ -10,7 +10,7 @@ import { transact, type ConnectedAccount } from "../chain/transact";
 import { PostedApi } from "../../../sdk/site/postedApi";
 import { chainSeconds } from "../../../sdk/site/server";
 import { amountText, exactText, momentText } from "../ui/text";
-import { balancesIn, inParts, ledgerAccount, ledgerSigner, rollupOf, takeFrom } from "./layer2";
+import { balancesIn, inParts, l2Account, l2Signer, rollupOf, takeFrom } from "./layer2";
 import { t } from "../ui/language";
 
 const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((total, amount) => total + amount, 0n);
@@ -67,7 +67,7 @@ export async function cashOut(user: ConnectedAccount, token: Token, amount: bigi
   );
   let isForced = false;
   await inParts(parts, token, async (part) => {
-    const account = await ledgerAccount(user, part.account);
+    const account = await l2Account(user, part.account);
     try {
       site.awaited.add((await account.withdraw(part, part.amount, to, feeOf(site, token, part.amount))).exit.index);
     } catch (error) {
@@ -109,7 +109,7 @@ export async function forceOut(user: ConnectedAccount, token: Token, to: string)
     receiver: getBytes(to),
     fee: feeOf(site, token, amount),
   } as const;
-  const account = new LedgerAccount(posted, balance.account, await ledgerSigner(user));
+  const account = new L2Account(posted, balance.account, await l2Signer(user));
   const signed = hexlify(await account.signOnly(withdrawal, { asset }));
   const rejection = await askToForce(site.server, signed).catch(({ code }: { readonly code: string }) => code);
   if (rejection === undefined) return;

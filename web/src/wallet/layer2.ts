@@ -4,10 +4,10 @@ import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { PRICE_MARGIN } from "../../../protocol/layer2/l1QueueFee";
 import { SdkError } from "../../../sdk/errors";
-import type { LeafNamed, LedgerHolder, SequencerApi } from "../../../sdk/layer2/sequencerApi";
-import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
-import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
-import { apiOf, venueOf } from "../../../sdk/site/siteLedger";
+import type { LeafNamed, L2Holder, SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { L2Account } from "../../../sdk/layer2/l2Account";
+import { walletSigner, type L2Signer } from "../../../sdk/layer2/l2Signer";
+import { apiOf, venueOf } from "../../../sdk/site/siteL2";
 import { Contract, isContract } from "../chain/chain";
 import type { Found } from "../chain/events";
 import { UserFacingError } from "../chain/userFacingError";
@@ -29,7 +29,7 @@ export const sequencerOf = (site: Site): SequencerApi => apiOf(site.server);
 const FURTHER_ACCOUNTS = 32;
 
 /** Returns an owner's accounts: those with a session key, the richest in each asset, then the oldest. */
-export async function findAccounts(site: Site, owner: string): Promise<Found<LedgerHolder>> {
+export async function findAccounts(site: Site, owner: string): Promise<Found<L2Holder>> {
   const [api, address] = [sequencerOf(site), owner.toLowerCase()];
   const [known, { leaves, next }] = await Promise.all([api.accountsOf(address), api.allAccountsOf(address)]);
   const others = leaves.filter((leaf) => leaf.kind === "Account" && known.every(({ index }) => index !== leaf.index));
@@ -38,11 +38,11 @@ export async function findAccounts(site: Site, owner: string): Promise<Found<Led
   return { rows, isComplete: next === undefined && others.length <= FURTHER_ACCOUNTS };
 }
 
-export const accountsOf = async (site: Site, owner: string): Promise<readonly LedgerHolder[]> =>
+export const accountsOf = async (site: Site, owner: string): Promise<readonly L2Holder[]> =>
   (await findAccounts(site, owner)).rows;
 
 /** Returns the balances in an asset, largest first: anybody can open further accounts for an address. */
-export const balancesIn = (accounts: readonly LedgerHolder[], asset: number | undefined): readonly Balance[] =>
+export const balancesIn = (accounts: readonly L2Holder[], asset: number | undefined): readonly Balance[] =>
   accounts
     .flatMap(({ balances }) => balances.filter((balance) => balance.asset === asset))
     .sort((a, b) => Number(b.amount - a.amount));
@@ -50,10 +50,10 @@ export const balancesIn = (accounts: readonly LedgerHolder[], asset: number | un
 export const totalOf = (balances: readonly Balance[]): bigint => balances.reduce((sum, { amount }) => sum + amount, 0n);
 
 /** Clients by holder and leaf. They are kept, because each remembers the signatures that got no answer. */
-const clients = new WeakMap<ConnectedAccount, Map<number, LedgerAccount>>();
+const clients = new WeakMap<ConnectedAccount, Map<number, L2Account>>();
 
 /** Returns the holder's signer on layer 2. Throws for a contract. */
-export async function ledgerSigner(user: ConnectedAccount): Promise<LedgerSigner> {
+export async function l2Signer(user: ConnectedAccount): Promise<L2Signer> {
   const { site, address } = user;
   await requireKey(site, address);
   return walletSigner(
@@ -66,9 +66,9 @@ export async function ledgerSigner(user: ConnectedAccount): Promise<LedgerSigner
 }
 
 /** Returns the client of one of the holder's accounts, which signs by the wallet. */
-export async function ledgerAccount(user: ConnectedAccount, index: number): Promise<LedgerAccount> {
-  const known = clients.get(user) ?? new Map<number, LedgerAccount>();
-  const client = known.get(index) ?? new LedgerAccount(sequencerOf(user.site), index, await ledgerSigner(user));
+export async function l2Account(user: ConnectedAccount, index: number): Promise<L2Account> {
+  const known = clients.get(user) ?? new Map<number, L2Account>();
+  const client = known.get(index) ?? new L2Account(sequencerOf(user.site), index, await l2Signer(user));
   clients.set(user, known.set(index, client));
   return client;
 }
@@ -108,7 +108,7 @@ export async function deposit(
     balancesIn(accounts, asset)[0]?.index ??
     (first === undefined || to !== address
       ? 0
-      : ((await (await ledgerAccount(user, first.index)).openBalance(asset)).leaves[0] as number));
+      : ((await (await l2Account(user, first.index)).openBalance(asset)).leaves[0] as number));
   const value = fee + (token.address === ZeroAddress ? amount : 0n);
   const call = vaultOf(site).call("deposit", [asset, amount, to, balance], value);
   const terms = {
@@ -142,7 +142,7 @@ export async function takeFrom({ site, address }: ConnectedAccount, token: Token
 
 /** Turns a failure into `MAYBE_SENT` if its transaction was signed: that may have arrived although the answer did not. */
 export function asMaybeSent(cause: unknown): unknown {
-  if (!(cause instanceof SdkError) || cause.code === "LEDGER_REJECTED" || cause.context.hash === undefined) return cause;
+  if (!(cause instanceof SdkError) || cause.code === "L2_REJECTED" || cause.context.hash === undefined) return cause;
   const sentence = t("This may have been sent. Look at your balance before you send it again.");
   return new UserFacingError("MAYBE_SENT", sentence, { cause });
 }

@@ -1,4 +1,4 @@
-import { payable } from "../../../sdk/layer2/ledgerAccount";
+import { payable } from "../../../sdk/layer2/l2Account";
 import { firstItems, type LeafNamed } from "../../../sdk/layer2/sequencerApi";
 import type { Belonging } from "./belongings";
 import type { Found } from "../chain/events";
@@ -9,7 +9,7 @@ import {
   asMaybeSent,
   balancesIn,
   inParts,
-  ledgerAccount,
+  l2Account,
   requireKey,
   findAccounts,
   sequencerOf,
@@ -59,7 +59,7 @@ async function pay(user: ConnectedAccount, token: Token, receiver: string, amoun
   const parts = (await takeFrom(user, token, amount)).flatMap(payableParts);
   await reviewTransfer(user, amount, token, receiver, to === undefined);
   await inParts(parts, token, async ({ account, index, asset, amount: part }) => {
-    const client = await ledgerAccount(user, account);
+    const client = await l2Account(user, account);
     if (to === undefined) [, to] = (await client.transferToNew(index, receiver, part, asset)).leaves;
     else await client.transfer(index, to, part, { receiver, asset });
   });
@@ -80,7 +80,7 @@ async function itemOf(site: Site, item: LeafNamed<"Item">): Promise<Belonging> {
       throw new UserFacingError("NO_ACCOUNT", t("The receiver has no account on layer 2. Send a coin first."));
     const pieces = wanted === "all" ? amount : wanted;
     await reviewTransfer(user, pieces, unit, owner);
-    const client = await ledgerAccount(user, item.account);
+    const client = await l2Account(user, item.account);
     return client
       .transferItem(item, { index: to.index, owner }, pieces)
       .catch((error: unknown) => Promise.reject(asMaybeSent(error)));

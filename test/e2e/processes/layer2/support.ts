@@ -11,9 +11,9 @@ import { KzgThreads } from "../../../../relayer/layer2/kzg/kzgThreads";
 import { RollupRunner } from "../../../../relayer/layer2/runFollower";
 import { Store } from "../../../../relayer/store/store";
 import { systemClock } from "../../../../runtime/systemClock";
-import { LedgerAccount } from "../../../../sdk/layer2/ledgerAccount";
+import { L2Account } from "../../../../sdk/layer2/l2Account";
 import { SequencerApi } from "../../../../sdk/layer2/sequencerApi";
-import { walletSigner } from "../../../../sdk/layer2/ledgerSigner";
+import { walletSigner } from "../../../../sdk/layer2/l2Signer";
 import { freePort, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../../../devnet/relayerProcess";
 import { KeyedTxManager } from "../../../support/layer2/adversary";
@@ -52,7 +52,7 @@ export interface SequencerChoice {
 export interface SequencerProcess extends RelayerProcess {
   readonly api: SequencerApi;
   /** An account of a player that uses this sequencer and signs with the player's wallet. */
-  player(number: number): Promise<LedgerAccount>;
+  player(number: number): Promise<L2Account>;
   /** Its whole log output. */
   said(): string;
 }
@@ -141,7 +141,7 @@ export class Layer1Process {
       api,
       player: async (number) => {
         const wallet = new Wallet(player(number).key);
-        return new LedgerAccount(api, leafOf.account(number), await walletSigner(wallet, venue));
+        return new L2Account(api, leafOf.account(number), await walletSigner(wallet, venue));
       },
       said: () => (existsSync(log) ? readFileSync(log, "utf8") : ""),
     };

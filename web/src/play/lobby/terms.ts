@@ -1,6 +1,6 @@
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import type { TableTerms } from "../../../../protocol/api/lobby";
-import { apiOf } from "../../../../sdk/site/siteLedger";
+import { apiOf } from "../../../../sdk/site/siteL2";
 import { fastStake, isFast, tablesOffered } from "../../../../sdk/site/tableTerms";
 import { money, network, readyNetwork, server } from "../../shell/networkState";
 import { useCachedQuery } from "../../shell/queries";

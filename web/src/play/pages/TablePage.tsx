@@ -3,11 +3,11 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { GameWithRules } from "../../../../protocol/api/hostedGames";
 import { tableName } from "../../../../protocol/layer2/tableName";
-import type { LedgerSession } from "../../../../sdk/layer2/sequencerApi";
+import type { L2Session } from "../../../../sdk/layer2/sequencerApi";
 import { playsAt, seatOf, type Guest } from "../../../../sdk/site/guest";
 import { PostedApi } from "../../../../sdk/site/postedApi";
 import type { ServerError } from "../../../../sdk/site/server";
-import { apiOf } from "../../../../sdk/site/siteLedger";
+import { apiOf } from "../../../../sdk/site/siteL2";
 import { knownGuest, playOnHere, player } from "../../account/player";
 import { readyNetwork, requireNetwork, server } from "../../shell/networkState";
 import { NoSuchPage } from "../../shell/NoSuchPage";
@@ -24,7 +24,7 @@ const LOOK_AGAIN_MS = 3_000;
 
 interface Found {
   readonly game: GameWithRules;
-  readonly session: LedgerSession;
+  readonly session: L2Session;
   /** Undefined for a spectator. */
   readonly guest: Guest | undefined;
 }
@@ -120,7 +120,7 @@ async function sceneOf(name: string): Promise<Scene> {
   return other?.kind === "live" && other.guest !== undefined ? other : found;
 }
 
-async function seatedIn(game: GameWithRules, session: LedgerSession, reader: PostedApi | undefined) {
+async function seatedIn(game: GameWithRules, session: L2Session, reader: PostedApi | undefined) {
   const own = seatOf(session, player.value?.address);
   const guest = own && (await knownGuest({ account: own.account, reader }));
   const kind = own === undefined || (guest && playsAt(guest, own)) ? ("live" as const) : ("locked" as const);

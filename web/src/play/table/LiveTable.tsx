@@ -4,7 +4,7 @@ import type { GameWithRules } from "../../../../protocol/api/hostedGames";
 import { wordToHex } from "../../../../protocol/hex";
 import { tableName } from "../../../../protocol/layer2/tableName";
 import { paidOf } from "../../../../protocol/layer2/transition/turns";
-import type { LedgerSession } from "../../../../sdk/layer2/sequencerApi";
+import type { L2Session } from "../../../../sdk/layer2/sequencerApi";
 import type { Guest } from "../../../../sdk/site/guest";
 import type { Table, TableView } from "../../../../sdk/site/table";
 import { playOnHere } from "../../account/player";
@@ -35,7 +35,7 @@ const GREETING_MS = 1_200;
 interface LiveTableProps {
   readonly game: GameWithRules;
   /** The session when the page opened. */
-  readonly session: LedgerSession;
+  readonly session: L2Session;
   /** Undefined for a spectator. */
   readonly guest: Guest | undefined;
 }
@@ -111,7 +111,7 @@ export function LiveTable({ game, session: first, guest }: LiveTableProps) {
 }
 
 /** Returns the board with which this browser has begun a table. With a stake it is one that the operator has listed. */
-function boardOf(session: LedgerSession, { manifest, listedBoard }: GameWithRules): string {
+function boardOf(session: L2Session, { manifest, listedBoard }: GameWithRules): string {
   const [table, { moveSeconds }] = [tableName(session), session];
   const seat = signedSeat(table) ?? { table, stake: `${session.stake}`, moveSeconds };
   const board = seat.board ?? (seat.stake === "0" ? undefined : listedBoard) ?? manifest.board.cid;

@@ -1,9 +1,9 @@
 import type { GameWithRules } from "../../../../protocol/api/hostedGames";
 import { tableName } from "../../../../protocol/layer2/tableName";
-import type { LedgerSession } from "../../../../sdk/layer2/sequencerApi";
+import type { L2Session } from "../../../../sdk/layer2/sequencerApi";
 import { seatOf } from "../../../../sdk/site/guest";
 import { PostedApi } from "../../../../sdk/site/postedApi";
-import { apiOf } from "../../../../sdk/site/siteLedger";
+import { apiOf } from "../../../../sdk/site/siteL2";
 import { remembered } from "../../account/remembered";
 import { server } from "../../shell/networkState";
 import { MINUTE_MS, useCachedQuery } from "../../shell/queries";
@@ -40,7 +40,7 @@ export function HiddenTable({ name }: { readonly name: string }) {
   ) : null;
 }
 
-function Turn({ game, session }: { readonly game: GameWithRules; readonly session: LedgerSession }) {
+function Turn({ game, session }: { readonly game: GameWithRules; readonly session: L2Session }) {
   const { view } = useTable(game, session, undefined);
   const seat = seatOf(session, remembered.value?.address)?.player ?? -1;
   const [{ name }, isDue] = [localize(game.manifest), view?.phase === "playing" && view.due.includes(seat)];

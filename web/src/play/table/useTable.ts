@@ -6,7 +6,7 @@ import { tableName } from "../../../../protocol/layer2/tableName";
 import type { SessionId } from "../../../../sdk/layer2/terms";
 import { rulesOfCode } from "../../../../sdk/rules/ruleBook";
 import type { Guest } from "../../../../sdk/site/guest";
-import { apiOf } from "../../../../sdk/site/siteLedger";
+import { apiOf } from "../../../../sdk/site/siteL2";
 import { Table, type TableView } from "../../../../sdk/site/table";
 import { forcingAt } from "../../../../sdk/site/watch";
 import { store } from "../../account/owner";

@@ -6,7 +6,7 @@ import { registerErrorHandlers } from "../../../../../runtime/http/httpError";
 import { stateRoutes } from "../../../../../relayer/layer2/sequencer/api/stateRoutes";
 import { OwnerIndex } from "../../../../../relayer/layer2/sequencer/execution/ownerIndex";
 import { SequencerApi } from "../../../../../sdk/layer2/sequencerApi";
-import { LedgerAccount } from "../../../../../sdk/layer2/ledgerAccount";
+import { L2Account } from "../../../../../sdk/layer2/l2Account";
 import { runningSession } from "../../../../support/layer2/sequencerScene";
 import { player } from "../../../../support/layer2/ledger";
 
@@ -131,7 +131,7 @@ describe("what the sequencer shows of its state", () => {
       return new Response(body, { status });
     });
     const signer = { address: OWNER, sign: async () => new Uint8Array() };
-    const [account] = await LedgerAccount.of(sequencer, signer, OWNER);
+    const [account] = await L2Account.of(sequencer, signer, OWNER);
     expect([account?.index, requests]).to.deep.equal([own.account, 1]);
     expect(await account?.balance(0)).to.include({ index: own.balance, amount: 500n });
     expect((await account?.items())?.leaves).to.have.length(256);

@@ -6,13 +6,13 @@ import {
   type Transaction,
 } from "../../protocol/layer2/transactions/transactions";
 import type { ChannelKey } from "../keys/channelKey";
-import { ledgerDigests, ledgerDomain, type LedgerVenue } from "./ledgerDomain";
+import { l2Digests, l2Domain, type L2Venue } from "./l2Domain";
 
 /**
  * Signs layer 2 transactions as an account's owner or as one of its session keys. Create one with `walletSigner` or
  * `keySigner`. This type is unrelated to Ledger hardware wallets.
  */
-export interface LedgerSigner {
+export interface L2Signer {
   /** The address of the signing key. */
   readonly address: string;
   /**
@@ -31,11 +31,11 @@ export interface LedgerSigner {
  * @example
  * ```ts
  * const signer = keySigner(nobleSignatures.keyOf(privateKey), layer2.venue);
- * const player = new LedgerAccount(layer2.sequencer, accountIndex, signer);
+ * const player = new L2Account(layer2.sequencer, accountIndex, signer);
  * ```
  */
-export function keySigner(key: ChannelKey, venue: LedgerVenue): LedgerSigner {
-  const digests = ledgerDigests(venue);
+export function keySigner(key: ChannelKey, venue: L2Venue): L2Signer {
+  const digests = l2Digests(venue);
   return {
     address: key.address,
     sign: async (transaction, leafContext, signerAccount) =>
@@ -49,8 +49,8 @@ export function keySigner(key: ChannelKey, venue: LedgerVenue): LedgerSigner {
  */
 export async function walletSigner(
   wallet: Pick<Signer, "getAddress" | "signTypedData">,
-  venue: LedgerVenue,
-): Promise<LedgerSigner> {
+  venue: L2Venue,
+): Promise<L2Signer> {
   return {
     address: await wallet.getAddress(),
     async sign({ kind, signerSlot = 0, ...fields }, leafContext, signerAccount) {
@@ -58,7 +58,7 @@ export async function walletSigner(
       const named = Object.entries({ ...fields, ...leafContext, ...signerAccount, signerSlot }).map(([name, value]) => {
         return [name, value instanceof Uint8Array ? hexlify(value) : value] as const;
       });
-      const signed = await wallet.signTypedData(ledgerDomain(venue), types, Object.fromEntries(named));
+      const signed = await wallet.signTypedData(l2Domain(venue), types, Object.fromEntries(named));
       return getBytes(Signature.from(signed).compactSerialized);
     },
   };

@@ -4,16 +4,16 @@ import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
 import { SdkError } from "../../../sdk/errors";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
-import { LedgerAccount, payable, type LedgerSessionTerms } from "../../../sdk/layer2/ledgerAccount";
+import { L2Account, payable, type L2SessionSettings } from "../../../sdk/layer2/l2Account";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
-import { keySigner, walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
+import { keySigner, walletSigner, type L2Signer } from "../../../sdk/layer2/l2Signer";
 import { NEVER, player } from "../../support/layer2/ledger";
 import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 
 /** Terms of a table for a stake. */
-const table = (game: Scene["game"], stake: bigint): LedgerSessionTerms => ({
+const table = (game: Scene["game"], stake: bigint): L2SessionSettings => ({
   game,
   stake,
   players: 2,
@@ -45,11 +45,11 @@ async function failure(action: Promise<unknown>): Promise<SdkError> {
   return error as SdkError;
 }
 
-describe("LedgerAccount", () => {
+describe("L2Account", () => {
   it("finds the accounts of an owner and what they hold", () =>
     withSequencer(async ({ api, account }) => {
       const signer = await walletSigner(walletOf(1), VENUE);
-      const found = await LedgerAccount.of(api, signer);
+      const found = await L2Account.of(api, signer);
       expect(found.map(({ index }) => index)).to.deep.equal([accountOf(1)]);
       expect(await (await account(1)).balance(0)).to.include({ index: balanceOf(1), amount: FUNDS });
       expect(await (await account(1)).balance(5)).to.equal(undefined);
@@ -59,7 +59,7 @@ describe("LedgerAccount", () => {
     withSequencer(async ({ baseUrl }) => {
       const resolveName = async (name: string) => (name === "bob.dice.cos" ? TO_BOB.receiver : null);
       const api = new SequencerApi(baseUrl, fetch, { resolveName });
-      const alice = new LedgerAccount(api, accountOf(0), await walletSigner(walletOf(0), VENUE));
+      const alice = new L2Account(api, accountOf(0), await walletSigner(walletOf(0), VENUE));
       const pay = (receiver: string) => alice.transfer(balanceOf(0), balanceOf(1), 5n, { receiver, asset: 0 });
       const receipts = await Promise.all([pay("bob@dice"), alice.openBalance(1)]);
       expect(receipts.map(({ nonce }) => nonce)).to.deep.equal([0n, 1n]);
@@ -91,7 +91,7 @@ describe("LedgerAccount", () => {
       const secret = Wallet.createRandom();
       const key = keySigner(nobleSignatures.keyOf(secret.privateKey), VENUE);
       await alice.grantKey({ key: secret.address, ...RIGHTS });
-      const [keyed] = (await LedgerAccount.of(api, key)) as [LedgerAccount];
+      const [keyed] = (await L2Account.of(api, key)) as [L2Account];
       expect(keyed.index).to.equal(accountOf(0));
 
       const { session } = await keyed.openSession(balanceOf(0), table(game, 1_000n));
@@ -105,10 +105,10 @@ describe("LedgerAccount", () => {
       expect(await alice.balance(0)).to.include({ amount: FUNDS + 1_000n });
 
       const beyond = await failure(keyed.transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB));
-      expect(beyond.code).to.equal("LEDGER_REJECTED");
+      expect(beyond.code).to.equal("L2_REJECTED");
       expect(beyond.context).to.include({ error: "WRONG_SCOPE" });
       await keyed.revokeKey(secret.address);
-      expect(await LedgerAccount.of(api, key)).to.deep.equal([]);
+      expect(await L2Account.of(api, key)).to.deep.equal([]);
     }));
 
   it("tells a player's accounts from those that strangers have granted the same key", () =>
@@ -119,7 +119,7 @@ describe("LedgerAccount", () => {
         await (await account(stranger)).grantKey({ key: secret.address, ...RIGHTS });
       }
       const indices = async (owner?: string): Promise<readonly number[]> =>
-        (await LedgerAccount.of(api, key, owner)).map(({ index }) => index);
+        (await L2Account.of(api, key, owner)).map(({ index }) => index);
       expect(await indices()).to.deep.equal([accountOf(0), accountOf(1), accountOf(2)]);
       expect(await indices(walletOf(1).address)).to.deep.equal([accountOf(1)]);
       expect(await indices(secret.address)).to.deep.equal([]);
@@ -144,11 +144,11 @@ describe("LedgerAccount", () => {
   it("lets a key move at the owner's seat once it is given, at the expense of its budget", () =>
     withSequencer(async ({ api, account, game }) => {
       const [alice, bob, key] = [await account(0), await account(1), walletOf(9)];
-      const keyed = new LedgerAccount(api, alice.index, await walletSigner(key, VENUE));
+      const keyed = new L2Account(api, alice.index, await walletSigner(key, VENUE));
       await alice.grantKey({ key: key.address, ...RIGHTS });
       const { session } = await alice.openSession(balanceOf(0), table(game, 400n));
       await bob.joinSession(session, balanceOf(1), NEVER);
-      expect((await failure(keyed.play(session, 0, Uint8Array.of(1)))).code).to.equal("LEDGER_REJECTED");
+      expect((await failure(keyed.play(session, 0, Uint8Array.of(1)))).code).to.equal("L2_REJECTED");
       await alice.giveSeat(session, 0, key.address);
       await keyed.play(session, 0, Uint8Array.of(1));
       expect(await api.session(session)).to.include({ state: "0x02" });
@@ -161,8 +161,8 @@ describe("LedgerAccount", () => {
       await alice.grantKey({ key: walletOf(8).address, ...RIGHTS });
       await alice.changeOwner(newOwner.address);
       expect((await failure(alice.transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB))).code).to.equal("NOT_A_SIGNER");
-      expect(await LedgerAccount.of(api, await walletSigner(walletOf(8), VENUE))).to.deep.equal([]);
-      const [inherited] = await LedgerAccount.of(api, newOwner);
+      expect(await L2Account.of(api, await walletSigner(walletOf(8), VENUE))).to.deep.equal([]);
+      const [inherited] = await L2Account.of(api, newOwner);
       await inherited?.transfer(balanceOf(0), balanceOf(1), 5n, TO_BOB);
       expect(await alice.balance(0)).to.include({ amount: FUNDS - 5n });
     }));
@@ -170,7 +170,7 @@ describe("LedgerAccount", () => {
   it("signs for somebody else to submit, the same bytes until the nonce is used", () =>
     withSequencer(async ({ api, game }) => {
       const signer = keySigner(nobleSignatures.keyOf(walletOf(0).privateKey), VENUE);
-      const alice = new LedgerAccount(api, accountOf(0), signer);
+      const alice = new L2Account(api, accountOf(0), signer);
       const { session } = await alice.openSession(balanceOf(0), table(game, 1_000n));
       const leave = { kind: "SessionLeave", session: session.index, balance: balanceOf(0) } as const;
       const signed = await alice.signOnly(leave);
@@ -218,8 +218,8 @@ describe("LedgerAccount", () => {
         if (init.method === "POST") throw new TypeError("the line broke");
         return response;
       };
-      const signer: LedgerSigner = await walletSigner(walletOf(0), VENUE);
-      const alice = new LedgerAccount(new SequencerApi(baseUrl, deaf), accountOf(0), signer);
+      const signer: L2Signer = await walletSigner(walletOf(0), VENUE);
+      const alice = new L2Account(new SequencerApi(baseUrl, deaf), accountOf(0), signer);
       const error = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n, TO_BOB));
       expect(error.code).to.equal("SEQUENCER_UNAVAILABLE");
       const receipt = await api.receipt(error.context.hash as string);
@@ -238,11 +238,11 @@ describe("LedgerAccount", () => {
     withSequencer(async ({ api }) => {
       const signer = await walletSigner(walletOf(0), VENUE);
       let declines = true;
-      const sign: LedgerSigner["sign"] = async (...all) => {
+      const sign: L2Signer["sign"] = async (...all) => {
         if (declines) throw new Error("declined");
         return signer.sign(...all);
       };
-      const alice = new LedgerAccount(api, accountOf(0), { address: signer.address, sign });
+      const alice = new L2Account(api, accountOf(0), { address: signer.address, sign });
       const nonceOf = api.nonce.bind(api);
       api.nonce = async () => 5n;
       const declined = await alice.transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB).catch((error: unknown) => error);

@@ -3,7 +3,7 @@ import type { LedgerCrypto } from "../../protocol/layer2/crypto";
 import { TransactionDigests } from "../../protocol/layer2/transactions/transactions";
 
 /** Identifies the rollup that transactions are signed for. Both fields are part of the EIP-712 domain. */
-export interface LedgerVenue {
+export interface L2Venue {
   /** The chain ID of layer 1. */
   readonly chainId: bigint;
   /** The address of the `Rollup` contract. */
@@ -11,15 +11,15 @@ export interface LedgerVenue {
 }
 
 /** EIP-712 domain of a rollup's transactions. Source: contracts/layer2/DESIGN.md. */
-export function ledgerDomain({ chainId, rollup }: LedgerVenue): TypedDataDomain {
+export function l2Domain({ chainId, rollup }: L2Venue): TypedDataDomain {
   return { name: "COS GameNet", version: "1", chainId, verifyingContract: rollup };
 }
 
 export const hashing: Pick<LedgerCrypto, "keccak256"> = { keccak256: (bytes) => getBytes(keccak256(bytes)) };
 
 /** Digests of the transactions of one rollup. */
-export function ledgerDigests(venue: LedgerVenue): TransactionDigests {
-  const separator = getBytes(TypedDataEncoder.hashDomain(ledgerDomain(venue)));
+export function l2Digests(venue: L2Venue): TransactionDigests {
+  const separator = getBytes(TypedDataEncoder.hashDomain(l2Domain(venue)));
   // Digests need no recovery of signers.
   return new TransactionDigests({ ...hashing, recover: () => undefined }, separator);
 }

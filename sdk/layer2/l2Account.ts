@@ -8,10 +8,10 @@ import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import { Mutex } from "../mutex";
 import type { Exit } from "./exit";
-import { hashing } from "./ledgerDomain";
-import { LedgerSender, keySlot } from "./ledgerSender";
-import type { LedgerSigner } from "./ledgerSigner";
-import type { SequencerApi, Receipt, ReceiptStatus, LeafNamed, LeafPage, LedgerSession } from "./sequencerApi";
+import { hashing } from "./l2Domain";
+import { L2Sender, keySlot } from "./l2Sender";
+import type { L2Signer } from "./l2Signer";
+import type { SequencerApi, Receipt, ReceiptStatus, LeafNamed, LeafPage, L2Session } from "./sequencerApi";
 import {
   NO_ITEM,
   gameContext,
@@ -25,8 +25,8 @@ import {
   type ShownSession,
 } from "./terms";
 
-/** The settings of a new game session on layer 2. See `LedgerAccount.openSession`. */
-export interface LedgerSessionTerms {
+/** The settings of a new game session on layer 2. See `L2Account.openSession`. */
+export interface L2SessionSettings {
   /** The game to play, from `SequencerApi.games`. */
   readonly game: GameTerms;
   /** Each player's wager, in the smallest unit of the game's asset. Round it with `payable` first. */
@@ -82,7 +82,7 @@ export interface KeyGrant {
   readonly slot?: number;
 }
 
-/** The terms of an offer to sell items. See `LedgerAccount.offerItem`. */
+/** The terms of an offer to sell items. See `L2Account.offerItem`. */
 export interface OfferTerms {
   /** The quantity for sale. Pass 0 to cancel an earlier offer. */
   readonly amount: bigint;
@@ -133,9 +133,9 @@ export function payable(amount: bigint): bigint {
  * }
  * ```
  */
-export class LedgerAccount {
+export class L2Account {
   private readonly queue = new Mutex();
-  private readonly sender: LedgerSender;
+  private readonly sender: L2Sender;
 
   /**
    * Creates a client for an existing account. Reuse the instance, because it tracks unacknowledged transactions so that
@@ -147,9 +147,9 @@ export class LedgerAccount {
     private readonly sequencer: SequencerApi,
     /** The leaf index of the account. */
     readonly index: number,
-    private readonly signer: LedgerSigner,
+    private readonly signer: L2Signer,
   ) {
-    this.sender = new LedgerSender(sequencer, index, signer);
+    this.sender = new L2Sender(sequencer, index, signer);
   }
 
   /**
@@ -160,13 +160,13 @@ export class LedgerAccount {
    *   can grant your key access to the attacker's own account, and would then receive anything that you win with it.
    * @returns A client for each account. The list is empty before the first deposit.
    */
-  static async of(sequencer: SequencerApi, signer: LedgerSigner, owner?: string): Promise<readonly LedgerAccount[]> {
+  static async of(sequencer: SequencerApi, signer: L2Signer, owner?: string): Promise<readonly L2Account[]> {
     const address = signer.address.toLowerCase();
     const owned = await sequencer.accountsOf(owner ?? address);
     const signable = owned.filter((leaf) => leaf.owner === address || leaf.keys.some((key) => key.address === address));
     const keyed = owner === undefined ? (await sequencer.accountsOfKey(address)).leaves : [];
     const accounts = new Set([...signable, ...keyed].map(({ index }) => index));
-    return [...accounts].map((index) => new LedgerAccount(sequencer, index, signer));
+    return [...accounts].map((index) => new L2Account(sequencer, index, signer));
   }
 
   /**
@@ -181,11 +181,11 @@ export class LedgerAccount {
   /**
    * Returns the account's balance leaf for an asset, with its `index` and `amount`, or `undefined` if it has none.
    *
-   * @throws `UNKNOWN_LEDGER_ACCOUNT` if the account does not exist.
+   * @throws `UNKNOWN_L2_ACCOUNT` if the account does not exist.
    */
   async balance(asset: number): Promise<LeafNamed<"Balance"> | undefined> {
     const account = await this.sequencer.account(this.index);
-    if (account === undefined) throw new SdkError("UNKNOWN_LEDGER_ACCOUNT", { context: { account: this.index } });
+    if (account === undefined) throw new SdkError("UNKNOWN_L2_ACCOUNT", { context: { account: this.index } });
     return account.balances.find((balance) => balance.asset === asset);
   }
 
@@ -363,7 +363,7 @@ export class LedgerAccount {
    * @returns The receipt, with the new session in `session`. Other players pass that to `joinSession`.
    * @throws `AMOUNT_NOT_PAYABLE` if the wager has too many significant digits. See `payable`.
    */
-  async openSession(balance: number, terms: LedgerSessionTerms): Promise<Receipt & { readonly session: ShownSession }> {
+  async openSession(balance: number, terms: L2SessionSettings): Promise<Receipt & { readonly session: ShownSession }> {
     const { game, players, setup, moveSeconds, lifeSeconds, startBy, guests = [], item = NO_ITEM } = terms;
     const common = { stake: exact(terms.stake), moveSeconds, lifeSeconds, startBy };
     const items = item.index !== 0 || terms.allowsItems === true ? [item.id] : [];
@@ -424,7 +424,7 @@ export class LedgerAccount {
    *
    * @param player The seat number, counted from 0.
    * @param move The move in the game's own encoding, at most 255 bytes.
-   * @throws `LEDGER_REJECTED` if the sequencer rejects the move, for example because it is illegal.
+   * @throws `L2_REJECTED` if the sequencer rejects the move, for example because it is illegal.
    */
   play({ index: session, opening }: SessionId, player: number, move: Uint8Array): Promise<Receipt> {
     return this.send({ kind: "SessionMove", session, player, move }, { opening });
@@ -439,7 +439,7 @@ export class LedgerAccount {
    * @returns The signed transaction, for `RollupClient.forceSigned` or `SequencerApi.submit`.
    * @throws `NOT_A_SIGNER` if the signer is neither the seat's owner nor its session key.
    */
-  async signMove(session: LedgerSession, player: number, move: Uint8Array): Promise<Uint8Array> {
+  async signMove(session: L2Session, player: number, move: Uint8Array): Promise<Uint8Array> {
     const seat = session.players[player];
     const address = this.signer.address.toLowerCase();
     if (seat === undefined || (seat.owner !== address && (seat.key !== address || seat.slot === 0))) {
@@ -495,15 +495,15 @@ export class LedgerAccount {
    *
    * A transaction that was rejected or got no response can still be executed later, because the sequencer has its
    * signature. This client therefore signs the next transaction with the same nonce, so that only one of the two can be
-   * executed. Always retry on the same `LedgerAccount` instance.
+   * executed. Always retry on the same `L2Account` instance.
    *
    * @param expected The expected contents of the leaves that the transaction refers to.
    * @returns The sequencer's receipt.
-   * @throws `LEDGER_REJECTED` if the sequencer rejects the transaction, with the reason in `context.error` and
+   * @throws `L2_REJECTED` if the sequencer rejects the transaction, with the reason in `context.error` and
    *   `context.message`, or `SEQUENCER_UNAVAILABLE` if it does not respond. If the failure happens during submission,
    *   `context` also has the `hash`, the `nonce` and the `signed` bytes in hex, which anyone can force through layer 1.
-   * @throws `TERMS_CHANGED` if a leaf differs from `expected`, or `UNKNOWN_LEDGER_LEAF` if it does not exist.
-   * @throws `UNKNOWN_LEDGER_ACCOUNT` if the account does not exist, or `NOT_A_SIGNER` if the signer cannot sign for it.
+   * @throws `TERMS_CHANGED` if a leaf differs from `expected`, or `UNKNOWN_L2_LEAF` if it does not exist.
+   * @throws `UNKNOWN_L2_ACCOUNT` if the account does not exist, or `NOT_A_SIGNER` if the signer cannot sign for it.
    * @throws `NONCE_MOVED`, once, if the nonce of an unacknowledged transaction has been used. That transaction may have
    *   been executed, so check before you repeat it.
    * @throws `NONCE_WENT_BACK` if the sequencer reports a lower nonce than one that this client has already signed.
@@ -519,7 +519,7 @@ export class LedgerAccount {
    * nonce instead of the account's.
    *
    * @returns The encoded transaction with its signature.
-   * @throws The same errors as `send`, including `NONCE_MOVED` and `NONCE_WENT_BACK`, except for `LEDGER_REJECTED`.
+   * @throws The same errors as `send`, including `NONCE_MOVED` and `NONCE_WENT_BACK`, except for `L2_REJECTED`.
    */
   signOnly(transaction: Transaction, expected: LeafContext = {}): Promise<Uint8Array> {
     return this.queue.runExclusive(async () => (await this.sender.signNext(transaction, expected)).signed);

@@ -10,7 +10,7 @@ import {
 } from "../../protocol/layer2/transactions/transactions";
 import { SdkError } from "../errors";
 import { leafContextFor } from "./leafContextFor";
-import type { LedgerSigner } from "./ledgerSigner";
+import type { L2Signer } from "./l2Signer";
 import type { SequencerApi, Receipt } from "./sequencerApi";
 
 /** The signer of a transaction, with its slot. */
@@ -24,7 +24,7 @@ const ACCOUNT = "account";
  * Signs and submits an account's transactions, so that a sequencer's lie cannot have both a transaction and its
  * replacement executed. Its caller waits for each call before the next.
  */
-export class LedgerSender {
+export class L2Sender {
   /** Cache of leaves, as they were at their first use. */
   private readonly known = new Map<number, Leaf | undefined>();
   /** The highest nonce of the account that was used in a signature, and its slot. */
@@ -35,10 +35,10 @@ export class LedgerSender {
   constructor(
     private readonly sequencer: SequencerApi,
     private readonly index: number,
-    private readonly signer: LedgerSigner,
+    private readonly signer: L2Signer,
   ) {}
 
-  /** Signs and submits. Throws as `LedgerAccount.send`. */
+  /** Signs and submits. Throws as `L2Account.send`. */
   async submit(
     transaction: Transaction,
     expected: LeafContext,
@@ -85,7 +85,7 @@ export class LedgerSender {
     if (result !== undefined && "status" in result) return result;
     // The cached leaves may have changed.
     this.known.clear();
-    throw new SdkError("LEDGER_REJECTED", { context: { kind, ...result, ...named } });
+    throw new SdkError("L2_REJECTED", { context: { kind, ...result, ...named } });
   }
 
   async sign(unsigned: Transaction, leafContext: LeafContext, { slot, ...account }: SignedAs): Promise<Uint8Array> {
@@ -114,7 +114,7 @@ export class LedgerSender {
   /** Reads the account anew. */
   async account(): Promise<LeafOf<"Account">> {
     const account = await this.sequencer.stateOf(this.index);
-    if (account?.kind !== "Account") throw new SdkError("UNKNOWN_LEDGER_ACCOUNT", { context: { account: this.index } });
+    if (account?.kind !== "Account") throw new SdkError("UNKNOWN_L2_ACCOUNT", { context: { account: this.index } });
     this.known.set(this.index, account);
     return account;
   }
