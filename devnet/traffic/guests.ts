@@ -1,6 +1,6 @@
 import { Wallet } from "ethers";
 import type { GameWithRules } from "../../protocol/api/hostedGames";
-import { rematchOf, termsOf, type WaitingPlayers, type Wish } from "../../protocol/api/lobby";
+import { rematchOf, termsOf, type WaitingPlayers, type MatchmakingTicket } from "../../protocol/api/lobby";
 import type { GameName, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { tableName } from "../../protocol/layer2/tableName";
 import { moveUnasked } from "../../sdk/board/choices";
@@ -35,7 +35,7 @@ const PROGRAMS = 5;
 const ALONE_SECONDS = 4;
 const LOOK_MS = 2_000;
 /** Time for which a program's wish waits: for the person who was seen, or for a rematch. */
-const WISH_MS = 25_000;
+const MATCHMAKING_MS = 25_000;
 
 const PLAYERS: Readonly<Record<GameName, (table: BoardTable, thinkMs?: number) => Promise<void>>> = {
   TicTacToe: (table, ms) => moveUnasked(ticTacToe, table, simpleTicTacToe, ms),
@@ -65,18 +65,18 @@ export class Program {
   }
 
   /** Wishes for a table, and plays it until it is paid; undefined if none was found in time. */
-  async play(wish: Wish, signal: AbortSignal): Promise<TableView | undefined> {
+  async play(ticket: MatchmakingTicket, signal: AbortSignal): Promise<TableView | undefined> {
     const { server, store } = this;
-    const [network, guest] = [await networkOf(server), await this.enter(BigInt(wish.stake))];
-    const { code, callGas } = await ask<GameWithRules>(server, `/games/${wish.gameId}`);
+    const [network, guest] = [await networkOf(server), await this.enter(BigInt(ticket.stake))];
+    const { code, callGas } = await ask<GameWithRules>(server, `/games/${ticket.gameId}`);
     const session = await findTable({
       server,
       guest,
-      wish,
-      signal: AbortSignal.any([signal, AbortSignal.timeout(WISH_MS)]),
+      ticket,
+      signal: AbortSignal.any([signal, AbortSignal.timeout(MATCHMAKING_MS)]),
     });
     if (session === undefined) return undefined;
-    const move = PLAYERS[sampleOf(network, wish.gameId) as GameName];
+    const move = PLAYERS[sampleOf(network, ticket.gameId) as GameName];
     const board = boardClient(
       (request) => void host.receive(request),
       (shown) => void move(shown, this.thinkMs).catch(() => undefined),
@@ -103,8 +103,8 @@ export class Program {
 export async function playAsGuests(origin: string): Promise<readonly string[]> {
   const server = serverAt(origin);
   const [stake, programs] = [BigInt((await networkOf(server)).stake), [new Program(server, 0), new Program(server, 0)]];
-  const wish = {
-    ...(tablesOffered(await ask(server, "/games/tic-tac-toe"), 2, { max: stake, fast: 0n }).at(-1) as Wish),
+  const ticket = {
+    ...(tablesOffered(await ask(server, "/games/tic-tac-toe"), 2, { max: stake, fast: 0n }).at(-1) as MatchmakingTicket),
     room: programs[0]?.address,
   };
   const nativeBalances = async (): Promise<bigint[]> => {
@@ -113,7 +113,7 @@ export async function playAsGuests(origin: string): Promise<readonly string[]> {
     return found;
   };
   const before = await nativeBalances();
-  const views = await Promise.all(programs.map((program) => program.play(wish, AbortSignal.timeout(TIMEOUT_MS))));
+  const views = await Promise.all(programs.map((program) => program.play(ticket, AbortSignal.timeout(TIMEOUT_MS))));
   const due = views.map(
     (view) => view?.isPaid && (2n * stake * BigInt(view.position?.shares?.[view.seat ?? 0] ?? 0)) / 10_000n - stake,
   );
@@ -129,14 +129,14 @@ export async function playAsPrograms(webApp: Pick<Front, "url" | "markProgram">,
   for (const { address } of idle) webApp.markProgram(address);
   /** Terms for which programs are on their way, and until when. */
   const taken = new Map<string, number>();
-  const keepPlaying = async (program: Program, first: Wish): Promise<void> => {
-    for (let wish = first; ;) {
-      const { session } = (await program.play(wish, signal).catch(() => undefined)) ?? {};
+  const keepPlaying = async (program: Program, first: MatchmakingTicket): Promise<void> => {
+    for (let ticket = first; ;) {
+      const { session } = (await program.play(ticket, signal).catch(() => undefined)) ?? {};
       if (session === undefined) return void idle.push(program);
       const owners = session.players.map(({ owner }) => owner);
       // Programs do not go on among themselves.
       if (owners.every((owner) => all.includes(owner))) return void idle.push(program);
-      wish = rematchOf(first, tableName(session), owners);
+      ticket = rematchOf(first, tableName(session), owners);
     }
   };
   const all = idle.map(({ address }) => address);

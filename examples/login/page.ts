@@ -27,11 +27,11 @@ async function main(): Promise<void> {
     await ask<ReadyNetwork>(server, "/network"),
     await ask<GameWithRules>(server, `/games/${GAME_ID}`),
   ];
-  const [wish, { signal }] = [tablesOffered(game, 2, { max: STAKE, fast: 0n }).at(-1), new AbortController()];
-  const session = wish && (await findTable({ server, guest, wish, signal }));
+  const [ticket, { signal }] = [tablesOffered(game, 2, { max: STAKE, fast: 0n }).at(-1), new AbortController()];
+  const session = ticket && (await findTable({ server, guest, ticket, signal }));
   if (session === undefined) return;
   const [rules, forcing] = [await rulesOfCode(game.code, game.callGas), forcingAt(server, network, session)];
-  const table = new Table({ api: guest.api, guest, session, agreed: wish, rules, store, forcing, onView: show });
+  const table = new Table({ api: guest.api, guest, session, agreed: ticket, rules, store, forcing, onView: show });
   cells.forEach((cell, at) => (cell.onclick = () => table.play({ move: toBeHex(at, 1) })));
   await watch(server, table, session, signal);
 }

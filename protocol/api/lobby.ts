@@ -25,7 +25,7 @@ export interface TableTerms {
  * A matchmaking ticket: a request to play at a table with the given settings. Submitting a ticket locks no funds, and
  * the lobby drops the ticket when its WebSocket closes.
  */
-export interface Wish extends TableTerms {
+export interface MatchmakingTicket extends TableTerms {
   /**
    * Restricts matching to tickets with the same value, such as an invitation's secret or, for a rematch, the name of
    * the previous table.
@@ -37,8 +37,8 @@ export interface Wish extends TableTerms {
 
 export type ToLobby =
   | { readonly type: "hello" }
-  /** @property signature Of `wishText`, by a session key of the account (EIP-191). */
-  | { readonly type: "wish"; readonly wish: Wish; readonly account: number; readonly signature: string }
+  /** @property signature Of `ticketMessage`, by a session key of the account (EIP-191). */
+  | { readonly type: "ticket"; readonly ticket: MatchmakingTicket; readonly account: number; readonly signature: string }
   /** The player has taken a seat in the session at this leaf. */
   | { readonly type: "seated"; readonly session: number };
 
@@ -65,11 +65,11 @@ export const termsOf = ({ gameId, stake, seats, moveSeconds, lifeSeconds, allows
 });
 
 /** Returns the wish for a rematch, which the next player opens. @param table The name of the table before. */
-export const rematchOf = (terms: TableTerms, table: string, owners: readonly string[]): Wish => ({
+export const rematchOf = (terms: TableTerms, table: string, owners: readonly string[]): MatchmakingTicket => ({
   ...termsOf(terms),
   ...{ room: table, players: [...owners.slice(1), ...owners.slice(0, 1)] },
 });
 
 /** The text that a player signs. @param challenge The lobby's, for this socket. */
-export const wishText = (challenge: string, wish: Wish): string =>
-  `COS GameNet lobby ${challenge} ${JSON.stringify([termsOf(wish), wish.room, wish.players])}`;
+export const ticketMessage = (challenge: string, ticket: MatchmakingTicket): string =>
+  `COS GameNet lobby ${challenge} ${JSON.stringify([termsOf(ticket), ticket.room, ticket.players])}`;

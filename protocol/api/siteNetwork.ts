@@ -86,7 +86,7 @@ export interface SponsorNames {
 }
 
 /** The body of `POST /sponsor/names`. `consent` is the address's signature of `nameConsent`. */
-export interface NameWish {
+export interface NameRequest {
   readonly label: string;
   readonly address: string;
   readonly deadline: number;

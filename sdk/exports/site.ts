@@ -7,7 +7,7 @@
  * @packageDocumentation
  */
 export type { GameWithRules, HostedGame } from "../../protocol/api/hostedGames";
-export type { Wish } from "../../protocol/api/lobby";
+export type { MatchmakingTicket } from "../../protocol/api/lobby";
 export type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 export { enter, keyOwner, memoryKeyStore, type Guest, type KeyStore } from "../site/guest";
 export { findTable } from "../site/lobby";

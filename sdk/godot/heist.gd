@@ -39,7 +39,7 @@ func go_on() -> void:
 
 func find_table() -> void:
 	$Status.text = "Looking for an opponent…"
-	var error: String = await table.wish()
+	var error: String = await table.find_match()
 	if error != "" and not is_running():
 		$Status.text = "No table: " + error
 

@@ -23,11 +23,11 @@ export interface EngineOptions {
 
 type Request = Readonly<Record<string, unknown>>;
 
-/** Plays one table at a time for an engine, which comes and goes: the table protocol, with `wish` and `resign`. */
+/** Plays one table at a time for an engine, which comes and goes: the table protocol, with `ticket` and `resign`. */
 export class EngineSeat {
   private host: BoardHost | undefined;
   private table: Table | undefined;
-  private wishing: AbortController | undefined;
+  private matchmaking: AbortController | undefined;
 
   constructor(private readonly options: EngineOptions) {}
 
@@ -45,26 +45,26 @@ export class EngineSeat {
       language: "en",
     });
     this.host = host;
-    this.wishing?.abort();
+    this.matchmaking?.abort();
     if (this.table?.view.phase === "playing") this.show(this.table.view);
     return {
       receive: async (message: unknown): Promise<void> => {
         const request = (message ?? {}) as Request;
-        if (request.type !== "wish" && request.type !== "resign") return host.receive(message);
-        const acting = request.type === "wish" ? this.wish(request) : this.resign();
+        if (request.type !== "findMatch" && request.type !== "resign") return host.receive(message);
+        const acting = request.type === "findMatch" ? this.findMatch(request) : this.resign();
         const error = await acting.catch(({ code = "FAILED" }: { readonly code?: string }) => code);
         send({ type: "response", id: request.id, error });
       },
-      close: (): void => void (this.host === host && this.wishing?.abort()),
+      close: (): void => void (this.host === host && this.matchmaking?.abort()),
     };
   }
 
   /** Waits for a table with one of the site's terms; resolves once the game has begun, or to the reason why not. */
-  private async wish({ stake = "0", seats, moveSeconds, room }: Request): Promise<string | undefined> {
+  private async findMatch({ stake = "0", seats, moveSeconds, room }: Request): Promise<string | undefined> {
     const { server, network, game, guest, signal } = this.options;
-    if (this.wishing !== undefined || this.table?.view.phase === "playing" || this.table?.view.phase === "waiting")
+    if (this.matchmaking !== undefined || this.table?.view.phase === "playing" || this.table?.view.phase === "waiting")
       return "BUSY";
-    const wishing = (this.wishing = new AbortController());
+    const matchmaking = (this.matchmaking = new AbortController());
     try {
       const fast = await fastStake(guest.api);
       const offered = tablesOffered(game, Number(seats ?? game.manifest.tables[0]?.seats), {
@@ -75,11 +75,11 @@ export class EngineSeat {
         (each) => each.stake === stake && each.moveSeconds === (moveSeconds ?? each.moveSeconds),
       );
       if (terms === undefined) return "NOT_OFFERED";
-      const wish = { ...terms, room: typeof room === "string" ? room : undefined };
-      const session = await findTable({ server, guest, wish, signal: AbortSignal.any([signal, wishing.signal]) });
+      const ticket = { ...terms, room: typeof room === "string" ? room : undefined };
+      const session = await findTable({ server, guest, ticket, signal: AbortSignal.any([signal, matchmaking.signal]) });
       return session === undefined ? "CANCELLED" : void (await this.sit(session, terms));
     } finally {
-      this.wishing = undefined;
+      this.matchmaking = undefined;
     }
   }
 

@@ -2,10 +2,10 @@ import {
   LOBBY_PATH,
   SIT_MS,
   START_SECONDS,
-  wishText,
+  ticketMessage,
   type FromLobby,
   type ToLobby,
-  type Wish,
+  type MatchmakingTicket,
 } from "../../protocol/api/lobby";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
@@ -29,7 +29,7 @@ export interface Seeking {
   /** The signed-in player. */
   readonly guest: Guest;
   /** The matchmaking ticket, which describes the table that the player is looking for. */
-  readonly wish: Wish;
+  readonly ticket: MatchmakingTicket;
   /** The item that the player brings to the game, if the table allows items. */
   readonly item?: ItemId | undefined;
   /**
@@ -88,7 +88,7 @@ export async function findTable(seeking: Seeking): Promise<SessionId | undefined
 }
 
 /** Talks to the lobby until the socket closes, the game has begun, or a step fails. */
-async function visit({ server, guest, wish, onStage, signal }: Seeking, seat: Seat): Promise<void> {
+async function visit({ server, guest, ticket, onStage, signal }: Seeking, seat: Seat): Promise<void> {
   const [socket, mutex] = [socketAt(server, LOBBY_PATH), new Mutex()];
   const send = (message: ToLobby): void => void (socket.readyState === 1 && socket.send(JSON.stringify(message)));
   let [isOver, end] = [false, (): void => undefined];
@@ -96,8 +96,8 @@ async function visit({ server, guest, wish, onStage, signal }: Seeking, seat: Se
     if (isOver) return;
     if (message.type === "rejected") throw new ServerError(message.error);
     if (message.type === "challenge") {
-      const signature = await guest.signText(wishText(message.challenge, wish));
-      send({ type: "wish", wish, account: guest.account.index, signature });
+      const signature = await guest.signText(ticketMessage(message.challenge, ticket));
+      send({ type: "ticket", ticket, account: guest.account.index, signature });
     } else if (message.type === "open" || message.type === "join") {
       onStage?.("sitting");
       const session = await (message.type === "open" ? seat.open(message.guests) : seat.join(message.session));
@@ -134,12 +134,12 @@ class Seat {
 
   /** Opens a table for these guests, and returns its leaf. */
   async open(guests: readonly string[]): Promise<number | undefined> {
-    const { server, guest, wish, item = NO_ITEM } = this.seeking;
+    const { server, guest, ticket, item = NO_ITEM } = this.seeking;
     if (this.table !== undefined || !this.areWanted(guests)) return undefined;
     const [games, startBy] = await Promise.all([guest.api.games(), after(server, START_SECONDS)]);
-    const game = games.find(({ asset, gameId }) => asset === 0 && gameId === BigInt(wish.gameId));
+    const game = games.find(({ asset, gameId }) => asset === 0 && gameId === BigInt(ticket.gameId));
     if (game === undefined) throw new ServerError("NO_GAME");
-    const terms = { ...wish, game, stake: BigInt(wish.stake), players: wish.seats, setup: new Uint8Array() };
+    const terms = { ...ticket, game, stake: BigInt(ticket.stake), players: ticket.seats, setup: new Uint8Array() };
     this.table = (await guest.account.openSession(guest.balance, { ...terms, startBy, guests, item })).session;
     this.isTaken = true;
     this.seeking.onSeat?.(this.table);
@@ -148,14 +148,14 @@ class Seat {
 
   /** Joins the table at a leaf, if it has the wish's terms. */
   async join(index: number): Promise<number | undefined> {
-    const { server, guest, wish, item, signal, onSeat } = this.seeking;
+    const { server, guest, ticket, item, signal, onSeat } = this.seeking;
     if (this.isTaken) return undefined;
     const now = await after(server, 0);
     const validUntil = now + BigInt(START_SECONDS);
     for (const until = performance.now() + SIT_MS; performance.now() < until; await pause(RETRY_MS, signal)) {
       const found = await guest.api.session(index);
       if (found === undefined || signal.aborted || (this.table ?? found).opening !== found.opening) return undefined;
-      if (!waitsOn(found, wish, now)) return undefined;
+      if (!waitsOn(found, ticket, now)) return undefined;
       this.table = found;
       onSeat?.(found);
       try {
@@ -176,7 +176,7 @@ class Seat {
 
   /** Returns the table if it runs with this player; else leaves it. Throws `NOBODY_SAT` after a stake has been at risk. */
   async resolve(): Promise<SessionId | undefined> {
-    const [{ guest, wish }, { table }] = [this.seeking, this];
+    const [{ guest, ticket }, { table }] = [this.seeking, this];
     if (table === undefined) return undefined;
     for (const isLast of [false, true]) {
       const found = await this.read(table);
@@ -186,7 +186,7 @@ class Seat {
       if (!isLast) await guest.account.leaveSession(table, guest.balance).catch(ignoreRejection);
     }
     // That it has come back is the sequencer's word.
-    if (wish.stake !== "0") throw new ServerError("NOBODY_SAT");
+    if (ticket.stake !== "0") throw new ServerError("NOBODY_SAT");
     this.isTaken = false;
     return (this.table = undefined);
   }
@@ -202,7 +202,7 @@ class Seat {
 
   /** True unless the wish names its players, and one of these is not among them. */
   private areWanted(owners: readonly string[]): boolean {
-    const { players } = this.seeking.wish;
+    const { players } = this.seeking.ticket;
     return players === undefined || owners.every((owner) => players.includes(owner));
   }
 }

@@ -1,5 +1,5 @@
 import type { HostedGame } from "../../protocol/api/hostedGames";
-import { START_SECONDS, type TableTerms, type Wish } from "../../protocol/api/lobby";
+import { START_SECONDS, type TableTerms, type MatchmakingTicket } from "../../protocol/api/lobby";
 import { MAX_LIFE_SECONDS, MIN_MOVES_IN_LIFE, MIN_MOVE_SECONDS } from "../../protocol/layer2/transition/seats";
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
 import type { L2Session, SequencerApi } from "../layer2/sequencerApi";
@@ -64,11 +64,11 @@ export function tablesOffered(
  *
  * @param now Layer 1's time, in Unix seconds.
  */
-export function waitsOn(session: L2Session, wish: Wish, now: bigint): boolean {
+export function waitsOn(session: L2Session, ticket: MatchmakingTicket, now: bigint): boolean {
   const { phase, state, game, stake, seats, moveSeconds, lifeSeconds, items, startBy, guests, players } = session;
   if (startBy < now || startBy > now + MAX_START_DELAY_SECONDS) return false;
-  if ([players[0]?.owner ?? "", ...guests].some((owner) => wish.players?.includes(owner) === false)) return false;
-  const isUsual = phase === "waiting" && state === "0x" && game.asset === 0 && items.length > 0 === wish.allowsItems;
-  const wanted = [wish.gameId, wish.stake, wish.seats, wish.moveSeconds, wish.lifeSeconds];
+  if ([players[0]?.owner ?? "", ...guests].some((owner) => ticket.players?.includes(owner) === false)) return false;
+  const isUsual = phase === "waiting" && state === "0x" && game.asset === 0 && items.length > 0 === ticket.allowsItems;
+  const wanted = [ticket.gameId, ticket.stake, ticket.seats, ticket.moveSeconds, ticket.lifeSeconds];
   return isUsual && `${[game.gameId, stake, seats, moveSeconds, lifeSeconds]}` === `${wanted}`;
 }

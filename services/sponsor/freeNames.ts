@@ -1,6 +1,6 @@
 import { keccak256 } from "ethers";
 import { NAMES } from "../../protocol/abi/names";
-import type { NameWish, SponsorNames } from "../../protocol/api/siteNetwork";
+import type { NameRequest, SponsorNames } from "../../protocol/api/siteNetwork";
 import { nodeOf, outlineOf } from "../../protocol/people/names";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
@@ -42,7 +42,7 @@ export class FreeNames {
    * Promises a name, and charges the client's limit for it. Throws NO_DOMAIN, HAS_NAME, NAME_TAKEN, BAD_CONSENT,
    * SPONSOR_BALANCE_LOW, and as `Budget`.
    */
-  async request({ label, address, deadline, consent }: NameWish, client: string, signal: AbortSignal): Promise<void> {
+  async request({ label, address, deadline, consent }: NameRequest, client: string, signal: AbortSignal): Promise<void> {
     const { account, config, budget } = this.deps;
     const cost = await account.costOf(GAS, signal);
     await budget.demand("names", client, cost);
@@ -67,18 +67,18 @@ export class FreeNames {
     await this.mutex.runExclusive(() => this.promise({ owner, label, data }, client, cost));
   }
 
-  private async promise(wish: Record<"owner" | "label" | "data", string>, client: string, cost: bigint): Promise<void> {
+  private async promise(nameRequest: Record<"owner" | "label" | "data", string>, client: string, cost: bigint): Promise<void> {
     const { db, budget, clock } = this.deps;
     await budget.demand("names", client, cost);
     const added = await db
       .insertInto("sponsor_names")
-      .values({ ...wish, asked_at: BigInt(clock.now()) })
+      .values({ ...nameRequest, asked_at: BigInt(clock.now()) })
       .onConflict((each) => each.doNothing())
       .returning("owner")
       .executeTakeFirst();
     if (added !== undefined) return budget.spend("names", client, cost);
-    const waiting = await this.promisedTo(wish.owner);
-    if (waiting !== wish.label) throw waiting === undefined ? taken() : hasName();
+    const waiting = await this.promisedTo(nameRequest.owner);
+    if (waiting !== nameRequest.label) throw waiting === undefined ? taken() : hasName();
   }
 
   /** Returns the label that is on its way to an owner. */

@@ -9,7 +9,7 @@ import { buildArtifacts } from "../../deploy/contracts";
 import { startPlayground, type Playground } from "../../devnet/site/playground";
 import { percentile } from "../../devnet/traffic/observer";
 import type { GameWithRules } from "../../protocol/api/hostedGames";
-import type { Wish } from "../../protocol/api/lobby";
+import type { MatchmakingTicket } from "../../protocol/api/lobby";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { WORK_RATES } from "../../protocol/layer2/batches/batchRateLimiter";
 import { useFastKeccak } from "../../runtime/fastKeccak";
@@ -72,15 +72,15 @@ class Player {
   }
 
   /** Sits down. Its `ended` resolves once the table is paid. */
-  async sit(network: ReadyNetwork, rules: Rules, wish: Wish, signal: AbortSignal) {
+  async sit(network: ReadyNetwork, rules: Rules, ticket: MatchmakingTicket, signal: AbortSignal) {
     const { server, guest } = this;
-    const session = await findTable({ server, guest, wish, signal });
+    const session = await findTable({ server, guest, ticket, signal });
     if (session === undefined) throw new Error("no table");
     const options = {
       api: guest.api,
       guest,
       session,
-      agreed: wish,
+      agreed: ticket,
       rules,
       store: memoryKeyStore(),
       forcing: forcingAt(server, network, session),
@@ -160,7 +160,7 @@ async function measure(local: Playground) {
   const rules = await rulesOfCode(game.code, game.callGas);
   // Setting up all tables takes longer than a fast table's turn.
   const terms = {
-    ...(tablesOffered(game, 2, { max: 0n, fast: 0n })[0] as Wish),
+    ...(tablesOffered(game, 2, { max: 0n, fast: 0n })[0] as MatchmakingTicket),
     moveSeconds: 1_800,
     lifeSeconds: 180_000,
   };
@@ -174,9 +174,9 @@ async function measure(local: Playground) {
   await inTurns("accounts", (table) => Promise.all((pairs[table] ?? []).map((player) => player.enter(network))));
   const endings: Promise<void>[] = [];
   await inTurns("seats", async (table) => {
-    const wish = { ...terms, room: `${table}` };
+    const ticket = { ...terms, room: `${table}` };
     for (const each of await Promise.all(
-      (pairs[table] ?? []).map((player) => player.sit(network, rules, wish, ended.signal)),
+      (pairs[table] ?? []).map((player) => player.sit(network, rules, ticket, ended.signal)),
     ))
       endings.push(each.ended);
   });

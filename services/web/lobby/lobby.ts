@@ -4,7 +4,7 @@ import {
   type FromLobby,
   type TableTerms,
   type WaitingPlayers,
-  type Wish,
+  type MatchmakingTicket,
 } from "../../../protocol/api/lobby";
 import type { Clock } from "../../../runtime/ports";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";
@@ -17,8 +17,8 @@ const RANGE = { first: 100, perSecond: 50 } as const;
 const CLOCK_SKEW_SECONDS = 10n;
 
 /** A wish whose signature and funds were checked. */
-export interface Wisher {
-  readonly wish: Wish;
+export interface QueuedPlayer {
+  readonly ticket: MatchmakingTicket;
   /** In lower case. */
   readonly owner: string;
   /** Name under which its network address is limited (`clientIp`). */
@@ -37,7 +37,7 @@ interface LobbyPorts {
   draw(bound: number): number;
 }
 
-interface Entry extends Wisher {
+interface Entry extends QueuedPlayer {
   readonly client: number;
   readonly since: number;
   /** Wishes meet only if this is the same. */
@@ -64,13 +64,13 @@ export class Lobby {
   constructor(private readonly ports: LobbyPorts) {}
 
   /** Keeps a wish in place of the owner's earlier one. */
-  add(client: number, wisher: Wisher): void {
-    const { wish, owner } = wisher;
+  add(client: number, queuedPlayer: QueuedPlayer): void {
+    const { ticket, owner } = queuedPlayer;
     const earlier = this.owners.get(owner);
     if (earlier?.match !== undefined) return this.ports.send(client, { type: "rejected", error: "BUSY" });
     if (earlier !== undefined) this.reject(earlier, "REPLACED");
-    const pool = JSON.stringify([termsOf(wish), wish.room, wish.players]);
-    const entry = { ...wisher, client, pool, since: this.ports.clock.monotonic(), match: undefined };
+    const pool = JSON.stringify([termsOf(ticket), ticket.room, ticket.players]);
+    const entry = { ...queuedPlayer, client, pool, since: this.ports.clock.monotonic(), match: undefined };
     this.entries.set(client, entry);
     this.owners.set(owner, entry);
     this.ports.send(client, { type: "waiting" });
@@ -100,7 +100,7 @@ export class Lobby {
     // The guests apply the same rule a little later, so it must hold for all the time that they have to sit down.
     const now = await this.ports.chainTime(entry.source);
     const times = [now - CLOCK_SKEW_SECONDS, now + BigInt(SIT_MS / 1_000) + CLOCK_SKEW_SECONDS];
-    if (!times.every((time) => waitsOn(session, entry.wish, time)) || !this.matches.has(match)) return;
+    if (!times.every((time) => waitsOn(session, entry.ticket, time)) || !this.matches.has(match)) return;
     [match.session, match.until] = [{ index, opening: session.opening }, this.ports.clock.monotonic() + SIT_MS];
     for (const guest of guests) this.ports.send(guest.client, { type: "join", session: index });
   }
@@ -121,10 +121,10 @@ export class Lobby {
       new Map<string, TableTerms & { count: number; seconds: number }>(),
       this.ports.clock.monotonic(),
     ];
-    for (const { wish, match, since } of this.entries.values()) {
-      if (match !== undefined || wish.room !== room || (room === undefined && wish.players)) continue;
-      const key = JSON.stringify(termsOf(wish));
-      const row = found.get(key) ?? { ...termsOf(wish), count: 0, seconds: Math.floor((now - since) / 1_000) };
+    for (const { ticket, match, since } of this.entries.values()) {
+      if (match !== undefined || ticket.room !== room || (room === undefined && ticket.players)) continue;
+      const key = JSON.stringify(termsOf(ticket));
+      const row = found.get(key) ?? { ...termsOf(ticket), count: 0, seconds: Math.floor((now - since) / 1_000) };
       found.set(key, { ...row, count: row.count + 1 });
     }
     return [...found.values()];
@@ -132,7 +132,7 @@ export class Lobby {
 
   private pair(pool: Set<Entry>, now: number): void {
     for (const first of pool) {
-      const { seats, room, players } = first.wish;
+      const { seats, room, players } = first.ticket;
       pool.delete(first);
       const range =
         (room ?? players) === undefined ? RANGE.first + (RANGE.perSecond * (now - first.since)) / 1_000 : Infinity;

@@ -3,7 +3,7 @@ import { hashMessage } from "ethers";
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
 import type { Player } from "../../../protocol/api/indexerApi";
-import { LOBBY_PATH, wishText, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
+import { LOBBY_PATH, ticketMessage, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
 import { FIRST_RATING } from "../../../protocol/game/rating";
 import { MAX_PLAYERS } from "../../../protocol/layer2/transition/seats";
 import { ipWithin, fetchFor } from "../../../runtime/http/clientIp";
@@ -17,7 +17,7 @@ import { after } from "../../../sdk/site/layer1";
 import { ask } from "../../../sdk/site/server";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import type { WebConfig } from "../webConfig";
-import { Lobby, type Wisher } from "./lobby";
+import { Lobby, type QueuedPlayer } from "./lobby";
 
 const SIGNATURES = nodeSignatures();
 const STEP_MS = 200;
@@ -33,7 +33,7 @@ const whole = z
   .int()
   .min(1)
   .max(2 ** 32 - 1);
-const wish = z.strictObject({
+const ticket = z.strictObject({
   ...{ gameId: whole, stake: z.string().regex(/^(0|[1-9]\d{0,38})$/), seats: z.int().min(2).max(MAX_PLAYERS) },
   ...{ moveSeconds: whole, lifeSeconds: whole, allowsItems: z.boolean() },
   room: z.string().max(80).optional(),
@@ -44,13 +44,13 @@ const wish = z.strictObject({
 });
 const message = z.discriminatedUnion("type", [
   z.object({ type: z.literal("hello") }),
-  z.object({ type: z.literal("wish"), wish, account: whole, signature: z.string().regex(/^0x[0-9a-f]{128}$/) }),
+  z.object({ type: z.literal("ticket"), ticket, account: whole, signature: z.string().regex(/^0x[0-9a-f]{128}$/) }),
   z.object({ type: z.literal("seated"), session: whole }),
 ]);
 const query = z.strictObject({ game: z.coerce.number().optional(), room: z.string().optional() });
 
 type Upstreams = Pick<WebConfig, "sequencer" | "indexer">;
-type WishError = Extract<FromLobby, { type: "rejected" }>["error"];
+type MatchmakingError = Extract<FromLobby, { type: "rejected" }>["error"];
 
 /** Serves `LOBBY_PATH`. */
 export function addLobby(
@@ -76,9 +76,9 @@ export function addLobby(
     }
     if (given.type === "hello" || challenge === undefined) throw new RangeError("out of order");
     challenges.set(client, undefined);
-    const wisher = await check(config, source, challenge, given, clock.now() / 1_000);
-    if (typeof wisher === "string") send(client, { type: "rejected", error: wisher });
-    else lobby.add(client, wisher);
+    const queuedPlayer = await check(config, source, challenge, given, clock.now() / 1_000);
+    if (typeof queuedPlayer === "string") send(client, { type: "rejected", error: queuedPlayer });
+    else lobby.add(client, queuedPlayer);
   };
   const neededAt = new Map<number, number>();
   const opened = (client: number): void => void neededAt.set(client, clock.monotonic());
@@ -127,22 +127,22 @@ async function check(
   { sequencer, indexer }: Upstreams,
   source: string,
   challenge: string,
-  { wish, account, signature }: Extract<ToLobby, { type: "wish" }>,
+  { ticket, account, signature }: Extract<ToLobby, { type: "ticket" }>,
   nowSeconds: number,
-): Promise<Wisher | WishError> {
+): Promise<QueuedPlayer | MatchmakingError> {
   const [signer, fetcher] = [
-    SIGNATURES.recover(hashMessage(wishText(challenge, wish)), signature),
+    SIGNATURES.recover(hashMessage(ticketMessage(challenge, ticket)), signature),
     fetchFor(ipWithin(source)),
   ];
   const holder = await new SequencerApi(sequencer, fetcher).account(account);
   const key = holder?.keys.find(({ address }) => address === signer);
-  if (holder === undefined || key === undefined || wish.players?.includes(holder.owner) === false) return "FORGED";
-  if (key.expiry <= nowSeconds || (key.gameId !== 0n && key.gameId !== BigInt(wish.gameId))) return "FORGED";
-  const stake = BigInt(wish.stake);
+  if (holder === undefined || key === undefined || ticket.players?.includes(holder.owner) === false) return "FORGED";
+  if (key.expiry <= nowSeconds || (key.gameId !== 0n && key.gameId !== BigInt(ticket.gameId))) return "FORGED";
+  const stake = BigInt(ticket.stake);
   if (key.budget < stake || !holder.balances.some(({ asset, amount }) => asset === 0 && amount >= stake))
     return "UNDERFUNDED";
   const { owner } = holder;
   const player = await ask<Player>({ origin: indexer, fetcher }, `/api/players/${owner}`).catch(() => undefined);
-  const rating = player?.ratings?.find(({ gameId }) => gameId === wish.gameId)?.rating ?? FIRST_RATING;
-  return { wish, owner, source, rating };
+  const rating = player?.ratings?.find(({ gameId }) => gameId === ticket.gameId)?.rating ?? FIRST_RATING;
+  return { ticket, owner, source, rating };
 }

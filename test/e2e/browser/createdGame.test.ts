@@ -116,8 +116,8 @@ describe("A game that is made with the packed SDK", () => {
       return { socket, next, ask };
     };
     const engine = await connect();
-    expect(await engine.ask({ type: "wish", stake: `${10n ** 17n}` })).to.include({ error: "UNDERFUNDED" });
-    const seated = engine.ask({ type: "wish" });
+    expect(await engine.ask({ type: "findMatch", stake: `${10n ** 17n}` })).to.include({ error: "UNDERFUNDED" });
+    const seated = engine.ask({ type: "findMatch" });
     await chooseTable(bob, id, true);
     await pressAsPlayer(bob, "Play now", false);
     await seated;

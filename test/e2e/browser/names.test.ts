@@ -7,7 +7,7 @@ import { SLOW, accountOf, act, button, confirm, link, pay, region, see, useWalle
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 
-const wish = (page: Page, name: string): Promise<void> => page.getByLabel("The name that you want").fill(name);
+const typeName = (page: Page, name: string): Promise<void> => page.getByLabel("The name that you want").fill(name);
 
 describe("Names", () => {
   let browser: Browser;
@@ -24,9 +24,9 @@ describe("Names", () => {
   it("are free for a guest without coins", async () => {
     const { page } = guest;
     await page.goto("/market/names");
-    await wish(page, "\u0430da");
+    await typeName(page, "\u0430da");
     await see(page.getByRole("alert"), "U+0430");
-    await wish(page, "Ada");
+    await typeName(page, "Ada");
     await button(page, /^Buy for/).waitFor();
     await button(page, "Take it for free").waitFor();
     await audit(page, "names-offers");
@@ -45,7 +45,7 @@ describe("Names", () => {
   it("are bought across a reload", async () => {
     const { page } = holder;
     await page.goto("/market/names");
-    await wish(page, "grace");
+    await typeName(page, "grace");
     await pay(button(page, "Buy for 50 COS"));
     await page
       .getByText("Wait ten seconds")

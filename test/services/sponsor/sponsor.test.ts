@@ -309,32 +309,32 @@ describe("The sponsor", () => {
   it("gives one name to each player who consents, once it holds its domain and while its budget lasts", async () => {
     const names = deployment.names!;
     const [ada, bob] = [Wallet.createRandom(), Wallet.createRandom()];
-    const wish = async (label: string, player: typeof ada, signer = player) => {
+    const nameRequest = async (label: string, player: typeof ada, signer = player) => {
       const deadline = (await time.latest()) + 3_600;
       const { domain, types, message } = nameConsent(31_337, `${names.target}`, nodeOf(`${label}.dice.cos`), deadline);
       return { label, address: player.address, deadline, consent: await signer.signTypedData(domain, types, message) };
     };
     const offer = async (): Promise<unknown> => (await fetch(`${sponsor.url}/sponsor/names`)).json();
     await restart({ domain: "dice" });
-    expect([await offer(), await post("names", await wish("ada", ada))]).to.deep.equal([{}, "NO_DOMAIN"]);
+    expect([await offer(), await post("names", await nameRequest("ada", ada))]).to.deep.equal([{}, "NO_DOMAIN"]);
     await buyName(deployment, "dice", key.address);
     expect(await offer()).to.deep.equal({ domain: "dice" });
-    expect([await post("names", await wish("ada", ada)), await post("names", await wish("eve", ada))]).to.deep.equal([
+    expect([await post("names", await nameRequest("ada", ada)), await post("names", await nameRequest("eve", ada))]).to.deep.equal([
       "OK",
       "HAS_NAME",
     ]);
     await until(async () => (await names.primaryOf(ada.address)) === "ada.dice.cos");
     const rejected = [
-      await wish("eve", ada),
-      await wish("ada", bob),
-      await wish("supp0rt", bob),
-      await wish("bob", bob, ada),
-      { ...(await wish("bob", bob)), consent: "0x" },
+      await nameRequest("eve", ada),
+      await nameRequest("ada", bob),
+      await nameRequest("supp0rt", bob),
+      await nameRequest("bob", bob, ada),
+      { ...(await nameRequest("bob", bob)), consent: "0x" },
     ];
     const codes = await Promise.all(rejected.map((each) => post("names", each)));
     expect(codes).to.deep.equal(["HAS_NAME", "NAME_TAKEN", "NAME_TAKEN", "BAD_CONSENT", "BAD_REQUEST"]);
     await restart({ domain: "dice", dailyGas: 1n });
-    expect(await post("names", await wish("bob", bob))).to.equal("BUDGET_SPENT");
+    expect(await post("names", await nameRequest("bob", bob))).to.equal("BUDGET_SPENT");
     await restart();
   });
 

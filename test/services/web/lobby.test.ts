@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { Wallet, hashMessage } from "ethers";
 import fastify, { type FastifyInstance } from "fastify";
 import { WebSocket } from "ws";
-import { SIT_MS, START_SECONDS, type FromLobby, type Wish } from "../../../protocol/api/lobby";
+import { SIT_MS, START_SECONDS, type FromLobby, type MatchmakingTicket } from "../../../protocol/api/lobby";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { systemClock } from "../../../runtime/systemClock";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";
@@ -12,12 +12,12 @@ import { enter, keyOwner, memoryKeyStore } from "../../../sdk/site/guest";
 import { findTable } from "../../../sdk/site/lobby";
 import type { Server } from "../../../sdk/site/server";
 import { waitsOn } from "../../../sdk/site/tableTerms";
-import { Lobby, type Wisher } from "../../../services/web/lobby/lobby";
+import { Lobby, type QueuedPlayer } from "../../../services/web/lobby/lobby";
 import { addLobby } from "../../../services/web/lobby/lobbySocket";
 import { now as chainTime } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene } from "../../support/scenes/layer2Scene";
 
-const WISH: Wish = { gameId: 1, stake: "0", seats: 2, moveSeconds: 60, lifeSeconds: 6_000, allowsItems: false };
+const TICKET: MatchmakingTicket = { gameId: 1, stake: "0", seats: 2, moveSeconds: 60, lifeSeconds: 6_000, allowsItems: false };
 const CHAIN_TIME = 1_000_000n;
 
 describe("The lobby", () => {
@@ -36,9 +36,9 @@ describe("The lobby", () => {
     });
   });
 
-  const wish = (client: number, more: Partial<Wisher> = {}, terms: Partial<Wish> = {}): void =>
+  const ticket = (client: number, more: Partial<QueuedPlayer> = {}, terms: Partial<MatchmakingTicket> = {}): void =>
     lobby.add(client, {
-      wish: { ...WISH, ...terms },
+      ticket: { ...TICKET, ...terms },
       owner: `p${client}`,
       source: `a${client}`,
       rating: 1_500,
@@ -49,7 +49,7 @@ describe("The lobby", () => {
     [...told].flatMap(([client, message]) => (message.type === "open" ? [`p${client} ${message.guests}`] : []));
   /** Lets a client open a table at the leaf of its number. */
   const open = (client: number, guests: readonly string[], more = {}): Promise<void> => {
-    const terms = { ...WISH, game: { gameId: 1n, asset: 0 }, seats: guests.length + 1, items: [], state: "0x" };
+    const terms = { ...TICKET, game: { gameId: 1n, asset: 0 }, seats: guests.length + 1, items: [], state: "0x" };
     const start = { phase: "waiting", opening: 1n, startBy: CHAIN_TIME + BigInt(START_SECONDS) };
     sessions.set(client, { ...terms, ...start, guests, players: [{ owner: `p${client}` }], ...more });
     return lobby.seated(client, client);
@@ -60,13 +60,13 @@ describe("The lobby", () => {
   };
 
   it("makes 50 tables of 100 wishes, with nobody twice", async () => {
-    for (let client = 0; client < 100; client++) wish(client);
+    for (let client = 0; client < 100; client++) ticket(client);
     await Promise.all([lobby.step(), lobby.step()]);
     expect([tables().length, new Set(tables().join(" ").split(" ")).size]).to.deep.equal([50, 100]);
   });
 
   it("pairs the longest waiting with the nearest rating, within 100 and 50 for each second", async () => {
-    for (const [client, rating] of [1_500, 1_590, 1_450, 1_790].entries()) wish(client, { rating });
+    for (const [client, rating] of [1_500, 1_590, 1_450, 1_790].entries()) ticket(client, { rating });
     await pass(0);
     await pass(1_900);
     expect(tables()).to.deep.equal(["p0 p2"]);
@@ -75,19 +75,19 @@ describe("The lobby", () => {
   });
 
   it("keeps terms and invitations apart, and lets a rematch's first player open", async () => {
-    wish(0);
-    wish(1, {}, { stake: "1" });
-    wish(2, {}, { room: "secret" });
-    for (const client of [4, 5]) wish(client, { rating: 1_000 * client }, { room: "table", players: ["p5", "p4"] });
+    ticket(0);
+    ticket(1, {}, { stake: "1" });
+    ticket(2, {}, { room: "secret" });
+    for (const client of [4, 5]) ticket(client, { rating: 1_000 * client }, { room: "table", players: ["p5", "p4"] });
     await pass(0);
     expect(tables()).to.deep.equal(["p5 p4"]);
     expect([lobby.waiting().map(({ stake }) => stake), lobby.waiting("secret").length]).to.deep.equal([["0", "1"], 1]);
   });
 
   it("has one wish of an owner, and none of a closed socket", async () => {
-    wish(0);
-    wish(1, { owner: "p0" });
-    wish(2, {}, { seats: 3 });
+    ticket(0);
+    ticket(1, { owner: "p0" });
+    ticket(2, {}, { seats: 3 });
     lobby.remove(2);
     await pass(0);
     expect([told.get(0), tables(), lobby.waiting().length]).to.deep.equal([
@@ -98,16 +98,16 @@ describe("The lobby", () => {
   });
 
   it("drops whoever does not sit down, and the others keep their places", async () => {
-    for (const client of [0, 1, 2]) wish(client, {}, { seats: 3 });
+    for (const client of [0, 1, 2]) ticket(client, {}, { seats: 3 });
     await pass(0);
-    wish(3, {}, { seats: 3 });
+    ticket(3, {}, { seats: 3 });
     await open(0, ["p1", "p2"]);
     expect(told.get(2)).to.deep.equal({ type: "join", session: 0 });
     Object.assign(sessions.get(0)!, { players: [{ owner: "p0" }, { owner: "p2" }] });
     for (const client of [1, 2]) await lobby.seated(client, 0);
     await pass(SIT_MS);
     expect([0, 1, 2].map((client) => told.get(client)?.type)).to.deep.equal(["waiting", "rejected", "waiting"]);
-    wish(4, {}, { seats: 3 });
+    ticket(4, {}, { seats: 3 });
     await pass(0);
     expect(tables()).to.deep.equal(["p0 p2,p3"]);
   });
@@ -129,7 +129,7 @@ describe("The lobby", () => {
   };
   for (const [title, fault] of Object.entries(WRONG_TABLES)) {
     it(`drops the opener, and not the guest, of a table with ${title}`, async () => {
-      for (const client of [0, 1]) wish(client);
+      for (const client of [0, 1]) ticket(client);
       await pass(0);
       await open(0, ["p1"], fault);
       await pass(SIT_MS);
@@ -142,7 +142,7 @@ describe("The lobby", () => {
     ["replaces the table after the lobby has checked it", { opening: 2n, stake: 1n }],
   ] as const) {
     it(`drops the opener, and not the guest, if the opener ${title}`, async () => {
-      for (const client of [0, 1]) wish(client);
+      for (const client of [0, 1]) ticket(client);
       await pass(0);
       await open(0, ["p1"]);
       expect(told.get(1)).to.deep.equal({ type: "join", session: 0 });
@@ -156,13 +156,13 @@ describe("The lobby", () => {
   it("sends a guest only to a table that the guest accepts, even if their clocks differ", async () => {
     const offered: bigint[] = [];
     for (let ahead = -5n; ahead <= 200n; ahead++) {
-      for (const client of [0, 1]) wish(client, {}, { room: `${ahead}` });
+      for (const client of [0, 1]) ticket(client, {}, { room: `${ahead}` });
       await pass(0);
       await open(0, ["p1"], { startBy: CHAIN_TIME + ahead });
       if (told.get(1)?.type === "join") {
         offered.push(ahead);
         for (const delay of [-5n, 0n, 15n])
-          expect(waitsOn(sessions.get(0) as L2Session, WISH, CHAIN_TIME + delay), `${ahead} s`).to.equal(true);
+          expect(waitsOn(sessions.get(0) as L2Session, TICKET, CHAIN_TIME + delay), `${ahead} s`).to.equal(true);
       }
       await pass(SIT_MS);
     }
@@ -171,7 +171,7 @@ describe("The lobby", () => {
 
   it("pairs a player with anyone, however many seats the player or its network address has missed", async () => {
     for (let round = 0; round < 40; round++) {
-      for (const client of [0, 1]) wish(client);
+      for (const client of [0, 1]) ticket(client);
       await pass(0);
       expect(tables(), `round ${round}`).to.deep.equal(["p0 p1"]);
       await pass(SIT_MS);
@@ -227,7 +227,7 @@ describe("The lobby's socket", () => {
         addLobby(app, { sequencer: baseUrl, indexer: "http://127.0.0.1:9", proxies: [] }, slowClock);
         const { server, guests } = await enterSite(app, baseUrl);
         const { signal } = new AbortController();
-        const seeking = guests.map((guest) => findTable({ server, guest, wish: WISH, signal }));
+        const seeking = guests.map((guest) => findTable({ server, guest, ticket: TICKET, signal }));
         const [one, other] = await Promise.all(seeking).finally(() => app.close());
         expect(one).to.deep.equal(other).and.have.property("opening");
       },
@@ -260,7 +260,7 @@ describe("The lobby's socket", () => {
             if (isRequeued) ended.abort();
           };
           // The opener is dropped, so only the guest's failure ends the test.
-          return findTable({ server, guest, wish: WISH, signal: ended.signal, onStage }).catch(
+          return findTable({ server, guest, ticket: TICKET, signal: ended.signal, onStage }).catch(
             () => hasTried && ended.abort(),
           );
         });
@@ -281,7 +281,7 @@ describe("The lobby's socket", () => {
         const { server, network, guests } = await enterSite(app, baseUrl);
         const [ada, bob] = guests;
         const seek = (guest = ada!, stake = "10") =>
-          findTable({ server, guest, wish: { ...WISH, stake }, signal: new AbortController().signal }).catch(
+          findTable({ server, guest, ticket: { ...TICKET, stake }, signal: new AbortController().signal }).catch(
             ({ code }: { code: string }) => code,
           );
         try {

@@ -15,7 +15,7 @@ import {
   type Owner,
 } from "../../../sdk/site/guest";
 import { findTable } from "../../../sdk/site/lobby";
-import type { FromLobby, Wish } from "../../../protocol/api/lobby";
+import type { FromLobby, MatchmakingTicket } from "../../../protocol/api/lobby";
 import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
 import type { Server } from "../../../sdk/site/server";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
@@ -36,7 +36,7 @@ import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/lay
 const STAKE = 10n ** 17n;
 const BUDGET = 5n * STAKE;
 const FUNDS = 100n * STAKE;
-const WISH: Wish = {
+const TICKET: MatchmakingTicket = {
   gameId: 1,
   stake: `${STAKE}`,
   seats: 2,
@@ -137,16 +137,16 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
   const server = serverOf(scene, script);
   const signIn = (stake = STAKE) => enter(server, NETWORK, owner, keys, stake);
   /** Lets the lobby say these messages, once. */
-  const seek = async (lobby: readonly FromLobby[], wish = WISH, guest?: Guest) => {
+  const seek = async (lobby: readonly FromLobby[], ticket = TICKET, guest?: Guest) => {
     const ended = new AbortController();
     script.lobby = lobby;
     const onStage = (stage: string): void => void (stage === "offline" && ended.abort());
-    return findTable({ server, guest: guest ?? (await signIn()), wish, onStage, signal: ended.signal });
+    return findTable({ server, guest: guest ?? (await signIn()), ticket, onStage, signal: ended.signal });
   };
   const open = async (more = {}): Promise<L2Session> => {
     const { account, balance } = await signIn();
     const terms = {
-      ...WISH,
+      ...TICKET,
       game: scene.game,
       stake: STAKE,
       players: 2,
@@ -205,7 +205,7 @@ describe("A guest of the pages", () => {
         expect(await seek([join(await open(other))]), Object.keys(other).join()).to.equal(undefined);
       const table = await open();
       expect(
-        await seek([join(table)], { ...WISH, players: [0, 2].map((number) => walletOf(number).address.toLowerCase()) }),
+        await seek([join(table)], { ...TICKET, players: [0, 2].map((number) => walletOf(number).address.toLowerCase()) }),
       ).to.equal(undefined);
       expect(await seek([join(table)])).to.include({ opening: table.opening });
     }));
@@ -214,7 +214,7 @@ describe("A guest of the pages", () => {
     withScene(rules, FUNDS, async (scene) => {
       const [{ open }, { seek, signIn }] = [deviceOf(scene, 1), deviceOf(scene, 0, { losses: 1 })];
       const [large, small] = [await open({ players: 6 }), await open()];
-      expect(await failureOf(seek([large, large, large].map(join), { ...WISH, seats: 6 }))).to.equal("NOBODY_SAT");
+      expect(await failureOf(seek([large, large, large].map(join), { ...TICKET, seats: 6 }))).to.equal("NOBODY_SAT");
       expect(await signIn()).to.include({ budget: BUDGET - STAKE });
       expect(await seek([join(small)])).to.include({ opening: small.opening });
     }));
@@ -224,7 +224,7 @@ describe("A guest of the pages", () => {
       const { seek, signIn } = deviceOf(scene, 0);
       const messages: readonly FromLobby[] = [OPEN, { type: "waiting" }, OPEN];
       expect(await failureOf(seek(messages))).to.equal("NOBODY_SAT");
-      expect(await seek(messages, { ...WISH, stake: "0" })).to.equal(undefined);
+      expect(await seek(messages, { ...TICKET, stake: "0" })).to.equal(undefined);
       const { account, budget } = await signIn();
       expect([(await account.balance(0))?.amount, budget]).to.deep.equal([FUNDS, BUDGET - STAKE]);
       expect(await scene.api.sessionsOf(account.index)).to.deep.equal([]);
@@ -246,7 +246,7 @@ describe("A guest of the pages", () => {
     withScene(rules, FUNDS, async (scene) => {
       const { owner, signIn, open, seek } = deviceOf(scene, 0);
       const first = await signIn(0n);
-      expect(await failureOf(seek([OPEN], WISH, first))).to.equal("OVER_BUDGET");
+      expect(await failureOf(seek([OPEN], TICKET, first))).to.equal("OVER_BUDGET");
       await first.account.revokeKey(first.key);
       const { key } = await signIn();
       for (let staked = 0n; staked < BUDGET; staked += STAKE) await open();

@@ -1,7 +1,7 @@
 import { ZeroHash, hexlify, randomBytes } from "ethers";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { NAMES } from "../../../protocol/abi/names";
-import type { NameWish } from "../../../protocol/api/siteNetwork";
+import type { NameRequest } from "../../../protocol/api/siteNetwork";
 import { nameCommitment, nameConsent } from "../../../protocol/people/nameClaims";
 import { labelsOf, nodeOf } from "../../../protocol/people/names";
 import { shownName } from "../../../protocol/people/shownName";
@@ -105,8 +105,8 @@ export async function takeFreeName(user: ConnectedAccount, name: string): Promis
   const deadline = Number((await timeOf(site.home)) + MARGIN_SECONDS);
   const typed = nameConsent(site.home.chainId, site.contracts.Names, nodeOf(name), deadline);
   const consent = await signTyped(user, site.home, typed);
-  const wish: NameWish = { label: labelsOf(name)[0] as string, address, deadline, consent };
-  await ask(site.server, "/sponsor/names", wish).catch(reworded(REJECTIONS));
+  const nameRequest: NameRequest = { label: labelsOf(name)[0] as string, address, deadline, consent };
+  await ask(site.server, "/sponsor/names", nameRequest).catch(reworded(REJECTIONS));
   await until(async () => {
     const found = await holderOfName(site, name);
     if (found !== undefined && found !== address) throw new UserFacingError("NAME_TAKEN", TAKEN);

@@ -30,9 +30,9 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
   // The clock runs from the last seat on.
   useEffect(() => void (seeking.stage && import("../pages/TablePage").catch(() => undefined)), [seeking.stage]);
   const terms = offered?.find((each) => keyOf(each) === chosen.value) ?? (room ? undefined : offered?.[0]);
-  const { wish, stage, isBusy } = seeking;
+  const { ticket, stage, isBusy } = seeking;
   if (stage !== undefined) {
-    const link = wish?.room && location.origin + invitationPath(game, wish.room, wish);
+    const link = ticket?.room && location.origin + invitationPath(game, ticket.room, ticket);
     return <Waiting seeking={seeking} link={link} />;
   }
   if (room && offered && !terms)

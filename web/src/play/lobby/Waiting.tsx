@@ -10,7 +10,7 @@ const inviteFriends = async () => (await import("../../friends/InviteFriends")).
 
 /** Shows a wish that waits. @param link Its invitation, if it has one. */
 export function Waiting({
-  seeking: { stage, wish, cancel },
+  seeking: { stage, ticket, cancel },
   link,
 }: {
   readonly seeking: Seeking;
@@ -53,7 +53,7 @@ export function Waiting({
       </div>
       <Failure problem={attempt.problem} />
       <p class="muted">
-        {wish && `${stakeText(wish)} · ${clockText(wish)} `}
+        {ticket && `${stakeText(ticket)} · ${clockText(ticket)} `}
         {t("Keep this page open. Nothing is staked until everybody is here.")}
       </p>
       {link && chatNote() !== null && <Lazy isQuiet load={inviteFriends} props={{ link }} />}

@@ -98,11 +98,11 @@ function Rematch({
       </>
     );
   }
-  const wish = rematchOf(terms, table, seats);
+  const ticket = rematchOf(terms, table, seats);
   return (
     <>
       {seeking.stage === undefined ? (
-        <button class="primary" disabled={!isArmed || seeking.isBusy} onClick={() => seeking.seek(wish, item)}>
+        <button class="primary" disabled={!isArmed || seeking.isBusy} onClick={() => seeking.seek(ticket, item)}>
           {isAsked ? t("Accept the rematch") : t("Rematch")}
         </button>
       ) : (

@@ -174,14 +174,14 @@ export class Town {
 
   private walk(seconds: number): void {
     const { renderer, camera } = this.stage;
-    const [wish, metres] = [this.controls.read(seconds, renderer.xr.getSession()), METRES_PER_SECOND * seconds];
-    if (wish.length() > 0) this.goal = undefined;
-    if (this.workshop || (wish.length() === 0 && this.goal === undefined)) return;
+    const [direction, metres] = [this.controls.read(seconds, renderer.xr.getSession()), METRES_PER_SECOND * seconds];
+    if (direction.length() > 0) this.goal = undefined;
+    if (this.workshop || (direction.length() === 0 && this.goal === undefined)) return;
     const ahead = camera.getWorldDirection(new Vector3());
     const yaw = renderer.xr.isPresenting ? Math.atan2(-ahead.x, -ahead.z) : this.controls.yaw;
     const step =
       this.goal?.clone().sub(this.walker.position).setY(0).clampLength(0, metres) ??
-      new Vector3(wish.x, 0, wish.y).applyAxisAngle(UP, yaw).multiplyScalar(metres);
+      new Vector3(direction.x, 0, direction.y).applyAxisAngle(UP, yaw).multiplyScalar(metres);
     const before = keyOf(cellAt(this.walker.position));
     if (!this.walker.step(step)) return void (this.goal = undefined);
     this.moved();
