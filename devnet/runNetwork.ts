@@ -9,7 +9,7 @@ import { compileContracts } from "./compileContracts";
 import { playOnLayer2, standOf } from "./traffic/layer2";
 import type { LocalNetwork } from "./network";
 import { findAndProve } from "./traffic/explore";
-import { playAsGuests, playAsPrograms } from "./traffic/guests";
+import { playBotMatch, playAsPrograms } from "./traffic/guests";
 import { holdAsNewcomer } from "./traffic/newcomer";
 import { Observer, summarize } from "./traffic/observer";
 import { say } from "./say";
@@ -87,7 +87,7 @@ async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens
   // Runs beside the messages, because the challenge window takes longest.
   const layer2 = playOnLayer2(network, webApp.url, say, signal);
   layer2.catch(() => undefined);
-  await playAsGuests(webApp.url);
+  await playBotMatch(webApp.url);
   say("pages: two guests have played a game");
   const web = { firstByteMs: Math.round(webApp.respondedAt - performance.timeOrigin), games: 1 };
   const settled = (): boolean => exchanges.every(({ status }) => status === "acknowledged" || status === "failed");

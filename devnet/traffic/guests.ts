@@ -19,7 +19,7 @@ import {
   ticTacToe,
 } from "../../sdk/exports/games";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
-import { enter, keyOwner, memoryKeyStore, type Guest } from "../../sdk/site/guest";
+import { enter, keyOwner, memoryKeyStore, type PlayerAccount } from "../../sdk/site/playerAccount";
 import { findTable } from "../../sdk/site/lobby";
 import { ask, type Server } from "../../sdk/site/server";
 import { requestFunds } from "../../sdk/site/sponsor";
@@ -58,7 +58,7 @@ export class Program {
     private readonly thinkMs?: number,
   ) {}
 
-  async enter(stake: bigint): Promise<Guest> {
+  async enter(stake: bigint): Promise<PlayerAccount> {
     if (stake > 0n) await requestFunds(this.server, this.address);
     const owner = keyOwner(this.address, async () => this.key.privateKey);
     return enter(this.server, await networkOf(this.server), owner, this.store, stake);
@@ -67,11 +67,11 @@ export class Program {
   /** Wishes for a table, and plays it until it is paid; undefined if none was found in time. */
   async play(ticket: MatchmakingTicket, signal: AbortSignal): Promise<TableView | undefined> {
     const { server, store } = this;
-    const [network, guest] = [await networkOf(server), await this.enter(BigInt(ticket.stake))];
+    const [network, player] = [await networkOf(server), await this.enter(BigInt(ticket.stake))];
     const { code, callGas } = await ask<GameWithRules>(server, `/games/${ticket.gameId}`);
     const session = await findTable({
       server,
-      guest,
+      player,
       ticket,
       signal: AbortSignal.any([signal, AbortSignal.timeout(MATCHMAKING_MS)]),
     });
@@ -84,8 +84,8 @@ export class Program {
     const host: BoardHost = new BoardHost(board, (given) => table.play(given), { isProgram: true, language: "en" });
     const onView = ({ position }: TableView): void => position && host.show(position);
     const table: Table = new Table({
-      api: guest.api,
-      guest,
+      api: player.api,
+      player,
       session,
       rules: await rulesOfCode(code, callGas),
       store,
@@ -100,7 +100,7 @@ export class Program {
  * Lets two guests get coins, meet in the lobby, and play tic-tac-toe for the site's stake. Returns their addresses.
  * Throws unless they are paid by the result.
  */
-export async function playAsGuests(origin: string): Promise<readonly string[]> {
+export async function playBotMatch(origin: string): Promise<readonly string[]> {
   const server = serverAt(origin);
   const [stake, programs] = [BigInt((await networkOf(server)).stake), [new Program(server, 0), new Program(server, 0)]];
   const ticket = {

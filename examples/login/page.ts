@@ -19,8 +19,8 @@ async function main(): Promise<void> {
   // The one call. The first time it leaves for the site's portal, which sends the player back here.
   const login = await logIn(server, { gameId: GAME_ID, budget: 3n * STAKE, stake: STAKE });
   if (login === undefined) return;
-  const { guest, store } = login;
-  document.querySelector("code")!.textContent = guest.address;
+  const { player, store } = login;
+  document.querySelector("code")!.textContent = player.address;
 
   say("Waiting for somebody else: open this page in a private window.");
   const [network, game] = [
@@ -28,10 +28,10 @@ async function main(): Promise<void> {
     await ask<GameWithRules>(server, `/games/${GAME_ID}`),
   ];
   const [ticket, { signal }] = [tablesOffered(game, 2, { max: STAKE, fast: 0n }).at(-1), new AbortController()];
-  const session = ticket && (await findTable({ server, guest, ticket, signal }));
+  const session = ticket && (await findTable({ server, player, ticket, signal }));
   if (session === undefined) return;
   const [rules, forcing] = [await rulesOfCode(game.code, game.callGas), forcingAt(server, network, session)];
-  const table = new Table({ api: guest.api, guest, session, agreed: ticket, rules, store, forcing, onView: show });
+  const table = new Table({ api: player.api, player, session, agreed: ticket, rules, store, forcing, onView: show });
   cells.forEach((cell, at) => (cell.onclick = () => table.play({ move: toBeHex(at, 1) })));
   await watch(server, table, session, signal);
 }

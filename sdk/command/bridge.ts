@@ -5,7 +5,7 @@ import { Wallet } from "ethers";
 import { WebSocketServer, type WebSocket } from "ws";
 import type { GameWithRules } from "../../protocol/api/hostedGames";
 import { EngineSeat } from "../site/engineSeat";
-import { keyName, returning, type KeyStore } from "../site/guest";
+import { keyName, returning, type KeyStore } from "../site/playerAccount";
 import { ask, chainSeconds } from "../site/server";
 import { apiOf } from "../site/siteL2";
 import { FileStore } from "../store/fileStore";
@@ -50,11 +50,11 @@ export async function bridge({ site, game: path, data, port, say, signal }: Brid
     say(`Allow it to play at ${server.origin}/account/grant?key=${address}&game=${game.id}`);
   const { owner, index } = await waitFor("the player's grant", granted);
   await store.put(keyName(network, owner), key.privateKey);
-  const guest = await returning(server, network, owner, store, { account: index });
-  if (guest === undefined)
+  const player = await returning(server, network, owner, store, { account: index });
+  if (player === undefined)
     throw new CommandError(`the account of ${owner} has no coins: add some at ${server.origin}/wallet`);
   say(`Playing for ${owner}. If that is not you, stop, and delete ${data}`);
-  const seat = new EngineSeat({ server, network, game, guest, store, signal });
+  const seat = new EngineSeat({ server, network, game, player, store, signal });
   await seat.resume();
   const url = await serve(seat, port, signal);
   signal.addEventListener("abort", () => void files.close());

@@ -9,7 +9,7 @@
 export type { GameWithRules, HostedGame } from "../../protocol/api/hostedGames";
 export type { MatchmakingTicket } from "../../protocol/api/lobby";
 export type { ReadyNetwork } from "../../protocol/api/siteNetwork";
-export { enter, keyOwner, memoryKeyStore, type Guest, type KeyStore } from "../site/guest";
+export { enter, keyOwner, memoryKeyStore, type PlayerAccount, type KeyStore } from "../site/playerAccount";
 export { findTable } from "../site/lobby";
 export { logIn, type Login, type LoginOptions } from "../site/logIn";
 export { ServerError, ask, type Server } from "../site/server";

@@ -5,7 +5,7 @@ import type { HostMessage } from "../../protocol/game/tableProtocol";
 import { BoardHost } from "../board/host";
 import type { SessionId } from "../layer2/terms";
 import { rulesOfCode } from "../rules/ruleBook";
-import { tablesOf, type Guest, type KeyStore } from "./guest";
+import { tablesOf, type PlayerAccount, type KeyStore } from "./playerAccount";
 import { findTable } from "./lobby";
 import type { Server } from "./server";
 import { Table, type TableView } from "./table";
@@ -16,7 +16,7 @@ export interface EngineOptions {
   readonly server: Server;
   readonly network: ReadyNetwork;
   readonly game: GameWithRules;
-  readonly guest: Guest;
+  readonly player: PlayerAccount;
   readonly store: KeyStore;
   readonly signal: AbortSignal;
 }
@@ -33,8 +33,8 @@ export class EngineSeat {
 
   /** Goes on with a table of this key and game that is running, if there is one. */
   async resume(): Promise<void> {
-    const { guest, game } = this.options;
-    const running = (await tablesOf(guest)).find((each) => each.game.gameId === BigInt(game.id));
+    const { player, game } = this.options;
+    const running = (await tablesOf(player)).find((each) => each.game.gameId === BigInt(game.id));
     if (running !== undefined) await this.sit(running);
   }
 
@@ -61,12 +61,12 @@ export class EngineSeat {
 
   /** Waits for a table with one of the site's terms; resolves once the game has begun, or to the reason why not. */
   private async findMatch({ stake = "0", seats, moveSeconds, room }: Request): Promise<string | undefined> {
-    const { server, network, game, guest, signal } = this.options;
+    const { server, network, game, player, signal } = this.options;
     if (this.matchmaking !== undefined || this.table?.view.phase === "playing" || this.table?.view.phase === "waiting")
       return "BUSY";
     const matchmaking = (this.matchmaking = new AbortController());
     try {
-      const fast = await fastStake(guest.api);
+      const fast = await fastStake(player.api);
       const offered = tablesOffered(game, Number(seats ?? game.manifest.tables[0]?.seats), {
         max: BigInt(network.stake),
         fast,
@@ -76,7 +76,7 @@ export class EngineSeat {
       );
       if (terms === undefined) return "NOT_OFFERED";
       const ticket = { ...terms, room: typeof room === "string" ? room : undefined };
-      const session = await findTable({ server, guest, ticket, signal: AbortSignal.any([signal, matchmaking.signal]) });
+      const session = await findTable({ server, player, ticket, signal: AbortSignal.any([signal, matchmaking.signal]) });
       return session === undefined ? "CANCELLED" : void (await this.sit(session, terms));
     } finally {
       this.matchmaking = undefined;
@@ -88,11 +88,11 @@ export class EngineSeat {
   }
 
   private async sit(session: SessionId, agreed?: TableTerms): Promise<void> {
-    const { server, network, game, guest, store, signal } = this.options;
+    const { server, network, game, player, store, signal } = this.options;
     const [rules, forcing] = [await rulesOfCode(game.code, game.callGas), forcingAt(server, network, session)];
     const table: Table = new Table({
-      api: guest.api,
-      guest,
+      api: player.api,
+      player,
       session,
       agreed,
       rules,

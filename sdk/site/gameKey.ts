@@ -2,7 +2,7 @@ import { ZeroAddress } from "ethers";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { SCOPE } from "../../protocol/layer2/transactions/transactions";
 import { L2Account } from "../layer2/l2Account";
-import { openedAccount, type Owner } from "./guest";
+import { openedAccount, type Owner } from "./playerAccount";
 import { ServerError, type Server } from "./server";
 import { apiOf } from "./siteL2";
 

@@ -12,7 +12,7 @@ import { SdkError } from "../errors";
 import type { L2Session } from "../layer2/sequencerApi";
 import { NO_ITEM, type ItemId, type SessionId } from "../layer2/terms";
 import { Mutex } from "../mutex";
-import { ignoreRejection, type Guest } from "./guest";
+import { ignoreRejection, type PlayerAccount } from "./playerAccount";
 import { after } from "./layer1";
 import { ServerError, socketAt, type Server } from "./server";
 import { waitsOn } from "./tableTerms";
@@ -27,7 +27,7 @@ export interface Seeking {
   /** The site whose lobby to use. */
   readonly server: Server;
   /** The signed-in player. */
-  readonly guest: Guest;
+  readonly player: PlayerAccount;
   /** The matchmaking ticket, which describes the table that the player is looking for. */
   readonly ticket: MatchmakingTicket;
   /** The item that the player brings to the game, if the table allows items. */
@@ -88,7 +88,7 @@ export async function findTable(seeking: Seeking): Promise<SessionId | undefined
 }
 
 /** Talks to the lobby until the socket closes, the game has begun, or a step fails. */
-async function visit({ server, guest, ticket, onStage, signal }: Seeking, seat: Seat): Promise<void> {
+async function visit({ server, player, ticket, onStage, signal }: Seeking, seat: Seat): Promise<void> {
   const [socket, mutex] = [socketAt(server, LOBBY_PATH), new Mutex()];
   const send = (message: ToLobby): void => void (socket.readyState === 1 && socket.send(JSON.stringify(message)));
   let [isOver, end] = [false, (): void => undefined];
@@ -96,8 +96,8 @@ async function visit({ server, guest, ticket, onStage, signal }: Seeking, seat: 
     if (isOver) return;
     if (message.type === "rejected") throw new ServerError(message.error);
     if (message.type === "challenge") {
-      const signature = await guest.signText(ticketMessage(message.challenge, ticket));
-      send({ type: "ticket", ticket, account: guest.account.index, signature });
+      const signature = await player.signText(ticketMessage(message.challenge, ticket));
+      send({ type: "ticket", ticket, account: player.account.index, signature });
     } else if (message.type === "open" || message.type === "join") {
       onStage?.("sitting");
       const session = await (message.type === "open" ? seat.open(message.guests) : seat.join(message.session));
@@ -134,13 +134,13 @@ class Seat {
 
   /** Opens a table for these guests, and returns its leaf. */
   async open(guests: readonly string[]): Promise<number | undefined> {
-    const { server, guest, ticket, item = NO_ITEM } = this.seeking;
+    const { server, player, ticket, item = NO_ITEM } = this.seeking;
     if (this.table !== undefined || !this.areWanted(guests)) return undefined;
-    const [games, startBy] = await Promise.all([guest.api.games(), after(server, START_SECONDS)]);
+    const [games, startBy] = await Promise.all([player.api.games(), after(server, START_SECONDS)]);
     const game = games.find(({ asset, gameId }) => asset === 0 && gameId === BigInt(ticket.gameId));
     if (game === undefined) throw new ServerError("NO_GAME");
     const terms = { ...ticket, game, stake: BigInt(ticket.stake), players: ticket.seats, setup: new Uint8Array() };
-    this.table = (await guest.account.openSession(guest.balance, { ...terms, startBy, guests, item })).session;
+    this.table = (await player.account.openSession(player.balance, { ...terms, startBy, guests, item })).session;
     this.isTaken = true;
     this.seeking.onSeat?.(this.table);
     return this.table.index;
@@ -148,18 +148,18 @@ class Seat {
 
   /** Joins the table at a leaf, if it has the wish's terms. */
   async join(index: number): Promise<number | undefined> {
-    const { server, guest, ticket, item, signal, onSeat } = this.seeking;
+    const { server, player, ticket, item, signal, onSeat } = this.seeking;
     if (this.isTaken) return undefined;
     const now = await after(server, 0);
     const validUntil = now + BigInt(START_SECONDS);
     for (const until = performance.now() + SIT_MS; performance.now() < until; await pause(RETRY_MS, signal)) {
-      const found = await guest.api.session(index);
+      const found = await player.api.session(index);
       if (found === undefined || signal.aborted || (this.table ?? found).opening !== found.opening) return undefined;
       if (!waitsOn(found, ticket, now)) return undefined;
       this.table = found;
       onSeat?.(found);
       try {
-        await guest.account.joinSession(found, guest.balance, validUntil, item);
+        await player.account.joinSession(found, player.balance, validUntil, item);
         this.isTaken = true;
         return index;
       } catch (error) {
@@ -167,7 +167,7 @@ class Seat {
         const code = error instanceof SdkError ? (error.context.error ?? error.code) : undefined;
         if (["TERMS_CHANGED", "FORGED", "WRONG_TIME"].includes(String(code))) continue;
         // The opener can leave or replace the table at any moment. The error that this causes is not the guest's fault.
-        if ((await guest.api.session(index))?.opening === found.opening) throw error;
+        if ((await player.api.session(index))?.opening === found.opening) throw error;
         return undefined;
       }
     }
@@ -176,14 +176,14 @@ class Seat {
 
   /** Returns the table if it runs with this player; else leaves it. Throws `NOBODY_SAT` after a stake has been at risk. */
   async resolve(): Promise<SessionId | undefined> {
-    const [{ guest, ticket }, { table }] = [this.seeking, this];
+    const [{ player, ticket }, { table }] = [this.seeking, this];
     if (table === undefined) return undefined;
     for (const isLast of [false, true]) {
       const found = await this.read(table);
-      if (!found?.players.some(({ account }) => account === guest.account.index)) break;
+      if (!found?.players.some(({ account }) => account === player.account.index)) break;
       if (found.phase === "running") return { index: found.index, opening: found.opening };
       // Refused if the last player has just sat down.
-      if (!isLast) await guest.account.leaveSession(table, guest.balance).catch(ignoreRejection);
+      if (!isLast) await player.account.leaveSession(table, player.balance).catch(ignoreRejection);
     }
     // That it has come back is the sequencer's word.
     if (ticket.stake !== "0") throw new ServerError("NOBODY_SAT");
@@ -193,7 +193,7 @@ class Seat {
 
   /** One lost answer must not abandon a game that runs. */
   private async read(table: SessionId, attempt = 1): Promise<L2Session | undefined> {
-    return this.seeking.guest.api.session(table).catch(async (error: unknown) => {
+    return this.seeking.player.api.session(table).catch(async (error: unknown) => {
       if (attempt === READ_ATTEMPTS) throw error;
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
       return this.read(table, attempt + 1);

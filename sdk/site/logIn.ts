@@ -2,7 +2,7 @@ import { computeAddress, decodeBase64, encodeBase64, hexlify, sha256, toUtf8Byte
 import { ACR, IDENTITY_PATH, PORTAL_PATH } from "../../protocol/api/identity";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { request } from "../transport/fetch";
-import { keyName, returning, type Guest, type KeyStore } from "./guest";
+import { keyName, returning, type PlayerAccount, type KeyStore } from "./playerAccount";
 import { ServerError, ask, type Server } from "./server";
 
 /** The part of a browser's window that a login uses. */
@@ -39,7 +39,7 @@ export interface LoginOptions {
 /** The result of a successful `logIn`. */
 export interface Login {
   /** The signed-in player. The session key can only play this game, and only within its budget. */
-  readonly guest: Guest;
+  readonly player: PlayerAccount;
   /** The part of `localStorage` that belongs to this game and network. Pass it to `Table`. */
   readonly store: KeyStore;
   /**
@@ -90,16 +90,16 @@ export async function logIn(server: Server, options: LoginOptions): Promise<Logi
     await store.put(keyName(network, address), pending.secret);
     await store.put("player", address);
     await store.remove("pending");
-    const guest = await returning(server, network, address, store);
-    if (guest === undefined) throw new ServerError("KEY_NOT_GRANTED");
-    return { guest, store, tokens };
+    const player = await returning(server, network, address, store);
+    if (player === undefined) throw new ServerError("KEY_NOT_GRANTED");
+    return { player, store, tokens };
   }
 
-  const player = await store.get("player");
-  const guest = player === undefined ? undefined : await returning(server, network, player, store);
-  if (guest !== undefined && guest.budget >= stake && options.again !== true) return { guest, store };
+  const storedAddress = await store.get("player");
+  const player = storedAddress === undefined ? undefined : await returning(server, network, storedAddress, store);
+  if (player !== undefined && player.budget >= stake && options.again !== true) return { player, store };
   // A key that is in use keeps its slot and its seats; so does one whose login was broken off after the grant.
-  const secret = (guest && (await store.get(keyName(network, guest.address)))) ?? pending?.secret ?? random();
+  const secret = (player && (await store.get(keyName(network, player.address)))) ?? pending?.secret ?? random();
   const next: Pending = { state: random(), verifier: random(), secret };
   await store.put("pending", JSON.stringify(next));
   const challenge = encodeBase64(sha256(toUtf8Bytes(next.verifier)));

@@ -9,7 +9,7 @@ import { parseSession, type L2Session, type SequencerApi } from "../layer2/seque
 import type { SessionId } from "../layer2/terms";
 import { ANYONE, type Rules } from "../rules/rules";
 import { Mutex } from "../mutex";
-import { ignoreRejection, playsAt, type Guest, type KeyStore } from "./guest";
+import { ignoreRejection, playsAt, type PlayerAccount, type KeyStore } from "./playerAccount";
 import { noteAfter, parseSavedMoves, withMove, type SavedMove } from "./savedMoves";
 import { isFast } from "./tableTerms";
 import { POSTING_TIMEOUT_SECONDS, PostedWatch, type PostedSources } from "./postedWatch";
@@ -89,7 +89,7 @@ export interface TableOptions {
   /** A client for the sequencer. */
   readonly api: SequencerApi;
   /** The signed-in player. Omit it to watch as a spectator. */
-  readonly guest?: Pick<Guest, "account" | "key"> | undefined;
+  readonly player?: Pick<PlayerAccount, "account" | "key"> | undefined;
   /** The session to follow. */
   readonly session: SessionId;
   /**
@@ -242,12 +242,12 @@ export class Table {
   }
 
   private get name(): string {
-    return `table:${this.options.session.opening}:${this.options.guest?.account.index}`;
+    return `table:${this.options.session.opening}:${this.options.player?.account.index}`;
   }
 
   private playsIn({ players }: L2Session): boolean {
-    const { guest } = this.options;
-    return players.some((seat) => seat.account === guest?.account.index && playsAt(guest, seat));
+    const { player } = this.options;
+    return players.some((seat) => seat.account === player?.account.index && playsAt(player, seat));
   }
 
   private now(): number {
@@ -263,11 +263,11 @@ export class Table {
 
   /** Polls and acts once. Resolves to true if another step should follow at once. */
   private async step(): Promise<boolean> {
-    const { api, session, guest } = this.options;
+    const { api, session, player } = this.options;
     const { differs, awaitsCertificate, unavailableSince, phase } = this.view;
     // First: an honest sequencer is never behind what was posted before it is asked.
     const isUrgent = differs || awaitsCertificate || unavailableSince !== undefined;
-    const isPostedNew = guest !== undefined && (await this.posted.read(isUrgent, phase !== "waiting"));
+    const isPostedNew = player !== undefined && (await this.posted.read(isUrgent, phase !== "waiting"));
     const known = this.isOld || isPostedNew || isUrgent ? undefined : (this.pushed ?? this.view.session);
     [this.pushed, this.isOld] = [undefined, false];
     const found = known ?? (await api.session(session));
@@ -309,9 +309,9 @@ export class Table {
 
   /** Shows a session, with this player's move if one is on its way; only within a turn. */
   private async describe(session: L2Session): Promise<void> {
-    const { guest, rules } = this.options;
-    const own = session.players.find(({ account }) => account === guest?.account.index);
-    const [seat, isElsewhere] = [own?.player, own !== undefined && guest !== undefined && !playsAt(guest, own)];
+    const { player, rules } = this.options;
+    const own = session.players.find(({ account }) => account === player?.account.index);
+    const [seat, isElsewhere] = [own?.player, own !== undefined && player !== undefined && !playsAt(player, own)];
     if (session.phase === "waiting") return this.show({ phase: "waiting", session, seat, isElsewhere });
     const nonce = Number(own?.nonce);
     const open = isElsewhere ? undefined : this.saved.find((each) => each.nonce === nonce && !each.isReplaced);
@@ -352,13 +352,13 @@ export class Table {
 
   /** Signs the move on its way, once; undefined if there is none, or it would reveal a secret too early. */
   private async sign(): Promise<Table["signed"]> {
-    const [pending, { session, seat }, { guest }] = [this.pending, this.view, this.options];
-    if (pending === undefined || session === undefined || seat === undefined || guest === undefined) return undefined;
+    const [pending, { session, seat }, { player }] = [this.pending, this.view, this.options];
+    if (pending === undefined || session === undefined || seat === undefined || player === undefined) return undefined;
     if (this.signed?.for === pending) return this.signed;
     const awaitsCertificate = pending.reveals === true && !(await this.mayReveal(session, seat, pending.move));
     if (awaitsCertificate !== this.view.awaitsCertificate) this.show({ awaitsCertificate });
     if (awaitsCertificate) return undefined;
-    return (this.signed = { for: pending, bytes: await guest.account.signMove(session, seat, getBytes(pending.move)) });
+    return (this.signed = { for: pending, bytes: await player.account.signMove(session, seat, getBytes(pending.move)) });
   }
 
   /** True at a low stake, if this very move is legal in a certified state, or if time runs out. Nothing here is the sequencer's word. */
@@ -405,11 +405,11 @@ export class Table {
 
   /** Pays out the pot; one player's call pays all. */
   private async settle(): Promise<boolean> {
-    const { guest, session } = this.options;
+    const { player, session } = this.options;
     if (this.view.seat === undefined) return false;
     this.isOld = true;
     // Refused if another player was faster, or while moves are halted.
-    return (await guest?.account.settle(session).catch(ignoreRejection)) !== undefined;
+    return (await player?.account.settle(session).catch(ignoreRejection)) !== undefined;
   }
 
   /** Shows a session that is closed. @param state Its last state, if it was paid by its outcome. */

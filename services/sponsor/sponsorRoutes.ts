@@ -10,7 +10,7 @@ import type { Clock } from "../../runtime/ports";
 import type { Exits } from "./exits";
 import type { Forces } from "./forces";
 import type { FreeNames } from "./freeNames";
-import type { Guests } from "./guests";
+import type { Onboarding } from "./onboarding";
 import type { Quests } from "./quests";
 import { nameLabel } from "./sponsorConfig";
 
@@ -20,21 +20,21 @@ const RATE = [5, 50] as const;
 const LEAF_RATE = [20, 100] as const;
 const MAX_BODY_BYTES = 2_048;
 
-const guestBody = z.strictObject({ address });
+const onboardingBody = z.strictObject({ address });
 const claimBody = z.strictObject({ leaf: z.int().positive().max(0xffff_ffff) });
 const leafParams = z.object({ leaf: z.coerce.number().pipe(claimBody.shape.leaf) });
 const questBody = claimBody.extend({ quest: z.int().positive(), seat: z.int().min(0).max(15) });
 /** At most `Rollup.MAX_FORCED_BYTES`. */
 const forceBody = z.strictObject({ signed: z.string().regex(/^0x([0-9a-f]{2}){1,512}$/, "give lowercase hex") });
 /** Without a consent the contract would give the name to an address that has not asked for it. */
-const nameBody = guestBody.extend({
+const nameBody = onboardingBody.extend({
   label: nameLabel,
   deadline: z.int().positive(),
   consent: z.string().regex(/^0x([0-9a-fA-F]{2}){1,900}$/, "give a signature in hex"),
 });
 
 export interface Duties {
-  readonly guests: Guests;
+  readonly onboarding: Onboarding;
   readonly exits: Exits;
   readonly forces: Forces;
   readonly quests: Quests;
@@ -45,7 +45,7 @@ export interface Duties {
 /** Adds the sponsor's routes; `README.md` lists them. */
 export function sponsorRoutes(
   app: FastifyInstance,
-  { guests, exits, forces, quests, names, leaf }: Duties,
+  { onboarding, exits, forces, quests, names, leaf }: Duties,
   clock: Clock,
 ): void {
   const rate = new RateLimit(...RATE, clock);
@@ -57,7 +57,7 @@ export function sponsorRoutes(
     throw rateLimited();
   };
   app.post("/sponsor/fund", async (request) => {
-    const given = await guests.welcome(parseRequest(guestBody, request.body).address, clientOf(request));
+    const given = await onboarding.welcome(parseRequest(onboardingBody, request.body).address, clientOf(request));
     return { given: given.toString() };
   });
   app.get("/sponsor/fast-withdrawals", async (request): Promise<FastWithdrawalLimit> => {
@@ -91,6 +91,6 @@ export function sponsorRoutes(
   });
   app.get("/sponsor/quests/:address", async (request) => {
     clientOf(request);
-    return quests.progress(parseRequest(guestBody, request.params).address.toLowerCase());
+    return quests.progress(parseRequest(onboardingBody, request.params).address.toLowerCase());
   });
 }

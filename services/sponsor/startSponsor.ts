@@ -24,7 +24,7 @@ import { Budget, PURPOSES } from "./budget";
 import { Exits } from "./exits";
 import { Forces } from "./forces";
 import { FreeNames } from "./freeNames";
-import { Guests } from "./guests";
+import { Onboarding } from "./onboarding";
 import { postedLeaf } from "./postedLeaf";
 import { Quests } from "./quests";
 import { SponsorAccount } from "./sponsorAccount";
@@ -70,9 +70,9 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
     sequencer: new SequencerApi(config.sequencer, fetch),
   };
   const key = await loadPrivateKey(config.relayer.sender as KeySource, { prompt: undefined, warn: () => undefined });
-  const guests = new Guests(deps, await walletSigner(new Wallet(key), { chainId, rollup }), chainId);
+  const onboarding = new Onboarding(deps, await walletSigner(new Wallet(key), { chainId, rollup }), chainId);
   const duties = {
-    guests,
+    onboarding,
     exits: new Exits(deps),
     forces: new Forces(deps),
     quests: new Quests(deps),
@@ -92,7 +92,7 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
       );
     await Promise.all([
       runner.run(signal),
-      loop("purse", pollMs, () => guests.watch()),
+      loop("purse", pollMs, () => onboarding.watch()),
       loop("metrics", COUNT_MS, () => count(deps, context)),
       ...Object.entries({ ...duties, reorgs: deps.account }).map(([part, duty]) =>
         loop(part, pollMs, () => whileSending(txManager, (term) => duty.step(term), signal)),
@@ -102,7 +102,7 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
   return {
     ...{ name: "sponsor", run },
     routes: (api) => sponsorRoutes(api, { ...duties, leaf: (index, signal) => postedLeaf(deps, index, signal) }, clock),
-    check: () => check(deps, runner, guests, ending),
+    check: () => check(deps, runner, onboarding, ending),
   } satisfies Role;
 }
 
@@ -128,13 +128,13 @@ async function openFollower(context: Context, reader: Reader, txManager: LeasedT
 }
 
 /** Throws the first reason why the sponsor cannot serve. */
-async function check({ account }: SponsorDeps, { node }: RollupRunner, guests: Guests, signal: AbortSignal) {
+async function check({ account }: SponsorDeps, { node }: RollupRunner, onboarding: Onboarding, signal: AbortSignal) {
   if (node?.at === undefined) throw new Error("its follower has not read layer 2 yet");
   if (node.at.head.frozen) throw new Error("the rollup is frozen (docs/OPERATING.md, RollupFrozen)");
   if (node.fraud !== undefined) throw new Error("a batch is false (docs/OPERATING.md, InvalidBatch)");
   const spare = await account.spare(signal);
   if (spare < 0n) throw new Error(`it is empty: send ${account.address} more than ${formatEther(-spare)} BNB`);
-  guests.check();
+  onboarding.check();
 }
 
 async function count({ db, budget }: SponsorDeps, { metrics }: Context): Promise<void> {

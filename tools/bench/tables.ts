@@ -17,7 +17,7 @@ import { networkOf, serverAt } from "../../sdk/command/studio";
 import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
 import type { Rules } from "../../sdk/rules/rules";
-import { enter, keyOwner, memoryKeyStore, type Guest } from "../../sdk/site/guest";
+import { enter, keyOwner, memoryKeyStore, type PlayerAccount } from "../../sdk/site/playerAccount";
 import { findTable } from "../../sdk/site/lobby";
 import { progressOf } from "../../sdk/site/postedApi";
 import { ask, type Server } from "../../sdk/site/server";
@@ -47,7 +47,7 @@ const SIGNATURES = nodeSignatures();
 class Player {
   requests = 0;
   readonly server: Server;
-  guest!: Guest;
+  player!: PlayerAccount;
   table!: Table;
   /** Called with each view. */
   onView: (view: TableView) => void = () => undefined;
@@ -67,18 +67,18 @@ class Player {
   async enter(network: ReadyNetwork): Promise<void> {
     const key = hexlify(randomBytes(32));
     const owner = keyOwner(computeAddress(key), async () => key);
-    this.guest = await enter(this.server, network, owner, { ...memoryKeyStore(), signatures: SIGNATURES }, 0n);
+    this.player = await enter(this.server, network, owner, { ...memoryKeyStore(), signatures: SIGNATURES }, 0n);
     this.requests = 0;
   }
 
   /** Sits down. Its `ended` resolves once the table is paid. */
   async sit(network: ReadyNetwork, rules: Rules, ticket: MatchmakingTicket, signal: AbortSignal) {
-    const { server, guest } = this;
-    const session = await findTable({ server, guest, ticket, signal });
+    const { server, player } = this;
+    const session = await findTable({ server, player, ticket, signal });
     if (session === undefined) throw new Error("no table");
     const options = {
-      api: guest.api,
-      guest,
+      api: player.api,
+      player,
       session,
       agreed: ticket,
       rules,

@@ -6,7 +6,7 @@ import { L2Account } from "../../../sdk/layer2/l2Account";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import type { GameTerms } from "../../../sdk/layer2/terms";
 import { grantGameKey } from "../../../sdk/site/gameKey";
-import { keyOwner } from "../../../sdk/site/guest";
+import { keyOwner } from "../../../sdk/site/playerAccount";
 import { failureOf } from "../../support/failures";
 import { accountOf, balanceOf, now, until } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";

@@ -9,7 +9,7 @@ import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../sdk/rules/rules";
-import { memoryKeyStore } from "../../../sdk/site/guest";
+import { memoryKeyStore } from "../../../sdk/site/playerAccount";
 import { progressOf, type PostedTable } from "../../../sdk/site/postedApi";
 import { Table, type Forcing, type TableOptions } from "../../../sdk/site/table";
 import type { Fetch } from "../../../sdk/transport/fetch";
@@ -60,7 +60,7 @@ class Game {
     const signer = await walletSigner(walletOf(0), VENUE);
     const table = new Table({
       ...{ api, session: this.session, store: this.store, rules: await rulesOfCode(SAMPLE_RULES.TicTacToe) },
-      guest: { account: new L2Account(api, accountOf(0), signer), key: signer.address.toLowerCase() },
+      player: { account: new L2Account(api, accountOf(0), signer), key: signer.address.toLowerCase() },
       forcing: {
         ask: async (signed) => void this.handed.push(signed),
         afterMs: Infinity,
@@ -420,7 +420,7 @@ describe("A seat at a table", () => {
     "has the pot paid by the last mover, and offers a spectator no move",
     withGame(async (game) => {
       await game.mark(0, 0, 4, 1, 8);
-      const [table, spectator] = [await game.open(), await game.open({}, { guest: undefined })];
+      const [table, spectator] = [await game.open(), await game.open({}, { player: undefined })];
       expect([table.view.canResign, await spectator.play({ move: "0x02" })]).to.deep.equal([true, "BUSY"]);
       await table.play({ move: "0x02" });
       await until(() => table.view.isPaid && spectator.view.isPaid);

@@ -8,7 +8,7 @@ import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { systemClock } from "../../../runtime/systemClock";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import { grantGameKey } from "../../../sdk/site/gameKey";
-import { enter, keyOwner, memoryKeyStore } from "../../../sdk/site/guest";
+import { enter, keyOwner, memoryKeyStore } from "../../../sdk/site/playerAccount";
 import { findTable } from "../../../sdk/site/lobby";
 import type { Server } from "../../../sdk/site/server";
 import { waitsOn } from "../../../sdk/site/tableTerms";
@@ -227,7 +227,7 @@ describe("The lobby's socket", () => {
         addLobby(app, { sequencer: baseUrl, indexer: "http://127.0.0.1:9", proxies: [] }, slowClock);
         const { server, guests } = await enterSite(app, baseUrl);
         const { signal } = new AbortController();
-        const seeking = guests.map((guest) => findTable({ server, guest, ticket: TICKET, signal }));
+        const seeking = guests.map((player) => findTable({ server, player, ticket: TICKET, signal }));
         const [one, other] = await Promise.all(seeking).finally(() => app.close());
         expect(one).to.deep.equal(other).and.have.property("opening");
       },
@@ -246,11 +246,11 @@ describe("The lobby's socket", () => {
         const { server, guests } = await enterSite(app, baseUrl);
         const ended = new AbortController();
         let isRequeued = false;
-        const seeking = guests.map((guest) => {
-          const opener = guests.find((other) => other !== guest) ?? guest;
-          const join = guest.account.joinSession.bind(guest.account);
+        const seeking = guests.map((player) => {
+          const opener = guests.find((other) => other !== player) ?? player;
+          const join = player.account.joinSession.bind(player.account);
           let hasTried = false;
-          guest.account.joinSession = async (table, ...rest) => {
+          player.account.joinSession = async (table, ...rest) => {
             await opener.account.leaveSession(table, opener.balance);
             hasTried = true;
             return join(table, ...rest).finally(() => (skippedMs = SIT_MS));
@@ -260,7 +260,7 @@ describe("The lobby's socket", () => {
             if (isRequeued) ended.abort();
           };
           // The opener is dropped, so only the guest's failure ends the test.
-          return findTable({ server, guest, ticket: TICKET, signal: ended.signal, onStage }).catch(
+          return findTable({ server, player, ticket: TICKET, signal: ended.signal, onStage }).catch(
             () => hasTried && ended.abort(),
           );
         });
@@ -280,8 +280,8 @@ describe("The lobby's socket", () => {
         addLobby(app, { sequencer: baseUrl, indexer: "http://127.0.0.1:9", proxies: [] }, clock);
         const { server, network, guests } = await enterSite(app, baseUrl);
         const [ada, bob] = guests;
-        const seek = (guest = ada!, stake = "10") =>
-          findTable({ server, guest, ticket: { ...TICKET, stake }, signal: new AbortController().signal }).catch(
+        const seek = (player = ada!, stake = "10") =>
+          findTable({ server, player, ticket: { ...TICKET, stake }, signal: new AbortController().signal }).catch(
             ({ code }: { code: string }) => code,
           );
         try {

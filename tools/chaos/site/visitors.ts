@@ -1,7 +1,7 @@
 import { pause } from "../../../sdk/chain/pause";
 import type { Actor } from "../actors/actor";
 import { friends } from "./friends";
-import { guests, leaver } from "./guests";
+import { guests, leaver } from "./newPlayers";
 import { saver } from "./saver";
 import { players, studio } from "./studio";
 import type { Step, Visit } from "./visit";

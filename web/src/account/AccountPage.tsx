@@ -15,7 +15,7 @@ import { ActionForm } from "../ui/useAction";
 import { Devices } from "./Devices";
 import { connectedAccount } from "./connectedAccount";
 import { SiteFrame } from "./AccountFrame";
-import { forgetGuest } from "./player";
+import { forgetPlayer } from "./player";
 import { Recovery } from "./Recovery";
 import { remembered, type Remembered } from "./remembered";
 import { t } from "../ui/language";
@@ -71,7 +71,7 @@ async function signOut({ address, passkey, wallet }: Remembered): Promise<void> 
       </>
     ));
   }
-  await forgetGuest(address);
+  await forgetPlayer(address);
 }
 
 function Settings() {

@@ -1,5 +1,5 @@
 import { ZeroAddress } from "ethers";
-import { ownKeyOf } from "../../../sdk/site/guest";
+import { ownKeyOf } from "../../../sdk/site/playerAccount";
 import { useGame, localize } from "../play/games";
 import { useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";

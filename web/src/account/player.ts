@@ -19,9 +19,9 @@ import {
   takeOverSeat,
   keyOwner,
   type Choosing,
-  type Guest,
+  type PlayerAccount,
   type Owner,
-} from "../../../sdk/site/guest";
+} from "../../../sdk/site/playerAccount";
 import { ServerError } from "../../../sdk/site/server";
 import { UserFacingError } from "../chain/userFacingError";
 import { review } from "../ui/ReviewSheet";
@@ -45,7 +45,7 @@ function ownerOf(account: Remembered): Owner {
  * Returns the visitor as a player who has confirmed a table's stake, if it has one; asks a stranger to sign in. Rejects
  * with `CANCELLED`, also after `signal`, and with `UNDERFUNDED` before anything is signed.
  */
-export async function becomePlayer(terms: TableTerms, signal: AbortSignal): Promise<Guest> {
+export async function becomePlayer(terms: TableTerms, signal: AbortSignal): Promise<PlayerAccount> {
   const [ready, api, stake] = [requireNetwork(), apiOf(server), BigInt(terms.stake)];
   const owner = ownerOf(await signIn());
   if (signal.aborted) throw new UserFacingError("CANCELLED", t("Cancelled."));
@@ -53,7 +53,7 @@ export async function becomePlayer(terms: TableTerms, signal: AbortSignal): Prom
   const [held, games, known] = await Promise.all([
     richestBalance(api, owner.address),
     api.games(),
-    knownGuest({ stake }),
+    knownPlayer({ stake }),
   ]);
   if (held < stake) {
     if (!ready.isTestnet) throw new ServerError("UNDERFUNDED");
@@ -85,7 +85,7 @@ export async function playOnHere(session: SessionId): Promise<void> {
 }
 
 /** Returns the player by the session key in this browser, without a prompt. */
-export async function knownGuest(choosing?: Choosing): Promise<Guest | undefined> {
+export async function knownPlayer(choosing?: Choosing): Promise<PlayerAccount | undefined> {
   return player.value && returning(server, requireNetwork(), player.value.address, store, choosing);
 }
 
@@ -93,8 +93,8 @@ export async function knownGuest(choosing?: Choosing): Promise<Guest | undefined
  * Signs the player out of this browser and revokes its session key. Throws ServerError `STILL_SEATED` during a game,
  * because only this browser has the secret choices needed to finish it.
  */
-export async function forgetGuest(address: string): Promise<void> {
-  const known = await knownGuest();
+export async function forgetPlayer(address: string): Promise<void> {
+  const known = await knownPlayer();
   if (known !== undefined && (await tablesOf(known)).length > 0) {
     throw new ServerError("STILL_SEATED");
   }

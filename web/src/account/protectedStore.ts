@@ -1,5 +1,5 @@
 import { createStore, del, get, set, update } from "idb-keyval";
-import type { KeyStore } from "../../../sdk/site/guest";
+import type { KeyStore } from "../../../sdk/site/playerAccount";
 
 const WRAPPING_KEY = "wrapping-key";
 

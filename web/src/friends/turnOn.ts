@@ -6,7 +6,7 @@ import { ChatError } from "../../../sdk/chat/chatError";
 import { chatSecretOf } from "../../../sdk/chat/chatKey";
 import { bindingDigest } from "../../../sdk/chat/profile";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
-import { openedAccount } from "../../../sdk/site/guest";
+import { openedAccount } from "../../../sdk/site/playerAccount";
 import { ownWords } from "../account/owner";
 import type { Remembered } from "../account/remembered";
 import { signIn } from "../account/SignInSheet";

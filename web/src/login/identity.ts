@@ -7,7 +7,7 @@ import {
   type ProviderName,
 } from "../../../protocol/api/identity";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
-import { keyOwner, type Owner } from "../../../sdk/site/guest";
+import { keyOwner, type Owner } from "../../../sdk/site/playerAccount";
 import { ask } from "../../../sdk/site/server";
 import { ownWords } from "../account/owner";
 import { remembered, type Remembered } from "../account/remembered";

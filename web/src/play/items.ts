@@ -1,6 +1,6 @@
 import type { ItemId } from "../../../sdk/layer2/terms";
 import { firstItems, type LeafNamed, type SequencerApi } from "../../../sdk/layer2/sequencerApi";
-import type { Guest } from "../../../sdk/site/guest";
+import type { PlayerAccount } from "../../../sdk/site/playerAccount";
 import { ServerError } from "../../../sdk/site/server";
 import { apiOf } from "../../../sdk/site/siteL2";
 import { remembered } from "../account/remembered";
@@ -26,7 +26,7 @@ export async function readItems(owner: string | undefined): Promise<readonly Hel
 }
 
 /** Finds an item in the account that plays. Throws ServerError `NO_ITEM`. */
-export async function ownItem({ api, account }: Guest, id: bigint): Promise<ItemId> {
+export async function ownItem({ api, account }: PlayerAccount, id: bigint): Promise<ItemId> {
   const item = (await itemsIn(api, account.index)).find((each) => each.id === id);
   if (item === undefined) throw new ServerError("NO_ITEM");
   return item;

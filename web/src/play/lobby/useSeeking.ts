@@ -27,15 +27,15 @@ export function useSeeking() {
   const seek = (ticket: MatchmakingTicket, itemId = 0n): void =>
     attempt.run(async () => {
       const { signal } = (ended.current = new AbortController());
-      const guest = await becomePlayer(ticket, signal);
-      const item = itemId === 0n ? undefined : await ownItem(guest, itemId);
+      const player = await becomePlayer(ticket, signal);
+      const item = itemId === 0n ? undefined : await ownItem(player, itemId);
       activeTicket.value = ticket;
       sessionStorage.setItem(`item ${ticket.gameId}`, `${itemId}`);
       const { stake, moveSeconds } = ticket;
       const keep = (table: SessionId, doubtedSince?: number): void =>
         keepSeat({ table: tableName(table), stake, moveSeconds, doubtedSince });
       const table = await findTable({
-        ...{ server, guest, ticket, item, signal },
+        ...{ server, player, ticket, item, signal },
         onStage: (next) => (stage.value = next),
         onSeat: (seat) => keep(seat, isFast(ticket) ? undefined : Date.now()),
       }).finally(() => (stage.value = undefined));

@@ -4,11 +4,11 @@ import { useEffect, useRef } from "preact/hooks";
 import type { GameWithRules } from "../../../../protocol/api/hostedGames";
 import { tableName } from "../../../../protocol/layer2/tableName";
 import type { L2Session } from "../../../../sdk/layer2/sequencerApi";
-import { playsAt, seatOf, type Guest } from "../../../../sdk/site/guest";
+import { playsAt, seatOf, type PlayerAccount } from "../../../../sdk/site/playerAccount";
 import { PostedApi } from "../../../../sdk/site/postedApi";
 import type { ServerError } from "../../../../sdk/site/server";
 import { apiOf } from "../../../../sdk/site/siteL2";
-import { knownGuest, playOnHere, player } from "../../account/player";
+import { knownPlayer, playOnHere, player } from "../../account/player";
 import { readyNetwork, requireNetwork, server } from "../../shell/networkState";
 import { NoSuchPage } from "../../shell/NoSuchPage";
 import { formatError } from "../../shell/errorMessages";
@@ -26,7 +26,7 @@ interface Found {
   readonly game: GameWithRules;
   readonly session: L2Session;
   /** Undefined for a spectator. */
-  readonly guest: Guest | undefined;
+  readonly playerAccount: PlayerAccount | undefined;
 }
 
 /** The states of a table's page. `locked`: another device has the seat; `elsewhere`: another tab. */
@@ -108,7 +108,7 @@ async function sceneOf(name: string): Promise<Scene> {
   });
   if (game === undefined || session.game.asset !== 0) return { kind: "foreign" };
   const found = await seatedIn(game, session, isTold ? undefined : posted);
-  if (found.kind === "live" && found.guest !== undefined) return found;
+  if (found.kind === "live" && found.playerAccount !== undefined) return found;
   // Nor does one that denies a seat for which this browser has signed.
   const whole =
     signedSeat(name) &&
@@ -117,14 +117,14 @@ async function sceneOf(name: string): Promise<Scene> {
       () => undefined,
     ));
   const other = whole && (await seatedIn(game, whole, posted));
-  return other?.kind === "live" && other.guest !== undefined ? other : found;
+  return other?.kind === "live" && other.playerAccount !== undefined ? other : found;
 }
 
 async function seatedIn(game: GameWithRules, session: L2Session, reader: PostedApi | undefined) {
   const own = seatOf(session, player.value?.address);
-  const guest = own && (await knownGuest({ account: own.account, reader }));
-  const kind = own === undefined || (guest && playsAt(guest, own)) ? ("live" as const) : ("locked" as const);
-  return { kind, game, session, guest };
+  const playerAccount = own && (await knownPlayer({ account: own.account, reader }));
+  const kind = own === undefined || (playerAccount && playsAt(playerAccount, own)) ? ("live" as const) : ("locked" as const);
+  return { kind, game, session, playerAccount };
 }
 
 /** Keeps a table's scene, and locks the player's seat for this tab. */
@@ -140,7 +140,7 @@ function useScene(name: string) {
   };
   const refresh = async (): Promise<void> => {
     const found = await sceneOf(name);
-    return found.kind === "live" && found.guest !== undefined ? enter(found) : void (scene.value = found);
+    return found.kind === "live" && found.playerAccount !== undefined ? enter(found) : void (scene.value = found);
   };
   useEffect(() => {
     isShown.current = true;

@@ -5,7 +5,7 @@ import { wordToHex } from "../../../../protocol/hex";
 import { tableName } from "../../../../protocol/layer2/tableName";
 import { paidOf } from "../../../../protocol/layer2/transition/turns";
 import type { L2Session } from "../../../../sdk/layer2/sequencerApi";
-import type { Guest } from "../../../../sdk/site/guest";
+import type { PlayerAccount } from "../../../../sdk/site/playerAccount";
 import type { Table, TableView } from "../../../../sdk/site/table";
 import { playOnHere } from "../../account/player";
 import { ChatButton } from "../../friends/ChatButton";
@@ -37,24 +37,24 @@ interface LiveTableProps {
   /** The session when the page opened. */
   readonly session: L2Session;
   /** Undefined for a spectator. */
-  readonly guest: Guest | undefined;
+  readonly playerAccount: PlayerAccount | undefined;
 }
 
 /** A table from its first move to its payment. */
-export function LiveTable({ game, session: first, guest }: LiveTableProps) {
-  const { table, view, problem } = useTable(game, first, guest);
+export function LiveTable({ game, session: first, playerAccount }: LiveTableProps) {
+  const { table, view, problem } = useTable(game, first, playerAccount);
   const { session = first, seat, position, due = [], phase } = view ?? {};
-  const [loads, isArmed, hasRun] = [useSignal(0), useArmed(GREETING_MS) || guest === undefined, useRef(false)];
-  const board = useMemo(() => (guest ? boardOf(first, game) : game.manifest.board.cid), []);
+  const [loads, isArmed, hasRun] = [useSignal(0), useArmed(GREETING_MS) || playerAccount === undefined, useRef(false)];
+  const board = useMemo(() => (playerAccount ? boardOf(first, game) : game.manifest.board.cid), []);
   const [owners, { stake, deadline, moveSeconds }] = [session.players.map(({ owner }) => owner), session];
   const uncounted = useCounting(game, first, seat);
   hasRun.current ||= phase === "playing";
-  useEffect(() => guest && sound("begin"), []);
+  useEffect(() => playerAccount && sound("begin"), []);
   useTurnAlert(isArmed && position?.canPlay === true && due.includes(seat ?? -1), localize(game.manifest).name);
   // A paid table opens as a running one until its last batch is posted.
   if (phase === "gone") return <FinishedTable name={tableName(first)} />;
   const others = session.players
-    .filter(({ account }) => account !== guest?.account.index)
+    .filter(({ account }) => account !== playerAccount?.account.index)
     .map(({ owner }) => nameOf(owner));
   const shown = (
     <>

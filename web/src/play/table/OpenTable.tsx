@@ -1,7 +1,7 @@
 import type { GameWithRules } from "../../../../protocol/api/hostedGames";
 import { tableName } from "../../../../protocol/layer2/tableName";
 import type { L2Session } from "../../../../sdk/layer2/sequencerApi";
-import { seatOf } from "../../../../sdk/site/guest";
+import { seatOf } from "../../../../sdk/site/playerAccount";
 import { PostedApi } from "../../../../sdk/site/postedApi";
 import { apiOf } from "../../../../sdk/site/siteL2";
 import { remembered } from "../../account/remembered";

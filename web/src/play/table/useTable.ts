@@ -5,7 +5,7 @@ import { wordToHex } from "../../../../protocol/hex";
 import { tableName } from "../../../../protocol/layer2/tableName";
 import type { SessionId } from "../../../../sdk/layer2/terms";
 import { rulesOfCode } from "../../../../sdk/rules/ruleBook";
-import type { Guest } from "../../../../sdk/site/guest";
+import type { PlayerAccount } from "../../../../sdk/site/playerAccount";
 import { apiOf } from "../../../../sdk/site/siteL2";
 import { Table, type TableView } from "../../../../sdk/site/table";
 import { forcingAt } from "../../../../sdk/site/watch";
@@ -16,7 +16,7 @@ import { formatError } from "../../shell/errorMessages";
 import { signedSeat } from "../signedSeats";
 
 /** Follows a table while a component is shown; without a guest, as a spectator. */
-export function useTable({ code, callGas }: GameWithRules, session: SessionId, guest: Guest | undefined) {
+export function useTable({ code, callGas }: GameWithRules, session: SessionId, player: PlayerAccount | undefined) {
   const [view, problem] = [useSignal<TableView | undefined>(undefined), useSignal<string | undefined>(undefined)];
   const table = useRef<Table | undefined>(undefined);
   useEffect(() => {
@@ -27,7 +27,7 @@ export function useTable({ code, callGas }: GameWithRules, session: SessionId, g
       if (signal.aborted) return;
       const own = new Table({
         api: apiOf(server),
-        guest,
+        player,
         session,
         agreed: signedSeat(tableName(session)),
         rules,

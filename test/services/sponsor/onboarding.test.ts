@@ -6,7 +6,7 @@ import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import type { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { SdkError } from "../../../sdk/errors";
 import { Budget } from "../../../services/sponsor/budget";
-import { Guests } from "../../../services/sponsor/guests";
+import { Onboarding } from "../../../services/sponsor/onboarding";
 import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
 import { openTables } from "../../../services/sponsor/sponsorTables";
@@ -26,7 +26,7 @@ describe("The sponsor's guests", () => {
     const budget = new Budget(await openTables(openSqlite(":memory:")), config, clock);
     const deps = { config, budget, clock, sequencer: api } as unknown as SponsorDeps;
     const signer = await walletSigner(walletOf(0), VENUE);
-    return [new Guests(deps, signer, chainId), new Guests(deps, signer, chainId), budget] as const;
+    return [new Onboarding(deps, signer, chainId), new Onboarding(deps, signer, chainId), budget] as const;
   }
   const amountsOf = async ({ api }: Scene, owner: string) =>
     (await api.accountsOf(owner.toLowerCase())).flatMap(({ balances }) => balances.map(({ amount }) => amount));
@@ -34,8 +34,8 @@ describe("The sponsor's guests", () => {
 
   it("get an account and no gift on BSC", () =>
     funded(async (scene) => {
-      const [[guests], { address }] = [await twoProcesses(scene, 56n), Wallet.createRandom()];
-      const responses = [await guests.welcome(address, "a"), await outcomeOf(guests.welcome(address, "a"))];
+      const [[onboarding], { address }] = [await twoProcesses(scene, 56n), Wallet.createRandom()];
+      const responses = [await onboarding.welcome(address, "a"), await outcomeOf(onboarding.welcome(address, "a"))];
       expect([responses, await amountsOf(scene, address)]).to.deep.equal([[1n, "ALREADY_FUNDED"], [1n]]);
     }));
 
@@ -57,8 +57,8 @@ describe("The sponsor's guests", () => {
       ];
       const charged: bigint[] = [];
       for (const submit of submits) {
-        const [guests, , budget] = await twoProcesses({ api: Object.assign(Object.create(api), { submit }) }, 97n);
-        expect(await outcomeOf(guests.welcome(Wallet.createRandom().address, "a"))).to.equal("BUSY");
+        const [onboarding, , budget] = await twoProcesses({ api: Object.assign(Object.create(api), { submit }) }, 97n);
+        expect(await outcomeOf(onboarding.welcome(Wallet.createRandom().address, "a"))).to.equal("BUSY");
         charged.push(budget.limit("gifts", "a") - (await budget.left("gifts", "a")));
       }
       expect(charged).to.deep.equal([config.gift, 0n, 0n]);
@@ -72,11 +72,11 @@ describe("The sponsor's guests", () => {
       ...{ runner: { between: async () => true }, sequencer: { accountsOf: async () => [] } },
       account: { address: walletOf(0).address, send, spare: async () => FUNDS, view: async () => 1n },
     };
-    const guests = new Guests(deps as unknown as SponsorDeps, await walletSigner(walletOf(0), VENUE), 97n);
-    await guests.watch();
+    const onboarding = new Onboarding(deps as unknown as SponsorDeps, await walletSigner(walletOf(0), VENUE), 97n);
+    await onboarding.watch();
     const sent: number[] = [];
     for (now of [0, 1_000, 30_000, 90_000]) {
-      await guests.step(new AbortController().signal);
+      await onboarding.step(new AbortController().signal);
       sent.push(keys.length);
     }
     expect([sent, keys]).to.deep.equal([

@@ -11,9 +11,9 @@ import {
   memoryKeyStore,
   returning,
   takeOverSeat,
-  type Guest,
+  type PlayerAccount,
   type Owner,
-} from "../../../sdk/site/guest";
+} from "../../../sdk/site/playerAccount";
 import { findTable } from "../../../sdk/site/lobby";
 import type { FromLobby, MatchmakingTicket } from "../../../protocol/api/lobby";
 import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
@@ -137,11 +137,11 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
   const server = serverOf(scene, script);
   const signIn = (stake = STAKE) => enter(server, NETWORK, owner, keys, stake);
   /** Lets the lobby say these messages, once. */
-  const seek = async (lobby: readonly FromLobby[], ticket = TICKET, guest?: Guest) => {
+  const seek = async (lobby: readonly FromLobby[], ticket = TICKET, player?: PlayerAccount) => {
     const ended = new AbortController();
     script.lobby = lobby;
     const onStage = (stage: string): void => void (stage === "offline" && ended.abort());
-    return findTable({ server, guest: guest ?? (await signIn()), ticket, onStage, signal: ended.signal });
+    return findTable({ server, player: player ?? (await signIn()), ticket, onStage, signal: ended.signal });
   };
   const open = async (more = {}): Promise<L2Session> => {
     const { account, balance } = await signIn();
@@ -183,12 +183,12 @@ describe("A guest of the pages", () => {
       const tables = [await accomplice.open(), await accomplice.open(), await accomplice.open()];
       const script: Script = {};
       const { seek, signIn } = deviceOf(scene, 0, script);
-      const guest = await signIn();
+      const player = await signIn();
       script.denies = true;
       expect(await failureOf(seek(tables.flatMap((table) => [join(table), { type: "waiting" }])))).to.equal(
         "NOBODY_SAT",
       );
-      expect(await guest.account.balance(0)).to.include({ amount: FUNDS - STAKE });
+      expect(await player.account.balance(0)).to.include({ amount: FUNDS - STAKE });
     }));
 
   it("joins no table on other terms than its wish, whatever the lobby says", () =>
@@ -262,7 +262,7 @@ describe("A guest of the pages", () => {
       const guests = await Promise.all(
         devices.map(({ server, owner, keys }) => returning(server, NETWORK, owner.address, keys)),
       );
-      expect(guests.map((guest) => guest !== undefined)).to.deep.equal([false, true, true, true, true]);
+      expect(guests.map((player) => player !== undefined)).to.deep.equal([false, true, true, true, true]);
     }));
 
   it("moves a running seat to a second device", () =>

@@ -27,7 +27,7 @@ const PURSE_MS = 30_000;
 type Balance = LeafNamed<"Balance">;
 
 /** Prepares layer 2 for guests: lists the site's games, keeps a purse there, and opens accounts from it. */
-export class Guests {
+export class Onboarding {
   private readonly mutex = new Mutex();
   /** Wei that a guest gets, that this counts as, and that a full purse has. */
   private readonly terms: { readonly gift: bigint; readonly charge: bigint; readonly purse: bigint };

@@ -33,7 +33,7 @@ export function guests(visit: Visit): Step {
       // Budgets begin anew at midnight.
       if (new Date().getUTCDate() !== today) return 0n;
       let given = 0n;
-      for (const guest of line) given += await nativeBalanceOf(visit, guest);
+      for (const player of line) given += await nativeBalanceOf(visit, player);
       const engine = openSqlite(join(directory, "sponsor/store.sqlite"));
       const budget = new Budget(await openTables(engine), sponsor, systemClock);
       const left = await budget.left("gifts", client).finally(() => engine.close());
@@ -45,11 +45,11 @@ export function guests(visit: Visit): Step {
   return async () => {
     const visitor = turn++ % IP_COUNT;
     const [line, server] = [lines[visitor] as string[], serverFor(network, visitor)];
-    const guest = line.at(-1) as string;
-    await Promise.any([requestFunds(server, guest), requestFunds(server, guest)]).catch((error: AggregateError) => {
+    const player = line.at(-1) as string;
+    await Promise.any([requestFunds(server, player), requestFunds(server, player)]).catch((error: AggregateError) => {
       throw error.errors[0];
     });
-    promises.add("gift", `for ${guest}`, sponsor.gift, () => nativeBalanceOf(visit, guest));
+    promises.add("gift", `for ${player}`, sponsor.gift, () => nativeBalanceOf(visit, player));
     line.push(Wallet.createRandom().address);
   };
 }

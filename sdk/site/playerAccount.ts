@@ -50,7 +50,7 @@ export interface Owner {
  * A signed-in player: a layer 2 account together with a session key on this device. The session key can play games
  * within a budget, without wallet prompts. `enter` and `logIn` create this object.
  */
-export interface Guest {
+export interface PlayerAccount {
   /** The address of the account's owner. */
   readonly address: string;
   /** A client for the site's sequencer. */
@@ -85,7 +85,7 @@ export function memoryKeyStore(): KeyStore {
   };
 }
 
-type KeySigner = L2Signer & Pick<Guest, "signText">;
+type KeySigner = L2Signer & Pick<PlayerAccount, "signText">;
 
 function signerOf(network: ReadyNetwork, secret: string, signatures = nobleSignatures): KeySigner {
   const key = signatures.keyOf(secret);
@@ -133,7 +133,7 @@ export async function enter(
   owner: Owner,
   keys: KeyStore,
   stake: bigint,
-): Promise<Guest> {
+): Promise<PlayerAccount> {
   const known = await returning(server, network, owner.address, keys, { stake });
   if (known !== undefined && known.budget >= stake) return known;
   const signer = await owner.signer(network);
@@ -181,7 +181,7 @@ export async function returning(
   owner: string,
   keys: KeyStore,
   { account, stake = 0n, reader }: Choosing = {},
-): Promise<Guest | undefined> {
+): Promise<PlayerAccount | undefined> {
   const signer = await storedSigner(network, owner, keys);
   if (signer === undefined) return undefined;
   const api = apiOf(server);
@@ -205,10 +205,10 @@ export async function returning(
 export async function leaveBrowser(
   network: ReadyNetwork,
   owner: string,
-  guest: Guest | undefined,
+  player: PlayerAccount | undefined,
   keys: KeyStore,
 ): Promise<void> {
-  await guest?.account.revokeKey(guest.key);
+  await player?.account.revokeKey(player.key);
   await keys.remove(keyName(network, owner));
 }
 
@@ -224,7 +224,7 @@ export async function ownKeyOf(network: ReadyNetwork, owner: string, keys: KeySt
 }
 
 /** True if the guest may move at a seat: it was taken by this browser's key, or given to it. */
-export const playsAt = ({ key }: Pick<Guest, "key">, seat: Seat): boolean =>
+export const playsAt = ({ key }: Pick<PlayerAccount, "key">, seat: Seat): boolean =>
   seat.owner === key || (seat.slot !== 0 && seat.key === key);
 
 /** Returns an owner's seat. One with a key comes first: strangers can hand the owner an account that sits there too. */
@@ -234,10 +234,10 @@ export function seatOf({ players }: L2Session, owner: string | undefined): Seat 
 }
 
 /** Returns the sessions in which this browser plays. */
-export async function tablesOf(guest: Guest): Promise<readonly L2Session[]> {
-  const { api, account } = guest;
+export async function tablesOf(player: PlayerAccount): Promise<readonly L2Session[]> {
+  const { api, account } = player;
   const sessions = await Promise.all((await api.sessionsOf(account.index)).map((index) => api.session(index)));
-  return sessions.flatMap((session) => (session?.players.some((seat) => playsAt(guest, seat)) ? [session] : []));
+  return sessions.flatMap((session) => (session?.players.some((seat) => playsAt(player, seat)) ? [session] : []));
 }
 
 export function ignoreRejection(error: unknown): void {
@@ -249,8 +249,8 @@ async function grant(
   server: Server,
   network: ReadyNetwork,
   keys: KeyStore,
-  { address, account, budget }: Pick<Guest, "address" | "account" | "budget">,
-): Promise<Guest> {
+  { address, account, budget }: Pick<PlayerAccount, "address" | "account" | "budget">,
+): Promise<PlayerAccount> {
   const accounts = await accountsByBalance(apiOf(server), address);
   const stored = await storedSigner(network, address, keys);
   // A key that is in use keeps its seats. One that was revoked is never granted again.
