@@ -9,7 +9,7 @@ import { compileContracts } from "./compileContracts";
 import { playOnLayer2, standOf } from "./traffic/layer2";
 import type { LocalNetwork } from "./network";
 import { findAndProve } from "./traffic/explore";
-import { playBotMatch, playAsPrograms } from "./traffic/guests";
+import { playBotMatch, runBots } from "./traffic/bots";
 import { holdAsNewcomer } from "./traffic/newcomer";
 import { Observer, summarize } from "./traffic/observer";
 import { say } from "./say";
@@ -66,7 +66,7 @@ export async function runNetwork({ once, name, front, onReady }: RunOptions, sig
         giveDomain(),
         seedGovernance(),
         ...commerce,
-        playAsPrograms(webApp, signal),
+        runBots(webApp, signal),
       ])
         work.catch(
           (error: unknown) => signal.aborted || say(`some examples or the programs have failed: ${String(error)}`),

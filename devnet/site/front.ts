@@ -36,7 +36,7 @@ export interface Front {
   /** Tells the pages that the chains' clocks were moved. */
   moved(seconds: number): void;
   /** Tells the pages that an owner is a program. */
-  markProgram(owner: string): void;
+  markBot(owner: string): void;
   stop(): Promise<void>;
 }
 
@@ -83,9 +83,9 @@ export async function startFront(port = PORT): Promise<Front> {
     moved(seconds) {
       if (network.state === "ready") network = { ...network, secondsAhead: (network.secondsAhead ?? 0) + seconds };
     },
-    markProgram(owner) {
+    markBot(owner) {
       if (network.state === "ready")
-        network = { ...network, programs: [...(network.programs ?? []), owner.toLowerCase()] };
+        network = { ...network, bots: [...(network.bots ?? []), owner.toLowerCase()] };
     },
     async stop() {
       server.close().closeAllConnections();

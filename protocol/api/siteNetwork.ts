@@ -62,7 +62,7 @@ export interface ReadyNetwork {
   /** The number of seconds by which a local network's clocks have been moved forward. */
   readonly secondsAhead?: number;
   /** The owner addresses of a local network's bots, in lower case. */
-  readonly programs?: readonly string[];
+  readonly bots?: readonly string[];
 }
 
 /** The answer of a local network before its site runs. */

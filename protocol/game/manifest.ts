@@ -38,7 +38,7 @@ export const manifestSchema = texts.extend({
     .max(7),
   /** The game's own pages, to which a site's portal sends players back after a login. */
   redirects: z.array(secureUrl).max(8).optional(),
-  /** True if the board plays a seat by itself when it is told `isProgram`. */
+  /** True if the board plays a seat by itself when it is told `isBot`. */
   practice: z.boolean().default(false),
   /** Equipment whose pieces are alike and transferable, by its number in `GameAssets`. A player may show one at a table, whose rules must implement `IGameItems`. */
   items: z

@@ -27,7 +27,7 @@ export interface TableMessage {
    */
   readonly canPlay: boolean;
   /** True if the board is hidden and should play this seat as a bot. */
-  readonly isProgram: boolean;
+  readonly isBot: boolean;
   /** The player's language, as a BCP 47 tag such as `en`. */
   readonly language: string;
 }

@@ -54,21 +54,21 @@ export async function choose<View, Choice>(
 
 /**
  * Makes any move that needs no user input. This is either a move without a choice, such as revealing a secret, or the
- * bot's move if `table.isProgram` is true. Call it for every table update. It does nothing if no such move is due.
+ * bot's move if `table.isBot` is true. Call it for every table update. It does nothing if no such move is due.
  *
- * @param program The bot that chooses moves when the board plays without a user.
+ * @param bot The bot that chooses moves when the board plays without a user.
  * @param thinkMs The delay before the bot moves, in milliseconds. Defaults to 700.
  * @throws `SECRET_MISSING` if a secret has to be revealed but the player committed to it on another device.
  */
 export async function moveUnasked<View, Choice>(
   game: GameBoard<View, Choice>,
   table: BoardTable,
-  program: SimplePlayer<View, Choice>,
+  bot: SimplePlayer<View, Choice>,
   thinkMs = THINK_MS,
 ): Promise<void> {
-  const [{ seat, canPlay, isProgram }, view] = [table, game.read(table.state)];
+  const [{ seat, canPlay, isBot }, view] = [table, game.read(table.state)];
   if (seat === null || !canPlay || (await playWith(table, (secrets) => game.followUp(view, seat, secrets)))) return;
-  if (!isProgram || game.choices(view, seat).length === 0) return;
+  if (!isBot || game.choices(view, seat).length === 0) return;
   await new Promise((resolve) => setTimeout(resolve, thinkMs));
-  await choose(game, table, await program(view, seat, { secrets: secretsOf(table), random: Math.random }));
+  await choose(game, table, await bot(view, seat, { secrets: secretsOf(table), random: Math.random }));
 }

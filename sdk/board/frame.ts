@@ -12,7 +12,7 @@ export interface Frame {
 }
 
 /** Options of `frameBoard`. */
-export interface FrameOptions extends Pick<TableMessage, "isProgram" | "language"> {
+export interface FrameOptions extends Pick<TableMessage, "isBot" | "language"> {
   /** The URL of the board. It must be served with the HTTP headers in `BOARD_HEADERS`, which complete the sandbox. */
   readonly url: string;
   /** Handles the board's moves, for example by passing them to `Table.play` or `LocalTable.play`. */
@@ -37,14 +37,14 @@ export interface FramedBoard {
  * @example
  * ```ts
  * const frame = document.createElement("iframe");
- * const board = frameBoard(frame, { url, play: (move) => table.play(move), isProgram: false, language: "en" });
+ * const board = frameBoard(frame, { url, play: (move) => table.play(move), isBot: false, language: "en" });
  * document.body.append(frame);
  * board.show(position);
  * ```
  */
-export function frameBoard(frame: Frame, { url, play, onEscape, isProgram, language }: FrameOptions): FramedBoard {
+export function frameBoard(frame: Frame, { url, play, onEscape, isBot, language }: FrameOptions): FramedBoard {
   const { port1, port2 } = new MessageChannel();
-  const host = new BoardHost((message) => port1.postMessage(message), play, { isProgram, language });
+  const host = new BoardHost((message) => port1.postMessage(message), play, { isBot, language });
   (port1 as unknown as Port).onmessage = ({ data }: { readonly data: unknown }) => void host.receive(data);
   const close = (): void => {
     port1.close();

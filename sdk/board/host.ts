@@ -35,7 +35,7 @@ export class BoardHost {
   constructor(
     private readonly send: (message: HostMessage) => void,
     private readonly play: Play,
-    private readonly settings: Pick<TableMessage, "isProgram" | "language">,
+    private readonly settings: Pick<TableMessage, "isBot" | "language">,
     private readonly now = (): number => performance.now(),
   ) {}
 

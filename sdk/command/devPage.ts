@@ -56,7 +56,7 @@ async function show(): Promise<void> {
   const boards = Array.from({ length: seats + 1 }, (_, seat) => {
     const [box, name] = [add(main, "section"), seat < seats ? `Seat ${seat + 1}` : "Spectator"];
     if (seat === seats) add(box, "span", name);
-    const isProgram =
+    const isBot =
       seat < seats &&
       menu(box, name, [
         ["", "person"],
@@ -66,7 +66,7 @@ async function show(): Promise<void> {
     if (seat < seats) items.push(BigInt(owned.length > 0 && menu(box, `Item ${seat + 1}`, [[0, "none"], ...owned])));
     const frame = Object.assign(document.createElement("iframe"), { title: name });
     const framed = frameBoard(frame as Frame, {
-      ...{ url: "/board", isProgram, language },
+      ...{ url: "/board", isBot, language },
       async play(move) {
         const error = seat < seats ? await table?.play(seat, move) : "BUSY";
         if (error !== undefined) status.textContent = `${name}: ${move.move} is refused: ${error}`;

@@ -41,7 +41,7 @@ export class EngineSeat {
   /** Makes this engine the seat's, and shows it the table. Returns the functions for its messages and for its end. */
   attach(send: (message: HostMessage | object) => void) {
     const host = new BoardHost(send, async (move) => (this.table ? this.table.play(move) : "BUSY"), {
-      isProgram: false,
+      isBot: false,
       language: "en",
     });
     this.host = host;

@@ -9,7 +9,7 @@ connect((table) => {
   const take = (count: number) => table.play(Uint8Array.of(count));
 
   // In practice, a hidden copy of this board plays the other seat.
-  if (table.isProgram && counts.length > 0) setTimeout(() => take(stones % 4 || 1), 700);
+  if (table.isBot && counts.length > 0) setTimeout(() => take(stones % 4 || 1), 700);
 
   const pile = document.createElement("p");
   pile.textContent = `${"●".repeat(stones)} ${stones}`;

@@ -6,7 +6,7 @@ import { expect } from "chai";
 import { ZeroAddress, ZeroHash, parseEther, toQuantity } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { ROLES } from "../../../deploy/roles/roles";
-import { ticTacToeAt, playBotMatch } from "../../../devnet/traffic/guests";
+import { ticTacToeAt, playBotMatch } from "../../../devnet/traffic/bots";
 import { ACCOUNTS, type LocalChain } from "../../../devnet/network";
 import type { Playground } from "../../../devnet/site/playground";
 import { createLinkedToken } from "../../../devnet/tokens";

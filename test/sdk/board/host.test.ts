@@ -12,7 +12,7 @@ describe("The host of a board", () => {
     host = new BoardHost(
       (message) => sent.push(message),
       async (move) => void played.push(move),
-      { isProgram: false, language: "en" },
+      { isBot: false, language: "en" },
       () => now,
     );
   });

@@ -18,7 +18,7 @@ describe("A local table", () => {
         (request) => void host.receive(request),
         (each) => (shown[seat] = each),
       );
-      const settings = { isProgram: false, language: "en" };
+      const settings = { isBot: false, language: "en" };
       const host: BoardHost = new BoardHost(
         receive,
         (move) => table!.play(seat, move),

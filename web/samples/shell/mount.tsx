@@ -27,20 +27,20 @@ export function nameOf(player: number, { seat, seats }: BoardTable): string {
 /** Draws each table by a component, and makes the moves that need no person. */
 export function mount<View, Choice>(
   game: GameBoard<View, Choice>,
-  program: SimplePlayer<View, Choice>,
+  bot: SimplePlayer<View, Choice>,
   Board: ComponentType<BoardProps<View, Choice>>,
 ): void {
   const seen: View[] = [];
   connect((table) => {
     document.documentElement.lang = table.language;
-    moveUnasked(game, table, program).catch(() => {
+    moveUnasked(game, table, bot).catch(() => {
       const text = say(
         "You chose on another device. Only there it can be shown.",
         "你的选择是在另一台设备上做出的，只能在那里揭示。",
       );
       render(<p role="alert">{text}</p>, document.body);
     });
-    if (table.isProgram) return;
+    if (table.isBot) return;
     const view = game.read(table.state);
     seen.push(view);
     const choices = table.canPlay ? game.choices(view, table.seat ?? -1) : [];

@@ -22,11 +22,11 @@ interface BoardFrameProps {
   readonly earlier?: Position | undefined;
   readonly play?: Play;
   /** True for a hidden board that plays its seat by itself. */
-  readonly isProgram?: boolean;
+  readonly isBot?: boolean;
 }
 
 /** A game's board in its sandbox. */
-export function BoardFrame({ board, position, earlier, play, isProgram = false }: BoardFrameProps) {
+export function BoardFrame({ board, position, earlier, play, isBot = false }: BoardFrameProps) {
   const [box, framed, latest] = [
     useRef<HTMLDivElement>(null),
     useRef<FramedBoard | undefined>(undefined),
@@ -37,7 +37,7 @@ export function BoardFrame({ board, position, earlier, play, isProgram = false }
   useLayoutEffect(() => {
     const frame = Object.assign(document.createElement("iframe"), { title: t("Board") });
     framed.current = frameBoard(frame as Frame, {
-      ...{ url: `/boards/${board}`, isProgram, language: language() },
+      ...{ url: `/boards/${board}`, isBot, language: language() },
       play: async (move) => (latest.current === undefined ? "BUSY" : latest.current(move)),
       onEscape: () => (hasEscaped.value = true),
     });
@@ -48,7 +48,7 @@ export function BoardFrame({ board, position, earlier, play, isProgram = false }
     for (const each of [earlier, position]) if (each !== undefined) framed.current?.show(each);
   }, [board, JSON.stringify(position)]);
   return (
-    <div class={isProgram ? "program" : "board"} ref={box} aria-hidden={isProgram} inert={isProgram}>
+    <div class={isBot ? "bot" : "board"} ref={box} aria-hidden={isBot} inert={isBot}>
       {hasEscaped.value && (
         <p class="problem" role="alert">
           {t("This board tried to leave its frame, and was closed.")}

@@ -52,7 +52,7 @@ function Round({ game: { code, callGas, manifest }, again }: { readonly game: Ga
           board={manifest.board.cid}
           position={positions[seat]}
           play={async (move) => table.current?.play(seat, move)}
-          isProgram={seat > 0}
+          isBot={seat > 0}
         />
       ))}
     </>

@@ -30,7 +30,7 @@ import type { Front } from "../site/front";
 
 const TIMEOUT_MS = 60_000;
 /** Enough for one person at a table of six. */
-const PROGRAMS = 5;
+const BOTS = 5;
 /** Seconds for which a person waits for another one, before programs sit down. */
 const ALONE_SECONDS = 4;
 const LOOK_MS = 2_000;
@@ -48,7 +48,7 @@ const sampleOf = ({ games }: ReadyNetwork, gameId: number): GameName | undefined
   (Object.keys(PLAYERS) as GameName[]).find((name) => games[name] === gameId);
 
 /** A guest that plays the sample games through a site, by the code of its pages and boards. */
-export class Program {
+export class Bot {
   private readonly key = Wallet.createRandom();
   private readonly store = memoryKeyStore();
   readonly address = this.key.address.toLowerCase();
@@ -81,7 +81,7 @@ export class Program {
       (request) => void host.receive(request),
       (shown) => void move(shown, this.thinkMs).catch(() => undefined),
     );
-    const host: BoardHost = new BoardHost(board, (given) => table.play(given), { isProgram: true, language: "en" });
+    const host: BoardHost = new BoardHost(board, (given) => table.play(given), { isBot: true, language: "en" });
     const onView = ({ position }: TableView): void => position && host.show(position);
     const table: Table = new Table({
       api: player.api,
@@ -102,40 +102,40 @@ export class Program {
  */
 export async function playBotMatch(origin: string): Promise<readonly string[]> {
   const server = serverAt(origin);
-  const [stake, programs] = [BigInt((await networkOf(server)).stake), [new Program(server, 0), new Program(server, 0)]];
+  const [stake, bots] = [BigInt((await networkOf(server)).stake), [new Bot(server, 0), new Bot(server, 0)]];
   const ticket = {
     ...(tablesOffered(await ask(server, "/games/tic-tac-toe"), 2, { max: stake, fast: 0n }).at(-1) as MatchmakingTicket),
-    room: programs[0]?.address,
+    room: bots[0]?.address,
   };
   const nativeBalances = async (): Promise<bigint[]> => {
     const found = [];
-    for (const program of programs) found.push((await (await program.enter(0n)).account.balance(0))?.amount ?? 0n);
+    for (const bot of bots) found.push((await (await bot.enter(0n)).account.balance(0))?.amount ?? 0n);
     return found;
   };
   const before = await nativeBalances();
-  const views = await Promise.all(programs.map((program) => program.play(ticket, AbortSignal.timeout(TIMEOUT_MS))));
+  const views = await Promise.all(bots.map((bot) => bot.play(ticket, AbortSignal.timeout(TIMEOUT_MS))));
   const due = views.map(
     (view) => view?.isPaid && (2n * stake * BigInt(view.position?.shares?.[view.seat ?? 0] ?? 0)) / 10_000n - stake,
   );
   const gained = (await nativeBalances()).map((amount, at) => amount - (before[at] as bigint));
   if (`${gained}` !== `${due}`) throw new Error(`the game paid ${gained}, and not ${due}`);
-  return programs.map(({ address }) => address);
+  return bots.map(({ address }) => address);
 }
 
 /** Gives opponents to people who wait alone at a sample game, and takes their rematches, until `signal`. */
-export async function playAsPrograms(webApp: Pick<Front, "url" | "markProgram">, signal: AbortSignal): Promise<void> {
+export async function runBots(webApp: Pick<Front, "url" | "markBot">, signal: AbortSignal): Promise<void> {
   const server = serverAt(webApp.url);
-  const [network, idle] = [await networkOf(server), Array.from({ length: PROGRAMS }, () => new Program(server))];
-  for (const { address } of idle) webApp.markProgram(address);
+  const [network, idle] = [await networkOf(server), Array.from({ length: BOTS }, () => new Bot(server))];
+  for (const { address } of idle) webApp.markBot(address);
   /** Terms for which programs are on their way, and until when. */
   const taken = new Map<string, number>();
-  const keepPlaying = async (program: Program, first: MatchmakingTicket): Promise<void> => {
+  const keepPlaying = async (bot: Bot, first: MatchmakingTicket): Promise<void> => {
     for (let ticket = first; ;) {
-      const { session } = (await program.play(ticket, signal).catch(() => undefined)) ?? {};
-      if (session === undefined) return void idle.push(program);
+      const { session } = (await bot.play(ticket, signal).catch(() => undefined)) ?? {};
+      if (session === undefined) return void idle.push(bot);
       const owners = session.players.map(({ owner }) => owner);
       // Programs do not go on among themselves.
-      if (owners.every((owner) => all.includes(owner))) return void idle.push(program);
+      if (owners.every((owner) => all.includes(owner))) return void idle.push(bot);
       ticket = rematchOf(first, tableName(session), owners);
     }
   };
@@ -146,7 +146,7 @@ export async function playAsPrograms(webApp: Pick<Front, "url" | "markProgram">,
       const isDue = row.seconds >= ALONE_SECONDS && (taken.get(key) ?? 0) < performance.now();
       if (!isDue || missing < 1 || missing > idle.length || sampleOf(network, row.gameId) === undefined) continue;
       taken.set(key, performance.now() + ALONE_SECONDS * LOOK_MS);
-      for (const program of idle.splice(0, missing)) void keepPlaying(program, termsOf(row));
+      for (const bot of idle.splice(0, missing)) void keepPlaying(bot, termsOf(row));
     }
   }
 }
