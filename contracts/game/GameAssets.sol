@@ -28,7 +28,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     /// transferred or burned.
     struct Outfit {
         address holder;
-        uint16 pieces;
+        uint16 equipped;
     }
 
     /// @inheritdoc IGameAssets
@@ -51,7 +51,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     /// @inheritdoc IGameAssets
     mapping(address holder => mapping(uint256 id => uint256)) public wornOf;
     /// @inheritdoc IGameAssets
-    mapping(uint256 character => mapping(uint8 slot => uint256 piece)) public equippedIn;
+    mapping(uint256 character => mapping(uint8 slot => uint256 equipmentId)) public equippedIn;
     mapping(uint256 itemId => Item) private _items;
     mapping(uint256 id => mapping(bytes32 key => bytes32)) private _attributes;
     mapping(uint256 character => Outfit) private _outfits;
@@ -220,25 +220,25 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     }
 
     /// @inheritdoc IGameAssets
-    function equip(address holder, uint256 character, uint8 slot, uint256 piece) external {
+    function equip(address holder, uint256 character, uint8 slot, uint256 equipmentId) external {
         // Check
         uint256 gameId = character.gameOf();
         _requireAuthorized(gameId, msg.sender);
         if (!consents[holder][gameId]) revert ConsentMissing(holder, gameId);
-        _requireOfGame(piece, gameId);
+        _requireOfGame(equipmentId, gameId);
         if (!character.isKind(Kind.Character)) revert NotACharacter(character);
-        if (!piece.isKind(Kind.Equipment)) revert NotEquipment(piece);
+        if (!equipmentId.isKind(Kind.Equipment)) revert NotEquipment(equipmentId);
         if (balanceOf(holder, character) == 0) revert NothingToEquip(holder, character);
-        uint256 worn = wornOf[holder][piece];
-        if (balanceOf(holder, piece) <= worn) revert NothingToEquip(holder, piece);
+        uint256 worn = wornOf[holder][equipmentId];
+        if (balanceOf(holder, equipmentId) <= worn) revert NothingToEquip(holder, equipmentId);
         uint256 present = equippedIn[character][slot];
         if (present != 0) revert SlotTaken(character, slot, present);
 
         // Effect
-        equippedIn[character][slot] = piece;
-        wornOf[holder][piece] = worn + 1;
-        _outfits[character] = Outfit(holder, _outfits[character].pieces + 1);
-        emit Equipped(character, slot, piece, holder);
+        equippedIn[character][slot] = equipmentId;
+        wornOf[holder][equipmentId] = worn + 1;
+        _outfits[character] = Outfit(holder, _outfits[character].equipped + 1);
+        emit Equipped(character, slot, equipmentId, holder);
         emit MetadataUpdate(character);
     }
 
@@ -247,14 +247,14 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
         // Check
         Outfit memory outfit = _outfits[character];
         if (msg.sender != outfit.holder) _requireAuthorized(character.gameOf(), msg.sender);
-        uint256 piece = equippedIn[character][slot];
-        if (piece == 0) revert SlotEmpty(character, slot);
+        uint256 equipmentId = equippedIn[character][slot];
+        if (equipmentId == 0) revert SlotEmpty(character, slot);
 
         // Effect
         delete equippedIn[character][slot];
-        --wornOf[outfit.holder][piece];
-        _outfits[character].pieces = outfit.pieces - 1;
-        emit Unequipped(character, slot, piece, msg.sender);
+        --wornOf[outfit.holder][equipmentId];
+        _outfits[character].equipped = outfit.equipped - 1;
+        emit Unequipped(character, slot, equipmentId, msg.sender);
         emit MetadataUpdate(character);
     }
 
@@ -309,13 +309,13 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
 
     /// @inheritdoc IGameAssets
     function transferableOf(address holder, uint256 id) external view returns (uint256) {
-        if (id.isBound() || _outfits[id].pieces != 0) return 0;
+        if (id.isBound() || _outfits[id].equipped != 0) return 0;
         return balanceOf(holder, id) - wornOf[holder][id];
     }
 
     /// @inheritdoc IGameAssets
     function equippedCount(uint256 character) external view returns (uint256) {
-        return _outfits[character].pieces;
+        return _outfits[character].equipped;
     }
 
     /// @inheritdoc IGameAssets
@@ -365,8 +365,8 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
                 (uint256 held, uint256 worn) = (balanceOf(from, id), wornOf[from][id]);
                 if (held < worn) revert AssetWorn(id, held, worn);
             } else if (id.isKind(Kind.Character)) {
-                uint256 pieces = _outfits[id].pieces;
-                if (pieces != 0) revert CharacterDressed(id, pieces);
+                uint256 equipped = _outfits[id].equipped;
+                if (equipped != 0) revert CharacterDressed(id, equipped);
             }
         }
     }

@@ -104,10 +104,10 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     event VoucherVoided(uint256 indexed gameId, uint256 indexed nonce);
     /// @notice Emitted when a holder gives or withdraws consent for a game to equip and consume the holder's tokens.
     event ConsentSet(address indexed holder, uint256 indexed gameId, bool given);
-    /// @notice Emitted when the equipment token `piece` is placed in one of a character's slots.
-    event Equipped(uint256 indexed character, uint256 indexed slot, uint256 indexed piece, address holder);
-    /// @notice Emitted when the equipment token `piece` is removed from one of a character's slots.
-    event Unequipped(uint256 indexed character, uint256 indexed slot, uint256 indexed piece, address by);
+    /// @notice Emitted when the equipment token `equipmentId` is placed in one of a character's slots.
+    event Equipped(uint256 indexed character, uint256 indexed slot, uint256 indexed equipmentId, address holder);
+    /// @notice Emitted when the equipment token `equipmentId` is removed from one of a character's slots.
+    event Unequipped(uint256 indexed character, uint256 indexed slot, uint256 indexed equipmentId, address by);
     /// @notice Emitted when a game burns a holder's tokens with `consume`.
     event Consumed(uint256 indexed gameId, address indexed holder, uint256[] ids, uint256[] amounts);
 
@@ -159,7 +159,7 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     /// Unequip them first.
     error AssetWorn(uint256 id, uint256 held, uint256 worn);
     /// @notice The character cannot be transferred or burned while it wears equipment. Unequip every slot first.
-    error CharacterDressed(uint256 id, uint256 pieces);
+    error CharacterDressed(uint256 id, uint256 equipped);
     /// @notice The ID is not that of a character.
     error NotACharacter(uint256 id);
     /// @notice The ID is not that of equipment.
@@ -167,7 +167,7 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     /// @notice The holder does not own the character, or has no unequipped unit of the equipment.
     error NothingToEquip(address holder, uint256 id);
     /// @notice The character's slot already holds equipment. Unequip it first.
-    error SlotTaken(uint256 character, uint256 slot, uint256 piece);
+    error SlotTaken(uint256 character, uint256 slot, uint256 equipmentId);
     /// @notice The character's slot holds no equipment.
     error SlotEmpty(uint256 character, uint256 slot);
 
@@ -247,8 +247,8 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     /// @dev Reverts with `ConsentMissing` without the holder's consent, with `NothingToEquip` if the holder lacks
     /// either token, and with `SlotTaken` if the slot is occupied. Unsuitable IDs revert with `NotACharacter`,
     /// `NotEquipment` or `AssetGameMismatch`.
-    /// @param piece The token ID of the equipment.
-    function equip(address holder, uint256 character, uint8 slot, uint256 piece) external;
+    /// @param equipmentId The token ID of the equipment.
+    function equip(address holder, uint256 character, uint8 slot, uint256 equipmentId) external;
 
     /// @notice Removes the equipment from a character's slot. The character's holder, the game's developer and its
     /// operators can call this at any time.
@@ -293,7 +293,7 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     function wornOf(address holder, uint256 id) external view returns (uint256);
 
     /// @notice Returns the token ID of the equipment in a character's slot, or zero if the slot is empty.
-    function equippedIn(uint256 character, uint8 slot) external view returns (uint256 piece);
+    function equippedIn(uint256 character, uint8 slot) external view returns (uint256 equipmentId);
 
     /// @notice Returns how many of a character's slots hold equipment.
     function equippedCount(uint256 character) external view returns (uint256);

@@ -35,9 +35,9 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
     uint24 private constant WINDOW_SECONDS = 1 days;
     /// @dev Scale factor of the rate limits, which store token amounts multiplied by this value. It equals the window
     /// length, so each second refills a whole number and frequent transfers lose nothing to rounding.
-    uint96 private constant PIECE = WINDOW_SECONDS;
+    uint96 private constant ITEM_UNIT = WINDOW_SECONDS;
     /// @dev The initial capacities, already scaled: 20 units of a unique item and 1,000 of a stackable item. They use
-    /// `1 days` because a product with `PIECE` would be computed at run time on every send.
+    /// `1 days` because a product with `ITEM_UNIT` would be computed at run time on every send.
     uint96 private constant FIRST_UNIQUE_CAPACITY = 20 * 1 days;
     uint96 private constant FIRST_STACKABLE_CAPACITY = 1_000 * 1 days;
 
@@ -113,10 +113,10 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
         // Check
         _requireLinked(chainId);
         (InboundLimit.Limit storage limit, InboundLimit.Limit memory present) = _limit(chainId, id);
-        if (capacity * PIECE <= present.capacity) revert ItemLimitNotHigher(capacity, present.capacity / PIECE);
+        if (capacity * ITEM_UNIT <= present.capacity) revert ItemLimitNotHigher(capacity, present.capacity / ITEM_UNIT);
 
         // Effect
-        limit.set(present, capacity * PIECE, WINDOW_SECONDS);
+        limit.set(present, capacity * ITEM_UNIT, WINDOW_SECONDS);
         emit ItemLimitRaised(chainId, id.itemOf(), capacity);
     }
 
@@ -128,7 +128,7 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
     /// @inheritdoc IItemBridge
     function inboundLimit(uint64 chainId, uint256 id) external view returns (uint256 capacity, uint256 available) {
         (, InboundLimit.Limit memory present) = _limit(chainId, id);
-        return (present.capacity / PIECE, InboundLimit.available(present) / PIECE);
+        return (present.capacity / ITEM_UNIT, InboundLimit.available(present) / ITEM_UNIT);
     }
 
     /// @inheritdoc IItemBridge
@@ -206,9 +206,9 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
 
     function _useRoom(uint64 chainId, uint256 id, uint64 amount) private {
         (InboundLimit.Limit storage limit, InboundLimit.Limit memory present) = _limit(chainId, id);
-        uint256 available = InboundLimit.available(present) / PIECE;
+        uint256 available = InboundLimit.available(present) / ITEM_UNIT;
         if (amount > available) revert ItemLimitExceeded(id, amount, available);
-        limit.fill(present, amount * PIECE);
+        limit.fill(present, amount * ITEM_UNIT);
     }
 
     /// @dev Validates an outgoing amount and refills the inbound limit by up to that amount. Without the refill, an
@@ -216,11 +216,11 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
     /// @return room The number of units refilled, rounded up.
     function _makeRoom(uint64 chainId, uint256 id, uint64 amount) private returns (uint64 room) {
         (InboundLimit.Limit storage limit, InboundLimit.Limit memory present) = _limit(chainId, id);
-        uint256 capacity = present.capacity / PIECE;
+        uint256 capacity = present.capacity / ITEM_UNIT;
         if (amount == 0 || amount > capacity) revert ItemAmountOutOfRange(amount, capacity);
         if (present.level == 0) return 0;
-        uint96 refill = uint96(Math.min(present.level, amount * PIECE));
-        room = uint64(Math.ceilDiv(refill, PIECE));
+        uint96 refill = uint96(Math.min(present.level, amount * ITEM_UNIT));
+        room = uint64(Math.ceilDiv(refill, ITEM_UNIT));
         present.level -= refill;
         limit.fill(present, 0);
     }

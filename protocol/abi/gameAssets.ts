@@ -9,7 +9,7 @@ export const GAME_ASSETS = new ContractAbi<GameAssetsAbi>([
   "error AssetWorn(uint256 id, uint256 held, uint256 worn)",
   "error AttributeKeyMalformed(bytes32 key)",
   "error AttributeValueMalformed(bytes32 key, bytes32 value)",
-  "error CharacterDressed(uint256 id, uint256 pieces)",
+  "error CharacterDressed(uint256 id, uint256 equipped)",
   "error CharacterNotUnique()",
   "error ConsentExpired(uint256 timestamp, uint256 expiry)",
   "error ConsentMissing(address holder, uint256 gameId)",
@@ -34,7 +34,7 @@ export const GAME_ASSETS = new ContractAbi<GameAssetsAbi>([
   "error RoyaltyReceiverMissing(uint256 bps)",
   "error RoyaltyTooHigh(uint256 bps, uint256 max)",
   "error SlotEmpty(uint256 character, uint256 slot)",
-  "error SlotTaken(uint256 character, uint256 slot, uint256 piece)",
+  "error SlotTaken(uint256 character, uint256 slot, uint256 equipmentId)",
   "error StringTooLong(string str)",
   "error UnknownAsset(uint256 id)",
   "error VoucherExpired(uint256 timestamp, uint256 expiry)",
@@ -47,7 +47,7 @@ export const GAME_ASSETS = new ContractAbi<GameAssetsAbi>([
   "event ConsentSet(address indexed holder, uint256 indexed gameId, bool given)",
   "event Consumed(uint256 indexed gameId, address indexed holder, uint256[] ids, uint256[] amounts)",
   "event EIP712DomainChanged()",
-  "event Equipped(uint256 indexed character, uint256 indexed slot, uint256 indexed piece, address holder)",
+  "event Equipped(uint256 indexed character, uint256 indexed slot, uint256 indexed equipmentId, address holder)",
   "event ItemDefined(uint256 indexed gameId, uint256 indexed itemId, uint8 kind, bool unique, bool bound, uint128 cap, string uri)",
   "event Locked(uint256 tokenId)",
   "event MetadataUpdate(uint256 tokenId)",
@@ -55,7 +55,7 @@ export const GAME_ASSETS = new ContractAbi<GameAssetsAbi>([
   "event TransferBatch(address indexed operator, address indexed from, address indexed to, uint256[] ids, uint256[] values)",
   "event TransferSingle(address indexed operator, address indexed from, address indexed to, uint256 id, uint256 value)",
   "event URI(string value, uint256 indexed id)",
-  "event Unequipped(uint256 indexed character, uint256 indexed slot, uint256 indexed piece, address by)",
+  "event Unequipped(uint256 indexed character, uint256 indexed slot, uint256 indexed equipmentId, address by)",
   "event VoucherRedeemed(uint256 indexed gameId, uint256 indexed nonce, address signer)",
   "event VoucherVoided(uint256 indexed gameId, uint256 indexed nonce)",
   "function MAX_ROYALTY_BPS() view returns (uint16)",
@@ -70,8 +70,8 @@ export const GAME_ASSETS = new ContractAbi<GameAssetsAbi>([
   "function consume(uint256 gameId, address holder, uint256[] ids, uint256[] amounts)",
   "function defineItem(uint256 gameId, (uint8 kind, bool unique, bool bound, uint128 cap, address royaltyReceiver, uint16 royaltyBps, string uri) params) returns (uint256 itemId)",
   "function eip712Domain() view returns (bytes1 fields, string name, string version, uint256 chainId, address verifyingContract, bytes32 salt, uint256[] extensions)",
-  "function equip(address holder, uint256 character, uint8 slot, uint256 piece)",
-  "function equippedIn(uint256 character, uint8 slot) view returns (uint256 piece)",
+  "function equip(address holder, uint256 character, uint8 slot, uint256 equipmentId)",
+  "function equippedIn(uint256 character, uint8 slot) view returns (uint256 equipmentId)",
   "function isApprovedForAll(address account, address operator) view returns (bool)",
   "function isVoucherUsed(uint256 gameId, uint256 nonce) view returns (bool)",
   "function itemCount(uint256 gameId) view returns (uint256)",
@@ -116,8 +116,8 @@ export interface GameAssetsAbi {
     consume: { args: readonly [gameId: Integer, holder: string, ids: readonly Integer[], amounts: readonly Integer[]]; outputs: readonly [] };
     defineItem: { args: readonly [gameId: Integer, params: { kind: Integer; unique: boolean; bound: boolean; cap: Integer; royaltyReceiver: string; royaltyBps: Integer; uri: string }]; outputs: readonly [itemId: Integer] };
     eip712Domain: { args: readonly []; outputs: readonly [fields: Bytes, name: string, version: string, chainId: Integer, verifyingContract: string, salt: Bytes, extensions: readonly Integer[]]; named: { fields: Bytes; name: string; version: string; chainId: Integer; verifyingContract: string; salt: Bytes; extensions: readonly Integer[] } };
-    equip: { args: readonly [holder: string, character: Integer, slot: Integer, piece: Integer]; outputs: readonly [] };
-    equippedIn: { args: readonly [character: Integer, slot: Integer]; outputs: readonly [piece: Integer] };
+    equip: { args: readonly [holder: string, character: Integer, slot: Integer, equipmentId: Integer]; outputs: readonly [] };
+    equippedIn: { args: readonly [character: Integer, slot: Integer]; outputs: readonly [equipmentId: Integer] };
     isApprovedForAll: { args: readonly [account: string, operator: string]; outputs: readonly [boolean] };
     isVoucherUsed: { args: readonly [gameId: Integer, nonce: Integer]; outputs: readonly [boolean] };
     itemCount: { args: readonly [gameId: Integer]; outputs: readonly [Integer] };
@@ -154,7 +154,7 @@ export interface GameAssetsAbi {
     ConsentSet: { holder: string; gameId: Integer; given: boolean };
     Consumed: { gameId: Integer; holder: string; ids: readonly Integer[]; amounts: readonly Integer[] };
     EIP712DomainChanged: Record<never, never>;
-    Equipped: { character: Integer; slot: Integer; piece: Integer; holder: string };
+    Equipped: { character: Integer; slot: Integer; equipmentId: Integer; holder: string };
     ItemDefined: { gameId: Integer; itemId: Integer; kind: Integer; unique: boolean; bound: boolean; cap: Integer; uri: string };
     Locked: { tokenId: Integer };
     MetadataUpdate: { tokenId: Integer };
@@ -162,7 +162,7 @@ export interface GameAssetsAbi {
     TransferBatch: { operator: string; from: string; to: string; ids: readonly Integer[]; values: readonly Integer[] };
     TransferSingle: { operator: string; from: string; to: string; id: Integer; value: Integer };
     URI: { value: string; id: Integer };
-    Unequipped: { character: Integer; slot: Integer; piece: Integer; by: string };
+    Unequipped: { character: Integer; slot: Integer; equipmentId: Integer; by: string };
     VoucherRedeemed: { gameId: Integer; nonce: Integer; signer: string };
     VoucherVoided: { gameId: Integer; nonce: Integer };
   };
@@ -173,7 +173,7 @@ export interface GameAssetsAbi {
     AssetWorn: readonly [id: Integer, held: Integer, worn: Integer];
     AttributeKeyMalformed: readonly [key: Bytes];
     AttributeValueMalformed: readonly [key: Bytes, value: Bytes];
-    CharacterDressed: readonly [id: Integer, pieces: Integer];
+    CharacterDressed: readonly [id: Integer, equipped: Integer];
     CharacterNotUnique: readonly [];
     ConsentExpired: readonly [timestamp: Integer, expiry: Integer];
     ConsentMissing: readonly [holder: string, gameId: Integer];
@@ -198,7 +198,7 @@ export interface GameAssetsAbi {
     RoyaltyReceiverMissing: readonly [bps: Integer];
     RoyaltyTooHigh: readonly [bps: Integer, max: Integer];
     SlotEmpty: readonly [character: Integer, slot: Integer];
-    SlotTaken: readonly [character: Integer, slot: Integer, piece: Integer];
+    SlotTaken: readonly [character: Integer, slot: Integer, equipmentId: Integer];
     StringTooLong: readonly [str: string];
     UnknownAsset: readonly [id: Integer];
     VoucherExpired: readonly [timestamp: Integer, expiry: Integer];

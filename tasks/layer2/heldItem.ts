@@ -16,12 +16,12 @@ export async function* itemsIn(read: (after: number) => Promise<LeafPage>): Asyn
   }
 }
 
-/** A leaf of the account with at least `pieces` of the item that `--item` names; for 0 pieces, one that is offered. */
-export async function heldItem(account: L2Account, text: string, pieces: bigint): Promise<Item> {
+/** A leaf of the account with at least `amount` of the item that `--item` names; for 0 pieces, one that is offered. */
+export async function heldItem(account: L2Account, text: string, amount: bigint): Promise<Item> {
   const wanted = parseWhole("item", text);
   for await (const item of itemsIn((after) => account.items(after))) {
-    if (item.id === wanted && (pieces === 0n ? item.offer !== undefined : item.amount >= pieces)) return item;
+    if (item.id === wanted && (amount === 0n ? item.offer !== undefined : item.amount >= amount)) return item;
   }
-  const lack = pieces === 0n ? "does not offer it" : `has no leaf with ${pieces} of it`;
+  const lack = amount === 0n ? "does not offer it" : `has no leaf with ${amount} of it`;
   throw new TaskError(`--item ${text}: account ${account.index} ${lack} on layer 2`);
 }

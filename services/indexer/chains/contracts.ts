@@ -109,7 +109,7 @@ const NAMING: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     ids: "item",
     itemId: "item",
     character: "item",
-    piece: "item",
+    equipmentId: "item",
   } satisfies Naming<GameAssetsAbi>,
   GameEngine: { sessionId: "session" } satisfies Naming<GameEngineAbi>,
   GameRegistry: { gameId: "game" } satisfies Naming<GameRegistryAbi>,

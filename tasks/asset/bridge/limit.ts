@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import { parseChainId, parseWhole } from "../../parseValues";
 import { actForRole, withRoleParams, type RoleArgs } from "../../role/act";
 import { openSession } from "../../session";
-import { openBridge, parsePieces } from "./openBridge";
+import { openBridge, parseItemAmount } from "./openBridge";
 
 interface LimitArgs extends RoleArgs {
   readonly chain: string;
@@ -21,6 +21,6 @@ withRoleParams(task("asset:limit", "Shows or raises how many pieces of an item m
     const { capacity, available } = await end.inboundLimit(chainId, id);
     session.say(`${capacity} pieces a day may arrive from chain ${chainId}, and ${available} now`);
     if (args.limit === undefined) return { capacity, available };
-    const data = end.interface.encodeFunctionData("raiseLimit", [chainId, id, parsePieces("limit", args.limit)]);
+    const data = end.interface.encodeFunctionData("raiseLimit", [chainId, id, parseItemAmount("limit", args.limit)]);
     return actForRole({ session, args, deploymentFile }, `Raise that limit to ${args.limit}`, { to: address, data });
   });

@@ -36,10 +36,10 @@ export function onTarget<Result>(
   return onOtherChain(session, { key: "target", named, chainId }, action);
 }
 
-export function parsePieces(key: string, value: string): bigint {
-  const pieces = parseWhole(key, value);
-  if (pieces >> 64n !== 0n) throw new TaskError(`--${key} ${value}: the bridge counts fewer than 2^64 pieces`);
-  return pieces;
+export function parseItemAmount(key: string, value: string): bigint {
+  const amount = parseWhole(key, value);
+  if (amount >> 64n !== 0n) throw new TaskError(`--${key} ${value}: the bridge counts fewer than 2^64 pieces`);
+  return amount;
 }
 
 /** Returns the transfers that a transaction has sent by this end. */

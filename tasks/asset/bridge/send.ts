@@ -9,7 +9,7 @@ import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { requireApprovalAlone } from "../../transactions/allowance";
 import { parseDeadline, requireArrived } from "../../transactions/delivery";
 import { submit } from "../../transactions/submit";
-import { TARGET_HELP, onTarget, openBridge, parsePieces, sentIn } from "./openBridge";
+import { TARGET_HELP, onTarget, openBridge, parseItemAmount, sentIn } from "./openBridge";
 
 interface SendArgs extends CommonArgs, Readonly<Record<"item" | "chain" | "amount" | "gas" | "wait", string>> {
   readonly to?: string;
@@ -35,7 +35,7 @@ withCommonParams(task("asset:bridge", "Moves pieces of an item from the home cha
   .setAction(async (args: SendArgs, hre): Promise<{ readonly id: string; readonly transaction: string }> => {
     const session = await openSession(hre, args);
     const [chainId, id] = [parseChainId("chain", args.chain), parseWhole("item", args.item)];
-    const [amount, gasLimit] = [parsePieces("amount", args.amount), parseWhole("gas", args.gas)];
+    const [amount, gasLimit] = [parseItemAmount("amount", args.amount), parseWhole("gas", args.gas)];
     const [wait, deadline] = [parseWhole("wait", args.wait), await parseDeadline(session, args.deadline)];
     const { address: from } = await session.signer();
     const to = args.to === undefined ? from : await session.account("to", args.to);

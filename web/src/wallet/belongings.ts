@@ -101,27 +101,27 @@ async function bridgedItemIds(site: Site, account: string): Promise<Found<string
   return { rows: [...new Set([...sent, ...held].map(({ id }) => id))], isComplete };
 }
 
-export interface HeldPieces extends Belonging {
+export interface ItemBalance extends Belonging {
   readonly id: string;
 }
 
 /** Returns an account's items on a chain. */
-export async function itemsOf(site: Site, chain: Chain, account: string): Promise<Found<HeldPieces>> {
+export async function itemsOf(site: Site, chain: Chain, account: string): Promise<Found<ItemBalance>> {
   const isHome = chain === site.home;
   const address = isHome ? site.contracts.GameAssets : chain.optional?.BridgedItems;
   if (address === undefined) return { rows: [], isComplete: true };
   const assets = new Contract(chain, address, GAME_ASSETS);
   const { rows: ids, isComplete } = await (isHome ? itemIdsOf : bridgedItemIds)(site, account);
-  const rows = await gather(ids, async (id): Promise<readonly HeldPieces[]> => {
+  const rows = await gather(ids, async (id): Promise<readonly ItemBalance[]> => {
     const amount = await assets.read("balanceOf", [account, BigInt(id)]);
     if (amount === 0n) return [];
     const free = isHome ? await assets.read("transferableOf", [account, BigInt(id)]) : amount;
     const unit = { symbol: await itemName(site, BigInt(id)), decimals: 0 };
     const send: Belonging["send"] = async (user, to, wanted) => {
       await requireReceiver(site, chain, to);
-      const pieces = wanted === "all" ? free : wanted;
-      const call = assets.call("safeTransferFrom", [account, to, BigInt(id), pieces, "0x"]);
-      return transact(user, { ...paymentOf(pieces, unit, to, chain), call });
+      const quantity = wanted === "all" ? free : wanted;
+      const call = assets.call("safeTransferFrom", [account, to, BigInt(id), quantity, "0x"]);
+      return transact(user, { ...paymentOf(quantity, unit, to, chain), call });
     };
     return [{ ...unit, id, key: `item-${chain.chainId}-${id}`, place: chain.name, amount, free, send }];
   });

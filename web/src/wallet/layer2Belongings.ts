@@ -78,11 +78,11 @@ async function itemOf(site: Site, item: LeafNamed<"Item">): Promise<Belonging> {
     const [[to]] = await Promise.all([accountsOf(user.site, owner), requireKey(user.site, owner)]);
     if (to === undefined)
       throw new UserFacingError("NO_ACCOUNT", t("The receiver has no account on layer 2. Send a coin first."));
-    const pieces = wanted === "all" ? amount : wanted;
-    await reviewTransfer(user, pieces, unit, owner);
+    const quantity = wanted === "all" ? amount : wanted;
+    await reviewTransfer(user, quantity, unit, owner);
     const client = await l2Account(user, item.account);
     return client
-      .transferItem(item, { index: to.index, owner }, pieces)
+      .transferItem(item, { index: to.index, owner }, quantity)
       .catch((error: unknown) => Promise.reject(asMaybeSent(error)));
   };
   return { key: `leaf-${index}`, place, ...unit, amount, free: amount, send };

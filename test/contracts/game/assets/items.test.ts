@@ -185,11 +185,11 @@ describe("GameAssets: items", () => {
     it("changes that of all pieces of a unique one", async () => {
       const fixture = await loadFixture(withItems);
       const { assets, operator, hero, alice } = fixture;
-      const piece = await mint(fixture, alice, hero);
+      const tokenId = await mint(fixture, alice, hero);
       await expect(assets.connect(operator).setURI(hero, "ipfs://new"))
         .to.emit(assets, "BatchMetadataUpdate")
         .withArgs(hero, hero + MAX_UINT128);
-      expect(await assets.uri(piece)).to.equal("ipfs://new");
+      expect(await assets.uri(tokenId)).to.equal("ipfs://new");
     });
 
     it("works for a retired game", async () => {
@@ -274,9 +274,9 @@ describe("GameAssets: items", () => {
     it("reverts when there is no such item or piece", async () => {
       const fixture = await loadFixture(withItems);
       const { assets, operator, hero, potion, alice } = fixture;
-      const piece = await mint(fixture, alice, hero);
+      const tokenId = await mint(fixture, alice, hero);
       await mint(fixture, alice, potion);
-      for (const unknown of [idOf("item", 99n), piece + 1n, potion + 1n]) {
+      for (const unknown of [idOf("item", 99n), tokenId + 1n, potion + 1n]) {
         await expect(assets.connect(operator).setAttributes(unknown, [{ key: POWER, value: word(1n) }]))
           .to.be.revertedWithCustomError(assets, "UnknownAsset")
           .withArgs(unknown);

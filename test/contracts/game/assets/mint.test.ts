@@ -71,8 +71,8 @@ describe("GameAssets: mint", () => {
     it("reverts when there is no such item, or it is a piece's id", async () => {
       const fixture = await loadFixture(withItems);
       const { assets, operator, alice, hero } = fixture;
-      const piece = await mint(fixture, alice, hero);
-      for (const unknown of [idOf("item", 99n), piece, idOf("item", 3n, { unique: true })]) {
+      const tokenId = await mint(fixture, alice, hero);
+      for (const unknown of [idOf("item", 99n), tokenId, idOf("item", 3n, { unique: true })]) {
         await expect(assets.connect(operator).mint(alice, unknown, 1n))
           .to.be.revertedWithCustomError(assets, "UnknownAsset")
           .withArgs(unknown);

@@ -106,14 +106,14 @@ class Run {
       const held = this.balance(holder, id);
       expectView("balanceOf", [holder, id], held);
       expectView("wornOf", [holder, id], this.worn(holder, id));
-      const free = this.isBound(id) || this.pieces(id) > 0n ? 0n : held - this.worn(holder, id);
+      const free = this.isBound(id) || this.equippedCount(id) > 0n ? 0n : held - this.worn(holder, id);
       expectView("transferableOf", [holder, id], free);
-      if (this.isCharacter(id)) expectView("equippedCount", [id], this.pieces(id));
+      if (this.isCharacter(id)) expectView("equippedCount", [id], this.equippedCount(id));
       expect(this.worn(holder, id)).to.be.at.most(held);
     }
     for (const item of this.items) expectView("supplyOf", [item.itemId], item.minted - item.burned);
     if (all) {
-      for (const [slot, piece] of this.slots) expectView("equippedIn", slot.split(" "), piece);
+      for (const [slot, equipmentId] of this.slots) expectView("equippedIn", slot.split(" "), equipmentId);
       for (const item of this.items) {
         const sum = [...this.balances]
           .filter(([place]) => itemOf(BigInt(place.split(" ")[1]!)) === item.itemId)
@@ -242,7 +242,7 @@ class Run {
     for (const { id } of moves) {
       if (!burned && this.isBound(id)) return "AssetBound";
       if (left.get(id)! < this.worn(holder, id)) return "AssetWorn";
-      if (this.pieces(id) > 0n) return "CharacterDressed";
+      if (this.equippedCount(id) > 0n) return "CharacterDressed";
     }
     return undefined;
   }
@@ -310,20 +310,20 @@ class Run {
       const fitting = own.filter((id) => readAssetId(id)!.kind === kind);
       return fitting.length === 0 || this.chance(12) ? this.one(this.anyIds()) : this.one(fitting);
     };
-    const [character, piece, slot] = [pick("character"), pick("equipment"), BigInt(this.below(SLOTS))];
+    const [character, equipmentId, slot] = [pick("character"), pick("equipment"), BigInt(this.below(SLOTS))];
     const verdict = (): string | undefined => {
       if (!this.consents.has(holder)) return "ConsentMissing";
       if (!this.isCharacter(character)) return "NotACharacter";
-      if (readAssetId(piece)!.kind !== "equipment") return "NotEquipment";
+      if (readAssetId(equipmentId)!.kind !== "equipment") return "NotEquipment";
       if (this.balance(holder, character) === 0n) return "NothingToEquip";
-      if (this.balance(holder, piece) <= this.worn(holder, piece)) return "NothingToEquip";
+      if (this.balance(holder, equipmentId) <= this.worn(holder, equipmentId)) return "NothingToEquip";
       return this.slots.get(`${character} ${slot}`) === undefined ? undefined : "SlotTaken";
     };
-    const args = [holder, character, slot, piece];
+    const args = [holder, character, slot, equipmentId];
     await this.operate("equip", as, "equip", args, rejected ?? verdict(), () => {
-      this.slots.set(`${character} ${slot}`, piece);
+      this.slots.set(`${character} ${slot}`, equipmentId);
       this.wearers.set(character, holder);
-      this.touched.add(`${holder} ${piece}`).add(`${holder} ${character}`);
+      this.touched.add(`${holder} ${equipmentId}`).add(`${holder} ${character}`);
     });
   }
 
@@ -335,12 +335,12 @@ class Run {
     const character = BigInt(text);
     const by = this.chance(2) ? this.one(this.players) : this.fixture.operator;
     const allowed = by === this.fixture.operator || this.wearers.get(character) === by.address;
-    const piece = this.slots.get(`${character} ${slot}`);
-    const expected = allowed ? (piece === undefined ? "SlotEmpty" : undefined) : "NotAuthorizedForGame";
+    const equipmentId = this.slots.get(`${character} ${slot}`);
+    const expected = allowed ? (equipmentId === undefined ? "SlotEmpty" : undefined) : "NotAuthorizedForGame";
     await this.operate("unequip", by, "unequip", [character, slot], expected, () => {
       this.slots.delete(`${character} ${slot}`);
       const holder = this.wearers.get(character)!;
-      this.touched.add(`${holder} ${piece!}`).add(`${holder} ${character}`);
+      this.touched.add(`${holder} ${equipmentId!}`).add(`${holder} ${character}`);
     });
   }
 
@@ -387,12 +387,12 @@ class Run {
   /** Number of slots of the holder's characters that contain `id`. */
   private worn(holder: string, id: bigint): bigint {
     const mine = [...this.slots].filter(
-      ([slot, piece]) => piece === id && this.wearers.get(BigInt(slot.split(" ")[0]!)) === holder,
+      ([slot, equipmentId]) => equipmentId === id && this.wearers.get(BigInt(slot.split(" ")[0]!)) === holder,
     );
     return BigInt(mine.length);
   }
 
-  private pieces(character: bigint): bigint {
+  private equippedCount(character: bigint): bigint {
     return BigInt([...this.slots.keys()].filter((slot) => slot.startsWith(`${character} `)).length);
   }
 

@@ -20,7 +20,7 @@ interface Bucket {
   at: bigint;
 }
 
-interface Piece {
+interface Item {
   readonly id: bigint;
   readonly balances: Readonly<Record<Side, bigint[]>>;
   readonly buckets: Readonly<Record<Side, Bucket>>;
@@ -30,7 +30,7 @@ interface Piece {
 interface Transfer {
   readonly sendId: string;
   readonly side: Side;
-  readonly piece: Piece;
+  readonly item: Item;
   readonly from: number;
   readonly to: number;
   readonly amount: bigint;
@@ -48,7 +48,7 @@ const bucketsOf = (capacity: bigint) => ({
 /** Both ends with their model: each operation is applied to both, and must have the same result. */
 class Run {
   readonly seen = new Set<string>();
-  readonly pieces: readonly Piece[];
+  readonly items: readonly Item[];
   private readonly open = new Set<Transfer>();
   private readonly random = new Random(1_155);
   private readonly ends;
@@ -59,16 +59,16 @@ class Run {
     private now: bigint,
   ) {
     const { potion, hero, alice, bob } = fixture;
-    const piece = (id: bigint, held: bigint, buckets: Piece["buckets"]) => ({
+    const item = (id: bigint, held: bigint, buckets: Item["buckets"]) => ({
       id,
       buckets,
       balances: { home: [held, 0n], remote: [0n, 0n] },
     });
     const heroes = bucketsOf(20n);
-    this.pieces = [
-      piece(potion, POTIONS, bucketsOf(1_000n)),
-      piece(hero + 1n, 1n, heroes),
-      piece(hero + 2n, 1n, heroes),
+    this.items = [
+      item(potion, POTIONS, bucketsOf(1_000n)),
+      item(hero + 1n, 1n, heroes),
+      item(hero + 2n, 1n, heroes),
     ];
     this.holders = [alice, bob];
     this.ends = {
@@ -82,21 +82,21 @@ class Run {
     this.now += BigInt(1 + random.below(3_000));
     await time.setNextBlockTimestamp(this.now);
     const transfer = random.below(6) < this.open.size ? random.pick([...this.open]) : undefined;
-    const piece = transfer?.piece ?? this.pieces[random.pick([0, 0, 0, 1, 2])]!;
+    const item = transfer?.item ?? this.items[random.pick([0, 0, 0, 1, 2])]!;
     const side = random.pick(["home", "remote"] as const);
     if (transfer) await (transfer.hasFailed ? this.reclaim(transfer) : this.deliver(transfer));
-    else await (random.below(30) === 0 ? this.raise(piece, side) : this.send(piece, side));
-    await this.compare(piece, side);
+    else await (random.below(30) === 0 ? this.raise(item, side) : this.send(item, side));
+    await this.compare(item, side);
   }
 
-  async compare(piece: Piece, side: Side): Promise<void> {
-    const [{ lockbox, bridged }, { id, balances }] = [this.fixture, piece];
+  async compare(item: Item, side: Side): Promise<void> {
+    const [{ lockbox, bridged }, { id, balances }] = [this.fixture, item];
     const { end, token, chainId } = this.ends[side];
-    const owed = sum(balances.remote) + sum([...this.open].map((each) => (each.piece === piece ? each.amount : 0n)));
+    const owed = sum(balances.remote) + sum([...this.open].map((each) => (each.item === item ? each.amount : 0n)));
     expect(await lockbox.locked(REMOTE, id)).to.equal(owed);
     expect(await bridged["totalSupply(uint256)"](id)).to.equal(sum(balances.remote));
     expect(await token.balanceOfBatch(this.holders, [id, id])).to.deep.equal(balances[side]);
-    expect((await end.inboundLimit(chainId, id)).available).to.equal(this.available(piece.buckets[side]));
+    expect((await end.inboundLimit(chainId, id)).available).to.equal(this.available(item.buckets[side]));
   }
 
   private level({ capacity, level, at }: Bucket): bigint {
@@ -112,13 +112,13 @@ class Run {
     Object.assign(bucket, { level: level < 0n ? 0n : level, at: this.now });
   }
 
-  private async send(piece: Piece, side: Side): Promise<void> {
-    const [{ end, chainId }, bucket] = [this.ends[side], piece.buckets[side]];
+  private async send(item: Item, side: Side): Promise<void> {
+    const [{ end, chainId }, bucket] = [this.ends[side], item.buckets[side]];
     const [from, to] = [this.random.below(2), this.random.pick([0, 0, 1, 1, REJECTING_RECEIVER])];
-    const held = piece.balances[side][from]!;
+    const held = item.balances[side][from]!;
     const amount = min(held || 1n, BigInt(1 + this.random.below(1_200)));
     const receiver = this.holders[to] ?? this.fixture.manager;
-    const sent = end.connect(this.holders[from]).send(chainId, receiver, piece.id, amount, 0, 0, { gasLimit: 1e6 });
+    const sent = end.connect(this.holders[from]).send(chainId, receiver, item.id, amount, 0, 0, { gasLimit: 1e6 });
     if (amount > min(held, bucket.capacity)) {
       await expect(sent).to.be.revertedWithCustomError(
         this.fixture.bridged,
@@ -128,13 +128,13 @@ class Run {
     }
     const room = min(bucket.capacity - this.available(bucket), amount);
     if (room > 0n) this.fill(bucket, -room);
-    piece.balances[side][from] = held - amount;
-    this.open.add({ sendId: await itemSendId(end, sent), side, piece, from, to, amount, room, hasFailed: false });
+    item.balances[side][from] = held - amount;
+    this.open.add({ sendId: await itemSendId(end, sent), side, item, from, to, amount, room, hasFailed: false });
   }
 
   private async deliver(transfer: Transfer): Promise<void> {
-    const { sendId, side, piece, to, amount } = transfer;
-    const [{ gateway }, bucket] = [this.ends[side], piece.buckets[OTHER[side]]];
+    const { sendId, side, item, to, amount } = transfer;
+    const [{ gateway }, bucket] = [this.ends[side], item.buckets[OTHER[side]]];
     await gateway.deliver(sendId, this.ends[OTHER[side]].gateway);
     const outcome = to === REJECTING_RECEIVER ? "refused" : amount > this.available(bucket) ? "limited" : "arrived";
     this.seen.add(`${side} ${outcome}`);
@@ -142,26 +142,26 @@ class Run {
     expect(await gateway.statusOf(sendId)).to.equal(transfer.hasFailed ? STATUS.failedFinal : STATUS.succeeded);
     if (transfer.hasFailed) return;
     this.fill(bucket, amount);
-    piece.balances[OTHER[side]][to]! += amount;
+    item.balances[OTHER[side]][to]! += amount;
     this.open.delete(transfer);
   }
 
   private async reclaim(transfer: Transfer): Promise<void> {
-    const { sendId, side, piece, from, amount, room } = transfer;
+    const { sendId, side, item, from, amount, room } = transfer;
     const [{ end, chainId }, holder] = [this.ends[side], this.holders[from]!];
-    const sent = end.reclaim(sendId, holder, chainId, piece.id, amount, holder, { gasLimit: 1e6 });
-    if (room > this.available(piece.buckets[side])) {
+    const sent = end.reclaim(sendId, holder, chainId, item.id, amount, holder, { gasLimit: 1e6 });
+    if (room > this.available(item.buckets[side])) {
       await expect(sent).to.be.revertedWithCustomError(end, "ItemLimitExceeded");
       return;
     }
     await sent;
     this.seen.add(`${side} reclaimed`);
-    this.fill(piece.buckets[side], room);
-    piece.balances[side][from]! += amount;
+    this.fill(item.buckets[side], room);
+    item.balances[side][from]! += amount;
     this.open.delete(transfer);
   }
 
-  private async raise({ id, buckets }: Piece, side: Side): Promise<void> {
+  private async raise({ id, buckets }: Item, side: Side): Promise<void> {
     const { end, chainId } = this.ends[side];
     this.fill(buckets[side], 0n);
     await end.raiseLimit(chainId, id, ++buckets[side].capacity);
@@ -172,7 +172,7 @@ describe("ItemBridge against a model", () => {
   it("locks exactly what is minted or under way, item by item", async () => {
     const run = new Run(await deployItemBridge(), BigInt(await time.latest()));
     for (let done = 0; done < OPERATIONS; done++) await run.step();
-    for (const piece of run.pieces) for (const side of Object.values(OTHER)) await run.compare(piece, side);
+    for (const item of run.items) for (const side of Object.values(OTHER)) await run.compare(item, side);
     const outcomes = ["arrived", "refused", "limited", "reclaimed"];
     expect([...run.seen]).to.have.members(outcomes.flatMap((outcome) => [`home ${outcome}`, `remote ${outcome}`]));
   }).timeout(600_000);

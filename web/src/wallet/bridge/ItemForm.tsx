@@ -12,7 +12,7 @@ import { t } from "../../ui/language";
 import { Age, Empty, Skeleton } from "../../ui/parts";
 import { amountText, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../ui/useAction";
-import { itemsOf, type HeldPieces } from "../belongings";
+import { itemsOf, type ItemBalance } from "../belongings";
 import { bridgeItem, itemFee, type ItemRoute } from "./itemBridgeTransfer";
 
 type ItemProps = AccountProps & { readonly route: ItemRoute };
@@ -50,7 +50,7 @@ function Choice({
   route,
   items,
   fee,
-}: ItemProps & { readonly items: readonly HeldPieces[]; readonly fee: bigint }) {
+}: ItemProps & { readonly items: readonly ItemBalance[]; readonly fee: bigint }) {
   const go = useLocation().route;
   const [chosen, typed] = [useSignal(items[0]?.id ?? ""), useSignal("1")];
   const receiver = useTypedAccount(user.site, user.address);

@@ -82,7 +82,7 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
         {...{ world, onModel, onTable }}
         works={works.filter(({ isHeld, work }) => isHeld || !work.model?.lock)}
       />
-      <Piece {...{ world, draft, chosen, run }} tickets={works.filter(({ work }) => work.kind === "ticket")} />
+      <SelectedObject {...{ world, draft, chosen, run }} tickets={works.filter(({ work }) => work.kind === "ticket")} />
       <Failure problem={problem} />
       <div>
         <input
@@ -107,7 +107,7 @@ async function move({ land }: World, draft: Draft, chosen: number | undefined, x
   if (table) await draft.change({ tables: tables.with(-1 - (chosen as number), { ...table, at: tableAt(x, z) }) });
 }
 
-interface PieceProps extends Pick<BuilderProps, "world"> {
+interface SelectedObjectProps extends Pick<BuilderProps, "world"> {
   readonly draft: Draft;
   readonly chosen: Chosen;
   readonly tickets: readonly ListedWork[];
@@ -115,7 +115,7 @@ interface PieceProps extends Pick<BuilderProps, "world"> {
 }
 
 /** The choice of a placed piece, and what can be done to it. */
-function Piece({ world, draft, chosen, tickets, run }: PieceProps) {
+function SelectedObject({ world, draft, chosen, tickets, run }: SelectedObjectProps) {
   const [{ models, tables }, at] = [draft.scene.value, chosen.value];
   if (models.length + tables.length === 0) return <p>{t("Choose a piece. Then tap the parcel to move it.")}</p>;
   const model = models[at ?? -1];
