@@ -4,11 +4,11 @@ import { Wallet, ZeroAddress, ZeroHash, id as hashOf, parseEther, toQuantity } f
 import { ethers, network } from "hardhat";
 import { LOCAL_AIRDROP } from "../../devnet/economy";
 import { createSafe, signBySafe } from "../../devnet/rehearsal/safe";
-import { belongingsOn } from "../../web/src/wallet/belongings";
+import { assetsOn } from "../../web/src/wallet/assets";
 import { delegation } from "../../web/src/earn/delegations";
 import { deposit, depositFee } from "../../web/src/wallet/layer2";
 import type { Token } from "../../web/src/chain/site";
-import { belongingsOnLayer2 } from "../../web/src/wallet/layer2Belongings";
+import { assetsOnLayer2 } from "../../web/src/wallet/layer2Assets";
 import { moveAll } from "../../web/src/wallet/moveAll";
 import { owedOn } from "../../web/src/wallet/owed";
 import { readPledges } from "../../web/src/earn/pledgeView";
@@ -367,7 +367,7 @@ describe("A holder, by the pages' code", () => {
     const id = await assets.connect(creator).defineItem.staticCall(game, item);
     await assets.connect(creator).defineItem(game, item);
     await assets.connect(creator).mint(user.address, id, 3);
-    const move = async () => moveAll(user, FRIEND, await belongingsOn(scene.site, scene.site.home, user.address));
+    const move = async () => moveAll(user, FRIEND, await assetsOn(scene.site, scene.site.home, user.address));
     expect(await move()).to.have.length(2);
     expect([await cos(), await nativeBalance(FRIEND)]).to.deep.equal([0n, 0n]);
     scene.script.events = [{ name: "TransferSingle", args: { id: `${id}` } }];
@@ -390,7 +390,7 @@ describe("A holder, by the pages' code", () => {
       { events: [spam], lag: 0 },
     ]) {
       Object.assign(scene.script, script);
-      const { rows, isComplete } = await belongingsOn(scene.site, scene.site.home, user.address);
+      const { rows, isComplete } = await assetsOn(scene.site, scene.site.home, user.address);
       expect([rows[0]?.amount, isComplete]).to.deep.equal([parseEther("200"), false]);
     }
   });
@@ -403,7 +403,7 @@ describe("A holder, by the pages' code", () => {
       ...{ accounts: { accounts: [] }, [owner]: { leaves: [account] } },
       ...{ 40: { ...account, balances }, items: { leaves: [] } },
     };
-    expect((await belongingsOnLayer2(scene.site, owner)).rows.map(({ amount }) => amount)).to.deep.equal([7n]);
+    expect((await assetsOnLayer2(scene.site, owner)).rows.map(({ amount }) => amount)).to.deep.equal([7n]);
   });
 
   it("is told that layer 2 has not started, and signs no deposit", async () => {

@@ -70,7 +70,7 @@ async function die<Fixture extends PostedLayer2>(fixture: Fixture): Promise<Fixt
 const dead = async () => die(await unavailable());
 
 /** The user has 500 wei of COS at leaf 4 and six potions at leaf 6; entries 3 and 4 bring 70 and two more. */
-async function deadWithBelongings() {
+async function deadWithAssets() {
   const fixture = await postedLayer2();
   const { rollup, vault, layer2, deployment } = fixture;
   const { games, token } = deployment;
@@ -186,7 +186,7 @@ describe("layer2:escape", () => {
   });
 
   it("pays tokens and items, and gives back those that layer 2 never took", async () => {
-    const { file, vault, user, cos, assets, potion } = await loadFixture(deadWithBelongings);
+    const { file, vault, user, cos, assets, potion } = await loadFixture(deadWithAssets);
     const { lines, ...found } = await recordingSay(() => escape(file, { account: user, quiet: false }));
     expect(found).to.deep.equal({ leaves: [2, 4, 6], entries: [3n, 4n] });
     expect(lines.join("\n"))

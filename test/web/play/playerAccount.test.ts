@@ -28,7 +28,7 @@ import { Site, type Token } from "../../../web/src/chain/site";
 import { connectAccount } from "../../../web/src/chain/transact";
 import { cashOut, forceOut } from "../../../web/src/wallet/exits";
 import { inTransit } from "../../../web/src/wallet/inTransit";
-import { belongingsOnLayer2 } from "../../../web/src/wallet/layer2Belongings";
+import { assetsOnLayer2 } from "../../../web/src/wallet/layer2Assets";
 import { failureOf } from "../../support/failures";
 import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
@@ -299,7 +299,7 @@ describe("A guest of the pages", () => {
   it("is warned before it sends coins to an address that has no account", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { user, reviews } = accountAt(scene, {});
-      const [coins] = (await belongingsOnLayer2(user.site, user.address)).rows;
+      const [coins] = (await assetsOnLayer2(user.site, user.address)).rows;
       for (const { address } of [walletOf(1), Wallet.createRandom()]) await coins?.send(user, address, STAKE);
       expect(reviews.map(({ warning }) => warning !== undefined)).to.deep.equal([false, true]);
     }));

@@ -13,11 +13,11 @@ import { t } from "../ui/language";
 import { Empty, Pending, Section, Skeleton } from "../ui/parts";
 import { isSameAddress } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
-import { waresOf, type Ware } from "./catalogue";
+import { catalogueOf, type CatalogueItem } from "./catalogue";
 import { MarketTabs } from "./MarketTabs";
 import { cancel, fill, list, sells } from "./orders";
 import { Sell } from "./Sell";
-import { Shelf } from "./Shelf";
+import { Inventory } from "./Inventory";
 import { Tile } from "./Tile";
 import { bringIn, buy, offer, offersOf, takeOut } from "./trade";
 
@@ -46,34 +46,34 @@ function OneGame({ path }: { readonly path: string }) {
 }
 
 function Market({ games }: { readonly games: readonly HostedGame[] }) {
-  const [wares, user] = [games.flatMap(waresOf), connectedAccount.value];
-  if (wares.length === 0) return <Empty text={t("No items are sold here yet.")} />;
+  const [catalogue, user] = [games.flatMap(catalogueOf), connectedAccount.value];
+  if (catalogue.length === 0) return <Empty text={t("No items are sold here yet.")} />;
   return (
     <>
       <Section title={t("Shop")}>
         <ul class="games">
-          {wares.map((ware) => (
-            <Tile key={`${ware.id}`} ware={ware}>
-              <Cheapest ware={ware} />
+          {catalogue.map((catalogueItem) => (
+            <Tile key={`${catalogueItem.id}`} catalogueItem={catalogueItem}>
+              <Cheapest catalogueItem={catalogueItem} />
             </Tile>
           ))}
         </ul>
       </Section>
       {user && (
-        <Shelf
+        <Inventory
           owner={user.address.toLowerCase()}
           games={games}
-          actions={(item, ware) => <Owned {...{ user, item, ware }} />}
+          actions={(item, catalogueItem) => <Owned {...{ user, item, catalogueItem }} />}
         />
       )}
-      {user && <OnLayer1 user={user} wares={wares} />}
+      {user && <OnLayer1 user={user} catalogue={catalogue} />}
     </>
   );
 }
 
 /** The cheapest offer of each layer, the cheaper one first. */
-function Cheapest({ ware }: { readonly ware: Ware }) {
-  const { id, name } = ware;
+function Cheapest({ catalogueItem }: { readonly catalogueItem: CatalogueItem }) {
+  const { id, name } = catalogueItem;
   const { value, failure } = useCachedQuery(`offers ${id}`, () =>
     offersOf(apiOf(server), id, chainSeconds(requireNetwork())),
   );
@@ -83,7 +83,7 @@ function Cheapest({ ware }: { readonly ware: Ware }) {
   ];
   const offered = value?.find(({ index }) => !own?.includes(index));
   const signed = orders?.find(
-    (each) => sells(each, ware) && !isSameAddress(connectedAccount.value?.address, each.order.maker),
+    (each) => sells(each, catalogueItem) && !isSameAddress(connectedAccount.value?.address, each.order.maker),
   );
   const [price, chain] = [BigInt(signed?.order.unitPrice ?? 0), requireNetwork().onchain?.chains[0]?.name ?? ""];
   if (value === undefined && signed === undefined)
@@ -111,7 +111,7 @@ function Cheapest({ ware }: { readonly ware: Ware }) {
   return <>{price < (offered?.offer.price ?? 0n) ? buttons.reverse() : buttons}</>;
 }
 
-function Owned({ user, item, ware: { name } }: AccountProps & { readonly item: HeldItem; readonly ware: Ware }) {
+function Owned({ user, item, catalogueItem: { name } }: AccountProps & { readonly item: HeldItem; readonly catalogueItem: CatalogueItem }) {
   const { amount = 0n, price = 0n, until = 0n } = item.offer ?? {};
   const out = () => takeOut(user, item, name).then(() => t("{what} is on its way", { what: name }));
   return amount > 0n && until > chainSeconds(requireNetwork()) ? (
@@ -127,20 +127,20 @@ function Owned({ user, item, ware: { name } }: AccountProps & { readonly item: H
   );
 }
 
-function OnLayer1({ user, wares }: AccountProps & { readonly wares: readonly Ware[] }) {
+function OnLayer1({ user, catalogue }: AccountProps & { readonly catalogue: readonly CatalogueItem[] }) {
   const { site, address } = user;
   const read = () =>
     site
       .contract("GameAssets", GAME_ASSETS)
-      .read("balanceOfBatch", [wares.map(() => address), wares.map(({ id }) => id)]);
-  const amounts = useCachedQuery(`pieces ${address} ${wares.map(({ id }) => id)}`, read, { topics: [address] }).value;
+      .read("balanceOfBatch", [catalogue.map(() => address), catalogue.map(({ id }) => id)]);
+  const amounts = useCachedQuery(`pieces ${address} ${catalogue.map(({ id }) => id)}`, read, { topics: [address] }).value;
   const orders = useApi<IndexedOrder[]>(`/addresses/${address.toLowerCase()}/orders`).value;
-  const tiles = wares.flatMap((ware, at) => {
+  const tiles = catalogue.flatMap((catalogueItem, at) => {
     const amount = amounts?.[at] ?? 0n;
     const action = () =>
-      bringIn(user, ware.id, amount, ware.name).then(() => t("{what} is on its way", { what: ware.name }));
+      bringIn(user, catalogueItem.id, amount, catalogueItem.name).then(() => t("{what} is on its way", { what: catalogueItem.name }));
     const ends = (orders ?? [])
-      .filter((each) => sells(each, ware))
+      .filter((each) => sells(each, catalogueItem))
       .map((each) => {
         const label = t("End the offer of {price}", { price: money(BigInt(each.order.unitPrice)) });
         return (
@@ -154,10 +154,10 @@ function OnLayer1({ user, wares }: AccountProps & { readonly wares: readonly War
     return amount === 0n && ends.length === 0
       ? []
       : [
-          <Tile key={`${ware.id}`} ware={ware}>
+          <Tile key={`${catalogueItem.id}`} catalogueItem={catalogueItem}>
             {amount > 0n && <ActionForm label={t("Make {what} ready to play", { what: amount })} action={action} />}
             {ends}
-            {ends.length < amount && <Sell name={ware.name} sell={(price) => list(user, ware, price)} />}
+            {ends.length < amount && <Sell name={catalogueItem.name} sell={(price) => list(user, catalogueItem, price)} />}
           </Tile>,
         ];
   });

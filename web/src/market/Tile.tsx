@@ -1,17 +1,17 @@
 import "./market.css";
 import type { ComponentChildren } from "preact";
-import type { Ware } from "./catalogue";
+import type { CatalogueItem } from "./catalogue";
 
 /** An item in a `<ul class="games">`. */
 export const Tile = ({
-  ware: { picture, name, game, line },
+  catalogueItem: { picture, name, game, line },
   children,
 }: {
-  readonly ware: Ware;
+  readonly catalogueItem: CatalogueItem;
   readonly children: ComponentChildren;
 }) => (
   <li>
-    <div class="ware">
+    <div class="item-tile">
       <img src={picture} alt="" />
       <h3>{name}</h3>
       <p>{`${game} · ${line}`}</p>

@@ -3,7 +3,7 @@ import { equipmentId } from "../../../protocol/game/assetId";
 import { fileUrl, localize } from "../play/games";
 
 /** An item of a game's manifest. Its id contains the game, so another game's item of the same name is not this one. */
-export interface Ware {
+export interface CatalogueItem {
   readonly id: bigint;
   readonly name: string;
   readonly line: string;
@@ -11,7 +11,7 @@ export interface Ware {
   readonly game: string;
 }
 
-export const waresOf = ({ id, manifest }: HostedGame): readonly Ware[] =>
+export const catalogueOf = ({ id, manifest }: HostedGame): readonly CatalogueItem[] =>
   manifest.items.map((item) => {
     const { name, line } = localize(item);
     return {

@@ -13,13 +13,13 @@ import { transact, type ConnectedAccount } from "../chain/transact";
 import { signTyped } from "../chain/wallet";
 import { t } from "../ui/language";
 import { exactText, momentText } from "../ui/text";
-import type { Ware } from "./catalogue";
+import type { CatalogueItem } from "./catalogue";
 import { OFFER_SECONDS, approveItems } from "./trade";
 
 const marketOf = ({ site }: ConnectedAccount) => site.contract("Marketplace", MARKETPLACE);
 
 /** True if an order, which is the index's word, sells this item for coins. */
-export const sells = ({ order }: IndexedOrder, { id }: Pick<Ware, "id">): boolean =>
+export const sells = ({ order }: IndexedOrder, { id }: Pick<CatalogueItem, "id">): boolean =>
   order.side === SIDE.ask && order.id === `${id}` && order.token === ZeroAddress;
 
 /** Buys one piece on layer 1, at the price that the order has. */
@@ -32,7 +32,7 @@ export async function fill(user: ConnectedAccount, { order, signature }: Indexed
 }
 
 /** Signs an order for one piece on layer 1, for thirty days, and hands it to the index. */
-export async function list(user: ConnectedAccount, { id, name }: Pick<Ware, "id" | "name">, unitPrice: bigint): Promise<void> {
+export async function list(user: ConnectedAccount, { id, name }: Pick<CatalogueItem, "id" | "name">, unitPrice: bigint): Promise<void> {
   const [{ site, address: maker, review }, market] = [user, marketOf(user)];
   if (await isContract(site.home, maker))
     throw new UserFacingError("NO_KEY", t("This site shows no signed offers of contract accounts, such as a Safe."));

@@ -2,7 +2,7 @@ import type { HostedGame } from "../../../protocol/api/hostedGames";
 import type { GameQuests, IndexedQuest } from "../../../protocol/api/indexerApi";
 import type { QuestProgress } from "../../../protocol/api/siteNetwork";
 import { ask } from "../../../sdk/site/server";
-import { waresOf } from "../market/catalogue";
+import { catalogueOf } from "../market/catalogue";
 import { server } from "../shell/networkState";
 import { MINUTE_MS, SOON_MS, useApi, useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";
@@ -37,7 +37,7 @@ function Rows({ game, owner }: QuestListProps) {
   const named = game.manifest.achievements.map((each) => localize(each));
   const rows = quests.flatMap((quest) => {
     const [isClaimed, own] = [claimed.includes(quest.id), progress?.find((each) => each.quest === quest.id)];
-    const reward = waresOf(game).find(({ id }) => `${id}` === quest.item);
+    const reward = catalogueOf(game).find(({ id }) => `${id}` === quest.item);
     const steps = stepsOf(quest, named, own);
     const isDone = steps.every(([, done, wanted]) => done >= wanted);
     if (reward === undefined || !(isClaimed || (game.isListed && isOpen(quest)))) return [];

@@ -17,7 +17,7 @@ import { useArmed } from "../ui/useArmed";
 import { bridgeTransfersOf } from "./bridge/progress";
 import { bridgedItemsOf } from "./bridge/bridgedItems";
 import { owedOn } from "./owed";
-import { useBelongings } from "./useBelongings";
+import { useAssets } from "./useAssets";
 import { t } from "../ui/language";
 
 /** Time for which the lists wait for each other, so that they appear at once. */
@@ -85,7 +85,7 @@ function useSaved({ site, address }: ConnectedAccount) {
 
 function Wallet({ user }: AccountProps) {
   const { site, address } = user;
-  const [places, waiting, saved] = [useBelongings(user), useWaiting(user), useSaved(user)];
+  const [places, waiting, saved] = [useAssets(user), useWaiting(user), useSaved(user)];
   const readLocked = async () => (await (await import("../earn/pledgeView")).readPledges(site, address)).positions;
   const locked = { name: site.home.name, ...useCachedQuery(`locked ${address}`, readLocked, { topics: [address] }) };
   const results: readonly NamedQueryResult[] = [...places, ...waiting, locked, saved];
@@ -157,7 +157,7 @@ function Actions({ user }: AccountProps) {
 }
 
 /** Leads on from coins that an exchange has paid, which cannot be played with yet. */
-function Arrived({ user, places }: AccountProps & { readonly places: ReturnType<typeof useBelongings> }) {
+function Arrived({ user, places }: AccountProps & { readonly places: ReturnType<typeof useAssets> }) {
   const nativeToken = nativeTokenOf(user.site.home);
   const [ready, home] = places.map(({ value }) => value?.rows.find(({ symbol }) => symbol === nativeToken.symbol)?.amount);
   if (ready === undefined || home === undefined) return null;

@@ -1,4 +1,4 @@
-import type { Belonging } from "./belongings";
+import type { WalletAsset } from "./assets";
 import type { Found } from "../chain/events";
 import { amountText } from "../ui/text";
 import type { ConnectedAccount } from "../chain/transact";
@@ -11,7 +11,7 @@ import { t } from "../ui/language";
 export async function moveAll(
   from: ConnectedAccount,
   to: string,
-  { rows, isComplete }: Found<Belonging>,
+  { rows, isComplete }: Found<WalletAsset>,
 ): Promise<readonly string[]> {
   const left = isComplete ? [] : [t("whatever cannot be listed now")];
   const held = rows.filter(({ amount }) => amount > 0n);

@@ -1,4 +1,4 @@
-import { belongingsOn, type Belonging } from "./belongings";
+import { assetsOn, type WalletAsset } from "./assets";
 import type { Found } from "../chain/events";
 import type { Site } from "../chain/site";
 import { t } from "../ui/language";
@@ -7,7 +7,7 @@ import { t } from "../ui/language";
 export interface Place {
   readonly name: string;
   readonly isLayer2?: true;
-  read(account: string): Promise<Found<Belonging>>;
+  read(account: string): Promise<Found<WalletAsset>>;
 }
 
 export function placesOf(site: Site): readonly Place[] {
@@ -15,8 +15,8 @@ export function placesOf(site: Site): readonly Place[] {
     {
       name: t("Layer 2"),
       isLayer2: true,
-      read: async (account) => (await import("./layer2Belongings")).belongingsOnLayer2(site, account),
+      read: async (account) => (await import("./layer2Assets")).assetsOnLayer2(site, account),
     },
-    ...site.chains.map((chain): Place => ({ name: chain.name, read: (account) => belongingsOn(site, chain, account) })),
+    ...site.chains.map((chain): Place => ({ name: chain.name, read: (account) => assetsOn(site, chain, account) })),
   ];
 }

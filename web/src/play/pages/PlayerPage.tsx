@@ -1,6 +1,6 @@
 import "../play.css";
 import type { GameResult, Page, Player } from "../../../../protocol/api/indexerApi";
-import { Shelf } from "../../market/Shelf";
+import { Inventory } from "../../market/Inventory";
 import { knownName } from "../../names/knownNames";
 import { Lazy } from "../../shell/Lazy";
 import { NoSuchPage } from "../../shell/NoSuchPage";
@@ -55,7 +55,7 @@ function Profile({ owner }: { readonly owner: string }) {
           ))}
         </ul>
       </Section>
-      <Shelf owner={owner} />
+      <Inventory owner={owner} />
       {games
         ?.filter(({ id }) => player.value?.ratings.some(({ gameId }) => gameId === id))
         .map((game) => (

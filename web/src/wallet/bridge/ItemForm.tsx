@@ -12,7 +12,7 @@ import { t } from "../../ui/language";
 import { Age, Empty, Skeleton } from "../../ui/parts";
 import { amountText, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../ui/useAction";
-import { itemsOf, type ItemBalance } from "../belongings";
+import { itemsOf, type ItemBalance } from "../assets";
 import { bridgeItem, itemFee, type ItemRoute } from "./itemBridgeTransfer";
 
 type ItemProps = AccountProps & { readonly route: ItemRoute };

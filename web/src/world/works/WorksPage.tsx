@@ -118,7 +118,7 @@ function Tile({
   ];
   return (
     <li>
-      <div class="ware">
+      <div class="item-tile">
         <Picture site={site} listed={listed} />
         <h3>
           <bdi>{name}</bdi>

@@ -11,7 +11,7 @@ import type { Site } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";
 import { readItems } from "../../play/items";
 import { useCachedQuery } from "../../shell/queries";
-import { itemIdsOf } from "../../wallet/belongings";
+import { itemIdsOf } from "../../wallet/assets";
 import { assetsOf, worldOf } from "../deeds/contracts";
 import type { Limits } from "../models/readModels";
 import { ContentError } from "../models/contentError";

@@ -19,7 +19,7 @@ const PAGES = 4;
 const MAX_ITEMS = 100;
 
 /** A coin, a token or an item that an account has in one place. */
-export interface Belonging extends Unit {
+export interface WalletAsset extends Unit {
   readonly key: string;
   /** Name of the chain, or of layer 2. */
   readonly place: string;
@@ -47,8 +47,8 @@ async function requireReceiver(site: Site, chain: Chain, to: string): Promise<vo
 }
 
 /** Returns an account's coins, listed tokens and items on a chain. */
-export async function belongingsOn(site: Site, chain: Chain, account: string): Promise<Found<Belonging>> {
-  const tokens = site.tokensOn(chain).map(async (token): Promise<Belonging> => {
+export async function assetsOn(site: Site, chain: Chain, account: string): Promise<Found<WalletAsset>> {
+  const tokens = site.tokensOn(chain).map(async (token): Promise<WalletAsset> => {
     const { symbol, decimals, address, exchange } = token;
     const contract = new Contract(chain, address, QSC);
     const [amount, free = amount] = await Promise.all([
@@ -56,7 +56,7 @@ export async function belongingsOn(site: Site, chain: Chain, account: string): P
       exchange === address ? contract.read("spendable", [account]) : undefined,
     ]);
     const paysGas = address === ZeroAddress;
-    const send: Belonging["send"] = async (user, to, wanted) => {
+    const send: WalletAsset["send"] = async (user, to, wanted) => {
       await requireReceiver(site, chain, to);
       const payment = { chainId: chain.chainId, to, data: "0x" };
       let value = wanted === "all" ? free : wanted;
@@ -101,7 +101,7 @@ async function bridgedItemIds(site: Site, account: string): Promise<Found<string
   return { rows: [...new Set([...sent, ...held].map(({ id }) => id))], isComplete };
 }
 
-export interface ItemBalance extends Belonging {
+export interface ItemBalance extends WalletAsset {
   readonly id: string;
 }
 
@@ -117,7 +117,7 @@ export async function itemsOf(site: Site, chain: Chain, account: string): Promis
     if (amount === 0n) return [];
     const free = isHome ? await assets.read("transferableOf", [account, BigInt(id)]) : amount;
     const unit = { symbol: await itemName(site, BigInt(id)), decimals: 0 };
-    const send: Belonging["send"] = async (user, to, wanted) => {
+    const send: WalletAsset["send"] = async (user, to, wanted) => {
       await requireReceiver(site, chain, to);
       const quantity = wanted === "all" ? free : wanted;
       const call = assets.call("safeTransferFrom", [account, to, BigInt(id), quantity, "0x"]);

@@ -4,26 +4,26 @@ import { useGames } from "../play/games";
 import { useItems, type HeldItem } from "../play/items";
 import { t } from "../ui/language";
 import { Section } from "../ui/parts";
-import { waresOf, type Ware } from "./catalogue";
+import { catalogueOf, type CatalogueItem } from "./catalogue";
 import { Tile } from "./Tile";
 
-interface ShelfProps {
+interface InventoryProps {
   readonly owner: string;
   /** Default: the listed ones. */
   readonly games?: readonly HostedGame[];
-  readonly actions?: (item: HeldItem, ware: Ware) => ComponentChildren;
+  readonly actions?: (item: HeldItem, catalogueItem: CatalogueItem) => ComponentChildren;
 }
 
 /** An owner's items on layer 2; empty if there are none. */
-export function Shelf({ owner, games, actions }: ShelfProps) {
+export function Inventory({ owner, games, actions }: InventoryProps) {
   const [listed = [], held = []] = [useGames().value, useItems(owner).value];
-  const tiles = (games ?? listed).flatMap(waresOf).flatMap((ware) =>
+  const tiles = (games ?? listed).flatMap(catalogueOf).flatMap((catalogueItem) =>
     held
-      .filter(({ id }) => id === ware.id)
+      .filter(({ id }) => id === catalogueItem.id)
       .map((item) => (
-        <Tile key={item.index} ware={ware}>
+        <Tile key={item.index} catalogueItem={catalogueItem}>
           <p>{`× ${item.amount}`}</p>
-          {actions?.(item, ware)}
+          {actions?.(item, catalogueItem)}
         </Tile>
       )),
   );

@@ -3,7 +3,7 @@ import { useCachedQuery } from "../shell/queries";
 import { placesOf } from "./places";
 
 /** Follows what a holder has in each place. */
-export const useBelongings = ({ site, address }: ConnectedAccount) =>
+export const useAssets = ({ site, address }: ConnectedAccount) =>
   placesOf(site).map((place) => ({
     ...place,
     ...useCachedQuery(`belongings ${place.name} ${address}`, () => place.read(address), { topics: [address] }),

@@ -1,6 +1,6 @@
 import { payable } from "../../../sdk/layer2/l2Account";
 import { firstItems, type LeafNamed } from "../../../sdk/layer2/sequencerApi";
-import type { Belonging } from "./belongings";
+import type { WalletAsset } from "./assets";
 import type { Found } from "../chain/events";
 import { UserFacingError } from "../chain/userFacingError";
 import { itemName } from "./itemName";
@@ -25,17 +25,17 @@ import { t } from "../ui/language";
 const place = t("Layer 2");
 
 /** Returns an account's coins, listed tokens and items on layer 2. */
-export async function belongingsOnLayer2(site: Site, account: string): Promise<Found<Belonging>> {
+export async function assetsOnLayer2(site: Site, account: string): Promise<Found<WalletAsset>> {
   const { rows: accounts, isComplete } = await findAccounts(site, account);
   const held = await Promise.all(
     accounts.map(({ index }) => firstItems((after) => sequencerOf(site).itemsOf(index, after))),
   );
   const tokens = site.tokens
     .filter(({ asset }) => asset !== undefined)
-    .map((token): Belonging => {
+    .map((token): WalletAsset => {
       const { symbol, decimals, asset } = token;
       const amount = totalOf(balancesIn(accounts, asset));
-      const send: Belonging["send"] = (user, to, wanted) =>
+      const send: WalletAsset["send"] = (user, to, wanted) =>
         pay(user, token, to, wanted === "all" ? amount : wanted);
       return { key: `asset-${asset}`, place, symbol, decimals, amount, free: amount, send };
     });
@@ -71,10 +71,10 @@ function payableParts(part: Balance): readonly Balance[] {
   return amount === 0n ? [] : [{ ...part, amount }, ...payableParts({ ...part, amount: part.amount - amount })];
 }
 
-async function itemOf(site: Site, item: LeafNamed<"Item">): Promise<Belonging> {
+async function itemOf(site: Site, item: LeafNamed<"Item">): Promise<WalletAsset> {
   const { index, id, amount } = item;
   const unit = { symbol: await itemName(site, id), decimals: 0 };
-  const send: Belonging["send"] = async (user, owner, wanted) => {
+  const send: WalletAsset["send"] = async (user, owner, wanted) => {
     const [[to]] = await Promise.all([accountsOf(user.site, owner), requireKey(user.site, owner)]);
     if (to === undefined)
       throw new UserFacingError("NO_ACCOUNT", t("The receiver has no account on layer 2. Send a coin first."));
