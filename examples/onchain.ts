@@ -1,7 +1,7 @@
 import { Wallet, formatEther, getBytes, toBeHex } from "ethers";
 import { SdkError } from "../sdk/errors";
 import { RuleBook } from "../sdk/rules/ruleBook";
-import { SessionClient, type SessionTerms, type SessionView } from "../sdk/session/sessionClient";
+import { SessionClient, type SessionSettings, type SessionView } from "../sdk/session/sessionClient";
 import { BNB, RAKE_BPS, secretOf, startLocalChain, type LocalChain } from "./localChain";
 
 /**
@@ -129,7 +129,7 @@ class Player {
 
 /** Alice creates a session, and Bob reads its terms before he joins. */
 async function open(alice: Player, bob: Player, chain: LocalChain): Promise<bigint> {
-  const terms: SessionTerms = {
+  const settings: SessionSettings = {
     setup: "0x",
     players: 2,
     token: BNB,
@@ -138,7 +138,7 @@ async function open(alice: Player, bob: Player, chain: LocalChain): Promise<bigi
     lifeSeconds: 1_000 * MOVE_SECONDS,
     invited: [bob.account.address],
   };
-  const sessionId = await alice.sessions.create(alice.account, chain.gameId, terms);
+  const sessionId = await alice.sessions.create(alice.account, chain.gameId, settings);
   alice.say(`opens session ${sessionId} for ${formatEther(STAKE)} BNB each`);
   const { gameId } = await bob.sessions.view(sessionId);
   if (gameId !== chain.gameId) throw new Error("Bob wants another game");

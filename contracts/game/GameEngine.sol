@@ -8,7 +8,7 @@ import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {IRevenueSplitter} from "../staking/IRevenueSplitter.sol";
 import {Payouts} from "../token/Payouts.sol";
 import {IGame} from "./IGame.sol";
-import {IGameEngine, Phase, Session, Terms} from "./IGameEngine.sol";
+import {IGameEngine, Phase, Session, SessionSettings} from "./IGameEngine.sol";
 import {Game, IGameRegistry} from "./IGameRegistry.sol";
 import {IGameRevenue} from "./IGameRevenue.sol";
 import {GameCall, Rules} from "./libraries/GameCall.sol";
@@ -53,13 +53,13 @@ contract GameEngine is IGameEngine, Payouts {
     /// @inheritdoc IGameEngine
     function createGame(
         uint256 gameId,
-        Terms calldata terms
+        SessionSettings calldata settings
     ) external payable nonReentrant returns (uint256 sessionId) {
         // Check
-        _requireTerms(terms);
+        _requireValidSettings(settings);
         (IGame rules, ) = REGISTRY.rulesForNew(gameId);
         Game memory game = REGISTRY.gameOf(gameId);
-        bytes memory state = _firstState(gameId, GameCall.rulesOf(rules, game.callGas), terms);
+        bytes memory state = _firstState(gameId, GameCall.rulesOf(rules, game.callGas), settings);
 
         // Effect
         sessionId = ++sessionCount;
@@ -67,25 +67,25 @@ contract GameEngine is IGameEngine, Payouts {
             rules: rules,
             deadline: 0,
             end: 0,
-            players: terms.players,
+            players: settings.players,
             phase: Phase.Open,
             gameId: SafeCast.toUint64(gameId),
-            stake: terms.stake,
-            moveSeconds: terms.moveSeconds,
+            stake: settings.stake,
+            moveSeconds: settings.moveSeconds,
             callGas: game.callGas,
             rakeBps: game.rakeBps,
-            inviteOnly: terms.invited.length != 0,
-            token: terms.token,
-            lifeSeconds: terms.lifeSeconds,
+            inviteOnly: settings.invited.length != 0,
+            token: settings.token,
+            lifeSeconds: settings.lifeSeconds,
             endedAt: 0
         });
         _states[sessionId] = state;
-        emit SessionCreated(sessionId, gameId, msg.sender, terms, game.rakeBps, state);
-        _invite(sessionId, terms.invited);
-        _sit(sessionId, terms.players);
+        emit SessionCreated(sessionId, gameId, msg.sender, settings, game.rakeBps, state);
+        _invite(sessionId, settings.invited);
+        _sit(sessionId, settings.players);
 
         // Interaction
-        _take(terms.token, terms.stake);
+        _take(settings.token, settings.stake);
     }
 
     /// @inheritdoc IGameEngine
@@ -280,27 +280,27 @@ contract GameEngine is IGameEngine, Payouts {
         if (received != stake) revert StakeNotReceived(received, stake);
     }
 
-    function _requireTerms(Terms calldata terms) private view {
-        uint256 players = terms.players;
+    function _requireValidSettings(SessionSettings calldata settings) private view {
+        uint256 players = settings.players;
         if (players == 0 || players > GameCall.MAX_PLAYERS) revert SeatsOutOfRange(players, GameCall.MAX_PLAYERS);
-        uint256 invited = terms.invited.length;
+        uint256 invited = settings.invited.length;
         if (invited != 0 && invited != players - 1) revert InvitedOutOfRange(invited, players - 1);
-        if (terms.moveSeconds == 0) revert ZeroMoveTime();
+        if (settings.moveSeconds == 0) revert ZeroMoveTime();
         // If the maximum duration were too short, a losing player could stall until the end and get a refund.
-        uint256 min = MIN_MOVES_IN_LIFE * terms.moveSeconds;
-        if (terms.lifeSeconds < min || terms.lifeSeconds > MAX_LIFE_SECONDS) {
-            revert SessionLifeOutOfRange(terms.lifeSeconds, min, MAX_LIFE_SECONDS);
+        uint256 min = MIN_MOVES_IN_LIFE * settings.moveSeconds;
+        if (settings.lifeSeconds < min || settings.lifeSeconds > MAX_LIFE_SECONDS) {
+            revert SessionLifeOutOfRange(settings.lifeSeconds, min, MAX_LIFE_SECONDS);
         }
-        if (!_SPLITTER.isTokenAllowed(terms.token)) revert StakeTokenNotAllowed(terms.token);
+        if (!_SPLITTER.isTokenAllowed(settings.token)) revert StakeTokenNotAllowed(settings.token);
     }
 
     /// @dev Initial state of the game. Rules are pure, so it would be the same at the start of the session.
-    function _firstState(uint256 gameId, Rules rules, Terms calldata terms) private view returns (bytes memory state) {
+    function _firstState(uint256 gameId, Rules rules, SessionSettings calldata settings) private view returns (bytes memory state) {
         bool ok;
-        (ok, state) = GameCall.start(rules, terms.setup, terms.players);
+        (ok, state) = GameCall.start(rules, settings.setup, settings.players);
         if (!ok) revert StartRejected(gameId);
         bool over;
-        (ok, over, ) = GameCall.outcome(rules, state, terms.players);
+        (ok, over, ) = GameCall.outcome(rules, state, settings.players);
         if (!ok || over) revert StartRejected(gameId);
     }
 

@@ -32,7 +32,7 @@ enum Phase {
 /// duration. If the game is still undecided when the duration runs out, all wagers are refunded.
 /// @param invited The accounts that may join, one for each seat other than the creator's. If the list is empty,
 /// anyone may join.
-struct Terms {
+struct SessionSettings {
     bytes setup;
     uint8 players;
     address token;
@@ -95,7 +95,7 @@ interface IGameEngine is IPayouts {
         uint256 indexed sessionId,
         uint256 indexed gameId,
         address indexed creator,
-        Terms terms,
+        SessionSettings settings,
         uint256 rakeBps,
         bytes state
     );
@@ -170,7 +170,7 @@ interface IGameEngine is IPayouts {
     /// `InvalidInvitation`, `ZeroMoveTime`, `SessionLifeOutOfRange` or `StakeTokenNotAllowed`. An incorrect payment
     /// reverts with `StakeValueMismatch` or `StakeNotReceived`.
     /// @return sessionId The ID of the new session. IDs start at 1.
-    function createGame(uint256 gameId, Terms calldata terms) external payable returns (uint256 sessionId);
+    function createGame(uint256 gameId, SessionSettings calldata settings) external payable returns (uint256 sessionId);
 
     /// @notice Seats the caller in an open session and collects the caller's wager. The session starts when the last
     /// seat is taken. Send a BNB wager as `msg.value`, or approve an ERC-20 wager first.

@@ -1,6 +1,6 @@
 import { Wallet } from "ethers";
 import type { GameWithRules } from "../../protocol/api/hostedGames";
-import { rematchOf, termsOf, type WaitingPlayers, type MatchmakingTicket } from "../../protocol/api/lobby";
+import { rematchOf, settingsOf, type WaitingPlayers, type MatchmakingTicket } from "../../protocol/api/lobby";
 import type { GameName, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { tableName } from "../../protocol/layer2/tableName";
 import { moveUnasked } from "../../sdk/board/choices";
@@ -24,7 +24,7 @@ import { findTable } from "../../sdk/site/lobby";
 import { ask, type Server } from "../../sdk/site/server";
 import { requestFunds } from "../../sdk/site/sponsor";
 import { Table, type TableView } from "../../sdk/site/table";
-import { tablesOffered } from "../../sdk/site/tableTerms";
+import { tablesOffered } from "../../sdk/site/tableSettings";
 import { watch } from "../../sdk/site/watch";
 import type { Front } from "../site/front";
 
@@ -142,11 +142,11 @@ export async function runBots(webApp: Pick<Front, "url" | "markBot">, signal: Ab
   const all = idle.map(({ address }) => address);
   for (; !signal.aborted; await pause(LOOK_MS, signal)) {
     for (const row of await ask<WaitingPlayers[]>(server, "/lobby").catch(() => [])) {
-      const [key, missing] = [JSON.stringify(termsOf(row)), row.seats - row.count];
+      const [key, missing] = [JSON.stringify(settingsOf(row)), row.seats - row.count];
       const isDue = row.seconds >= ALONE_SECONDS && (taken.get(key) ?? 0) < performance.now();
       if (!isDue || missing < 1 || missing > idle.length || sampleOf(network, row.gameId) === undefined) continue;
       taken.set(key, performance.now() + ALONE_SECONDS * LOOK_MS);
-      for (const bot of idle.splice(0, missing)) void keepPlaying(bot, termsOf(row));
+      for (const bot of idle.splice(0, missing)) void keepPlaying(bot, settingsOf(row));
     }
   }
 }

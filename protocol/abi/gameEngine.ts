@@ -34,7 +34,7 @@ export const GAME_ENGINE = new ContractAbi<GameEngineAbi>([
   "event PlayerJoined(uint256 indexed sessionId, address indexed account)",
   "event PlayerLeft(uint256 indexed sessionId, address indexed account)",
   "event RakeCredited(uint256 indexed gameId, address indexed token, uint256 amount)",
-  "event SessionCreated(uint256 indexed sessionId, uint256 indexed gameId, address indexed creator, (bytes setup, uint8 players, address token, uint128 stake, uint32 moveSeconds, uint32 lifeSeconds, address[] invited) terms, uint256 rakeBps, bytes state)",
+  "event SessionCreated(uint256 indexed sessionId, uint256 indexed gameId, address indexed creator, (bytes setup, uint8 players, address token, uint128 stake, uint32 moveSeconds, uint32 lifeSeconds, address[] invited) settings, uint256 rakeBps, bytes state)",
   "event SessionSettled(uint256 indexed sessionId, uint256[] payouts, uint256 rake)",
   "event SessionStarted(uint256 indexed sessionId, address[] accounts, uint256 deadline, uint256 end)",
   "event SessionVoided(uint256 indexed sessionId)",
@@ -43,7 +43,7 @@ export const GAME_ENGINE = new ContractAbi<GameEngineAbi>([
   "function REGISTRY() view returns (address)",
   "function REVENUE() view returns (address)",
   "function accountsOf(uint256 sessionId) view returns (address[])",
-  "function createGame(uint256 gameId, (bytes setup, uint8 players, address token, uint128 stake, uint32 moveSeconds, uint32 lifeSeconds, address[] invited) terms) payable returns (uint256 sessionId)",
+  "function createGame(uint256 gameId, (bytes setup, uint8 players, address token, uint128 stake, uint32 moveSeconds, uint32 lifeSeconds, address[] invited) settings) payable returns (uint256 sessionId)",
   "function creditRevenue(uint256 gameId, address token) returns (uint256 amount)",
   "function expireGame(uint256 sessionId)",
   "function joinGame(uint256 sessionId) payable",
@@ -66,7 +66,7 @@ export interface GameEngineAbi {
     REGISTRY: { args: readonly []; outputs: readonly [string] };
     REVENUE: { args: readonly []; outputs: readonly [string] };
     accountsOf: { args: readonly [sessionId: Integer]; outputs: readonly [readonly string[]] };
-    createGame: { args: readonly [gameId: Integer, terms: { setup: Bytes; players: Integer; token: string; stake: Integer; moveSeconds: Integer; lifeSeconds: Integer; invited: readonly string[] }]; outputs: readonly [sessionId: Integer] };
+    createGame: { args: readonly [gameId: Integer, settings: { setup: Bytes; players: Integer; token: string; stake: Integer; moveSeconds: Integer; lifeSeconds: Integer; invited: readonly string[] }]; outputs: readonly [sessionId: Integer] };
     creditRevenue: { args: readonly [gameId: Integer, token: string]; outputs: readonly [amount: Integer] };
     expireGame: { args: readonly [sessionId: Integer]; outputs: readonly [] };
     joinGame: { args: readonly [sessionId: Integer]; outputs: readonly [] };
@@ -89,7 +89,7 @@ export interface GameEngineAbi {
     PlayerJoined: { sessionId: Integer; account: string };
     PlayerLeft: { sessionId: Integer; account: string };
     RakeCredited: { gameId: Integer; token: string; amount: Integer };
-    SessionCreated: { sessionId: Integer; gameId: Integer; creator: string; terms: { setup: Bytes; players: Integer; token: string; stake: Integer; moveSeconds: Integer; lifeSeconds: Integer; invited: readonly string[] }; rakeBps: Integer; state: Bytes };
+    SessionCreated: { sessionId: Integer; gameId: Integer; creator: string; settings: { setup: Bytes; players: Integer; token: string; stake: Integer; moveSeconds: Integer; lifeSeconds: Integer; invited: readonly string[] }; rakeBps: Integer; state: Bytes };
     SessionSettled: { sessionId: Integer; payouts: readonly Integer[]; rake: Integer };
     SessionStarted: { sessionId: Integer; accounts: readonly string[]; deadline: Integer; end: Integer };
     SessionVoided: { sessionId: Integer };

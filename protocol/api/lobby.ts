@@ -6,7 +6,7 @@ export const SIT_MS = 10_000;
 export const START_SECONDS = 60;
 
 /** The settings of a table. The lobby only matches players who request the same settings. */
-export interface TableTerms {
+export interface TableSettings {
   /** The game's ID in `GameRegistry`. */
   readonly gameId: number;
   /** Each player's wager in wei, as a decimal string. */
@@ -25,7 +25,7 @@ export interface TableTerms {
  * A matchmaking ticket: a request to play at a table with the given settings. Submitting a ticket locks no funds, and
  * the lobby drops the ticket when its WebSocket closes.
  */
-export interface MatchmakingTicket extends TableTerms {
+export interface MatchmakingTicket extends TableSettings {
   /**
    * Restricts matching to tickets with the same value, such as an invitation's secret or, for a rematch, the name of
    * the previous table.
@@ -53,23 +53,23 @@ export type FromLobby =
   | { readonly type: "rejected"; readonly error: "FORGED" | "UNDERFUNDED" | "BUSY" | "REPLACED" | "TOO_SLOW" };
 
 /** An entry of the answer to `GET /lobby?game&room`: the players who wait for these terms. */
-export interface WaitingPlayers extends TableTerms {
+export interface WaitingPlayers extends TableSettings {
   readonly count: number;
   /** Time that the first of them has waited. */
   readonly seconds: number;
 }
 
 /** Returns a wish's terms alone, in a fixed order. */
-export const termsOf = ({ gameId, stake, seats, moveSeconds, lifeSeconds, allowsItems }: TableTerms): TableTerms => ({
+export const settingsOf = ({ gameId, stake, seats, moveSeconds, lifeSeconds, allowsItems }: TableSettings): TableSettings => ({
   ...{ gameId, stake, seats, moveSeconds, lifeSeconds, allowsItems },
 });
 
 /** Returns the wish for a rematch, which the next player opens. @param table The name of the table before. */
-export const rematchOf = (terms: TableTerms, table: string, owners: readonly string[]): MatchmakingTicket => ({
-  ...termsOf(terms),
+export const rematchOf = (settings: TableSettings, table: string, owners: readonly string[]): MatchmakingTicket => ({
+  ...settingsOf(settings),
   ...{ room: table, players: [...owners.slice(1), ...owners.slice(0, 1)] },
 });
 
 /** The text that a player signs. @param challenge The lobby's, for this socket. */
 export const ticketMessage = (challenge: string, ticket: MatchmakingTicket): string =>
-  `COS GameNet lobby ${challenge} ${JSON.stringify([termsOf(ticket), ticket.room, ticket.players])}`;
+  `COS GameNet lobby ${challenge} ${JSON.stringify([settingsOf(ticket), ticket.room, ticket.players])}`;

@@ -4,4 +4,4 @@
  * @packageDocumentation
  */
 export { SessionClient } from "../session/sessionClient";
-export type { SessionPhase, SessionPrice, SessionTerms, SessionView } from "../session/sessionClient";
+export type { SessionPhase, SessionPrice, SessionSettings, SessionView } from "../session/sessionClient";

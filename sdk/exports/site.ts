@@ -14,5 +14,5 @@ export { findTable } from "../site/lobby";
 export { logIn, type Login, type LoginOptions } from "../site/logIn";
 export { ServerError, ask, type Server } from "../site/server";
 export { Table, type TableView } from "../site/table";
-export { tablesOffered } from "../site/tableTerms";
+export { tablesOffered } from "../site/tableSettings";
 export { forcingAt, watch } from "../site/watch";

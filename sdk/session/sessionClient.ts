@@ -11,7 +11,7 @@ import { SdkError } from "../errors";
 import type { RuleBook } from "../rules/ruleBook";
 
 /** The settings of a game session on layer 1. The creator chooses them, and other players accept them by joining. */
-export interface SessionTerms {
+export interface SessionSettings {
   /** Game-specific options, as 0x-prefixed hex. Pass `0x` for the game's defaults. */
   readonly setup: string;
   /** The number of players, including the creator, from 1 to 16. */
@@ -32,7 +32,7 @@ export interface SessionTerms {
 }
 
 /** The token and wager that a player agreed to pay for joining. A `SessionView` can be used as this type. */
-export type SessionPrice = Pick<SessionTerms, "token" | "stake">;
+export type SessionPrice = Pick<SessionSettings, "token" | "stake">;
 
 /**
  * The stage of a session:
@@ -114,10 +114,10 @@ export class SessionClient {
    *
    * @returns The ID of the new session.
    */
-  async create(player: Signer, gameId: bigint, terms: SessionTerms): Promise<bigint> {
-    const value = terms.token === ZeroAddress ? terms.stake : 0n;
-    const invited = await Promise.all(terms.invited.map((account) => addressOf(account, this.engine.provider)));
-    const receipt = await this.engine.write(player, "createGame", [gameId, { ...terms, invited }], value);
+  async create(player: Signer, gameId: bigint, settings: SessionSettings): Promise<bigint> {
+    const value = settings.token === ZeroAddress ? settings.stake : 0n;
+    const invited = await Promise.all(settings.invited.map((account) => addressOf(account, this.engine.provider)));
+    const receipt = await this.engine.write(player, "createGame", [gameId, { ...settings, invited }], value);
     for (const log of receipt.logs) {
       if (log.address.toLowerCase() !== this.engine.address.toLowerCase()) continue;
       const event = GAME_ENGINE.parseLog(log);

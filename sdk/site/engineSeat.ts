@@ -1,5 +1,5 @@
 import type { GameWithRules } from "../../protocol/api/hostedGames";
-import type { TableTerms } from "../../protocol/api/lobby";
+import type { TableSettings } from "../../protocol/api/lobby";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import type { HostMessage } from "../../protocol/game/tableProtocol";
 import { BoardHost } from "../board/host";
@@ -9,7 +9,7 @@ import { tablesOf, type PlayerAccount, type KeyStore } from "./playerAccount";
 import { findTable } from "./lobby";
 import type { Server } from "./server";
 import { Table, type TableView } from "./table";
-import { fastStake, tablesOffered } from "./tableTerms";
+import { fastStake, tablesOffered } from "./tableSettings";
 import { forcingAt, watch } from "./watch";
 
 export interface EngineOptions {
@@ -71,13 +71,13 @@ export class EngineSeat {
         max: BigInt(network.stake),
         fast,
       });
-      const terms = offered.find(
+      const settings = offered.find(
         (each) => each.stake === stake && each.moveSeconds === (moveSeconds ?? each.moveSeconds),
       );
-      if (terms === undefined) return "NOT_OFFERED";
-      const ticket = { ...terms, room: typeof room === "string" ? room : undefined };
+      if (settings === undefined) return "NOT_OFFERED";
+      const ticket = { ...settings, room: typeof room === "string" ? room : undefined };
       const session = await findTable({ server, player, ticket, signal: AbortSignal.any([signal, matchmaking.signal]) });
-      return session === undefined ? "CANCELLED" : void (await this.sit(session, terms));
+      return session === undefined ? "CANCELLED" : void (await this.sit(session, settings));
     } finally {
       this.matchmaking = undefined;
     }
@@ -87,7 +87,7 @@ export class EngineSeat {
     return this.table?.view.canResign === true ? this.table.play({ move: "0x" }) : "ILLEGAL";
   }
 
-  private async sit(session: SessionId, agreed?: TableTerms): Promise<void> {
+  private async sit(session: SessionId, agreed?: TableSettings): Promise<void> {
     const { server, network, game, player, store, signal } = this.options;
     const [rules, forcing] = [await rulesOfCode(game.code, game.callGas), forcingAt(server, network, session)];
     const table: Table = new Table({

@@ -15,7 +15,7 @@ import { Mutex } from "../mutex";
 import { ignoreRejection, type PlayerAccount } from "./playerAccount";
 import { after } from "./layer1";
 import { ServerError, socketAt, type Server } from "./server";
-import { waitsOn } from "./tableTerms";
+import { waitsOn } from "./tableSettings";
 
 const RETRY_MS = 700;
 /** Attempts to read a table at which the player may sit. */
@@ -139,8 +139,8 @@ class Seat {
     const [games, startBy] = await Promise.all([player.api.games(), after(server, START_SECONDS)]);
     const game = games.find(({ asset, gameId }) => asset === 0 && gameId === BigInt(ticket.gameId));
     if (game === undefined) throw new ServerError("NO_GAME");
-    const terms = { ...ticket, game, stake: BigInt(ticket.stake), players: ticket.seats, setup: new Uint8Array() };
-    this.table = (await player.account.openSession(player.balance, { ...terms, startBy, guests, item })).session;
+    const settings = { ...ticket, game, stake: BigInt(ticket.stake), players: ticket.seats, setup: new Uint8Array() };
+    this.table = (await player.account.openSession(player.balance, { ...settings, startBy, guests, item })).session;
     this.isTaken = true;
     this.seeking.onSeat?.(this.table);
     return this.table.index;

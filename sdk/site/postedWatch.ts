@@ -2,7 +2,7 @@ import { getBytes } from "ethers";
 import type { L2Session } from "../layer2/sequencerApi";
 import { ANYONE, type Rules } from "../rules/rules";
 import { progressOf, type PostedTable } from "./postedApi";
-import { isFast } from "./tableTerms";
+import { isFast } from "./tableSettings";
 
 /**
  * Seconds that the posted table may stay behind with this player to move. Also the margin before a deadline from which a

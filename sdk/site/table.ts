@@ -1,5 +1,5 @@
 import { getBytes, hexlify } from "ethers";
-import type { TableTerms } from "../../protocol/api/lobby";
+import type { TableSettings } from "../../protocol/api/lobby";
 import { isEncodableMove } from "../../protocol/game/gameCall";
 import type { BoardError } from "../../protocol/game/tableProtocol";
 import type { Move, Position } from "../board/host";
@@ -11,7 +11,7 @@ import { ANYONE, type Rules } from "../rules/rules";
 import { Mutex } from "../mutex";
 import { ignoreRejection, playsAt, type PlayerAccount, type KeyStore } from "./playerAccount";
 import { noteAfter, parseSavedMoves, withMove, type SavedMove } from "./savedMoves";
-import { isFast } from "./tableTerms";
+import { isFast } from "./tableSettings";
 import { POSTING_TIMEOUT_SECONDS, PostedWatch, type PostedSources } from "./postedWatch";
 import { progressOf } from "./postedApi";
 
@@ -96,7 +96,7 @@ export interface TableOptions {
    * The wager and the time per move that the player agreed to. If omitted, the values reported by the sequencer are
    * trusted until a posted batch contains the table.
    */
-  readonly agreed?: Pick<TableTerms, "stake" | "moveSeconds"> | undefined;
+  readonly agreed?: Pick<TableSettings, "stake" | "moveSeconds"> | undefined;
   /** The game's rules, which validate moves locally. */
   readonly rules: Rules;
   /** Stores the seat's note (its private data) and its unconfirmed move, so that both survive a page reload. */

@@ -22,7 +22,7 @@ import { findTable } from "../../sdk/site/lobby";
 import { progressOf } from "../../sdk/site/postedApi";
 import { ask, type Server } from "../../sdk/site/server";
 import { Table, type TableView } from "../../sdk/site/table";
-import { tablesOffered } from "../../sdk/site/tableTerms";
+import { tablesOffered } from "../../sdk/site/tableSettings";
 import { forcingAt, watch } from "../../sdk/site/watch";
 import { record } from "./record";
 
@@ -159,7 +159,7 @@ async function measure(local: Playground) {
   const [network, game] = [await networkOf(server), await ask<GameWithRules>(server, "/games/tic-tac-toe")];
   const rules = await rulesOfCode(game.code, game.callGas);
   // Setting up all tables takes longer than a fast table's turn.
-  const terms = {
+  const settings = {
     ...(tablesOffered(game, 2, { max: 0n, fast: 0n })[0] as MatchmakingTicket),
     moveSeconds: 1_800,
     lifeSeconds: 180_000,
@@ -174,7 +174,7 @@ async function measure(local: Playground) {
   await inTurns("accounts", (table) => Promise.all((pairs[table] ?? []).map((player) => player.enter(network))));
   const endings: Promise<void>[] = [];
   await inTurns("seats", async (table) => {
-    const ticket = { ...terms, room: `${table}` };
+    const ticket = { ...settings, room: `${table}` };
     for (const each of await Promise.all(
       (pairs[table] ?? []).map((player) => player.sit(network, rules, ticket, ended.signal)),
     ))

@@ -42,7 +42,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ["if (received != stake) revert StakeNotReceived(received, stake);", ""],
     ["if (token == BNB || stake == 0) return;", "return;"],
     ["if (!ok || over) revert StartRejected(gameId);", "if (!ok) revert StartRejected(gameId);"],
-    ["if (!_SPLITTER.isTokenAllowed(terms.token)) revert StakeTokenNotAllowed(terms.token);", ""],
+    ["if (!_SPLITTER.isTokenAllowed(settings.token)) revert StakeTokenNotAllowed(settings.token);", ""],
     ["_sit(sessionId, session.players);", "_sit(sessionId, 2);"],
     ["uint256 end = block.timestamp + session.lifeSeconds;", "uint256 end = block.timestamp + MAX_LIFE_SECONDS;"],
     ["_states[sessionId] = next;", ""],

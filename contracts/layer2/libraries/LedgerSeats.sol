@@ -32,7 +32,7 @@ library LedgerSeats {
         if (game.get(LedgerLeaves.GAME_ASSET) != balance.get(LedgerLeaves.ASSET)) return LedgerResult.WRONG_LEAF;
         if (!_mayShow(step, v[7], balance)) return LedgerResult.WRONG_LEAF;
         if (game.get(LedgerLeaves.RETIRED) != 0) return LedgerResult.GAME_RETIRED;
-        if (!_areTermsValid(v, step.transaction.guests.length)) return LedgerResult.WRONG_TERMS;
+        if (!_areSettingsValid(v, step.transaction.guests.length)) return LedgerResult.WRONG_TERMS;
         if (step.context.time > v[9]) return LedgerResult.WRONG_TIME;
         if (v[2] > balance.get(LedgerLeaves.AMOUNT)) return LedgerResult.WRONG_AMOUNT;
         uint256 at = step.transaction.at;
@@ -209,7 +209,7 @@ library LedgerSeats {
     }
 
     /// @param v The fields of a `SessionOpen`.
-    function _areTermsValid(uint256[11] memory v, uint256 guestBytes) private pure returns (bool) {
+    function _areSettingsValid(uint256[11] memory v, uint256 guestBytes) private pure returns (bool) {
         if (v[3] < 2 || v[3] > MAX_PLAYERS) return false;
         if (guestBytes != 0 && guestBytes != ADDRESS_BYTES * (v[3] - 1)) return false;
         return v[4] >= MIN_MOVE_SECONDS && v[5] >= MIN_MOVES_IN_LIFE * v[4] && v[5] <= MAX_LIFE_SECONDS;

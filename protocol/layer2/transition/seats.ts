@@ -42,7 +42,7 @@ export function openSession(step: Step, transaction: TransactionOf<"SessionOpen"
   if (id === undefined) return RESULT.WrongLeaf;
   if (game.retired !== 0) return RESULT.GameRetired;
   const { stake, players, moveSeconds, lifeSeconds, setup, startBy, guests, signerSlot = 0 } = transaction;
-  if (!areTermsValid(transaction)) return RESULT.WrongTerms;
+  if (!areSettingsValid(transaction)) return RESULT.WrongTerms;
   if (context.time > startBy) return RESULT.WrongTime;
   if (stake > balance.amount) return RESULT.WrongAmount;
   if (at === undefined && !hasCapacity(view, 1)) return RESULT.TreeFull;
@@ -72,7 +72,7 @@ export function openSession(step: Step, transaction: TransactionOf<"SessionOpen"
   return RESULT.Applied;
 }
 
-function areTermsValid({ players, moveSeconds, lifeSeconds, guests }: TransactionOf<"SessionOpen">): boolean {
+function areSettingsValid({ players, moveSeconds, lifeSeconds, guests }: TransactionOf<"SessionOpen">): boolean {
   if (players < 2 || players > MAX_PLAYERS) return false;
   if (guests.length !== 0 && guests.length !== ADDRESS_BYTES * (players - 1)) return false;
   return (

@@ -1,15 +1,15 @@
 import {
   SIT_MS,
-  termsOf,
+  settingsOf,
   type FromLobby,
-  type TableTerms,
+  type TableSettings,
   type WaitingPlayers,
   type MatchmakingTicket,
 } from "../../../protocol/api/lobby";
 import type { Clock } from "../../../runtime/ports";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
-import { waitsOn } from "../../../sdk/site/tableTerms";
+import { waitsOn } from "../../../sdk/site/tableSettings";
 
 /** Widest gap between two ratings: at once, and more for each second waited. */
 const RANGE = { first: 100, perSecond: 50 } as const;
@@ -69,7 +69,7 @@ export class Lobby {
     const earlier = this.owners.get(owner);
     if (earlier?.match !== undefined) return this.ports.send(client, { type: "rejected", error: "BUSY" });
     if (earlier !== undefined) this.reject(earlier, "REPLACED");
-    const pool = JSON.stringify([termsOf(ticket), ticket.room, ticket.players]);
+    const pool = JSON.stringify([settingsOf(ticket), ticket.room, ticket.players]);
     const entry = { ...queuedPlayer, client, pool, since: this.ports.clock.monotonic(), match: undefined };
     this.entries.set(client, entry);
     this.owners.set(owner, entry);
@@ -118,13 +118,13 @@ export class Lobby {
   /** Counts the players who wait in a room, or for anybody, by their terms. */
   waiting(room?: string): readonly WaitingPlayers[] {
     const [found, now] = [
-      new Map<string, TableTerms & { count: number; seconds: number }>(),
+      new Map<string, TableSettings & { count: number; seconds: number }>(),
       this.ports.clock.monotonic(),
     ];
     for (const { ticket, match, since } of this.entries.values()) {
       if (match !== undefined || ticket.room !== room || (room === undefined && ticket.players)) continue;
-      const key = JSON.stringify(termsOf(ticket));
-      const row = found.get(key) ?? { ...termsOf(ticket), count: 0, seconds: Math.floor((now - since) / 1_000) };
+      const key = JSON.stringify(settingsOf(ticket));
+      const row = found.get(key) ?? { ...settingsOf(ticket), count: 0, seconds: Math.floor((now - since) / 1_000) };
       found.set(key, { ...row, count: row.count + 1 });
     }
     return [...found.values()];

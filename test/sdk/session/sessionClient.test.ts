@@ -4,13 +4,13 @@ import { BrowserProvider, ZeroAddress, type AddressLike, type JsonRpcSigner } fr
 import { ethers } from "hardhat";
 import { GAME_ENGINE } from "../../../protocol/abi/gameEngine";
 import { RuleBook } from "../../../sdk/rules/ruleBook";
-import { SessionClient, type SessionTerms, type SessionView } from "../../../sdk/session/sessionClient";
+import { SessionClient, type SessionSettings, type SessionView } from "../../../sdk/session/sessionClient";
 import { deployGames } from "../../support/contracts/gamesFixture";
 import { failureOf } from "../../support/failures";
 import { browserProvider } from "../chainSupport";
 
 const STAKE = 1_000n;
-const TERMS: SessionTerms = {
+const TERMS: SessionSettings = {
   setup: "0x",
   players: 2,
   token: ZeroAddress,

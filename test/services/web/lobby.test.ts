@@ -11,7 +11,7 @@ import { grantGameKey } from "../../../sdk/site/gameKey";
 import { enter, keyOwner, memoryKeyStore } from "../../../sdk/site/playerAccount";
 import { findTable } from "../../../sdk/site/lobby";
 import type { Server } from "../../../sdk/site/server";
-import { waitsOn } from "../../../sdk/site/tableTerms";
+import { waitsOn } from "../../../sdk/site/tableSettings";
 import { Lobby, type QueuedPlayer } from "../../../services/web/lobby/lobby";
 import { addLobby } from "../../../services/web/lobby/lobbySocket";
 import { now as chainTime } from "../../support/layer2/sequencer";
@@ -36,9 +36,9 @@ describe("The lobby", () => {
     });
   });
 
-  const ticket = (client: number, more: Partial<QueuedPlayer> = {}, terms: Partial<MatchmakingTicket> = {}): void =>
+  const ticket = (client: number, more: Partial<QueuedPlayer> = {}, settings: Partial<MatchmakingTicket> = {}): void =>
     lobby.add(client, {
-      ticket: { ...TICKET, ...terms },
+      ticket: { ...TICKET, ...settings },
       owner: `p${client}`,
       source: `a${client}`,
       rating: 1_500,
@@ -49,9 +49,9 @@ describe("The lobby", () => {
     [...told].flatMap(([client, message]) => (message.type === "open" ? [`p${client} ${message.guests}`] : []));
   /** Lets a client open a table at the leaf of its number. */
   const open = (client: number, guests: readonly string[], more = {}): Promise<void> => {
-    const terms = { ...TICKET, game: { gameId: 1n, asset: 0 }, seats: guests.length + 1, items: [], state: "0x" };
+    const settings = { ...TICKET, game: { gameId: 1n, asset: 0 }, seats: guests.length + 1, items: [], state: "0x" };
     const start = { phase: "waiting", opening: 1n, startBy: CHAIN_TIME + BigInt(START_SECONDS) };
-    sessions.set(client, { ...terms, ...start, guests, players: [{ owner: `p${client}` }], ...more });
+    sessions.set(client, { ...settings, ...start, guests, players: [{ owner: `p${client}` }], ...more });
     return lobby.seated(client, client);
   };
   const pass = (ms: number): Promise<void> => {
@@ -291,12 +291,12 @@ describe("The lobby's socket", () => {
           ]);
           // Another game's key, and an expired one.
           const [key, { address, privateKey }] = [Wallet.createRandom(), walletOf(0)];
-          const terms = { key: key.address, gameId: 2, budget: 0n, expiry: BigInt(chainTime()) + 86_400n };
+          const settings = { key: key.address, gameId: 2, budget: 0n, expiry: BigInt(chainTime()) + 86_400n };
           await grantGameKey(
             server,
             network,
             keyOwner(address, async () => privateKey),
-            terms,
+            settings,
           );
           const signText = async (text: string) => key.signingKey.sign(hashMessage(text)).compactSerialized;
           expect(await seek({ ...ada!, signText })).to.equal("FORGED");

@@ -122,7 +122,7 @@ export async function deployGames(): Promise<GamesFixture> {
   };
 }
 
-export interface TermsChoice {
+export interface SettingsChoice {
   readonly setup?: string;
   readonly players?: number;
   readonly token?: AddressLike;
@@ -137,7 +137,7 @@ export const MOVE_SECONDS = 100;
 export const LIFE_SECONDS = 10_000;
 
 /** Terms of a session for two players that stake BNB, with optional changes. */
-export function terms(choice: TermsChoice = {}) {
+export function terms(choice: SettingsChoice = {}) {
   return {
     setup: "0x",
     players: 2,
@@ -153,7 +153,7 @@ export function terms(choice: TermsChoice = {}) {
 /** Opens a session of game 1 with its creator, in BNB or a token, and returns its number. */
 export async function create(
   { engine, alice }: Pick<GamesFixture, "engine" | "alice">,
-  choice: TermsChoice = {},
+  choice: SettingsChoice = {},
   creator: Signer = alice,
   gameId = 1n,
 ): Promise<bigint> {
@@ -164,7 +164,7 @@ export async function create(
 }
 
 /** A running session whose players are the first ones of the fixture. */
-export async function play(fixture: GamesFixture, choice: TermsChoice = {}, gameId = 1n): Promise<bigint> {
+export async function play(fixture: GamesFixture, choice: SettingsChoice = {}, gameId = 1n): Promise<bigint> {
   const { engine, players } = fixture;
   const sessionId = await create(fixture, choice, players[0]!, gameId);
   const chosen = terms(choice);

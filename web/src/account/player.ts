@@ -1,5 +1,5 @@
 import { computed } from "@preact/signals";
-import type { TableTerms } from "../../../protocol/api/lobby";
+import type { TableSettings } from "../../../protocol/api/lobby";
 import { paidOf } from "../../../protocol/layer2/transition/turns";
 import { apiOf } from "../../../sdk/site/siteL2";
 import { requestFunds } from "../../../sdk/site/sponsor";
@@ -45,8 +45,8 @@ function ownerOf(account: Remembered): Owner {
  * Returns the visitor as a player who has confirmed a table's stake, if it has one; asks a stranger to sign in. Rejects
  * with `CANCELLED`, also after `signal`, and with `UNDERFUNDED` before anything is signed.
  */
-export async function becomePlayer(terms: TableTerms, signal: AbortSignal): Promise<PlayerAccount> {
-  const [ready, api, stake] = [requireNetwork(), apiOf(server), BigInt(terms.stake)];
+export async function becomePlayer(settings: TableSettings, signal: AbortSignal): Promise<PlayerAccount> {
+  const [ready, api, stake] = [requireNetwork(), apiOf(server), BigInt(settings.stake)];
   const owner = ownerOf(await signIn());
   if (signal.aborted) throw new UserFacingError("CANCELLED", t("Cancelled."));
   if (stake === 0n) return enter(server, ready, owner, store, stake);
@@ -59,9 +59,9 @@ export async function becomePlayer(terms: TableTerms, signal: AbortSignal): Prom
     if (!ready.isTestnet) throw new ServerError("UNDERFUNDED");
     await requestFunds(server, owner.address);
   }
-  const game = games.find(({ gameId, asset }) => asset === 0 && gameId === BigInt(terms.gameId));
+  const game = games.find(({ gameId, asset }) => asset === 0 && gameId === BigInt(settings.gameId));
   if (game === undefined) throw new ServerError("NO_GAME");
-  const [pot = 0n] = paidOf(stake, game.rakeBps, [10_000n, ...Array<bigint>(terms.seats - 1).fill(0n)]);
+  const [pot = 0n] = paidOf(stake, game.rakeBps, [10_000n, ...Array<bigint>(settings.seats - 1).fill(0n)]);
   const [amount, whole] = [exactText(stake, nativeToken()), money(BUDGET_STAKES * stake)];
   const grant = t("You also allow this browser to stake {whole} in all.", { whole });
   await review({

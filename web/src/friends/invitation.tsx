@@ -1,8 +1,8 @@
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { ask } from "../../../sdk/site/server";
-import { tablesOffered } from "../../../sdk/site/tableTerms";
+import { tablesOffered } from "../../../sdk/site/tableSettings";
 import { localize } from "../play/games";
-import { invitationPath, newRoom } from "../play/lobby/terms";
+import { invitationPath, newRoom } from "../play/lobby/tableSettings";
 import { server } from "../shell/networkState";
 import { t } from "../ui/language";
 import { showSheet } from "../ui/Sheet";

@@ -1,4 +1,4 @@
-import type { TableTerms } from "../../../protocol/api/lobby";
+import type { TableSettings } from "../../../protocol/api/lobby";
 
 const KEY = "signed-seats";
 const MAX_SEATS = 50;
@@ -6,7 +6,7 @@ const MAX_SEATS = 50;
 const DOUBT_MS = 86_400_000;
 
 /** A seat that this browser has signed for, with the terms that the player saw. */
-export interface SignedSeat extends Pick<TableTerms, "stake" | "moveSeconds"> {
+export interface SignedSeat extends Pick<TableSettings, "stake" | "moveSeconds"> {
   /** As `tableName` gives it. */
   readonly table: string;
   /** Unix milliseconds of the signature, while it is not known whether a protected game has begun. */

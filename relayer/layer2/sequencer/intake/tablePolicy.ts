@@ -8,7 +8,7 @@ import {
   type Applicant,
   type Reservation,
   type Reservations,
-  type TableTerms,
+  type TableSettings,
 } from "../quotas/reservations";
 import { rejected, type RejectedTransaction } from "./rejections";
 
@@ -16,7 +16,7 @@ import { rejected, type RejectedTransaction } from "./rejections";
 export function tableOf(
   leaves: Leaves,
   transaction: Transaction,
-): (TableTerms & Pick<SessionLeaf, "stake" | "startBy">) | undefined {
+): (TableSettings & Pick<SessionLeaf, "stake" | "startBy">) | undefined {
   if (transaction.kind === "SessionOpen") return transaction;
   const session = "session" in transaction ? leaves.leaf(transaction.session) : undefined;
   return session?.kind === "Session" ? session : undefined;

@@ -18,7 +18,7 @@ const SLOWEST_MS = 120_000;
 export const MAX_WAIT_SECONDS = 25n * 3_600n;
 
 /** Terms of a table that decide what it reserves. */
-export type TableTerms = Pick<SessionLeaf, "game" | "players" | "moveSeconds">;
+export type TableSettings = Pick<SessionLeaf, "game" | "players" | "moveSeconds">;
 
 /** Party that asks for a reservation. */
 export interface Applicant {
@@ -36,7 +36,7 @@ export interface Reservation {
 }
 
 /** Time between two reserved moves of a seat: half a turn, so that the next one is there well before any deadline. */
-export const reservedEveryMs = ({ moveSeconds }: TableTerms): number => moveSeconds * 500;
+export const reservedEveryMs = ({ moveSeconds }: TableSettings): number => moveSeconds * 500;
 
 /** Time of layer 1's work clock that is kept for the moves of tables. */
 export class Reservations {
@@ -55,8 +55,8 @@ export class Reservations {
   }
 
   /** Returns the reservation that a table would get; undefined if there is no room for it. */
-  offer(terms: TableTerms, { source, isSponsored, stakes }: Applicant): Reservation | undefined {
-    const load = this.loadOf(terms);
+  offer(settings: TableSettings, { source, isSponsored, stakes }: Applicant): Reservation | undefined {
+    const load = this.loadOf(settings);
     const fits = ([party, max]: Quota): boolean => (this.parties.get(party) ?? 0) + load <= max;
     const isPublic = this.total + load <= (isSponsored ? SPONSORED : FREE);
     const quotas: readonly Quota[] = isPublic ? [[`address ${source}`, IP_QUOTA], ...stakes] : stakes;
@@ -97,10 +97,10 @@ export class Reservations {
   }
 
   /** In whole microseconds, so that sums return to zero. */
-  private loadOf(terms: TableTerms): number {
-    const { callGas } = this.leaf(terms.game) as LeafOf<"Game">;
+  private loadOf(settings: TableSettings): number {
+    const { callGas } = this.leaf(settings.game) as LeafOf<"Game">;
     const move = segmentMicros(this.rates, "SessionMove") + gasMicros(this.rates, callGas);
-    return Math.ceil((terms.players * move * 1_000) / Math.min(reservedEveryMs(terms), SLOWEST_MS));
+    return Math.ceil((settings.players * move * 1_000) / Math.min(reservedEveryMs(settings), SLOWEST_MS));
   }
 
   private count({ load, parties }: Reservation, sign: 1 | -1): void {

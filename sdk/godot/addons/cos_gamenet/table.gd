@@ -32,8 +32,8 @@ func open(url: String) -> Error:
 
 ## Waits for a table until the game has begun. The keys of [param terms] are optional: stake (wei, as a text), seats,
 ## moveSeconds, room. Returns "", or the reason why not.
-func find_match(terms := {}) -> String:
-	return (await _ask("findMatch", terms)).get("error", "")
+func find_match(settings := {}) -> String:
+	return (await _ask("findMatch", settings)).get("error", "")
 
 
 ## Makes a move. [param secrets] becomes [member note] before it is signed; [param reveals] marks the opening of a

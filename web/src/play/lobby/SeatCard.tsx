@@ -2,9 +2,9 @@ import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
-import type { TableTerms, WaitingPlayers } from "../../../../protocol/api/lobby";
+import type { TableSettings, WaitingPlayers } from "../../../../protocol/api/lobby";
 import { equipmentId } from "../../../../protocol/game/assetId";
-import { isFast } from "../../../../sdk/site/tableTerms";
+import { isFast } from "../../../../sdk/site/tableSettings";
 import { useStanding } from "../../account/standing";
 import { readyNetwork } from "../../shell/networkState";
 import { Starting } from "../../shell/Starting";
@@ -12,7 +12,7 @@ import { t } from "../../ui/language";
 import { Failure } from "../../ui/useAction";
 import { useWaiting, localize } from "../games";
 import { useItems } from "../items";
-import { clockText, invitationPath, keyOf, newRoom, stakeText, useOffered } from "./terms";
+import { clockText, invitationPath, keyOf, newRoom, stakeText, useOffered } from "./tableSettings";
 import { joinedGame, tournamentOf } from "./tournament";
 import { useSeeking } from "./useSeeking";
 import { Waiting } from "./Waiting";
@@ -29,33 +29,33 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
   const [offered, seeking, waiting] = [useOffered(game, Number(seats.value)), useSeeking(), useWaiting(game.id)];
   // The clock runs from the last seat on.
   useEffect(() => void (seeking.stage && import("../pages/TablePage").catch(() => undefined)), [seeking.stage]);
-  const terms = offered?.find((each) => keyOf(each) === chosen.value) ?? (room ? undefined : offered?.[0]);
+  const settings = offered?.find((each) => keyOf(each) === chosen.value) ?? (room ? undefined : offered?.[0]);
   const { ticket, stage, isBusy } = seeking;
   if (stage !== undefined) {
     const link = ticket?.room && location.origin + invitationPath(game, ticket.room, ticket);
     return <Waiting seeking={seeking} link={link} />;
   }
-  if (room && offered && !terms)
+  if (room && offered && !settings)
     return <p class="problem">{t("This invitation is for a table that this site does not offer.")}</p>;
-  const isReady = terms !== undefined && terms.gameId !== 0 && readyNetwork() !== undefined && !isBusy;
+  const isReady = settings !== undefined && settings.gameId !== 0 && readyNetwork() !== undefined && !isBusy;
   const seek =
     (name?: string, joins = false) =>
     (): void => {
       joinedGame.value = joins ? game.id : undefined;
-      if (terms) seeking.seek({ ...terms, room: name }, BigInt(item.value));
+      if (settings) seeking.seek({ ...settings, room: name }, BigInt(item.value));
     };
   return (
     <>
       {room ? (
         <h2>
-          {t("You are invited: {stake}, {seats} players", { stake: terms && stakeText(terms), seats: seats.value })}
+          {t("You are invited: {stake}, {seats} players", { stake: settings && stakeText(settings), seats: seats.value })}
         </h2>
       ) : (
         <>
           <Pills
             label={t("Stake")}
             value={chosen}
-            selected={terms && keyOf(terms)}
+            selected={settings && keyOf(settings)}
             of={offered?.map((each) => [keyOf(each), labelOf(each, offered, waiting)]) ?? []}
           />
           {sizes.length > 1 && <Pills label={t("Players")} value={seats} of={sizes.map((size) => [size, size])} />}
@@ -72,25 +72,25 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
           </button>
         )}
       </div>
-      {!room && terms?.stake === "0" && tournamentOf(game.id)?.isRunning && (
+      {!room && settings?.stake === "0" && tournamentOf(game.id)?.isRunning && (
         <button class="plain" disabled={!isReady} onClick={seek(undefined, true)}>
           {t("Join the tournament")}
         </button>
       )}
       {/* Above the failure, which may come a moment later and would move it from under a finger. */}
-      <AddFunds stake={BigInt(terms?.stake ?? 0)} />
+      <AddFunds stake={BigInt(settings?.stake ?? 0)} />
       <Failure problem={seeking.problem} />
-      <p class="muted clock-text">{terms && clockText(terms)}</p>
+      <p class="muted clock-text">{settings && clockText(settings)}</p>
       {!game.isListed && <p class="note">{t("This site has not tried this game, so it is played without stakes.")}</p>}
       <Starting />
     </>
   );
 }
 
-function labelOf(terms: TableTerms, offered: readonly TableTerms[], waiting: readonly WaitingPlayers[]): string {
-  const count = waiting.find((row) => keyOf(row) === keyOf(terms))?.count;
-  const isTwice = !isFast(terms) && offered.some((other) => other !== terms && other.stake === terms.stake);
-  return [stakeText(terms), isTwice && t("protected"), count && t("{count} waiting", { count })]
+function labelOf(settings: TableSettings, offered: readonly TableSettings[], waiting: readonly WaitingPlayers[]): string {
+  const count = waiting.find((row) => keyOf(row) === keyOf(settings))?.count;
+  const isTwice = !isFast(settings) && offered.some((other) => other !== settings && other.stake === settings.stake);
+  return [stakeText(settings), isTwice && t("protected"), count && t("{count} waiting", { count })]
     .filter(Boolean)
     .join(" · ");
 }

@@ -3,7 +3,7 @@ import { chatNote } from "../../friends/chatAccount";
 import { Lazy } from "../../shell/Lazy";
 import { t } from "../../ui/language";
 import { Failure, useAction } from "../../ui/useAction";
-import { clockText, stakeText } from "./terms";
+import { clockText, stakeText } from "./tableSettings";
 import type { Seeking } from "./useSeeking";
 
 const inviteFriends = async () => (await import("../../friends/InviteFriends")).InviteFriends;

@@ -5,7 +5,7 @@ import type { MatchmakingTicket } from "../../../../protocol/api/lobby";
 import { tableName } from "../../../../protocol/layer2/tableName";
 import type { SessionId } from "../../../../sdk/layer2/terms";
 import { findTable } from "../../../../sdk/site/lobby";
-import { isFast } from "../../../../sdk/site/tableTerms";
+import { isFast } from "../../../../sdk/site/tableSettings";
 import { becomePlayer } from "../../account/player";
 import { server } from "../../shell/networkState";
 import { useAction } from "../../ui/useAction";

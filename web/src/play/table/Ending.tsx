@@ -8,7 +8,7 @@ import { useCachedQuery } from "../../shell/queries";
 import { t } from "../../ui/language";
 import { Failure } from "../../ui/useAction";
 import { useArmed } from "../../ui/useArmed";
-import { useOffered } from "../lobby/terms";
+import { useOffered } from "../lobby/tableSettings";
 import { joinedGame, tournamentOf } from "../lobby/tournament";
 import { useSeeking } from "../lobby/useSeeking";
 import { nameOf } from "../PlayerLink";
@@ -72,7 +72,7 @@ function Rematch({
   isFresh,
 }: Pick<EndingProps, "game" | "result" | "isFresh">) {
   const [seeking, isArmed, isLate] = [useSeeking(), useArmed(), useArmed(REMATCH_MS.max)];
-  const terms = useOffered(game, seats.length)?.find(
+  const settings = useOffered(game, seats.length)?.find(
     (each) => each.stake === stake && each.moveSeconds === moveSeconds,
   );
   const read = () => ask<WaitingPlayers[]>(server, `/lobby?room=${table}`);
@@ -81,9 +81,9 @@ function Rematch({
   }).value?.length;
   const item = BigInt(sessionStorage.getItem(`item ${game.id}`) ?? 0);
   const isInTournament = isFresh && stake === "0" && joinedGame.value === game.id && tournamentOf(game.id)?.isRunning;
-  const goesOn = useArmed(RESULT_MS) && isInTournament && terms !== undefined;
-  useEffect(() => void (goesOn && seeking.seek(terms, item)), [goesOn]);
-  if (terms === undefined) return null;
+  const goesOn = useArmed(RESULT_MS) && isInTournament && settings !== undefined;
+  useEffect(() => void (goesOn && seeking.seek(settings, item)), [goesOn]);
+  if (settings === undefined) return null;
   if (isInTournament) {
     const leave = (): void => {
       joinedGame.value = undefined;
@@ -98,7 +98,7 @@ function Rematch({
       </>
     );
   }
-  const ticket = rematchOf(terms, table, seats);
+  const ticket = rematchOf(settings, table, seats);
   return (
     <>
       {seeking.stage === undefined ? (

@@ -17,7 +17,7 @@ import { ActionForm, Failure } from "../../ui/useAction";
 import { useArmed } from "../../ui/useArmed";
 import { BoardFrame } from "../board/BoardFrame";
 import { localize } from "../games";
-import { stakeText } from "../lobby/terms";
+import { stakeText } from "../lobby/tableSettings";
 import { nameOf } from "../PlayerLink";
 import { useCounting } from "../quests";
 import { keepSeat, signedSeat } from "../signedSeats";

@@ -3,16 +3,16 @@ import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
 import { BoardNotice } from "../board/BoardFrame";
-import { clockText } from "../lobby/terms";
+import { clockText } from "../lobby/tableSettings";
 import { RulesList } from "../RulesList";
 import { isMuted, mute } from "./attention";
 
 /** Shows a table's rules and settings. @param reload Loads the board anew. */
-export function showMenu({ manifest }: HostedGame, terms: Parameters<typeof clockText>[0], reload?: () => void): void {
+export function showMenu({ manifest }: HostedGame, settings: Parameters<typeof clockText>[0], reload?: () => void): void {
   showSheet(t("Rules"), (done) => (
     <>
       <RulesList manifest={manifest} />
-      <p>{clockText(terms)}</p>
+      <p>{clockText(settings)}</p>
       <div class="actions">
         <Switches />
         {reload && (

@@ -1,7 +1,7 @@
 import { useEffect } from "preact/hooks";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import { useGame, localize } from "../../play/games";
-import { useOffered } from "../../play/lobby/terms";
+import { useOffered } from "../../play/lobby/tableSettings";
 import { useSeeking } from "../../play/lobby/useSeeking";
 import { t } from "../../ui/language";
 import { Skeleton } from "../../ui/parts";

@@ -1,5 +1,5 @@
 import type { HostedGame } from "../../protocol/api/hostedGames";
-import { START_SECONDS, type TableTerms, type MatchmakingTicket } from "../../protocol/api/lobby";
+import { START_SECONDS, type TableSettings, type MatchmakingTicket } from "../../protocol/api/lobby";
 import { MAX_LIFE_SECONDS, MIN_MOVES_IN_LIFE, MIN_MOVE_SECONDS } from "../../protocol/layer2/transition/seats";
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
 import type { L2Session, SequencerApi } from "../layer2/sequencerApi";
@@ -20,7 +20,7 @@ export const fastStake = async (api: SequencerApi): Promise<bigint> =>
   (await api.info()).fastStakes.find(({ asset }) => asset === 0)?.stake ?? 0n;
 
 /** True for a table whose turn is too short for a forced move: its players trust the sequencer with this stake. */
-export const isFast = ({ moveSeconds }: Pick<TableTerms, "moveSeconds">): boolean =>
+export const isFast = ({ moveSeconds }: Pick<TableSettings, "moveSeconds">): boolean =>
   moveSeconds < PROTECTED_MOVE_SECONDS;
 
 /**
@@ -41,7 +41,7 @@ export function tablesOffered(
   { id, manifest, isListed }: HostedGame,
   seats: number,
   { max, fast }: Stakes,
-): readonly TableTerms[] {
+): readonly TableSettings[] {
   const size = manifest.tables.find((each) => each.seats === seats);
   const staked = [
     [fast < max ? fast : max, MIN_MOVE_SECONDS],
