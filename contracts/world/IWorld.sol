@@ -24,9 +24,9 @@ interface IWorld {
     /// @notice Emitted when a parcel's holder sets or clears its scene.
     event ParcelBuilt(int16 indexed x, int16 indexed y, address indexed holder, bytes32 digest, uint32 size);
     /// @notice Emitted when a creation is published and whenever its creator sets its price.
-    event WorkPriced(uint256 indexed itemId, address indexed maker, uint96 price);
+    event CreationPriced(uint256 indexed itemId, address indexed creator, uint96 price);
     /// @notice Emitted when one unit of a creation is bought. The creator receives `price - fee`.
-    event WorkBought(uint256 indexed itemId, address indexed buyer, uint256 price, uint256 fee);
+    event CreationBought(uint256 indexed itemId, address indexed buyer, uint256 price, uint256 fee);
 
     /// @notice A coordinate is outside the range from `-EDGE` to `EDGE`.
     error OutsideWorld(int16 x, int16 y);
@@ -39,7 +39,7 @@ interface IWorld {
     /// @notice The scene's size exceeds `MAX_SCENE_BYTES`.
     error SceneTooLarge(uint32 size, uint32 max);
     /// @notice The caller is not the creator of this creation.
-    error NotTheMaker(address caller, address maker);
+    error NotTheCreator(address caller, address creator);
     /// @notice The creation's price is zero, or the item is not a creation.
     error NotForSale(uint256 itemId);
     /// @notice The creation's current price is higher than the buyer's `maxPrice`.
@@ -77,7 +77,7 @@ interface IWorld {
     ) external returns (uint256 itemId);
 
     /// @notice Sets a creation's price. A price of 0 takes it off sale. Only its creator can call this.
-    /// @dev Reverts with `NotTheMaker` for any other caller.
+    /// @dev Reverts with `NotTheCreator` for any other caller.
     function setPrice(uint256 itemId, uint96 price) external;
 
     /// @notice Buys one unit of a creation and mints it to the caller. Anyone can call this. The creator receives the
@@ -104,7 +104,7 @@ interface IWorld {
     function parcelAt(int16 x, int16 y) external view returns (bytes32 digest, uint32 size, uint32 serial);
 
     /// @notice Returns a creation's creator and price. Both are zero if the item is not a creation.
-    function workOf(uint256 itemId) external view returns (address maker, uint96 price);
+    function creationOf(uint256 itemId) external view returns (address creator, uint96 price);
 
     // solhint-disable func-name-mixedcase
     /// @notice Returns the COS token, in which all prices are paid.

@@ -25,8 +25,8 @@ contract World is IWorld {
         uint32 serial;
     }
 
-    struct Work {
-        address maker;
+    struct Creation {
+        address creator;
         uint96 price;
     }
 
@@ -57,7 +57,7 @@ contract World is IWorld {
     /// @inheritdoc IWorld
     mapping(int16 x => mapping(int16 y => Parcel)) public parcelAt;
     /// @inheritdoc IWorld
-    mapping(uint256 itemId => Work) public workOf;
+    mapping(uint256 itemId => Creation) public creationOf;
     /// @dev Serial number of the next parcel. It equals the minted amount of `LAND` plus one, and is tracked here
     /// because reading that amount from `ASSETS` costs more gas.
     uint32 private _nextSerial = 1;
@@ -118,35 +118,35 @@ contract World is IWorld {
         itemId = ASSETS.defineItem(GAME, ItemParams(Kind.Item, false, bound, cap, msg.sender, royaltyBps, uri));
 
         // Effect
-        workOf[itemId] = Work(msg.sender, price);
-        emit WorkPriced(itemId, msg.sender, price);
+        creationOf[itemId] = Creation(msg.sender, price);
+        emit CreationPriced(itemId, msg.sender, price);
     }
 
     /// @inheritdoc IWorld
     function setPrice(uint256 itemId, uint96 price) external {
         // Check
-        Work storage work = workOf[itemId];
-        if (msg.sender != work.maker) revert NotTheMaker(msg.sender, work.maker);
+        Creation storage creation = creationOf[itemId];
+        if (msg.sender != creation.creator) revert NotTheCreator(msg.sender, creation.creator);
 
         // Effect
-        work.price = price;
-        emit WorkPriced(itemId, msg.sender, price);
+        creation.price = price;
+        emit CreationPriced(itemId, msg.sender, price);
     }
 
     /// @inheritdoc IWorld
     function buy(uint256 itemId, uint256 maxPrice) external {
         // Check
-        Work memory work = workOf[itemId];
-        if (work.price == 0) revert NotForSale(itemId);
-        if (work.price > maxPrice) revert PriceAboveLimit(work.price, maxPrice);
+        Creation memory creation = creationOf[itemId];
+        if (creation.price == 0) revert NotForSale(itemId);
+        if (creation.price > maxPrice) revert PriceAboveLimit(creation.price, maxPrice);
 
         // Effect
-        uint256 fee = (uint256(work.price) * MARKET.feeBps()) / BPS;
-        emit WorkBought(itemId, msg.sender, work.price, fee);
+        uint256 fee = (uint256(creation.price) * MARKET.feeBps()) / BPS;
+        emit CreationBought(itemId, msg.sender, creation.price, fee);
 
         // Interaction: the mint comes last, since it runs the caller's code.
-        COS.safeTransferFrom(msg.sender, address(this), work.price);
-        COS.safeTransfer(work.maker, work.price - fee);
+        COS.safeTransferFrom(msg.sender, address(this), creation.price);
+        COS.safeTransfer(creation.creator, creation.price - fee);
         ASSETS.mint(msg.sender, itemId, 1);
     }
 

@@ -9,7 +9,7 @@ export async function seedItems({ network: { home, remote, artifacts }, fund, se
   if (!world || !games || !token) throw new Error("not the home chain");
   const wallet = Wallet.createRandom(home.provider);
   await Promise.all([fund(wallet.address), seedTown()]);
-  const id = (await world.queryFilter(world.filters.WorkPriced())).at(-1)?.args.itemId ?? 0n;
+  const id = (await world.queryFilter(world.filters.CreationPriced())).at(-1)?.args.itemId ?? 0n;
   const lockbox = await connect("ItemLockbox", deploymentFile.contracts.ItemLockbox?.address ?? "", wallet, artifacts);
   const { chainId } = remote.node;
   for (const step of [

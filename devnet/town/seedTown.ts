@@ -5,7 +5,7 @@ import { COS_TOKEN } from "../../protocol/abi/cosToken";
 import { WORLD } from "../../protocol/abi/world";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { digestOf } from "../../protocol/files/cid";
-import { jsonFile, type Work } from "../../protocol/world/scene";
+import { jsonFile, type UserCreation } from "../../protocol/world/scene";
 import { waitFor, withStudio, type Studio } from "../../sdk/command/studio";
 import { uploadFiles } from "../../sdk/files/uploadFiles";
 import { lockFile } from "../../sdk/nostr/lock";
@@ -15,7 +15,7 @@ import { CROWN, TOP_HAT, TREASURE, townPlan } from "./townPlan";
 /** Enough for each call. An estimate would fail while the call before it is not mined. */
 const GAS = 500_000;
 
-const WORKS: readonly (Omit<Work, "model"> & { readonly model?: Uint8Array; readonly price: string })[] = [
+const CREATIONS: readonly (Omit<UserCreation, "model"> & { readonly model?: Uint8Array; readonly price: string })[] = [
   {
     kind: "ticket",
     name: "Treasury ticket",
@@ -46,19 +46,19 @@ async function build({ server: { origin }, network, wallet, provider, contracts 
       gasLimit: GAS,
     });
 
-  const works = [];
-  for (const { model, price, ...texts } of WORKS) {
+  const creations = [];
+  for (const { model, price, ...texts } of CREATIONS) {
     const metadata = jsonFile({ ...texts, ...(model && { model: fileIdOf(model) }) });
     const sent = await send(world, "publish", `ipfs://${fileIdOf(metadata).cid}`, 1_000, false, 500, parseEther(price));
-    works.push({ sent, files: model ? [metadata, model] : [metadata] });
+    creations.push({ sent, files: model ? [metadata, model] : [metadata] });
   }
   await waitFor("the faucet's COS", async () => (await cos.read("balanceOf", [wallet.address])) > 0n);
   await send(cos, "approve", contracts.World, MaxUint256);
   const ids: string[] = [];
-  for (const { sent, files } of works) {
+  for (const { sent, files } of creations) {
     const priced = (await sent.wait())?.logs.find(({ address }) => address === contracts.World);
     ids.push(`${BigInt(priced?.topics[1] ?? 0)}`);
-    await uploadFiles(origin, files, { work: ids.at(-1) as string });
+    await uploadFiles(origin, files, { creation: ids.at(-1) as string });
   }
 
   const lock = { item: ids[0] as string, keyServer: (await relayInfo(origin)).keyServer };

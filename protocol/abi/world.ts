@@ -9,7 +9,7 @@ export const WORLD = new ContractAbi<WorldAbi>([
   "error NoNeighbour(int16 x, int16 y)",
   "error NotForSale(uint256 itemId)",
   "error NotParcelHolder(address caller)",
-  "error NotTheMaker(address caller, address maker)",
+  "error NotTheCreator(address caller, address creator)",
   "error OutsideWorld(int16 x, int16 y)",
   "error ParcelTaken(int16 x, int16 y)",
   "error PriceAboveLimit(uint256 price, uint256 limit)",
@@ -17,8 +17,8 @@ export const WORLD = new ContractAbi<WorldAbi>([
   "error SceneTooLarge(uint32 size, uint32 max)",
   "event ParcelBuilt(int16 indexed x, int16 indexed y, address indexed holder, bytes32 digest, uint32 size)",
   "event ParcelClaimed(int16 indexed x, int16 indexed y, uint256 indexed id, address holder)",
-  "event WorkBought(uint256 indexed itemId, address indexed buyer, uint256 price, uint256 fee)",
-  "event WorkPriced(uint256 indexed itemId, address indexed maker, uint96 price)",
+  "event CreationBought(uint256 indexed itemId, address indexed buyer, uint256 price, uint256 fee)",
+  "event CreationPriced(uint256 indexed itemId, address indexed creator, uint96 price)",
   "function ASSETS() view returns (address)",
   "function COS() view returns (address)",
   "function EDGE() view returns (int16)",
@@ -35,7 +35,7 @@ export const WORLD = new ContractAbi<WorldAbi>([
   "function payTreasury(address token)",
   "function publish(string uri, uint128 cap, bool bound, uint16 royaltyBps, uint96 price) returns (uint256 itemId)",
   "function setPrice(uint256 itemId, uint96 price)",
-  "function workOf(uint256 itemId) view returns (address maker, uint96 price)",
+  "function creationOf(uint256 itemId) view returns (address creator, uint96 price)",
 ]);
 
 export interface WorldAbi {
@@ -56,13 +56,13 @@ export interface WorldAbi {
     payTreasury: { args: readonly [token: string]; outputs: readonly [] };
     publish: { args: readonly [uri: string, cap: Integer, bound: boolean, royaltyBps: Integer, price: Integer]; outputs: readonly [itemId: Integer] };
     setPrice: { args: readonly [itemId: Integer, price: Integer]; outputs: readonly [] };
-    workOf: { args: readonly [itemId: Integer]; outputs: readonly [maker: string, price: Integer]; named: { maker: string; price: Integer } };
+    creationOf: { args: readonly [itemId: Integer]; outputs: readonly [creator: string, price: Integer]; named: { creator: string; price: Integer } };
   };
   events: {
     ParcelBuilt: { x: Integer; y: Integer; holder: string; digest: Bytes; size: Integer };
     ParcelClaimed: { x: Integer; y: Integer; id: Integer; holder: string };
-    WorkBought: { itemId: Integer; buyer: string; price: Integer; fee: Integer };
-    WorkPriced: { itemId: Integer; maker: string; price: Integer };
+    CreationBought: { itemId: Integer; buyer: string; price: Integer; fee: Integer };
+    CreationPriced: { itemId: Integer; creator: string; price: Integer };
   };
   errors: {
     Create2EmptyBytecode: readonly [];
@@ -71,7 +71,7 @@ export interface WorldAbi {
     NoNeighbour: readonly [x: Integer, y: Integer];
     NotForSale: readonly [itemId: Integer];
     NotParcelHolder: readonly [caller: string];
-    NotTheMaker: readonly [caller: string, maker: string];
+    NotTheCreator: readonly [caller: string, creator: string];
     OutsideWorld: readonly [x: Integer, y: Integer];
     ParcelTaken: readonly [x: Integer, y: Integer];
     PriceAboveLimit: readonly [price: Integer, limit: Integer];

@@ -5,7 +5,7 @@ import { BLOCK_BYTES } from "../files/cid";
 /** The place where the chain names a file. A work is given by its id in `GameAssets`. */
 export type NamedBy =
   | { readonly parcel: readonly [x: number, y: number] }
-  | { readonly work: bigint | string }
+  | { readonly creation: bigint | string }
   | { readonly account: string }
   | { readonly game: number };
 

@@ -19,17 +19,17 @@ export const parcelSchema = z
   .describe("A claimed parcel of land.");
 export type IndexedParcel = z.infer<typeof parcelSchema>;
 
-export const indexedWorkSchema = z
+export const indexedCreationSchema = z
   .object({
     id: amount.describe("Its id in `GameAssets`."),
-    maker: address,
+    creator: address,
     uri: z.string().describe(`Empty if it has more than ${MAX_URI_CHARACTERS} characters.`),
     price: amount.describe("Wei of COS; 0 if it is not for sale."),
     ...{ cap: amount, sold: amount, bound: z.boolean() },
     isBlocked: z.boolean().describe("True while a ruling blocks the work, or the file of its metadata."),
   })
   .describe("A model, a wearable or a ticket that anybody has published.");
-export type IndexedWork = z.infer<typeof indexedWorkSchema>;
+export type IndexedCreation = z.infer<typeof indexedCreationSchema>;
 
 export const listedFileSchema = file.extend({ account: address }).describe("A file that an account wants kept.");
 export type ListedFile = z.infer<typeof listedFileSchema>;
@@ -49,7 +49,7 @@ export const complaintSchema = z.object({
     .optional(),
   blockedUntil: time.describe("End of the subject's block by all rulings; 0 if it is not blocked now."),
   parcel: z.object({ x: count, y: count }).optional().describe("The subject, if it is a parcel."),
-  isWork: z.boolean(),
+  isCreation: z.boolean(),
 });
 export type IndexedComplaint = z.infer<typeof complaintSchema>;
 

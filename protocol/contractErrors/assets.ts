@@ -10,6 +10,7 @@ export const ASSET_ERRORS: ErrorCatalogue = {
   CounterMismatch: ["the order's maker has voided it", "choose another order"],
   DepositTooSmall: ["the bid is not covered", "its maker has to deposit more"],
   FeeAboveSigned: ["the market's fee is above the one that was signed", "the order's maker can sign it anew"],
+  NotTheMaker: ["only the order's maker can cancel it", "send from the account that signed it"],
   OrderExhausted: ["somebody else was faster: the order is filled", "choose another one"],
   OrderNotSigned: ["the signature is not the maker's", "the order was changed since, or is of another market"],
   PaymentTokenNotAllowed: [

@@ -7,7 +7,7 @@ export const WORLD_ERRORS: ErrorCatalogue = {
   NoNeighbour: ["the parcel shares no side with a claimed one or the plaza", "choose one at the town's edge"],
   NotParcelHolder: ["only the parcel's holder builds on it", "claim or buy it, or withdraw it from layer 2"],
   SceneTooLarge: ["the scene's file is too large", "place fewer models"],
-  NotTheMaker: ["only the work's maker sets its price", "send from the account that published it"],
+  NotTheCreator: ["only the work's maker sets its price", "send from the account that published it"],
   NotForSale: ["the item is no work, or its maker has ended the sale", "look for a piece in the market"],
   PriceAboveLimit: ["the price has risen above the one that was named", "look at the new price, and buy again"],
   NothingPledged: ["the deposit for files is a pledge of COS, and the account has none", "pledge some first"],

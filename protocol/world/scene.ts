@@ -54,7 +54,7 @@ export const sceneSchema = v.object({
 export type Scene = v.InferOutput<typeof sceneSchema>;
 
 /** Schema of a work's metadata, which its URI names as `ipfs://<cid>`. */
-export const workSchema = v.object({
+export const userCreationSchema = v.object({
   kind: v.picklist(["model", "wearable", "ticket"]),
   name: text(SCENE_LIMITS.name),
   description: text(SCENE_LIMITS.description),
@@ -62,7 +62,7 @@ export const workSchema = v.object({
   picture: v.optional(v.object(file(MAX_BYTES.picture))),
   model: v.optional(v.object(model)),
 });
-export type Work = v.InferOutput<typeof workSchema>;
+export type UserCreation = v.InferOutput<typeof userCreationSchema>;
 
 /** Parses a JSON file; undefined if it is too long or does not fit the schema. */
 export function parseFile<Value>(schema: v.GenericSchema<unknown, Value>, bytes: Uint8Array): Value | undefined {
@@ -73,4 +73,4 @@ export function parseFile<Value>(schema: v.GenericSchema<unknown, Value>, bytes:
   }
 }
 
-export const jsonFile = (value: Scene | Work): Uint8Array => new TextEncoder().encode(JSON.stringify(value));
+export const jsonFile = (value: Scene | UserCreation): Uint8Array => new TextEncoder().encode(JSON.stringify(value));

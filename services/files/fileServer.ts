@@ -212,14 +212,14 @@ export class FileServer {
   }
 
   private pauseMs(kind: keyof typeof PAUSE_MS): number {
-    const [{ parcels, works, listings }, [min, ofPage]] = [this.catalog, PAUSE_MS[kind]];
-    const rows = [...listings.values()].reduce((sum, { size }) => sum + size, parcels.size + works.size);
+    const [{ parcels, creations, listings }, [min, ofPage]] = [this.catalog, PAUSE_MS[kind]];
+    const rows = [...listings.values()].reduce((sum, { size }) => sum + size, parcels.size + creations.size);
     return Math.max(min, (ofPage * rows) / PAGE_ROWS);
   }
 
   private async findNamer(file: FileId): Promise<NamedBy> {
     const { present, missing } = await this.space.plan();
-    const remedy = "this host knows of nothing that names the file: add ?parcel=x,y, ?work=, ?account= or ?game=";
+    const remedy = "this host knows of nothing that names the file: add ?parcel=x,y, ?creation=, ?account= or ?game=";
     return wantOf([...missing, ...present], file, remedy).namedBy;
   }
 

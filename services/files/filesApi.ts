@@ -35,14 +35,14 @@ const namer = z
       .string()
       .transform((text) => text.split(","))
       .pipe(z.tuple([coordinate, coordinate], "give x,y")),
-    work: z.string().regex(/^[1-9]\d{0,76}$/, "give the work's id, decimal"),
+    creation: z.string().regex(/^[1-9]\d{0,76}$/, "give the work's id, decimal"),
     account: z
       .string()
       .regex(/^0x[0-9a-fA-F]{40}$/, "give an address")
       .toLowerCase(),
   })
   .partial()
-  .refine((given) => Object.keys(given).length <= 1, "give one of game, parcel, work and account");
+  .refine((given) => Object.keys(given).length <= 1, "give one of game, parcel, creation and account");
 const named = z.object({ cid: z.string().regex(CID, "give a file's CID") });
 
 /** Schema of the query of `GET /grid`. The square may lie beyond the world's edge. */

@@ -17,7 +17,7 @@ import type {
   ComplaintResponse,
   IndexedComplaint,
   IndexedParcel,
-  IndexedWork,
+  IndexedCreation,
   ListedFile,
 } from "../../protocol/api/worldApi";
 
@@ -176,16 +176,16 @@ export interface Entities {
   parcel: Omit<IndexedParcel, "isBlocked" | "isForSale">;
   /** Place of a parcel, by its id in `GameAssets`. */
   land: { readonly x: number; readonly y: number };
-  /** By {@link workId}. */
-  work: Omit<IndexedWork, "isBlocked">;
-  /** By maker and {@link workId}. */
+  /** By {@link creationId}. */
+  creation: Omit<IndexedCreation, "isBlocked">;
+  /** By maker and {@link creationId}. */
   published: true;
   /** By its account, and again by {@link ALL}; then by the key of the event that listed it. */
   listed: ListedFile;
   /** By account and digest. */
   listing: { readonly key: string; readonly size: number };
   /** By {@link complaintId}. */
-  complaint: Omit<IndexedComplaint, "blockedUntil" | "parcel" | "isWork">;
+  complaint: Omit<IndexedComplaint, "blockedUntil" | "parcel" | "isCreation">;
   /** By subject and {@link complaintId}. */
   accused: true;
   /** By {@link complaintId} and the key of its event. */
@@ -231,7 +231,7 @@ export const parcelId = (x: number, y: number): string =>
   sortable(x * x + y * y, 6) + sortable(y + 2_048, 3) + sortable(x + 2_048, 3);
 
 /** An item's number in its game, which sorts by age. Items of other games have the same. */
-export const workId = (item: string): string => sortable(Number(BigInt.asUintN(48, BigInt(item) >> 128n)), 12);
+export const creationId = (item: string): string => sortable(Number(BigInt.asUintN(48, BigInt(item) >> 128n)), 12);
 
 export const complaintId = (id: number): string => sortable(id, 13);
 

@@ -12,7 +12,7 @@ import { uploadFiles } from "../../sdk/files/uploadFiles";
 import { filesSettings } from "../../services/files/filesConfig";
 import { buildFiles } from "../../services/files/filesApi";
 import { FileServer, type FileServerPorts, type FileServerSettings } from "../../services/files/fileServer";
-import type { Lists, WorkRow } from "../../services/files/pinning/sources";
+import type { Lists, CreationRow } from "../../services/files/pinning/sources";
 import { diskBucket } from "../../services/files/store/diskBucket";
 import { addFileRoutes } from "../../services/web/fileRoutes";
 import { temporaryFolder } from "./temporaryFolder";
@@ -30,7 +30,7 @@ export const codeOf = (done: Promise<unknown>): Promise<string> =>
 /** Hosts behind sites, over a chain and an index that are lists, and a clock that is a number. */
 export class FileServerScene {
   parcels: GridParcel[] = [];
-  works: WorkRow[] = [];
+  creations: CreationRow[] = [];
   listings: Lists["listings"][number][] = [];
   blocked: string[] = [];
   readonly pledges = new Map<string, bigint>();
@@ -89,7 +89,7 @@ export class FileServerScene {
       ...{ bucket: diskBucket(temporaryFolder("host-")), log: LOG },
       clock: { ...systemClock, now: () => this.now, monotonic: () => this.now },
       indexer: {
-        lists: () => indexed({ parcels: this.parcels, works: this.works, listings: this.listings }),
+        lists: () => indexed({ parcels: this.parcels, creations: this.creations, listings: this.listings }),
         blocked: () => indexed(this.blocked),
         grid: () => indexed(this.parcels),
       },
@@ -97,7 +97,7 @@ export class FileServerScene {
         ...{ uriOf: async () => "", rulesOf: async () => ({ code: "0x", callGas: 0 }) },
         sceneAt: async (x) => this.parcels.find((parcel) => parcel.x === x)?.scene,
         holds: async (account, id) => this.parcels.some((parcel) => parcel.id === id && parcel.holder === account),
-        workOf: async (id) => this.works.find((work) => work.id === id),
+        creationOf: async (id) => this.creations.find((creation) => creation.id === id),
         listingOf: async (account, cid) => this.listings.find((each) => each.account === account && each.cid === cid),
         pledgeOf: async (account) => this.pledges.get(account) ?? 0n,
       },

@@ -4,7 +4,7 @@ import type { FileId } from "../../../protocol/files/cid";
 import type { Clock } from "../../../runtime/ports";
 import type { Bucket } from "../store/bucket";
 import { placeOf, type Bans } from "./bans";
-import type { ChainPort, IndexerPort, Lists, WorkRow } from "./sources";
+import type { ChainPort, IndexerPort, Lists, CreationRow } from "./sources";
 
 const STATE = "state/catalog";
 /** Time by which the index may lag behind what an upload has read from the chain. */
@@ -25,7 +25,7 @@ interface State extends Lists {
 export class Catalog {
   /** By place. One that the index does not know yet has no id; a blocked one keeps its last scene, to delete that. */
   parcels = new Map<string, GridParcel>();
-  works = new Map<string, WorkRow>();
+  creations = new Map<string, CreationRow>();
   /** Sizes by account and CID, in the order of their listing. */
   listings = new Map<string, Map<string, number>>();
   readonly pledges = new Map<string, { readonly wei: bigint; readonly at: number }>();
@@ -102,10 +102,10 @@ export class Catalog {
     return this.parcels.get(place);
   }
 
-  async confirmWork(id: string): Promise<WorkRow | undefined> {
-    const work = this.works.has(id) ? undefined : await this.ports.chain.workOf(id);
-    if (work !== undefined) this.patch(id, () => this.works.set(id, work));
-    return this.works.get(id);
+  async confirmCreation(id: string): Promise<CreationRow | undefined> {
+    const creation = this.creations.has(id) ? undefined : await this.ports.chain.creationOf(id);
+    if (creation !== undefined) this.patch(id, () => this.creations.set(id, creation));
+    return this.creations.get(id);
   }
 
   /** Reads from the chain with which size an account lists a file, and its pledge. Undefined if it does not list it. */
@@ -134,18 +134,18 @@ export class Catalog {
     this.listings.set(account, (this.listings.get(account) ?? new Map<string, number>()).set(cid, size));
   }
 
-  private take({ parcels, works, listings }: Lists): void {
+  private take({ parcels, creations, listings }: Lists): void {
     const withScene = (parcel: GridParcel): GridParcel =>
       parcel.isBlocked ? { ...parcel, scene: parcel.scene ?? this.parcels.get(placeOf(parcel))?.scene } : parcel;
     this.parcels = new Map(parcels.map((parcel) => [placeOf(parcel), withScene(parcel)]));
-    [this.works, this.listings, this.isKnown] = [new Map(works.map((work) => [work.id, work])), new Map(), true];
+    [this.creations, this.listings, this.isKnown] = [new Map(creations.map((creation) => [creation.id, creation])), new Map(), true];
     for (const listing of listings) this.list(listing.account, listing);
     for (const { apply } of this.patches.values()) apply();
   }
 
   private text(): string {
     return JSON.stringify({
-      ...{ parcels: [...this.parcels.values()], works: [...this.works.values()], blocked: this.blocked },
+      ...{ parcels: [...this.parcels.values()], creations: [...this.creations.values()], blocked: this.blocked },
       listings: [...this.listings].flatMap(([account, all]) => [...all].map(([cid, size]) => ({ account, cid, size }))),
       pledges: [...this.pledges].map(([account, { wei }]) => [account, `${wei}`] as const),
     } satisfies State);

@@ -30,16 +30,16 @@ export interface Square {
   readonly radius: number;
 }
 
-export interface WorkRow {
+export interface CreationRow {
   readonly id: string;
-  readonly maker: string;
+  readonly creator: string;
   /** CID of its metadata; absent if its URI names none. */
   readonly cid?: string | undefined;
 }
 
 export interface Lists {
   readonly parcels: readonly GridParcel[];
-  readonly works: readonly WorkRow[];
+  readonly creations: readonly CreationRow[];
   readonly listings: readonly (FileId & { readonly account: string })[];
 }
 
@@ -59,7 +59,7 @@ export interface ChainPort {
   rulesOf(gameId: number): Promise<Pick<GameWithRules, "code" | "callGas">>;
   sceneAt(x: number, y: number): Promise<FileId | undefined>;
   holds(account: string, item: string): Promise<boolean>;
-  workOf(id: string): Promise<WorkRow | undefined>;
+  creationOf(id: string): Promise<CreationRow | undefined>;
   /** The file that an account lists under the digest of a CID. */
   listingOf(account: string, cid: string): Promise<FileId | undefined>;
   pledgeOf(account: string): Promise<bigint>;
@@ -73,8 +73,8 @@ const parcel = z.object({
   ...{ x: coordinate, y: coordinate, id, holder: account.optional(), scene: file(MAX_BYTES.json).optional() },
   ...{ name: z.string().max(SCENE_LIMITS.name).optional(), isBlocked: z.boolean(), isForSale: z.boolean() },
 });
-const work = z
-  .object({ id, maker: account, uri: z.string() })
+const creation = z
+  .object({ id, creator: account, uri: z.string() })
   .transform(({ uri, ...row }) => ({ ...row, cid: cidIn(uri) }));
 const listing = file(MAX_FILE_BYTES).extend({ account });
 const block = z.object({ subject: z.string().regex(/^0x[0-9a-f]{64}$/) });
@@ -133,7 +133,7 @@ export function indexerAt(origin: string, owner: string | undefined, maxPages = 
   return {
     lists: async (signal, pledges) => ({
       parcels: await all("/land", parcel, signal),
-      works: await withShares("/works", work, signal, "maker"),
+      creations: await withShares("/creations", creation, signal, "creator"),
       listings: await withShares("/files", listing, signal, "account", [...own, ...sharesOf(pledges, maxPages)]),
     }),
     blocked: async (signal) => (await all("/blocked", block, signal)).map(({ subject }) => subject),
@@ -178,11 +178,11 @@ export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
       return named(digest, size);
     },
     holds: async (holder, item) => (await view("GameAssets", GAME_ASSETS, "balanceOf", holder, BigInt(item))) > 0n,
-    async workOf(item) {
-      const [maker] = await view("World", WORLD, "workOf", BigInt(item));
-      if (maker === ZeroAddress) return undefined;
+    async creationOf(item) {
+      const [creator] = await view("World", WORLD, "creationOf", BigInt(item));
+      if (creator === ZeroAddress) return undefined;
       const { uri } = await view("GameAssets", GAME_ASSETS, "itemOf", BigInt(item));
-      return { id: item, maker: maker.toLowerCase(), cid: cidIn(uri) };
+      return { id: item, creator: creator.toLowerCase(), cid: cidIn(uri) };
     },
     async listingOf(lister, cid) {
       const size = await view("Files", FILES, "sizeOf", lister, digestOf(cid));

@@ -3,12 +3,12 @@ import type { GenericSchema } from "valibot";
 import type { GridParcel } from "../../../protocol/api/grid";
 import { spaceFor, spaceOf, type NamedBy } from "../../../protocol/api/fileServerApi";
 import type { FileId } from "../../../protocol/files/cid";
-import { EDGE, MAX_BYTES, parseFile, sceneSchema, workSchema, type Scene } from "../../../protocol/world/scene";
+import { EDGE, MAX_BYTES, parseFile, sceneSchema, userCreationSchema, type Scene } from "../../../protocol/world/scene";
 import { HttpError } from "../../../runtime/http/httpError";
 import type { FileStore } from "../store/fileStore";
 import { blocked, placeOf, type Bans } from "./bans";
 import type { Catalog } from "./catalog";
-import type { WorkRow } from "./sources";
+import type { CreationRow } from "./sources";
 import { PRIORITY, wantOf, type Want } from "./want";
 
 /** Bytes of the scenes and metadata that stay parsed. */
@@ -16,7 +16,7 @@ const CACHED_BYTES = 32_000_000;
 
 const REMEDY = {
   parcel: "this parcel does not name the file: build first, and upload the scene before its models of at most 4 MiB",
-  work: "this work does not name the file: publish first, and upload the metadata before model and picture",
+  creation: "this work does not name the file: publish first, and upload the metadata before model and picture",
   account: "this account does not list the file: call Files.keep first",
 } as const;
 
@@ -34,10 +34,10 @@ export class WorldFiles {
   /** Returns the files of all that is lawful, and the CIDs that banned parcels and works name. */
   async all(): Promise<{ readonly wants: readonly Want[]; readonly banned: readonly string[] }> {
     const [wants, banned]: [(readonly Want[])[], (readonly Want[])[]] = [[], []];
-    const { parcels, works, listings } = this.catalog;
+    const { parcels, creations, listings } = this.catalog;
     for (const parcel of parcels.values())
       (this.bans.hasParcel(parcel) ? banned : wants).push(await this.ofParcel(parcel));
-    for (const work of works.values()) (this.isBanned(work) ? banned : wants).push(await this.ofWork(work));
+    for (const creation of creations.values()) (this.isBanned(creation) ? banned : wants).push(await this.ofCreation(creation));
     for (const account of listings.keys()) wants.push(this.ofAccount(account));
     // A scene comes after its models: an interrupted deletion needs it to find them.
     return { wants: wants.flat(), banned: banned.flatMap((each) => each.map(({ cid }) => cid).reverse()) };
@@ -52,11 +52,11 @@ export class WorldFiles {
       if (parcel?.scene) await this.store.sizeOf(parcel.scene.cid);
       return wantOf(parcel ? await this.ofParcel(parcel) : [], file, REMEDY.parcel);
     }
-    if ("work" in namedBy) {
-      const work = await this.catalog.confirmWork(`${namedBy.work}`);
-      if (work && this.isBanned(work)) throw blocked(`work ${work.id}`);
-      if (work?.cid) await this.store.sizeOf(work.cid);
-      return wantOf(work ? await this.ofWork(work) : [], file, REMEDY.work);
+    if ("creation" in namedBy) {
+      const creation = await this.catalog.confirmCreation(`${namedBy.creation}`);
+      if (creation && this.isBanned(creation)) throw blocked(`work ${creation.id}`);
+      if (creation?.cid) await this.store.sizeOf(creation.cid);
+      return wantOf(creation ? await this.ofCreation(creation) : [], file, REMEDY.creation);
     }
     const listed = await this.catalog.confirmListing(namedBy.account, file.cid);
     const wants = listed ? this.ofAccount(namedBy.account) : [];
@@ -72,7 +72,7 @@ export class WorldFiles {
       : undefined;
   }
 
-  private isBanned({ id, cid = "" }: WorkRow): boolean {
+  private isBanned({ id, cid = "" }: CreationRow): boolean {
     return this.bans.has(id) || this.bans.has(cid);
   }
 
@@ -94,10 +94,10 @@ export class WorldFiles {
     }));
   }
 
-  private async ofWork({ id, maker, cid }: WorkRow): Promise<readonly Want[]> {
+  private async ofCreation({ id, creator, cid }: CreationRow): Promise<readonly Want[]> {
     if (cid === undefined) return [];
-    const reason = { priority: this.isOwner(maker) ? PRIORITY.own : PRIORITY.rest, namedBy: { work: id } };
-    const { model, picture } = (await this.parse("work", workSchema, cid)) ?? {};
+    const reason = { priority: this.isOwner(creator) ? PRIORITY.own : PRIORITY.rest, namedBy: { creation: id } };
+    const { model, picture } = (await this.parse("creation", userCreationSchema, cid)) ?? {};
     const files = [model, picture].flatMap((file) => (file ? [{ cid: file.cid, size: file.size, ...reason }] : []));
     return [{ cid, size: MAX_BYTES.json, isLimit: true, ...reason }, ...files];
   }

@@ -1,7 +1,7 @@
 import type { IndexedFields } from "../../../protocol/api/indexedEvents";
 import type { AbiTypes, EventName } from "../../../protocol/contractAbi";
 import type { IndexedEvent, IndexedMessage, Place } from "../../../protocol/api/indexerApi";
-import type { IndexedWork } from "../../../protocol/api/worldApi";
+import type { IndexedCreation } from "../../../protocol/api/worldApi";
 import type { Changes } from "../changes";
 
 /**
@@ -21,7 +21,7 @@ export interface Occurrence<Field = never> extends Omit<IndexedEvent, "args"> {
   /** Tokens that the messages of the same blocks move, by message id. */
   readonly transfers: Map<string, NonNullable<IndexedMessage["transfer"]>>;
   /** Items that the same blocks have defined, by their ids. */
-  readonly definitions: Map<string, Pick<IndexedWork, "uri" | "cap" | "bound">>;
+  readonly definitions: Map<string, Pick<IndexedCreation, "uri" | "cap" | "bound">>;
   /** Gateways of the indexed chains, by chain id. */
   readonly gateways: ReadonlyMap<number, string>;
   /** Unix seconds at which the block was read. */

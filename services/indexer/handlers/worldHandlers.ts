@@ -5,7 +5,7 @@ import type { WorldAbi } from "../../../protocol/abi/world";
 import { MAX_URI_CHARACTERS } from "../../../protocol/api/worldApi";
 import { fileAt } from "../../../protocol/files/cid";
 import type { Changes } from "../changes";
-import { ALL, complaintId, parcelId, plus, workId, type Entities } from "../entities";
+import { ALL, complaintId, parcelId, plus, creationId, type Entities } from "../entities";
 import type { Handlers, Occurrence } from "./handler";
 
 const SERIAL_BITS = 128;
@@ -45,17 +45,17 @@ export const WORLD_HANDLERS: Handlers<WorldAbi> = {
     const scene = number("size") === 0 ? undefined : fileAt(text("digest"), number("size"));
     changes.update("parcel", parcelId(number("x"), number("y")), (parcel) => parcel && { ...parcel, scene });
   },
-  WorkPriced({ changes, definitions, text }) {
-    const [id, maker, price] = [text("itemId"), text("maker"), text("price")];
+  CreationPriced({ changes, definitions, text }) {
+    const [id, creator, price] = [text("itemId"), text("creator"), text("price")];
     // A publication defines the item in the same transaction.
     const defined = definitions.get(id);
-    changes.update("work", workId(id), (work) =>
-      work === undefined ? defined && { id, maker, price, sold: "0", ...defined } : { ...work, price },
+    changes.update("creation", creationId(id), (creation) =>
+      creation === undefined ? defined && { id, creator, price, sold: "0", ...defined } : { ...creation, price },
     );
-    changes.set("published", `${maker}:${workId(id)}`, true);
+    changes.set("published", `${creator}:${creationId(id)}`, true);
   },
-  WorkBought({ changes, text }) {
-    changes.update("work", workId(text("itemId")), (work) => work && { ...work, sold: plus(work.sold, 1n) });
+  CreationBought({ changes, text }) {
+    changes.update("creation", creationId(text("itemId")), (creation) => creation && { ...creation, sold: plus(creation.sold, 1n) });
   },
 };
 

@@ -86,7 +86,7 @@ describe("World", () => {
         .to.be.revertedWithCustomError(world, "NotForSale")
         .withArgs(land);
       await expect(world.setPrice(land, 1))
-        .to.be.revertedWithCustomError(world, "NotTheMaker")
+        .to.be.revertedWithCustomError(world, "NotTheCreator")
         .withArgs(admin, ZeroAddress);
       const { developer, rules } = await registry.gameOf(game);
       expect([developer, await ethers.provider.getCode(rules)]).to.deep.equal([world.target, "0xfe"]);
@@ -125,38 +125,38 @@ describe("World", () => {
       const fixture = await loaded();
       const { world, assets, cos, alice, bob } = fixture;
       const [price, fee] = [parseEther("100"), parseEther("2.5")];
-      const work = await publish(fixture, price, { cap: 1 });
-      const sent = await world.connect(bob).buy(work, 2n * price);
-      await expect(sent).to.emit(world, "WorkBought").withArgs(work, bob, price, fee);
+      const creation = await publish(fixture, price, { cap: 1 });
+      const sent = await world.connect(bob).buy(creation, 2n * price);
+      await expect(sent).to.emit(world, "CreationBought").withArgs(creation, bob, price, fee);
       await expect(sent).to.changeTokenBalances(cos, [bob, alice, world], [-price, price - fee, fee]);
-      expect([await assets.balanceOf(bob, work), await assets.uri(work)]).to.deep.equal([1, URI]);
-      expect(await assets.royaltyInfo(work, 10_000)).to.deep.equal([alice.address, 500]);
-      await expect(world.connect(bob).buy(work, price)).to.be.revertedWithCustomError(assets, "ItemCapExceeded");
+      expect([await assets.balanceOf(bob, creation), await assets.uri(creation)]).to.deep.equal([1, URI]);
+      expect(await assets.royaltyInfo(creation, 10_000)).to.deep.equal([alice.address, 500]);
+      await expect(world.connect(bob).buy(creation, price)).to.be.revertedWithCustomError(assets, "ItemCapExceeded");
     });
 
     it("costs at most what the buyer has named, and only its maker prices it", async () => {
       const fixture = await loaded();
       const { world, alice, bob } = fixture;
-      const work = await publish(fixture, 10n);
-      const [published] = await world.queryFilter(world.filters.WorkPriced());
-      expect(published?.args).to.deep.equal([work, alice.address, 10]);
-      await world.connect(bob).buy(work, 10);
-      await expect(world.connect(bob).setPrice(work, 1))
-        .to.be.revertedWithCustomError(world, "NotTheMaker")
+      const creation = await publish(fixture, 10n);
+      const [published] = await world.queryFilter(world.filters.CreationPriced());
+      expect(published?.args).to.deep.equal([creation, alice.address, 10]);
+      await world.connect(bob).buy(creation, 10);
+      await expect(world.connect(bob).setPrice(creation, 1))
+        .to.be.revertedWithCustomError(world, "NotTheCreator")
         .withArgs(bob, alice);
-      await expect(world.connect(alice).setPrice(work, 11)).to.emit(world, "WorkPriced").withArgs(work, alice, 11);
-      await expect(world.connect(bob).buy(work, 10))
+      await expect(world.connect(alice).setPrice(creation, 11)).to.emit(world, "CreationPriced").withArgs(creation, alice, 11);
+      await expect(world.connect(bob).buy(creation, 10))
         .to.be.revertedWithCustomError(world, "PriceAboveLimit")
         .withArgs(11, 10);
-      await world.connect(alice).setPrice(work, 0);
-      await expect(world.connect(bob).buy(work, 10)).to.be.revertedWithCustomError(world, "NotForSale").withArgs(work);
+      await world.connect(alice).setPrice(creation, 0);
+      await expect(world.connect(bob).buy(creation, 10)).to.be.revertedWithCustomError(world, "NotForSale").withArgs(creation);
     });
 
     it("can be passed on unless it is bound", async () => {
       const fixture = await loaded();
       const { world, assets, bob, carol } = fixture;
       const [model, ticket] = [await publish(fixture, 1n), await publish(fixture, 1n, { bound: true })];
-      for (const work of [model, ticket]) await world.connect(bob).buy(work, 1);
+      for (const creation of [model, ticket]) await world.connect(bob).buy(creation, 1);
       await assets.connect(bob).safeTransferFrom(bob, carol, model, 1, "0x");
       await expect(assets.connect(bob).safeTransferFrom(bob, carol, ticket, 1, "0x"))
         .to.be.revertedWithCustomError(assets, "AssetBound")

@@ -83,11 +83,11 @@ describe("The world", () => {
     }
     expect((await fetch(`${local.webApp.url}/files/${fileIdOf(TREASURE).cid}`)).status).to.equal(404);
     for (const name of ["Ada’s gold", "Top hat"]) {
-      await bob.goto("/world/works");
+      await bob.goto("/world/creations");
       await act(button(region(bob, "For sale").locator("li", { hasText: name }), /^Buy for/));
       await see(region(bob, "Your works"), name);
     }
-    await audit(bob, "world-works");
+    await audit(bob, "world-creations");
   });
 
   it("lets two visitors meet, show what they wear, talk, and mute", async () => {

@@ -29,15 +29,15 @@ describe("A host", () => {
   it("takes what a parcel, a work or an account names, before the index knows of it", async () => {
     const { put, url, statuses } = await town.start();
     const files = town.build(1, [ONE]);
-    const work = jsonFile({ kind: "model", name: "", description: "", model: fileIdOf(TWO) });
-    town.works.push({ id: "7", maker: BOB, cid: fileIdOf(work).cid });
+    const creation = jsonFile({ kind: "model", name: "", description: "", model: fileIdOf(TWO) });
+    town.creations.push({ id: "7", creator: BOB, cid: fileIdOf(creation).cid });
     town.list(BOB, LARGE);
     expect([await put([ONE], at(1)), await put(files, at(2)), await put([LARGE], { account: ALICE })]).to.deep.equal(
       Array(3).fill("NOT_NAMED"),
     );
     expect([
       await put(files, at(1)),
-      await put([work, TWO], { work: 7n }),
+      await put([creation, TWO], { creation: 7n }),
       await put([LARGE], { account: BOB }),
     ]).to.deep.equal(Array(3).fill("OK"));
     const plain = async (named: Buffer, body: Buffer) =>
@@ -114,9 +114,9 @@ describe("A host", () => {
 
   it("evicts works before listed files, those before parcels, and far parcels before near ones", async () => {
     const { put, holds } = await town.start({ maxBytes: 29_000 });
-    town.works.push({ id: "7", maker: BOB, cid: fileIdOf(ONE).cid });
+    town.creations.push({ id: "7", creator: BOB, cid: fileIdOf(ONE).cid });
     town.list(BOB, TWO);
-    await put([ONE], { work: 7n });
+    await put([ONE], { creation: 7n });
     await put([TWO], { account: BOB });
     await put(town.build(5, [THREE]), at(5));
     expect(holds(ONE, TWO, THREE)).to.deep.equal([false, true, true]);
@@ -299,8 +299,8 @@ describe("A host", () => {
 
   it("copies a work whose metadata a stranger lists with a false size", async () => {
     const first = await town.start();
-    town.works.push({ id: "7", maker: BOB, cid: fileIdOf(ONE).cid });
-    await first.put([ONE], { work: 7n });
+    town.creations.push({ id: "7", creator: BOB, cid: fileIdOf(ONE).cid });
+    await first.put([ONE], { creation: 7n });
     town.list(CAROL, TWO);
     town.listings.push({ account: CAROL, cid: fileIdOf(ONE).cid, size: MAX_BYTES.json });
     const { host, refresh, holds } = await town.start({ peers: [first.url] });

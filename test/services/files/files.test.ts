@@ -44,10 +44,10 @@ describe("The files of games, through a site", () => {
         uris.get(id) === UNREADABLE ? Promise.reject(new Error(UNREADABLE)) : (uris.get(id) ?? ""),
       rulesOf: async () => ({ code: "0x00", callGas: 10_000 }),
     };
-    const world = { sceneAt: ignore, holds: async () => false, workOf: ignore, listingOf: ignore };
+    const world = { sceneAt: ignore, holds: async () => false, creationOf: ignore, listingOf: ignore };
     const chain = { ...registry, ...world, pledgeOf: async () => 0n };
     const indexer = {
-      lists: async () => ({ parcels: [], works: [], listings: [] }),
+      lists: async () => ({ parcels: [], creations: [], listings: [] }),
       blocked: async () => [],
       grid: async () => [],
     };

@@ -132,14 +132,14 @@ describe("The index of the world", () => {
     await world.connect(ada).publish(uri, 7, true, 0, 10);
     await world.connect(bob).publish("x".repeat(513), 1, false, 0, 0);
     await world.connect(ada).publish("last", 1, false, 0, 0);
-    const [last, long, first] = await all<api.IndexedWork>("/works");
+    const [last, long, first] = await all<api.IndexedCreation>("/creations");
     expect([last?.uri, long?.uri]).to.deep.equal(["last", ""]);
     await world.connect(bob).buy(first!.id, 10);
     await world.connect(ada).setPrice(first!.id, 20);
-    const now = { id: first!.id, maker: lower(ada), uri, price: "20", cap: "7", sold: "1", bound: true };
-    expect(await get(`/works/${now.id}`)).to.deep.equal({ ...now, isBlocked: false });
-    expect(await all(`/works?maker=${bob.address}`)).to.deep.equal([long]);
-    expect((await indexer.request(`/works/${BigInt(now.id) + 1n}`)).status).to.equal(404);
+    const now = { id: first!.id, creator: lower(ada), uri, price: "20", cap: "7", sold: "1", bound: true };
+    expect(await get(`/creations/${now.id}`)).to.deep.equal({ ...now, isBlocked: false });
+    expect(await all(`/creations?creator=${bob.address}`)).to.deep.equal([long]);
+    expect((await indexer.request(`/creations/${BigInt(now.id) + 1n}`)).status).to.equal(404);
   });
 
   it("lists files in the order of their listing, in which a new size is a new file", async () => {
@@ -170,7 +170,7 @@ describe("The index of the world", () => {
     expect(await all("/blocked")).to.deep.equal([{ subject, until }]);
     const rebuilt = await start();
     try {
-      for (const path of ["/land", "/works", "/files", "/blocked", "/complaints"]) {
+      for (const path of ["/land", "/creations", "/files", "/blocked", "/complaints"]) {
         expect(await get(path, rebuilt), path).to.deep.equal(await get(path));
       }
     } finally {
@@ -182,7 +182,7 @@ describe("The index of the world", () => {
   });
 
   it("blocks a parcel or a work by its file too, until an appeal is upheld", async () => {
-    const blocked = async () => [(await parcel(1, 0))?.isBlocked, (await all<api.IndexedWork>("/works"))[2]?.isBlocked];
+    const blocked = async () => [(await parcel(1, 0))?.isBlocked, (await all<api.IndexedCreation>("/creations"))[2]?.isBlocked];
     for (const digest of [TWO, THREE]) await ruled(digest, true, 100);
     expect(await blocked()).to.deep.equal([true, true]);
     await ruled(THREE, true, 0);
@@ -190,14 +190,14 @@ describe("The index of the world", () => {
   });
 
   it("tells complaints with their subjects, answers and ends", async () => {
-    const [work] = await all<api.IndexedWork>("/works");
-    await files.connect(bob).complain(toBeHex(work!.id, 32), "a copy\0");
+    const [creation] = await all<api.IndexedCreation>("/creations");
+    await files.connect(bob).complain(toBeHex(creation!.id, 32), "a copy\0");
     const id = await files.complaintCount();
     for (const text of ["no", "mine", "see"]) await files.connect(ada).respond(id, text);
     await time.increase(45 * DAY);
     await files.expireComplaint(id);
     const complaint = await get<api.IndexedComplaint>(`/complaints/${id}`);
-    expect(complaint).to.include({ plaintiff: lower(bob), reason: "a copy\0", responses: 3, isWork: true });
+    expect(complaint).to.include({ plaintiff: lower(bob), reason: "a copy\0", responses: 3, isCreation: true });
     expect(complaint.closed).to.include({ outcome: "expired" });
     const responses = await all<api.ComplaintResponse>(`/complaints/${id}/responses`);
     expect(responses.map(({ text }) => text)).to.deep.equal(["no", "mine", "see"]);

@@ -14,14 +14,14 @@ export async function worldGas(): Promise<GasReport> {
     await cos.connect(bob).approve(world, price);
     return gasOf(send());
   };
-  const work = await publish(fixture, price);
+  const creation = await publish(fixture, price);
   const worldClaimFirst = await paid(() => world.claim(0, -1));
-  await world.connect(alice).buy(work, price);
+  await world.connect(alice).buy(creation, price);
   await world.creditRevenue();
   return {
     worldClaimFirst,
     worldClaim: await paid(() => world.claim(0, -2)),
     worldBuild: await gasOf(world.build(0, -1, id("scene"), 1_000)),
-    worldBuy: await paid(() => world.buy(work, price)),
+    worldBuy: await paid(() => world.buy(creation, price)),
   };
 }

@@ -71,7 +71,7 @@ function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }
 }
 
 function Subject({ complaint, rules }: Props) {
-  const { subject, parcel, isWork, blockedUntil } = complaint;
+  const { subject, parcel, isCreation, blockedUntil } = complaint;
   // The contract has only the digest, and a CID also tells whether the file has one block.
   const [small, large] = [1, BLOCK_BYTES + 1].map((size) => {
     const { cid } = fileAt(subject, size);
@@ -85,9 +85,9 @@ function Subject({ complaint, rules }: Props) {
     <Section title={subjectName(complaint)}>
       <p>
         {parcel && <a href={`/world?at=${parcel.x},${parcel.y}`}>{t("Visit the parcel")}</a>}
-        {isWork && <a href={`/explorer/items/${BigInt(subject)}`}>{t("Show the work")}</a>}
+        {isCreation && <a href={`/explorer/items/${BigInt(subject)}`}>{t("Show the work")}</a>}
         {!parcel &&
-          !isWork &&
+          !isCreation &&
           rich("Its CID is {small} if it has up to 1 MiB, and {large} otherwise.", { small, large })}
       </p>
       {blockedUntil > rules.now ? (

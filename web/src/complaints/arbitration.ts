@@ -61,9 +61,9 @@ export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
   expired: t("lapsed"),
 };
 
-export function subjectName({ parcel, isWork }: IndexedComplaint): string {
+export function subjectName({ parcel, isCreation }: IndexedComplaint): string {
   if (parcel !== undefined) return t("The parcel at {x}, {y}", parcel);
-  return isWork ? t("A published work") : t("A stored file");
+  return isCreation ? t("A published work") : t("A stored file");
 }
 
 export const blockText = (until: number): string =>

@@ -244,8 +244,8 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
 
   ParcelClaimed: "{holder} claimed the parcel at {x}, {y}",
   ParcelBuilt: "{holder} built on the parcel at {x}, {y}",
-  WorkPriced: "{maker} priced a work at {price_cos}",
-  WorkBought: "{buyer} bought a work for {price_cos}",
+  CreationPriced: "{creator} priced a work at {price_cos}",
+  CreationBought: "{buyer} bought a work for {price_cos}",
   FilePinned: "{account} listed or dropped a file",
   Complained: "{plaintiff} opened complaint {complaintId}",
   ComplaintResponded: "{account} answered complaint {complaintId}",

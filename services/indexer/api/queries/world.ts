@@ -1,7 +1,7 @@
 import { toBeHex } from "ethers";
-import type { IndexedComplaint, IndexedParcel, IndexedWork } from "../../../../protocol/api/worldApi";
+import type { IndexedComplaint, IndexedParcel, IndexedCreation } from "../../../../protocol/api/worldApi";
 import { cidIn, digestOf } from "../../../../protocol/files/cid";
-import { workId, type Entities } from "../../entities";
+import { creationId, type Entities } from "../../entities";
 import { chunksOf } from "../../indexerStore";
 import { chainTime, type Indexer } from "../route";
 
@@ -48,10 +48,10 @@ export async function shownParcels(indexer: Indexer, parcels: readonly Entities[
   });
 }
 
-export async function shownWorks(indexer: Indexer, works: readonly Entities["work"][]): Promise<IndexedWork[]> {
-  const subjects = works.map(({ id, uri }) => subjectsOf(id, cidIn(uri)));
+export async function shownCreations(indexer: Indexer, creations: readonly Entities["creation"][]): Promise<IndexedCreation[]> {
+  const subjects = creations.map(({ id, uri }) => subjectsOf(id, cidIn(uri)));
   const blocked = await blocksOf(indexer, subjects.flat());
-  return works.map((work, at) => ({ ...work, isBlocked: subjects[at]?.some((each) => blocked.has(each)) === true }));
+  return creations.map((creation, at) => ({ ...creation, isBlocked: subjects[at]?.some((each) => blocked.has(each)) === true }));
 }
 
 export async function shownComplaints(
@@ -61,10 +61,10 @@ export async function shownComplaints(
   const subjects = complaints.map(({ subject }) => subject);
   const ids = subjects.map((subject) => `${BigInt(subject)}`);
   const blocked = await blocksOf(indexer, subjects);
-  const [land, works] = [await indexer.store.entities("land", ids), await indexer.store.entities("work", ids.map(workId))];
+  const [land, creations] = [await indexer.store.entities("land", ids), await indexer.store.entities("creation", ids.map(creationId))];
   return complaints.map((complaint) => {
     const id = `${BigInt(complaint.subject)}`;
-    const about = { parcel: land.get(id), isWork: works.get(workId(id))?.id === id };
+    const about = { parcel: land.get(id), isCreation: creations.get(creationId(id))?.id === id };
     return { ...complaint, blockedUntil: blocked.get(complaint.subject) ?? 0, ...about };
   });
 }

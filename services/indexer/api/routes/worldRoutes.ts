@@ -2,9 +2,9 @@ import * as z from "zod";
 import { GRID_RADIUS } from "../../../../protocol/api/grid";
 import { pageOf, type Page } from "../../../../protocol/api/indexerApi";
 import * as api from "../../../../protocol/api/worldApi";
-import { ALL, complaintId, parcelId, workId, type Entities } from "../../entities";
+import { ALL, complaintId, parcelId, creationId, type Entities } from "../../entities";
 import { ascending, valuesOf } from "../queries/entityPages";
-import { shownComplaints, shownParcels, shownWorks } from "../queries/world";
+import { shownComplaints, shownParcels, shownCreations } from "../queries/world";
 import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type Paging, type Route } from "../route";
 
 const { whole, address, hash } = PARAMETER;
@@ -14,7 +14,7 @@ const coordinate = z
   .transform(Number);
 
 /** Returns a page of facts, newest first: all, or those whose ids stand under `owner` in a fact of the kind `by`. */
-async function newest<Kind extends "work" | "complaint">(
+async function newest<Kind extends "creation" | "complaint">(
   { store }: Indexer,
   kind: Kind,
   [by, owner]: readonly ["published" | "accused", string | undefined],
@@ -59,25 +59,25 @@ export const WORLD_ROUTES: readonly Route[] = [
     },
   }),
   route({
-    path: "/works",
+    path: "/creations",
     summary: "Works, newest first",
     cost: "stored",
-    input: { maker: address.optional(), ...PAGING },
-    output: pageOf(api.indexedWorkSchema),
-    async handler(indexer, { maker, ...paging }) {
-      const { rows, next } = await newest(indexer, "work", ["published", maker], paging);
-      return { rows: await shownWorks(indexer, rows), next };
+    input: { creator: address.optional(), ...PAGING },
+    output: pageOf(api.indexedCreationSchema),
+    async handler(indexer, { creator, ...paging }) {
+      const { rows, next } = await newest(indexer, "creation", ["published", creator], paging);
+      return { rows: await shownCreations(indexer, rows), next };
     },
   }),
   route({
-    path: "/works/:id",
+    path: "/creations/:id",
     summary: "A work",
     cost: "stored",
     input: { id: PARAMETER.item },
-    output: api.indexedWorkSchema,
+    output: api.indexedCreationSchema,
     async handler(indexer, { id }) {
-      const work = await indexer.store.entity("work", workId(id));
-      return known((await shownWorks(indexer, work?.id === id ? [work] : []))[0], `work ${id}`);
+      const creation = await indexer.store.entity("creation", creationId(id));
+      return known((await shownCreations(indexer, creation?.id === id ? [creation] : []))[0], `work ${id}`);
     },
   }),
   route({

@@ -7,7 +7,7 @@ import { t } from "../../ui/language";
 import { Skeleton } from "../../ui/parts";
 import { ActionForm, Failure, useAction } from "../../ui/useAction";
 import { asContentError } from "../models/contentError";
-import { useOwnWorks, type ListedWork } from "../works/works";
+import { useOwnCreations, type ListedCreation } from "../creations/creations";
 import type { World } from "../world";
 import { lockWith } from "./tokenGate";
 import { Draft, fit, tableAt, type Placing } from "./draft";
@@ -50,16 +50,16 @@ export function Builder({ world, onEnd }: BuilderProps) {
 }
 
 function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }) {
-  const [chosen, { run, problem }, works] = [useSignal<number | undefined>(undefined), useAction(), useOwnWorks()];
+  const [chosen, { run, problem }, creations] = [useSignal<number | undefined>(undefined), useAction(), useOwnCreations()];
   const name = useSignal(draft.scene.value.name);
   useEffect(() => {
     const onTap = (x: number, z: number): void => run(() => move(world, draft, chosen.value, x, z));
     world.town.value?.build({ cell: draft.cell, onTap });
     return () => world.town.value?.build(undefined);
   }, []);
-  const onModel = (read: () => Promise<Uint8Array>, work?: Model): void =>
+  const onModel = (read: () => Promise<Uint8Array>, creation?: Model): void =>
     run(async () => {
-      await draft.place(await read(), work);
+      await draft.place(await read(), creation);
       chosen.value = draft.scene.value.models.length - 1;
     });
   const onTable = (game: number): void =>
@@ -80,9 +80,9 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
     <section class="panel builder" aria-label={t("Build")}>
       <Palette
         {...{ world, onModel, onTable }}
-        works={works.filter(({ isHeld, work }) => isHeld || !work.model?.lock)}
+        creations={creations.filter(({ isHeld, creation }) => isHeld || !creation.model?.lock)}
       />
-      <SelectedObject {...{ world, draft, chosen, run }} tickets={works.filter(({ work }) => work.kind === "ticket")} />
+      <SelectedObject {...{ world, draft, chosen, run }} tickets={creations.filter(({ creation }) => creation.kind === "ticket")} />
       <Failure problem={problem} />
       <div>
         <input
@@ -110,7 +110,7 @@ async function move({ land }: World, draft: Draft, chosen: number | undefined, x
 interface SelectedObjectProps extends Pick<BuilderProps, "world"> {
   readonly draft: Draft;
   readonly chosen: Chosen;
-  readonly tickets: readonly ListedWork[];
+  readonly tickets: readonly ListedCreation[];
   readonly run: (action: () => Promise<void>) => void;
 }
 
@@ -126,7 +126,7 @@ function SelectedObject({ world, draft, chosen, tickets, run }: SelectedObjectPr
     });
   const scaled = (factor: number) =>
     edit((each) => ({ ...each, scale: Number(((each.scale ?? 1) * factor).toPrecision(3)) }));
-  const lock = ({ id }: ListedWork) =>
+  const lock = ({ id }: ListedCreation) =>
     edit(async (each, plain = new Uint8Array()) => {
       const locked = await lockWith(id, plain);
       return { ...each, ...draft.add({ stored: locked.bytes, plain }), lock: locked.lock };
@@ -168,7 +168,7 @@ function SelectedObject({ world, draft, chosen, tickets, run }: SelectedObjectPr
         !model.lock &&
         tickets.map((ticket) => (
           <button key={ticket.id} onClick={lock(ticket)}>
-            {t("Lock with {name}", { name: ticket.work.name })}
+            {t("Lock with {name}", { name: ticket.creation.name })}
           </button>
         ))}
     </div>

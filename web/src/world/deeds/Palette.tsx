@@ -5,22 +5,22 @@ import { t } from "../../ui/language";
 import { KIT, KIT_NAMES, type KitName } from "../models/kit";
 import { PARCEL, readModels } from "../models/readModels";
 import { pictureOf } from "../view/picture";
-import { chosenBytes, type ListedWork } from "../works/works";
+import { chosenBytes, type ListedCreation } from "../creations/creations";
 import type { World } from "../world";
 import { modelOf } from "./tokenGate";
 
 interface PaletteProps {
   readonly world: World;
-  readonly works: readonly ListedWork[];
-  /** @param work The file as hosts have it, if it is a work. */
-  readonly onModel: (read: () => Promise<Uint8Array>, work?: Model) => void;
+  readonly creations: readonly ListedCreation[];
+  /** @param creation The file as hosts have it, if it is a work. */
+  readonly onModel: (read: () => Promise<Uint8Array>, creation?: Model) => void;
   readonly onTable: (game: number) => void;
 }
 
 const NAMES = Object.keys(KIT) as readonly KitName[];
 
 /** The pieces to build with: the kit, the account's works, a file of one's own, and tables. */
-export function Palette({ world, works, onModel, onTable }: PaletteProps) {
+export function Palette({ world, creations, onModel, onTable }: PaletteProps) {
   const pictures = useSignal<readonly (string | undefined)[]>([]);
   const take = (file: File | undefined): void => file && onModel(() => chosenBytes(file, PARCEL));
   useEffect(() => {
@@ -57,8 +57,8 @@ export function Palette({ world, works, onModel, onTable }: PaletteProps) {
           {t(KIT_NAMES[name])}
         </button>
       ))}
-      {works.map(
-        ({ id, work: { name, model } }) =>
+      {creations.map(
+        ({ id, creation: { name, model } }) =>
           model && (
             <button key={id} onClick={() => onModel(() => modelOf(world.talk.value?.visit, model), model)}>
               <span aria-hidden>★</span>

@@ -110,16 +110,16 @@ export class Draft {
     return id;
   }
 
-  /** Places a GLB file, made smaller if it is too large. Throws ContentError. @param work Keeps its lock, or anybody could download it. */
-  async place(bytes: Uint8Array, work?: Model): Promise<void> {
+  /** Places a GLB file, made smaller if it is too large. Throws ContentError. @param creation Keeps its lock, or anybody could download it. */
+  async place(bytes: Uint8Array, creation?: Model): Promise<void> {
     const size = boundsOf(readModels([{ bytes }], UNPLACED)).getSize(new Vector3());
     const excess = Math.max(size.x / PARCEL_METRES, size.z / PARCEL_METRES, size.y / PARCEL.box.max.y);
     const scale = excess > 0.99 ? { scale: Number((0.6 / excess).toPrecision(3)) } : {};
     const { models } = this.scene.value;
     // On a spiral, so that a new piece is not hidden in the last one.
     const [angle, metres] = [2.4 * models.length, models.length === 0 ? 0 : 6];
-    if (work) this.world.land.given.set(fileKey(work), bytes);
-    const model: Placing = { ...(work ?? this.add({ stored: bytes, plain: bytes })), at: [0, 0, 0], turn: 0, ...scale };
+    if (creation) this.world.land.given.set(fileKey(creation), bytes);
+    const model: Placing = { ...(creation ?? this.add({ stored: bytes, plain: bytes })), at: [0, 0, 0], turn: 0, ...scale };
     await this.change({ models: [...models, fit(model, bytes, metres * Math.sin(angle), metres * Math.cos(angle))] });
   }
 

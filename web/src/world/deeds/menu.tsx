@@ -13,7 +13,7 @@ import { ActionForm } from "../../ui/useAction";
 import { keyOf, type Cell } from "../land/grid";
 import type { Talk } from "../talk/talk";
 import { readWearable } from "../talk/wearable";
-import { heldItems } from "../works/works";
+import { heldItems } from "../creations/creations";
 import type { World } from "../world";
 import { assetsOf, parcelOn } from "./contracts";
 import { vouch } from "./tokenGate";
@@ -32,7 +32,7 @@ function Menu({ world, done }: { readonly world: World; readonly done: () => voi
   const [cell, talk, user] = [world.land.here.value, world.talk.value, connectedAccount.value];
   const parcel = world.land.grid.value?.get(keyOf(cell));
   const pages = {
-    "/world/works": t("Works"),
+    "/world/creations": t("Works"),
     "/files": t("Files"),
     [parcel ? `/complaints?subject=${parcel.id}` : "/complaints"]: t("Complain"),
   };

@@ -12,9 +12,9 @@ import { server } from "../../shell/networkState";
 import { t } from "../../ui/language";
 import { fileKey } from "../land/readScene";
 import { asContentError } from "../models/contentError";
-import { readWork } from "../works/works";
+import { readCreation } from "../creations/creations";
 import type { World } from "../world";
-import { assetsOf, buyWork } from "./contracts";
+import { assetsOf, buyCreation } from "./contracts";
 
 /** Times that a key host is asked after a purchase, and the pause between two: its endpoint may be a block behind. */
 const [ASKINGS, PAUSE_MS] = [8, 2_000];
@@ -89,7 +89,7 @@ export async function enter({ land, content, talk }: World, { item }: Lock): Pro
   const cell = land.here.value;
   const models = content.value?.locked?.filter(({ lock }) => lock?.item === item) ?? [];
   const buy = async (user: ConnectedAccount): Promise<void> =>
-    buyWork(user, BigInt(item), (await readWork(user.site, item))?.work.name ?? t("Ticket"));
+    buyCreation(user, BigInt(item), (await readCreation(user.site, item))?.creation.name ?? t("Ticket"));
   for (const model of models)
     if (!land.given.has(fileKey(model))) land.given.set(fileKey(model), await modelOf(talk.value?.visit, model, buy));
   land.reload(cell);

@@ -4,7 +4,7 @@ import "../world.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import type { Page } from "../../../../protocol/api/indexerApi";
-import type { IndexedWork } from "../../../../protocol/api/worldApi";
+import type { IndexedCreation } from "../../../../protocol/api/worldApi";
 import { fetchFile } from "../../../../sdk/files/fetchFile";
 import { connectedAccount, requireAccount } from "../../account/connectedAccount";
 import { SiteFrame } from "../../account/AccountFrame";
@@ -19,16 +19,16 @@ import { Age, Empty, Section, Skeleton } from "../../ui/parts";
 import { showSheet } from "../../ui/Sheet";
 import { amountText, isSameAddress, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../ui/useAction";
-import { buyWork, worldOf } from "../deeds/contracts";
+import { buyCreation, worldOf } from "../deeds/contracts";
 import { sidesOf } from "../models/glb";
 import { UNPLACED, WEARABLE, readModels } from "../models/readModels";
-import { useOwnWorks, withMetadata, type ListedWork } from "./works";
+import { useOwnCreations, withMetadata, type ListedCreation } from "./creations";
 import { accountText } from "../../names/knownNames";
 
 export const KINDS = { model: t("Model"), wearable: t("Wearable"), ticket: t("Ticket") };
 
 /** The works that anybody has published, and the account's own. */
-export const WorksPage = () => (
+export const CreationsPage = () => (
   <SiteFrame title={t("Works")} back="/world">
     <p>
       {t(
@@ -45,11 +45,11 @@ export const WorksPage = () => (
 );
 
 function Lists({ site }: { readonly site: Site }) {
-  const [{ before }, own] = [useLocation().query, useOwnWorks()];
+  const [{ before }, own] = [useLocation().query, useOwnCreations()];
   const read = async () => {
-    const { rows, next } = await askLists<Page<IndexedWork>>(
+    const { rows, next } = await askLists<Page<IndexedCreation>>(
       site,
-      `/api/works${before ? `?before=${encodeURIComponent(before)}` : ""}`,
+      `/api/creations${before ? `?before=${encodeURIComponent(before)}` : ""}`,
     );
     return {
       next,
@@ -85,7 +85,7 @@ function Lists({ site }: { readonly site: Site }) {
             ))}
           </ul>
         )}
-        {next && <a href={`/world/works?before=${encodeURIComponent(next)}`}>{t("Older")}</a>}
+        {next && <a href={`/world/creations?before=${encodeURIComponent(next)}`}>{t("Older")}</a>}
       </Section>
     </>
   );
@@ -97,22 +97,22 @@ function Tile({
   isOwn = false,
 }: {
   readonly site: Site;
-  readonly listed: ListedWork;
+  readonly listed: ListedCreation;
   readonly isOwn?: boolean;
 }) {
-  const { id, maker, price, cap, sold, bound, work } = listed;
-  const { name, model } = work;
+  const { id, creator, price, cap, sold, bound, creation } = listed;
+  const { name, model } = creation;
   const left = BigInt(cap) - BigInt(sold);
   const buy = async (): Promise<string> => {
-    const pay = (user: ConnectedAccount) => buyWork(user, BigInt(id), name, BigInt(price));
+    const pay = (user: ConnectedAccount) => buyCreation(user, BigInt(id), name, BigInt(price));
     // A locked work is paid once its key host has answered; any other once its file has come.
     if (model) await (await import("../deeds/tokenGate")).modelOf(undefined, model, pay);
     if (!model?.lock) await pay(await requireAccount());
     return t("{name} is yours", { name });
   };
   const facts = [
-    KINDS[work.kind],
-    t("by {maker}", { maker: accountText(maker) }),
+    KINDS[creation.kind],
+    t("by {maker}", { maker: accountText(creator) }),
     t("{left} left", { left }),
     bound && t("cannot be passed on"),
   ];
@@ -124,7 +124,7 @@ function Tile({
           <bdi>{name}</bdi>
         </h3>
         <p>
-          <bdi>{work.description}</bdi>
+          <bdi>{creation.description}</bdi>
         </p>
         <p>{facts.filter(Boolean).join(" · ")}</p>
         {!isOwn && model === undefined && (
@@ -137,7 +137,7 @@ function Tile({
             action={buy}
           />
         )}
-        {isOwn && isSameAddress(connectedAccount.value?.address, maker) && <Price site={site} listed={listed} />}
+        {isOwn && isSameAddress(connectedAccount.value?.address, creator) && <Price site={site} listed={listed} />}
         {!isOwn && (
           <p>
             <a href={`/complaints?subject=${id}`}>{t("Complain")}</a>
@@ -153,11 +153,11 @@ function Picture({
   site,
   listed: {
     id,
-    work: { picture, model },
+    creation: { picture, model },
   },
 }: {
   readonly site: Site;
-  readonly listed: ListedWork;
+  readonly listed: ListedCreation;
 }) {
   const draw = async (): Promise<string | undefined> => {
     if (picture) {
@@ -174,10 +174,10 @@ function Picture({
     );
   };
   const url = useCachedQuery(`picture ${id}`, () => draw().catch(() => undefined)).value;
-  return <div class="work-picture">{url ? <img src={url} alt="" /> : <Icon name={model ? "world" : "ticket"} />}</div>;
+  return <div class="creation-picture">{url ? <img src={url} alt="" /> : <Icon name={model ? "world" : "ticket"} />}</div>;
 }
 
-function Price({ site, listed: { id, price } }: { readonly site: Site; readonly listed: ListedWork }) {
+function Price({ site, listed: { id, price } }: { readonly site: Site; readonly listed: ListedCreation }) {
   const typed = useSignal("");
   const set = async (label: string, wanted: bigint): Promise<string> => {
     await transact(await requireAccount(), { label, call: worldOf(site).call("setPrice", [BigInt(id), wanted]) });

@@ -1,9 +1,9 @@
 import { decodeBase64 } from "ethers";
 import { get, update } from "idb-keyval";
 import type { Page } from "../../../../protocol/api/indexerApi";
-import type { IndexedWork } from "../../../../protocol/api/worldApi";
+import type { IndexedCreation } from "../../../../protocol/api/worldApi";
 import { fileIdOf } from "../../../../protocol/files/blocks";
-import { MAX_BYTES, jsonFile, type Work } from "../../../../protocol/world/scene";
+import { MAX_BYTES, jsonFile, type UserCreation } from "../../../../protocol/world/scene";
 import { LOCK_BYTES } from "../../../../sdk/nostr/lock";
 import { ask } from "../../../../sdk/site/server";
 import { UserFacingError, mayHaveGone } from "../../chain/userFacingError";
@@ -16,7 +16,7 @@ import { lockWith } from "../deeds/tokenGate";
 import { upload } from "../deeds/upload";
 import { UNPLACED, WEARABLE, type Limits } from "../models/readModels";
 
-export interface NewWork extends Pick<Work, "kind" | "name" | "description"> {
+export interface NewCreation extends Pick<UserCreation, "kind" | "name" | "description"> {
   readonly model: Uint8Array | undefined;
   /** A PNG in a data URL. */
   readonly picture: string | undefined;
@@ -37,7 +37,7 @@ interface Unsent {
   readonly files: readonly Uint8Array[];
 }
 
-export const limitsOf = (kind: Work["kind"]): Limits =>
+export const limitsOf = (kind: UserCreation["kind"]): Limits =>
   kind === "wearable" ? WEARABLE : { ...UNPLACED, BYTES: UNPLACED.BYTES - LOCK_BYTES };
 
 const keyOf = ({ site, address }: ConnectedAccount): string => `work ${site.network.id} ${address}`;
@@ -45,28 +45,28 @@ export const unsentOf = async (user: ConnectedAccount): Promise<readonly Unsent[
   (await get<readonly Unsent[]>(keyOf(user)).catch(() => undefined)) ?? [];
 
 /** Keeps a work's files in this browser, or forgets them. */
-export const keepFiles = (user: ConnectedAccount, work: Unsent, isSaved: boolean): Promise<void> =>
+export const keepFiles = (user: ConnectedAccount, creation: Unsent, isSaved: boolean): Promise<void> =>
   update<readonly Unsent[]>(keyOf(user), (all = []) => [
-    ...all.filter(({ uri }) => uri !== work.uri),
-    ...(isSaved ? [work] : []),
+    ...all.filter(({ uri }) => uri !== creation.uri),
+    ...(isSaved ? [creation] : []),
   ]).catch(() => undefined);
 
 /** Finds a work on the chain, uploads its files, and then forgets them. */
-export async function sendFiles(user: ConnectedAccount, work: Unsent): Promise<void> {
+export async function sendFiles(user: ConnectedAccount, creation: Unsent): Promise<void> {
   const { site, address } = user;
   const isIt = async (id: bigint): Promise<boolean> =>
-    (await assetsOf(site).read("uri", [id]).catch(asReverted)) === work.uri;
-  let id = work.expected;
+    (await assetsOf(site).read("uri", [id]).catch(asReverted)) === creation.uri;
+  let id = creation.expected;
   if (!(await isIt(id))) {
-    const { rows } = await ask<Page<IndexedWork>>(site.server, `/api/works?maker=${address.toLowerCase()}`);
-    const found = rows.find(({ uri }) => uri === work.uri);
+    const { rows } = await ask<Page<IndexedCreation>>(site.server, `/api/creations?creator=${address.toLowerCase()}`);
+    const found = rows.find(({ uri }) => uri === creation.uri);
     if (found === undefined) throw new UserFacingError("NOT_YET", t("It is not on the chain yet. Try again in a moment."));
     id = BigInt(found.id);
   }
   // The holders of that other work would get the key. Without its files no page offers this one.
-  const isOutrun = work.isLocked && id !== work.expected;
-  if (!isOutrun) await upload(work.files, { work: id });
-  await keepFiles(user, work, false);
+  const isOutrun = creation.isLocked && id !== creation.expected;
+  if (!isOutrun) await upload(creation.files, { creation: id });
+  await keepFiles(user, creation, false);
   if (isOutrun)
     throw new UserFacingError(
       "OUTRUN",
@@ -75,7 +75,7 @@ export async function sendFiles(user: ConnectedAccount, work: Unsent): Promise<v
 }
 
 /** Publishes a work, and uploads its files. */
-export async function publishWork(user: ConnectedAccount, given: NewWork): Promise<void> {
+export async function publishCreation(user: ConnectedAccount, given: NewCreation): Promise<void> {
   const [{ site, address }, { kind, name, description, cap, bound, royaltyBps, price }] = [user, given];
   const [world, terms] = [worldOf(site), [cap, bound, royaltyBps, price] as const];
   // A work that is its own ticket must name its id before it has one.
@@ -91,19 +91,19 @@ export async function publishWork(user: ConnectedAccount, given: NewWork): Promi
     ...(model && { model: { ...fileIdOf(model), ...(locked && { lock: locked.lock }) } }),
   });
   const files = [metadata, model, picture].filter((each) => each !== undefined);
-  const work = { name, expected, isLocked: locked !== undefined, uri: `ipfs://${fileIdOf(metadata).cid}`, files };
-  await keepFiles(user, work, true);
+  const creation = { name, expected, isLocked: locked !== undefined, uri: `ipfs://${fileIdOf(metadata).cid}`, files };
+  await keepFiles(user, creation, true);
   await transact(user, {
     label: t("Publish {name}", { name }),
-    call: world.call("publish", [work.uri, ...terms]),
+    call: world.call("publish", [creation.uri, ...terms]),
     terms: {
       when: t("Anybody can buy it for {price}. Only its price can change later.", {
         price: amountText(price, site.cos),
       }),
     },
   }).catch(async (error: unknown) => {
-    await keepFiles(user, work, mayHaveGone(error) || !(error instanceof UserFacingError));
+    await keepFiles(user, creation, mayHaveGone(error) || !(error instanceof UserFacingError));
     throw error;
   });
-  await sendFiles(user, work);
+  await sendFiles(user, creation);
 }

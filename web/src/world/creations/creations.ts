@@ -1,8 +1,8 @@
 import type { Page } from "../../../../protocol/api/indexerApi";
-import type { IndexedWork } from "../../../../protocol/api/worldApi";
+import type { IndexedCreation } from "../../../../protocol/api/worldApi";
 import { cidIn } from "../../../../protocol/files/cid";
 import { readAssetId } from "../../../../protocol/game/assetId";
-import { MAX_BYTES, parseFile, workSchema, type Work } from "../../../../protocol/world/scene";
+import { MAX_BYTES, parseFile, userCreationSchema, type UserCreation } from "../../../../protocol/world/scene";
 import { fetchBlock } from "../../../../sdk/files/fetchFile";
 import { ask } from "../../../../sdk/site/server";
 import { connectedAccount } from "../../account/connectedAccount";
@@ -17,26 +17,26 @@ import type { Limits } from "../models/readModels";
 import { ContentError } from "../models/contentError";
 
 /** A work with its metadata. */
-export interface ListedWork extends IndexedWork {
-  readonly work: Work;
+export interface ListedCreation extends IndexedCreation {
+  readonly creation: UserCreation;
 }
 
 /** Adds the metadata, and leaves out what is blocked or has none. */
-export async function withMetadata({ server }: Site, rows: readonly IndexedWork[]): Promise<readonly ListedWork[]> {
-  const read = async (row: IndexedWork): Promise<readonly ListedWork[]> => {
+export async function withMetadata({ server }: Site, rows: readonly IndexedCreation[]): Promise<readonly ListedCreation[]> {
+  const read = async (row: IndexedCreation): Promise<readonly ListedCreation[]> => {
     const cid = row.isBlocked ? undefined : cidIn(row.uri);
     const bytes = cid && (await fetchBlock({ origins: [server.origin] }, cid, MAX_BYTES.json).catch(() => undefined));
-    const work = bytes && parseFile(workSchema, bytes);
+    const creation = bytes && parseFile(userCreationSchema, bytes);
     // A buyer must be able to open what it buys.
-    const isWhole = work && (work.kind === "ticket" || (work.model && (work.model.lock?.item ?? row.id) === row.id));
-    return work && isWhole ? [{ ...row, work }] : [];
+    const isWhole = creation && (creation.kind === "ticket" || (creation.model && (creation.model.lock?.item ?? row.id) === row.id));
+    return creation && isWhole ? [{ ...row, creation }] : [];
   };
   return (await Promise.all(rows.map(read))).flat();
 }
 
 /** Reads a work; undefined for any other item. */
-export async function readWork(site: Site, id: string): Promise<ListedWork | undefined> {
-  const row = await ask<IndexedWork>(site.server, `/api/works/${id}`).catch(() => undefined);
+export async function readCreation(site: Site, id: string): Promise<ListedCreation | undefined> {
+  const row = await ask<IndexedCreation>(site.server, `/api/creations/${id}`).catch(() => undefined);
   return (await withMetadata(site, row ? [row] : []))[0];
 }
 
@@ -51,14 +51,14 @@ export async function heldItems({ site, address }: ConnectedAccount): Promise<re
 }
 
 /** Reads the works that the account has made or holds. */
-export function useOwnWorks(): readonly (ListedWork & { readonly isHeld: boolean })[] {
+export function useOwnCreations(): readonly (ListedCreation & { readonly isHeld: boolean })[] {
   const user = connectedAccount.value;
   const owner = user?.address.toLowerCase();
   const read = async () => {
     if (user === undefined) return [];
     const { site } = user;
     const [made, held, game] = await Promise.all([
-      askLists<Page<IndexedWork>>(site, `/api/works?maker=${owner}`).then(({ rows }) => withMetadata(site, rows)),
+      askLists<Page<IndexedCreation>>(site, `/api/creations?creator=${owner}`).then(({ rows }) => withMetadata(site, rows)),
       heldItems(user),
       site.constant(worldOf(site), "GAME"),
     ]);
@@ -68,7 +68,7 @@ export function useOwnWorks(): readonly (ListedWork & { readonly isHeld: boolean
         !readAssetId(BigInt(id))?.unique &&
         made.every((each) => each.id !== id),
     );
-    const bought = await Promise.all(others.map((id) => readWork(site, id)));
+    const bought = await Promise.all(others.map((id) => readCreation(site, id)));
     return [...made, ...bought.filter((each) => each !== undefined)].map((each) => ({
       ...each,
       isHeld: held.includes(each.id),

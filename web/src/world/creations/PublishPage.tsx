@@ -1,7 +1,7 @@
 import "../world.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import { SCENE_LIMITS, type Work } from "../../../../protocol/world/scene";
+import { SCENE_LIMITS, type UserCreation } from "../../../../protocol/world/scene";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { UserFacingError } from "../../chain/userFacingError";
 import { useCachedQuery } from "../../shell/queries";
@@ -11,9 +11,9 @@ import { parseAmount } from "../../ui/text";
 import { ActionForm, Failure, useAction } from "../../ui/useAction";
 import { readModels } from "../models/readModels";
 import { pictureOf } from "../view/picture";
-import { keepFiles, limitsOf, publishWork, sendFiles, unsentOf } from "./publishWork";
-import { chosenBytes } from "./works";
-import { KINDS } from "./WorksPage";
+import { keepFiles, limitsOf, publishCreation, sendFiles, unsentOf } from "./publishCreation";
+import { chosenBytes } from "./creations";
+import { KINDS } from "./CreationsPage";
 
 const HINTS = {
   model: t("Buyers find it among their pieces when they build."),
@@ -21,20 +21,20 @@ const HINTS = {
   ticket: t("When you build, you can lock any piece with it. Only its holders see that piece."),
 };
 
-export const PublishPage = () => <AccountFrame title={t("Publish a work")} back="/world/works" Content={Publish} />;
+export const PublishPage = () => <AccountFrame title={t("Publish a work")} back="/world/creations" Content={Publish} />;
 
 function Publish({ user }: AccountProps) {
   const unsent = useCachedQuery(`unsent ${user.address}`, () => unsentOf(user)).value;
   return (
     <div class="column">
-      {unsent?.map((work) => (
-        <div key={work.uri} class="note">
-          <p>{t("The files of {name} are only in this browser.", { name: work.name })}</p>
+      {unsent?.map((creation) => (
+        <div key={creation.uri} class="note">
+          <p>{t("The files of {name} are only in this browser.", { name: creation.name })}</p>
           <ActionForm
             label={t("Upload it now")}
-            action={() => sendFiles(user, work).then(() => t("Everybody can see it now"))}
+            action={() => sendFiles(user, creation).then(() => t("Everybody can see it now"))}
           />
-          <ActionForm look="plain" label={t("Discard")} action={() => keepFiles(user, work, false)} />
+          <ActionForm look="plain" label={t("Discard")} action={() => keepFiles(user, creation, false)} />
         </div>
       ))}
       <Form user={user} />
@@ -43,7 +43,7 @@ function Publish({ user }: AccountProps) {
 }
 
 function reject(message: string): never {
-  throw new UserFacingError("BAD_WORK", message);
+  throw new UserFacingError("BAD_CREATION", message);
 }
 
 function Form({ user }: AccountProps) {
@@ -59,7 +59,7 @@ function Form({ user }: AccountProps) {
     useSignal<{ bytes: Uint8Array; picture: string | undefined } | undefined>(undefined),
     useAction(),
   ];
-  const [kind, { route }] = [chosen.value as Work["kind"], useLocation()];
+  const [kind, { route }] = [chosen.value as UserCreation["kind"], useLocation()];
   const choose = (file: File | undefined): void =>
     reading.run(async () => {
       model.value = undefined;
@@ -75,12 +75,12 @@ function Form({ user }: AccountProps) {
       reject(t("Give a name of at most {name} characters, and a description of at most {description}.", SCENE_LIMITS));
     if (!/^[1-9]\d{0,11}$/.test(cap.value.trim())) reject(t("Give the number of pieces, such as 100."));
     if (own) readModels([{ bytes: own.bytes }], limitsOf(kind));
-    await publishWork(user, {
+    await publishCreation(user, {
       ...{ kind, name: title, description: description.value, model: own?.bytes, picture: own?.picture },
       ...{ isLocked: kind === "model" && isLocked.value, cap: BigInt(cap.value), bound: bound.value },
       ...{ royaltyBps: Number(royalty.value), price: parseAmount(price.value, user.site.cos) },
     });
-    route("/world/works");
+    route("/world/creations");
   };
   return (
     <ActionForm look="primary" label={t("Publish")} action={publish}>
