@@ -22,10 +22,14 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
     throwInvalid("MIN_SIGNERS", `is ${minSigners}: fewer than ${MIN_LIVE_SIGNERS} signers tolerate no fault`);
   }
   if (registry === undefined) {
-    if (genesis.epoch === 0n) throwInvalid("GENESIS_EPOCH", "is 0: a business chain starts with an epoch of the home chain");
+    if (genesis.epoch === 0n)
+      throwInvalid("GENESIS_EPOCH", "is 0: a business chain starts with an epoch of the home chain");
     const size = BigInt(genesis.signers.length);
     if (size < minSigners) {
-      throwInvalid("GENESIS_SIGNERS", `names ${size} signers, MIN_SIGNERS asks for ${minSigners}: take the home chain's set`);
+      throwInvalid(
+        "GENESIS_SIGNERS",
+        `names ${size} signers, MIN_SIGNERS asks for ${minSigners}: take the home chain's set`,
+      );
     }
     for (const signer of genesis.signers) accounts.requireSecret("GENESIS_SIGNERS", signer);
   } else {
@@ -35,17 +39,21 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
     validateRegistry(registry, minSigners, accounts);
     validateNodeTerms(registry.nodes, parameters.chainId);
   }
-  if ((token === undefined) !== (registry === undefined)) throwInvalid("HOME_CHAIN", "has COS and the registry, or neither");
-  if ((delegation === undefined) !== (registry === undefined)) throwInvalid("HOME_CHAIN", "has bonds and COS, or neither");
+  if ((token === undefined) !== (registry === undefined))
+    throwInvalid("HOME_CHAIN", "has COS and the registry, or neither");
+  if ((delegation === undefined) !== (registry === undefined))
+    throwInvalid("HOME_CHAIN", "has bonds and COS, or neither");
   if ((revenue === undefined) !== (token === undefined))
     throwInvalid("HOME_CHAIN", "divides revenue and has COS, or neither");
   if ((games === undefined) !== (revenue === undefined))
     throwInvalid("HOME_CHAIN", "has games and divides revenue, or neither");
-  if ((rollup === undefined) !== (games === undefined)) throwInvalid("HOME_CHAIN", "has a rollup and games, or neither");
+  if ((rollup === undefined) !== (games === undefined))
+    throwInvalid("HOME_CHAIN", "has a rollup and games, or neither");
   if ((parameters.world === undefined) !== (games === undefined))
     throwInvalid("HOME_CHAIN", "has land and games, or neither");
   if (parameters.people !== undefined && token === undefined) throwInvalid("HOME_CHAIN", "has names only with COS");
-  if (parameters.governance !== undefined && token === undefined) throwInvalid("HOME_CHAIN", "has a governor only with COS");
+  if (parameters.governance !== undefined && token === undefined)
+    throwInvalid("HOME_CHAIN", "has a governor only with COS");
   if (delegation !== undefined) validateDelegation(delegation, accounts);
   if (token !== undefined) validateToken(token, accounts);
   if (games !== undefined) validateGames(games, live);
@@ -57,7 +65,8 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   const reached = new Set<bigint>();
   for (const { chainId } of parameters.lanes) {
     if (chainId === parameters.chainId) throwInvalid("LANES", `leads from chain ${chainId} to itself`);
-    if (reached.has(chainId)) throwInvalid("LANES", `names chain ${chainId} twice: a lane leads to one gateway, for good`);
+    if (reached.has(chainId))
+      throwInvalid("LANES", `names chain ${chainId} twice: a lane leads to one gateway, for good`);
     reached.add(chainId);
   }
 }

@@ -111,7 +111,8 @@ export const ACCOUNTS = {
 } as const;
 
 /** Path of a chain's record. */
-const deploymentPathOf = (directory: string, { name }: { readonly name: string }): string => resolve(directory, `${name}.json`);
+const deploymentPathOf = (directory: string, { name }: { readonly name: string }): string =>
+  resolve(directory, `${name}.json`);
 
 /** Starts two chains, deploys everything, registers all operators and starts their relayers. */
 export async function startLocalNetwork(options: LocalNetworkOptions): Promise<LocalNetwork> {

@@ -6,7 +6,11 @@ import { deployerOf, type DeploymentEvent } from "../deploy/deploymentRun";
 import { feesOf, noMoreThan } from "../deploy/transactions/gasPrice";
 import { buildOrigin } from "../deploy/deploymentFile/origin";
 import { preflight } from "../deploy/preflight";
-import { fileDeploymentStore, memoryDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
+import {
+  fileDeploymentStore,
+  memoryDeploymentStore,
+  type DeploymentFile,
+} from "../deploy/deploymentFile/deploymentFile";
 import { withDeploymentLock } from "../deploy/deploymentFile/deploymentLock";
 import { readRoleTable } from "../deploy/roles/roleTable";
 import { cautionsOf } from "../deploy/validateParameters";
@@ -60,7 +64,9 @@ withSessionParams(
     const origin = buildOrigin(buildCompilations(hre.config.paths.artifacts));
     const run = (): Promise<Deployment> =>
       deploy({ signer, parameters, deploymentStore, artifacts, observe, origin, fees: noMoreThan(gasPrice, fees) });
-    const { deploymentFile } = await withExplainedErrors(session, () => (forgotten ? run() : withDeploymentLock(session.deploymentPath, run)));
+    const { deploymentFile } = await withExplainedErrors(session, () =>
+      forgotten ? run() : withDeploymentLock(session.deploymentPath, run),
+    );
     const width = Math.max(...Object.keys(deploymentFile.contracts).map((name) => name.length));
     for (const [name, { address }] of Object.entries(deploymentFile.contracts)) say(`${name.padEnd(width)} ${address}`);
     const left = await withExplainedErrors(session, () =>

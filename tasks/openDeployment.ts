@@ -1,4 +1,8 @@
-import { connectContracts, type DeployedContracts, type TokenContracts } from "../deploy/deploymentFile/deployedContracts";
+import {
+  connectContracts,
+  type DeployedContracts,
+  type TokenContracts,
+} from "../deploy/deploymentFile/deployedContracts";
 import { connect, type ContractTypes } from "../deploy/contracts";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { TaskError } from "./taskError";
@@ -13,7 +17,9 @@ export async function loadDeploymentFile(session: Session): Promise<DeploymentFi
     );
   }
   if (BigInt(deploymentFile.chainId) !== session.chainId) {
-    throw new TaskError(`${session.deploymentPath} is of chain ${deploymentFile.chainId}, this is chain ${session.chainId}`);
+    throw new TaskError(
+      `${session.deploymentPath} is of chain ${deploymentFile.chainId}, this is chain ${session.chainId}`,
+    );
   }
   return deploymentFile;
 }

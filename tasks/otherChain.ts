@@ -24,7 +24,8 @@ export function networkOf({ hre, live }: Session, chainId: bigint): string | und
 /** The record of another chain's deployment, where this checkout has it. */
 export async function loadOtherDeployment(session: Session, chainId: bigint): Promise<DeploymentFile | undefined> {
   const network = networkOf(session, chainId);
-  const deploymentFile = network === undefined ? undefined : await fileDeploymentStore(deploymentPathOf(network)).load();
+  const deploymentFile =
+    network === undefined ? undefined : await fileDeploymentStore(deploymentPathOf(network)).load();
   return deploymentFile?.chainId === Number(chainId) ? deploymentFile : undefined;
 }
 

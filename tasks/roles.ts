@@ -22,7 +22,9 @@ withLogParam(
     const session = await openSession(hre, args);
     const [deploymentFile, parameters] = [await loadDeployed(session), await networkParameters(session)];
     const { provider, artifacts, say } = session;
-    const table = await withExplainedErrors(session, () => readRoleTable({ provider, artifacts, parameters, deploymentFile }));
+    const table = await withExplainedErrors(session, () =>
+      readRoleTable({ provider, artifacts, parameters, deploymentFile }),
+    );
     const { rows, complete } = table;
 
     const width = (key: keyof typeof HEAD): number => Math.max(...[HEAD, ...rows].map((row) => row[key].length));

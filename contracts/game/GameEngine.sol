@@ -295,7 +295,11 @@ contract GameEngine is IGameEngine, Payouts {
     }
 
     /// @dev Initial state of the game. Rules are pure, so it would be the same at the start of the session.
-    function _firstState(uint256 gameId, Rules rules, SessionSettings calldata settings) private view returns (bytes memory state) {
+    function _firstState(
+        uint256 gameId,
+        Rules rules,
+        SessionSettings calldata settings
+    ) private view returns (bytes memory state) {
         bool ok;
         (ok, state) = GameCall.start(rules, settings.setup, settings.players);
         if (!ok) revert StartRejected(gameId);

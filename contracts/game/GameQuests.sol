@@ -63,7 +63,8 @@ contract GameQuests is IGameQuests {
     mapping(uint256 opening => mapping(uint256 seat => address)) private _layer2Seats;
 
     modifier onlyAuthorized(uint256 gameId) {
-        if (!REGISTRY.isDeveloperOrOperator(gameId, msg.sender)) revert IGameAssets.NotAuthorizedForGame(gameId, msg.sender);
+        if (!REGISTRY.isDeveloperOrOperator(gameId, msg.sender))
+            revert IGameAssets.NotAuthorizedForGame(gameId, msg.sender);
         _;
     }
 
@@ -143,7 +144,8 @@ contract GameQuests is IGameQuests {
         if (hasClaimed[questId][account]) revert QuestClaimedAlready(questId, account);
         if (quest.claimed == terms.claims) revert QuestExhausted(questId);
         // Otherwise a dismissed operator or a former developer could keep minting through its quests.
-        if (!REGISTRY.isDeveloperOrOperator(terms.gameId, quest.definer)) revert QuestDefinerGone(questId, quest.definer);
+        if (!REGISTRY.isDeveloperOrOperator(terms.gameId, quest.definer))
+            revert QuestDefinerGone(questId, quest.definer);
         _requireSessions(account, terms, quest.since, sessionIds);
         _requireAchievements(account, terms, quest.since);
 

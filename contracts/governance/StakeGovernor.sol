@@ -81,7 +81,11 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         if (given.votingPeriodSeconds == 0 || given.delaySeconds == 0) revert InvalidRules();
         (COS, PLEDGES, BONDS, VESTINGS) = (bonds.COS(), pledges, bonds, vestings);
         (THRESHOLD, QUORUM) = (given.threshold, given.quorum);
-        (VOTING_DELAY_SECONDS, VOTING_PERIOD_SECONDS, EXTENSION_SECONDS) = (given.votingDelaySeconds, given.votingPeriodSeconds, given.extensionSeconds);
+        (VOTING_DELAY_SECONDS, VOTING_PERIOD_SECONDS, EXTENSION_SECONDS) = (
+            given.votingDelaySeconds,
+            given.votingPeriodSeconds,
+            given.extensionSeconds
+        );
     }
 
     /// @inheritdoc IStakeGovernor

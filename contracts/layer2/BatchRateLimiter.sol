@@ -75,7 +75,13 @@ abstract contract BatchRateLimiter is IRollup {
                 Math.saturatingSub(nextLeaf - before.nextLeaf, FREE_LEAVES_PER_ENTRY * entries) * _LEAF_MILLIS;
             if (grownUntil > max) revert LeafRateLimitExceeded(grownUntil, max);
 
-            _rateLimitState = RateLimitState(gas, nextLeaf, uint56(busyUntil), uint48(grownUntil), before.postingGwei + _postingGwei());
+            _rateLimitState = RateLimitState(
+                gas,
+                nextLeaf,
+                uint56(busyUntil),
+                uint48(grownUntil),
+                before.postingGwei + _postingGwei()
+            );
         }
     }
 

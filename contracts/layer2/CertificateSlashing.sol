@@ -22,7 +22,12 @@ contract CertificateSlashing is ICertificateSlashing {
     }
 
     /// @inheritdoc ICertificateSlashing
-    function proveInvalidCertificate(bytes32 batchHash, uint64 number, uint64 epoch, bytes calldata signature) external {
+    function proveInvalidCertificate(
+        bytes32 batchHash,
+        uint64 number,
+        uint64 epoch,
+        bytes calldata signature
+    ) external {
         if (!ROLLUP.isProvenInvalid(batchHash)) revert BatchNotProvenInvalid(batchHash);
         bytes32 digest = ROLLUP.certificateDigest(batchHash, number, epoch);
         address signer = CompactSignature.recover(digest, signature);

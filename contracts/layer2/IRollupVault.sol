@@ -82,7 +82,13 @@ interface IRollupVault is IPayouts {
     event ItemExitClaimed(uint32 indexed leaf, address indexed owner, uint256 indexed id, uint256 amount);
     /// @notice Emitted when a game's layer 2 fees are claimed.
     /// @param reserved The part of `amount` that is added to the reserve for posting costs.
-    event FeesClaimed(uint32 indexed leaf, uint256 indexed gameId, uint32 indexed asset, uint256 amount, uint256 reserved);
+    event FeesClaimed(
+        uint32 indexed leaf,
+        uint256 indexed gameId,
+        uint32 indexed asset,
+        uint256 amount,
+        uint256 reserved
+    );
     /// @notice Emitted when a deposit that was never consumed is refunded after a freeze.
     event Refunded(uint64 indexed entry, address indexed to);
     /// @notice Emitted when a game session is paid out after a freeze. Both arguments are leaf indices.

@@ -59,7 +59,8 @@ abstract contract L1Queue is IRollup, AccessManaged {
 
     /// @inheritdoc IRollup
     function force(bytes calldata transaction) external payable returns (uint64 number) {
-        if (transaction.length > MAX_FORCED_BYTES) revert ForcedTransactionTooLong(transaction.length, MAX_FORCED_BYTES);
+        if (transaction.length > MAX_FORCED_BYTES)
+            revert ForcedTransactionTooLong(transaction.length, MAX_FORCED_BYTES);
         uint256 kind = _kindOf(transaction);
         bytes memory entry = abi.encodePacked(
             uint64(block.timestamp),

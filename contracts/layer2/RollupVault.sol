@@ -304,7 +304,10 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         if (!head.frozen) revert IRollup.RollupIsNotFrozen();
         if (number < head.queue) revert L1QueueEntryConsumed(number);
         bytes27 before = number == 0 ? bytes27(0) : ROLLUP.l1QueueEntryOf(number - 1).queueHash;
-        (bytes27 given, bytes27 expected) = (nextQueueHash(before, keccak256(entry)), ROLLUP.l1QueueEntryOf(number).queueHash);
+        (bytes27 given, bytes27 expected) = (
+            nextQueueHash(before, keccak256(entry)),
+            ROLLUP.l1QueueEntryOf(number).queueHash
+        );
         if (given != expected) revert IRollup.L1QueueEntryMismatch(number, given, expected);
         bytes memory content = entry;
         bool isItems = content.isItems();

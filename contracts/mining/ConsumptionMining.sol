@@ -145,10 +145,7 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
     }
 
     /// @inheritdoc IConsumptionMining
-    function settle(
-        IERC20 token,
-        address holder
-    ) external returns (Campaign memory campaign, Account memory account) {
+    function settle(IERC20 token, address holder) external returns (Campaign memory campaign, Account memory account) {
         return _settle(token, holder);
     }
 

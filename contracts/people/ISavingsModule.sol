@@ -57,7 +57,13 @@ interface ISavingsModule {
     /// @notice Emitted when a scheduled transaction is executed.
     /// @param dueAt Unix time of the next execution, if any remain.
     /// @param runs Number of executions that remain.
-    event ScheduledTxExecuted(ISafe indexed safe, uint64 indexed txId, address indexed runner, uint40 dueAt, uint32 runs);
+    event ScheduledTxExecuted(
+        ISafe indexed safe,
+        uint64 indexed txId,
+        address indexed runner,
+        uint40 dueAt,
+        uint32 runs
+    );
     /// @notice Emitted when one scheduled transaction is cancelled.
     event ScheduledTxCancelled(ISafe indexed safe, uint64 indexed txId, address indexed by);
     /// @notice Emitted when `cancelAll` cancels a Safe's scheduled transactions. If `by` is a recovery partner,

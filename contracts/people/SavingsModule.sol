@@ -174,7 +174,8 @@ contract SavingsModule is ISavingsModule {
         }
         uint256 idleAt = uint256(account.activeAt) + account.idleSeconds;
         if (block.timestamp < idleAt) revert KeyNotIdle(block.timestamp, idleAt);
-        if (newOwner == SENTINEL || newOwner == address(safe) || safe.isOwner(newOwner)) revert InvalidNewOwner(newOwner);
+        if (newOwner == SENTINEL || newOwner == address(safe) || safe.isOwner(newOwner))
+            revert InvalidNewOwner(newOwner);
 
         // Effect
         if (voteOf(safe, msg.sender) != newOwner) _votes[safe][msg.sender] = Vote(newOwner, uint40(block.timestamp));

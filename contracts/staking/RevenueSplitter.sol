@@ -232,7 +232,12 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
     }
 
     /// @dev Total earnings of a position since its start, rounded down.
-    function _earned(Pool pool, IRevenuePool target, address token, EarningPeriod memory period) private view returns (uint256) {
+    function _earned(
+        Pool pool,
+        IRevenuePool target,
+        address token,
+        EarningPeriod memory period
+    ) private view returns (uint256) {
         uint256 until = _paidPerWeight(pool, target, token, period.to, period.integralTo);
         uint256 since = _paidPerWeight(pool, target, token, period.from, period.integralFrom);
         return Math.mulDiv(period.weight, until - since, INTEGRAL_SCALE * WEEK_SECONDS);

@@ -191,8 +191,7 @@ contract Liveness is ILiveness {
 
     function _count(address operator, uint256 period, uint256 first, bool missed) private {
         Uptime memory uptime = _uptime[operator];
-        if (uptime.period != first)
-            (uptime.period, uptime.checked, uptime.missed) = (uint64(first), 0, 0);
+        if (uptime.period != first) (uptime.period, uptime.checked, uptime.missed) = (uint64(first), 0, 0);
         ++uptime.checked;
         uptime.window = uint128((uint256(uptime.window) << 1) & WINDOW_MASK);
         bool tooMany = false;

@@ -74,13 +74,17 @@ export function validateRollup(rollup: RollupParameters, accounts: AccountRules)
   const { bond, challengeSeconds, l1QueueGasPrice, sequencer, repaid, repaymentBps } = rollup;
   if (bond === 0n) throwInvalid("SEQUENCER_BOND", "is 0: a false batch would cost nothing");
   if (bond > MAX_BOND) {
-    throwInvalid("SEQUENCER_BOND", `is ${bond / parseEther("1")}: give whole BNB, at most ${MAX_BOND / parseEther("1")}`);
+    throwInvalid(
+      "SEQUENCER_BOND",
+      `is ${bond / parseEther("1")}: give whole BNB, at most ${MAX_BOND / parseEther("1")}`,
+    );
   }
   if (challengeSeconds > MAX_CHALLENGE_SECONDS) {
     throwInvalid("CHALLENGE_DAYS", `is ${challengeSeconds / DAY}: give days, at most ${MAX_CHALLENGE_SECONDS / DAY}`);
   }
   if (challengeSeconds === 0n) throwInvalid("CHALLENGE_DAYS", "is 0: nobody could prove a batch false");
-  if (l1QueueGasPrice > MAX_L1_QUEUE_GAS_PRICE) throwInvalid("L1_QUEUE_GAS_PRICE", `is ${l1QueueGasPrice} wei: at most ${MAX_L1_QUEUE_GAS_PRICE}`);
+  if (l1QueueGasPrice > MAX_L1_QUEUE_GAS_PRICE)
+    throwInvalid("L1_QUEUE_GAS_PRICE", `is ${l1QueueGasPrice} wei: at most ${MAX_L1_QUEUE_GAS_PRICE}`);
   if (repaymentBps > MAX_REPAYMENT_BPS) {
     throwInvalid("POSTING_REPAYMENT_BPS", `is ${repaymentBps}: give basis points, at most ${MAX_REPAYMENT_BPS}`);
   }

@@ -32,6 +32,7 @@ function readNamePrices(read: EnvironmentReader): readonly bigint[] {
 /** Reads `POLL_SECONDS=registration:voting`. */
 function readPollSeconds(read: EnvironmentReader): readonly bigint[] {
   const seconds = Object.values(read.integers("POLL_SECONDS", "registration", "voting") ?? PEOPLE.pollSeconds);
-  if (seconds.some((each) => each < HOUR || each > 30n * DAY)) throwInvalid("POLL_SECONDS", "give an hour to 30 days each");
+  if (seconds.some((each) => each < HOUR || each > 30n * DAY))
+    throwInvalid("POLL_SECONDS", "give an hour to 30 days each");
   return seconds;
 }

@@ -106,7 +106,10 @@ export function validateToken({ vesting, release }: TokenParameters, accounts: A
   const { budget, start } = release;
   const max = (COS_SUPPLY * 5_000n) / 10_000n;
   if (budget > max) {
-    throwInvalid("RELEASE_BUDGET", `is ${budget / COS}: give whole COS, of which the ecosystem's vault has ${max / COS}`);
+    throwInvalid(
+      "RELEASE_BUDGET",
+      `is ${budget / COS}: give whole COS, of which the ecosystem's vault has ${max / COS}`,
+    );
   }
   if (!isStart(start)) throwInvalid("RELEASE_START", `is ${start}: give Unix seconds`);
 }

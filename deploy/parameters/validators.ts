@@ -138,7 +138,10 @@ export function validateRegistry(registry: RegistryParameters, minSigners: bigin
   const { nodes, admissionBps, genesisOperators } = registry;
   const count = BigInt(genesisOperators.length);
   if (count < minSigners) {
-    throwInvalid("GENESIS_OPERATORS", `names ${count} accounts, MIN_SIGNERS asks for ${minSigners}: name more operators`);
+    throwInvalid(
+      "GENESIS_OPERATORS",
+      `names ${count} accounts, MIN_SIGNERS asks for ${minSigners}: name more operators`,
+    );
   }
   if (new Set(genesisOperators).size !== genesisOperators.length) {
     throwInvalid("GENESIS_OPERATORS", "names an account twice");
@@ -154,7 +157,8 @@ export function validateRegistry(registry: RegistryParameters, minSigners: bigin
   if (nodes.coreOpensAt > nodes.cellularCap) {
     throwInvalid("CORE_OPENS_AT", `is ${nodes.coreOpensAt}: at most CELLULAR_CAP, ${nodes.cellularCap}`);
   }
-  if (nodes.coreCap < count) throwInvalid("CORE_CAP", `is ${nodes.coreCap}: each of ${count} genesis operators has a place`);
+  if (nodes.coreCap < count)
+    throwInvalid("CORE_CAP", `is ${nodes.coreCap}: each of ${count} genesis operators has a place`);
   if (admissionBps < MIN_ADMISSION_BPS || admissionBps > MAX_ADMISSION_BPS) {
     throwInvalid("ADMISSION_BPS", `is ${admissionBps}: ${MIN_ADMISSION_BPS} (half) to ${MAX_ADMISSION_BPS} (all)`);
   }

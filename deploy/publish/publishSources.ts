@@ -23,11 +23,17 @@ export interface SourceSubject {
 
 /** The contracts that a deployment created, and the lockboxes. */
 export function subjectsOf({ contracts, lockboxes = [] }: DeploymentFile): readonly SourceSubject[] {
-  const subject = (name: string, contract: ContractName, { address, args, commit }: ContractDeployment): SourceSubject => {
+  const subject = (
+    name: string,
+    contract: ContractName,
+    { address, args, commit }: ContractDeployment,
+  ): SourceSubject => {
     return { name, contract, address, args, ...(commit === undefined ? {} : { commit }) };
   };
   return [
-    ...(Object.entries(contracts) as [ContractName, ContractDeployment][]).map(([name, each]) => subject(name, name, each)),
+    ...(Object.entries(contracts) as [ContractName, ContractDeployment][]).map(([name, each]) =>
+      subject(name, name, each),
+    ),
     ...lockboxes.map((lockbox) => subject(lockboxName(lockbox), "Lockbox", lockbox)),
   ];
 }

@@ -101,7 +101,9 @@ const EXPECTED_STATE_BY_EVENT: {
 };
 
 /** The same table, for the names and fields that a record or a log has at run time. */
-const EXPECTED_STATE = EXPECTED_STATE_BY_EVENT as Readonly<Partial<Record<ContractName, Readonly<Record<string, ExpectedStateOf>>>>>;
+const EXPECTED_STATE = EXPECTED_STATE_BY_EVENT as Readonly<
+  Partial<Record<ContractName, Readonly<Record<string, ExpectedStateOf>>>>
+>;
 
 /** `Gateway.addLane` */
 function abilityOf({ target, selector }: Args, contracts: Contracts): string {
@@ -179,8 +181,10 @@ export class AdminTxReader {
         Object.keys(EXPECTED_STATE[name] ?? {}).map((event) => abi.getEvent(event)?.topicHash ?? ""),
       ),
     ];
-    const logs = await eventsSince(provider, this.deploymentFile.contracts.AccessManager?.block ?? 0, (fromBlock, toBlock) =>
-      provider.getLogs({ address, topics, fromBlock, toBlock }),
+    const logs = await eventsSince(
+      provider,
+      this.deploymentFile.contracts.AccessManager?.block ?? 0,
+      (fromBlock, toBlock) => provider.getLogs({ address, topics, fromBlock, toBlock }),
     );
     return logs?.flatMap((log) => {
       const event = this.read(log);

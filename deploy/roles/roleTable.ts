@@ -115,7 +115,10 @@ async function foundAbilities(
       functions.map((wanted) => `${name}.${wanted}`),
     ),
   );
-  for (const [name, contract] of Object.entries(deploymentFile.contracts) as [ContractName, { readonly address: string }][]) {
+  for (const [name, contract] of Object.entries(deploymentFile.contracts) as [
+    ContractName,
+    { readonly address: string },
+  ][]) {
     if (name === "AccessManager") continue;
     const functions = changing(interfaceOf((await artifacts(name)).abi));
     const members = await Promise.all(

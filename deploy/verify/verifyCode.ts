@@ -46,9 +46,11 @@ interface Created {
 }
 
 function createdOf({ deploymentFile, parameters }: VerifyCodeOptions): readonly Created[] {
-  const contracts = (Object.entries(deploymentFile.contracts) as [ContractName, ContractDeployment][]).map(([name, contract]) => {
-    return { subject: name, name, contract, salt: saltOf(parameters.salt, deploymentFile.deployer, name) };
-  });
+  const contracts = (Object.entries(deploymentFile.contracts) as [ContractName, ContractDeployment][]).map(
+    ([name, contract]) => {
+      return { subject: name, name, contract, salt: saltOf(parameters.salt, deploymentFile.deployer, name) };
+    },
+  );
   const lockboxes = (deploymentFile.lockboxes ?? []).map((lockbox) => {
     return { subject: lockboxName(lockbox), name: "Lockbox", contract: lockbox, salt: LOCKBOX_SALT } as const;
   });
@@ -84,7 +86,11 @@ async function compareAddress(
 
 const SAME_ARGUMENTS = "those of the parameters";
 
-async function compareArguments({ deploymentFile, parameters, artifacts }: VerifyCodeOptions): Promise<readonly Finding[]> {
+async function compareArguments({
+  deploymentFile,
+  parameters,
+  artifacts,
+}: VerifyCodeOptions): Promise<readonly Finding[]> {
   const { contracts } = deploymentFile;
   const creations = creationsOf(parameters, deploymentFile.deployer, artifacts);
   const addresses = Object.fromEntries(creations.map(({ name }) => [name, contracts[name]?.address ?? ZeroAddress]));

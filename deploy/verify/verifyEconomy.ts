@@ -48,7 +48,11 @@ export async function verifyToken(
     finding("ReleaseSchedule VAULT", await token.ecosystemVault.getAddress(), await releaseSchedule.VAULT()),
     finding("ReleaseSchedule BUDGET", budget, await releaseSchedule.BUDGET()),
     finding("ReleaseSchedule START", start, await releaseSchedule.START()),
-    finding("ReleaseSchedule recipient", deploymentFile.contracts.Delegation?.address, await releaseSchedule.recipient()),
+    finding(
+      "ReleaseSchedule recipient",
+      deploymentFile.contracts.Delegation?.address,
+      await releaseSchedule.recipient(),
+    ),
     finding(RELEASE_APPROVAL, budget, open),
   );
   return findings;

@@ -2,7 +2,11 @@ import type { Deployment } from "../deployment";
 import { finding, type Finding } from "../finding";
 
 /** Compares the governor's rules and contracts with the deployment's. Its roles are checked with all other roles. */
-export async function verifyGovernor({ governor, parameters, deploymentFile }: Deployment): Promise<readonly Finding[]> {
+export async function verifyGovernor({
+  governor,
+  parameters,
+  deploymentFile,
+}: Deployment): Promise<readonly Finding[]> {
   if (governor === undefined || parameters.governance === undefined) return [];
   const { AccessManager, COSStaking, Delegation, VestingFactory } = deploymentFile.contracts;
   const rules = await governor.rules();

@@ -22,7 +22,9 @@ export async function verifyLanes(
     const lane = parameters.lanes.find((each) => each.chainId === chainId);
     const [fees, limits] = [`lane ${chainId} fees`, `lane ${chainId} limits`];
     if (lane !== undefined || decided.has(fees)) {
-      findings.push(finding(fees, formatLaneFees(lane?.fees ?? NO_FEES), formatLaneFees(await gateway.laneFees(chainId))));
+      findings.push(
+        finding(fees, formatLaneFees(lane?.fees ?? NO_FEES), formatLaneFees(await gateway.laneFees(chainId))),
+      );
     }
     if (lane !== undefined || decided.has(limits)) {
       findings.push(finding(limits, lane && formatLaneLimits(lane.limits), formatLaneLimits(state)));

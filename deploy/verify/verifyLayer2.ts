@@ -15,7 +15,8 @@ export async function verifyLayer2(
   const { rollup, vault, verifier, certificateSlashing } = contracts;
   const { bond, challengeSeconds, openSeconds, l1QueueGasPrice, sequencer, repaid, repaymentBps } = parameters.rollup;
   const { Gateway, RollupVerifier, CalldataSegments, BlobSegments, Rollup, RollupVault } = deploymentFile.contracts;
-  const { COSToken, GameAssets, GameRevenue, Marketplace, SessionExecutor, ValidatorRegistry } = deploymentFile.contracts;
+  const { COSToken, GameAssets, GameRevenue, Marketplace, SessionExecutor, ValidatorRegistry } =
+    deploymentFile.contracts;
   const manager = await accessManager.getAddress();
   const [receiver, shareBps] = await vault.postingRepayment();
   const rates = await rollup.workRates();

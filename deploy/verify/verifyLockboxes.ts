@@ -10,7 +10,9 @@ export async function verifyLockboxes(
   provider: Provider,
   artifacts: ArtifactSource,
 ): Promise<readonly Finding[]> {
-  const findings = (deploymentFile.lockboxes ?? []).map((lockbox) => verifyLockbox(deploymentFile, lockbox, provider, artifacts));
+  const findings = (deploymentFile.lockboxes ?? []).map((lockbox) =>
+    verifyLockbox(deploymentFile, lockbox, provider, artifacts),
+  );
   return (await Promise.all(findings)).flat();
 }
 

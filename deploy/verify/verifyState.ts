@@ -93,7 +93,11 @@ async function verifyValues(deployment: Deployment): Promise<readonly Finding[]>
     finding("ValidatorRegistry authority", manager, await validatorRegistry.authority()),
     finding("ValidatorRegistry GATEWAY", gatewayAddress, await validatorRegistry.GATEWAY()),
     finding("ValidatorRegistry NODES", deploymentFile.contracts.NodeStaking?.address, await validatorRegistry.NODES()),
-    finding("ValidatorRegistry DELEGATION", deploymentFile.contracts.Delegation?.address, await validatorRegistry.DELEGATION()),
+    finding(
+      "ValidatorRegistry DELEGATION",
+      deploymentFile.contracts.Delegation?.address,
+      await validatorRegistry.DELEGATION(),
+    ),
     finding("ValidatorRegistry RENEW_AFTER", renewAfter, await validatorRegistry.RENEW_AFTER()),
     finding("ValidatorRegistry VOTING_SECONDS", votingSeconds, await validatorRegistry.VOTING_SECONDS()),
     finding("ValidatorRegistry ADMISSION_BPS", admissionBps, await validatorRegistry.ADMISSION_BPS()),

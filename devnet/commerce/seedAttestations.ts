@@ -21,7 +21,8 @@ export async function seedAttestations({ network: { home }, fund }: Seeding): Pr
   const [farm, mill, shop] = [home.account(ACCOUNTS.issuer), await firm(), await firm()];
   const call = (to: string, data: string) => provider.call({ to, data });
   const reader = new EasReader({ eas, factory: await deployment.qscFactory.getAddress(), now: 0, call });
-  for (const kind of ATTESTATION_KINDS) await reader.register(kind, async (it) => (await mill.sendTransaction(it)).wait());
+  for (const kind of ATTESTATION_KINDS)
+    await reader.register(kind, async (it) => (await mill.sendTransaction(it)).wait());
   const write = async (writer: Signer, content: AttestationContent, subject?: Signer) => {
     const data = encodeAttest({ ...content, subject: await subject?.getAddress() });
     const receipt = await (await writer.sendTransaction({ to: eas, data })).wait();

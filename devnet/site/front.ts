@@ -84,8 +84,7 @@ export async function startFront(port = PORT): Promise<Front> {
       if (network.state === "ready") network = { ...network, secondsAhead: (network.secondsAhead ?? 0) + seconds };
     },
     markBot(owner) {
-      if (network.state === "ready")
-        network = { ...network, bots: [...(network.bots ?? []), owner.toLowerCase()] };
+      if (network.state === "ready") network = { ...network, bots: [...(network.bots ?? []), owner.toLowerCase()] };
     },
     async stop() {
       server.close().closeAllConnections();

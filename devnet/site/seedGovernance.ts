@@ -70,7 +70,10 @@ export async function seedGovernance(
   await pass(parameters.delays.admin);
   for (const voter of [first, second]) await voter.castVote(id, 1, AMPLE_GAS);
   const receipt = await send((data) => manager.interface.encodeFunctionData("execute", [manager.target, data]));
-  const [deploymentStore, reader] = [fileDeploymentStore(deploymentPath), await AdminTxReader.over(deployment.deploymentFile, artifacts)];
+  const [deploymentStore, reader] = [
+    fileDeploymentStore(deploymentPath),
+    await AdminTxReader.over(deployment.deploymentFile, artifacts),
+  ];
   const [deploymentFile, adminTx] = [await deploymentStore.load(), receipt && reader.adminTxOf(receipt)];
   if (deploymentFile && adminTx) await deploymentStore.save(withAdminTx(deploymentFile, adminTx));
 }

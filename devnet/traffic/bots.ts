@@ -104,7 +104,9 @@ export async function playBotMatch(origin: string): Promise<readonly string[]> {
   const server = serverAt(origin);
   const [stake, bots] = [BigInt((await networkOf(server)).stake), [new Bot(server, 0), new Bot(server, 0)]];
   const ticket = {
-    ...(tablesOffered(await ask(server, "/games/tic-tac-toe"), 2, { max: stake, fast: 0n }).at(-1) as MatchmakingTicket),
+    ...(tablesOffered(await ask(server, "/games/tic-tac-toe"), 2, { max: stake, fast: 0n }).at(
+      -1,
+    ) as MatchmakingTicket),
     room: bots[0]?.address,
   };
   const nativeBalances = async (): Promise<bigint[]> => {

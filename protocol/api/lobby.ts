@@ -38,7 +38,12 @@ export interface MatchmakingTicket extends TableSettings {
 export type ToLobby =
   | { readonly type: "hello" }
   /** @property signature Of `ticketMessage`, by a session key of the account (EIP-191). */
-  | { readonly type: "ticket"; readonly ticket: MatchmakingTicket; readonly account: number; readonly signature: string }
+  | {
+      readonly type: "ticket";
+      readonly ticket: MatchmakingTicket;
+      readonly account: number;
+      readonly signature: string;
+    }
   /** The player has taken a seat in the session at this leaf. */
   | { readonly type: "seated"; readonly session: number };
 
@@ -60,7 +65,14 @@ export interface WaitingPlayers extends TableSettings {
 }
 
 /** Returns a wish's terms alone, in a fixed order. */
-export const settingsOf = ({ gameId, stake, seats, moveSeconds, lifeSeconds, allowsItems }: TableSettings): TableSettings => ({
+export const settingsOf = ({
+  gameId,
+  stake,
+  seats,
+  moveSeconds,
+  lifeSeconds,
+  allowsItems,
+}: TableSettings): TableSettings => ({
   ...{ gameId, stake, seats, moveSeconds, lifeSeconds, allowsItems },
 });
 

@@ -36,7 +36,10 @@ export const GAME_ERRORS: ErrorCatalogue = {
   NotInvited: ["this account is not invited", "ask the creator for another session"],
   NotSeated: ["this account has no seat", "use the account that joined"],
   MoveTooLate: ["the move's deadline has passed", "anyone may have the move expired"],
-  MoveRejected: ["the rules refuse the move: illegal, or not your turn", "read the state again and choose another move"],
+  MoveRejected: [
+    "the rules refuse the move: illegal, or not your turn",
+    "read the state again and choose another move",
+  ],
   MoveStillDue: ["the move may still be made", "wait until its deadline has passed"],
   NothingOwed: ["nothing is owed to this account", "nothing to do: it is paid already, or nothing came in"],
   ZeroReceiver: ["the receiver is the zero address", "name a receiver"],

@@ -11,7 +11,10 @@ export const LAYER2_ERRORS: ErrorCatalogue = {
   GameNotRetired: ["the game is not retired", "its developer retires it first"],
   NotAnExit: ["these are not the bytes of an exit", "send the exit's leaf as layer 2 encodes it"],
   ExitPaid: ["this exit is advanced or claimed already", "nothing to do"],
-  WrongFillPayment: ["the BNB sent is not what the advance needs", "send the amount less the fee, and none for a token"],
+  WrongFillPayment: [
+    "the BNB sent is not what the advance needs",
+    "send the amount less the fee, and none for a token",
+  ],
   RepaymentTooHigh: ["the share for posting exceeds a fifth of the fees", "set a lower share"],
   WrongDepositPayment: ["the BNB sent is less than the price of an entry and the deposit", "read the price again"],
   ZeroDeposit: ["nothing is deposited", "deposit a positive amount"],

@@ -49,7 +49,10 @@ export const sceneSchema = v.object({
     v.maxLength(SCENE_LIMITS.models),
   ),
   /** Tables, by their games' numbers in `GameRegistry`, at x and z. */
-  tables: v.pipe(v.array(v.object({ game: whole(1), at: v.tuple([across, across]) })), v.maxLength(SCENE_LIMITS.tables)),
+  tables: v.pipe(
+    v.array(v.object({ game: whole(1), at: v.tuple([across, across]) })),
+    v.maxLength(SCENE_LIMITS.tables),
+  ),
 });
 export type Scene = v.InferOutput<typeof sceneSchema>;
 

@@ -21,7 +21,13 @@ export type ConfigEnvironment = Readonly<
   Partial<Record<"DATABASE_URL" | "RELAYER_SIGNER_PASSWORD_FILE" | "RELAYER_SENDER_PASSWORD_FILE", string>>
 >;
 
-const RULES: readonly ConfigRule[] = [validateConflicts, validateCassini, validateWatchtower, validateRollup, validateSequencer];
+const RULES: readonly ConfigRule[] = [
+  validateConflicts,
+  validateCassini,
+  validateWatchtower,
+  validateRollup,
+  validateSequencer,
+];
 
 /** Reads and parses a configuration file. */
 export function loadConfig(path: string, environment: ConfigEnvironment): RelayerConfig {
@@ -60,7 +66,8 @@ export function resolveConfig(file: ConfigFile, directory: string, environment: 
 
 /** Completes a chain by its record and by the defaults of its id. */
 export function chainFrom(given: ConfigDocument["chains"][number]): ChainConfig {
-  const { minGasPriceGwei, maxGasPriceGwei, maxBlobGasPriceGwei, finalWithinSeconds, contracts, rpcUrls, ...rest } = given;
+  const { minGasPriceGwei, maxGasPriceGwei, maxBlobGasPriceGwei, finalWithinSeconds, contracts, rpcUrls, ...rest } =
+    given;
   const endpoints = rpcUrls.map(endpointOf);
   return {
     ...rest,

@@ -33,6 +33,7 @@ export function readDeploymentFile(path: string, key: string): Deployed {
     throw rejected(`${problem}: name the file that the deployment wrote, deploy/deployments/<network>.json`, error);
   }
   // Contracts may be missing, and with them the roles that are on by default.
-  if (!deploymentFile.handedOver) throw rejected("is of an unfinished deployment: its deployer runs `npx hardhat deploy` again");
+  if (!deploymentFile.handedOver)
+    throw rejected("is of an unfinished deployment: its deployer runs `npx hardhat deploy` again");
   return deploymentFile;
 }

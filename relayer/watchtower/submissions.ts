@@ -93,7 +93,10 @@ export class Submissions {
     return { channelId: found.channelId, version: found.version };
   }
 
-  private async accept({ chainId, channel, state: given, signatures }: Submission, signal: AbortSignal): Promise<StoredVersion> {
+  private async accept(
+    { chainId, channel, state: given, signatures }: Submission,
+    signal: AbortSignal,
+  ): Promise<StoredVersion> {
     const { store, clock, emit } = this.deps;
     const chain = this.chainOf(chainId);
     const id = channelId(channel, chain);
@@ -122,7 +125,11 @@ export class Submissions {
 
     const response = encodeResponse(channel, state, signatures);
     const { challengeSeconds } = channel;
-    const wasStored = await store.channels.keep(chain, { channelId: id, version, challengeSeconds, response }, clock.now());
+    const wasStored = await store.channels.keep(
+      chain,
+      { channelId: id, version, challengeSeconds, response },
+      clock.now(),
+    );
     if (!wasStored) throw new HttpError(409, "STATE_NOT_NEWER", "a newer state of this channel came at the same time");
     emit({ kind: "state_stored", chainId, channelId: id, version });
     return { channelId: id, version };

@@ -76,7 +76,10 @@ function requireIndependentEndpoints({ chainId, rpcUrls }: GivenChain, quorum: n
   const named = rpcUrls.filter((given) => typeof given !== "string");
   if (named.length < rpcUrls.length || quorum >= 2 || named.every(({ own }) => own)) return;
   if (countOperators(named) > 1) {
-    addIssue(["quorum"], "one operator alone could forge what is signed: require 2 to agree, or use only your own nodes");
+    addIssue(
+      ["quorum"],
+      "one operator alone could forge what is signed: require 2 to agree, or use only your own nodes",
+    );
     return;
   }
   const remedy = "add an endpoint of another operator, or your own node with own: true";

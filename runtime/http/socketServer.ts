@@ -125,8 +125,7 @@ export class SocketServer {
     socket.on("error", () => socket.terminate());
     const countFromIp = [...this.connections.values()].filter((other) => other.source === source).length;
     const { maxConnections = MAX_CONNECTIONS, maxPerIp = MAX_PER_IP } = this.settings;
-    if (this.connections.size >= maxConnections || countFromIp >= maxPerIp)
-      return socket.close(TOO_MANY, "too many");
+    if (this.connections.size >= maxConnections || countFromIp >= maxPerIp) return socket.close(TOO_MANY, "too many");
     const client = this.count++;
     const connection: Connection = { socket, source, alive: true, untaken: [], taken: Promise.resolve() };
     this.connections.set(client, connection);

@@ -17,9 +17,11 @@ export class Metrics {
     "chain",
   ]);
   readonly epochsPublished = this.counter("epochs_published_total", "Epochs published by this operator", ["chain"]);
-  readonly activeSetPromotions = this.counter("active_set_promotions_total", "Seats given to standby operators by this operator", [
-    "chain",
-  ]);
+  readonly activeSetPromotions = this.counter(
+    "active_set_promotions_total",
+    "Seats given to standby operators by this operator",
+    ["chain"],
+  );
   readonly livenessCalls = this.counter("liveness_calls_total", "Own liveness transactions", ["chain", "call"]);
   readonly statesStored = this.counter("channel_states_stored_total", "Channel states accepted by the watchtower", [
     "chain",
@@ -102,9 +104,7 @@ export class Metrics {
     "chain",
     "account",
   ]);
-  readonly minBalance = this.gauge("sender_balance_min_wei", "Minimum balance that the sender should have", [
-    "chain",
-  ]);
+  readonly minBalance = this.gauge("sender_balance_min_wei", "Minimum balance that the sender should have", ["chain"]);
   readonly openTransactions = this.gauge("open_transactions", "Own transactions not yet mined", ["chain"]);
   readonly oldestTransaction = this.gauge(
     "oldest_open_transaction_timestamp_seconds",

@@ -58,7 +58,9 @@ export class ThreadLink<Other extends Offered> {
         given: signal === undefined ? given : given.slice(0, -1),
         hasSignal: signal !== undefined,
       });
-      return (await (signal === undefined ? response : orAborted(response, signal))) as Awaited<ReturnType<Other[Name]>>;
+      return (await (signal === undefined ? response : orAborted(response, signal))) as Awaited<
+        ReturnType<Other[Name]>
+      >;
     } finally {
       this.asked.delete(id);
       if (signal?.aborted === true) this.post({ aborted: id });

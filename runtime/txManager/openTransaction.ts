@@ -273,8 +273,7 @@ export class OpenTransaction {
     const cap = priceCap(policy, kind, maxFeePerBlobGas !== undefined);
     const needed = roundUp(((minPrice ?? 2n * offered) * policy.maxGasPrice) / cap);
     const [max, allowed, raised] = [policy.maxGasPrice, offered, needed].map((price) => formatUnits(price, "gwei"));
-    const asked =
-      minPrice === undefined ? "more than that" : `at least ${formatUnits(minPrice, "gwei")} gwei per gas`;
+    const asked = minPrice === undefined ? "more than that" : `at least ${formatUnits(minPrice, "gwei")} gwei per gas`;
     const reason = `maxGasPriceGwei ${max} allows ${allowed} gwei per gas, and pools ask for ${asked}: set it to ${raised}`;
     this.alert({ kind: "underpriced", asked: minPrice, offered, reason });
   }

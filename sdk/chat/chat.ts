@@ -121,7 +121,12 @@ export class Chat {
   /** Founds a team, or changes an own one. Returns its id. @param others The members' keys, without the own. */
   async saveTeam(name: string, others: readonly string[], id?: string): Promise<string> {
     const [title, members] = [name.trim(), [...new Set([this.key, ...others])]];
-    if (title === "" || title.length > MAX_TEAM_NAME_LENGTH || members.length < 2 || members.length > CHAT_LIMITS.members)
+    if (
+      title === "" ||
+      title.length > MAX_TEAM_NAME_LENGTH ||
+      members.length < 2 ||
+      members.length > CHAT_LIMITS.members
+    )
       throw new ChatError("BAD_TEAM");
     return this.writeTeam(title, members, id);
   }

@@ -59,7 +59,8 @@ export class Lists {
     const { pubkey: creator, tags } = event;
     const [, , , sealed = ""] = tags.find(([tag, key]) => tag === "p" && key === this.key) ?? [];
     const [name, members, nonce] = [this.open(creator, sealed), keysIn(tags), tagOf(event, "nonce") ?? ""];
-    const fits = members.length <= CHAT_LIMITS.members && name.length <= MAX_TEAM_NAME_LENGTH && /^[0-9a-f]{8}$/.test(nonce);
+    const fits =
+      members.length <= CHAT_LIMITS.members && name.length <= MAX_TEAM_NAME_LENGTH && /^[0-9a-f]{8}$/.test(nonce);
     if (name !== "" && fits) this.teamsBySlot.set(place, { id: `${creator}-${nonce}`, creator, name, members });
     else this.teamsBySlot.delete(place);
   }

@@ -65,7 +65,8 @@ export class TableTalk {
 
   /** Says a phrase to all, or a text to those who take it. False if nobody has got it. */
   async say(said: { readonly phrase: Phrase } | { readonly text: string }): Promise<boolean> {
-    if ("text" in said && (said.text.trim() === "" || said.text.length > MAX_CHAT_LENGTH)) throw new ChatError("BAD_TEXT");
+    if ("text" in said && (said.text.trim() === "" || said.text.length > MAX_CHAT_LENGTH))
+      throw new ChatError("BAD_TEXT");
     const keys = [...this.neighbours.keys()].filter((key) => "phrase" in said || this.takesText(key));
     const isHeard = await this.send(keys, said);
     if (isHeard) this.add({ account: this.seats.own, ...said });

@@ -59,7 +59,8 @@ export async function dev(
     // Another site could give its own name this machine's address.
     if (!/^(localhost|127\.0\.0\.1):/.test(headers.host ?? "")) return response.writeHead(403).end();
     if (url === "/board") return response.writeHead(200, BOARD_HEADERS).end(board);
-    if (url === "/game") return response.writeHead(200, { "content-type": "application/json" }).end(JSON.stringify(game));
+    if (url === "/game")
+      return response.writeHead(200, { "content-type": "application/json" }).end(JSON.stringify(game));
     if (url !== "/changes") return response.writeHead(200, { "content-type": "text/html" }).end(page);
     listeners.add(response.once("close", () => listeners.delete(response)));
     return response.writeHead(200, { "content-type": "text/event-stream" }).flushHeaders();

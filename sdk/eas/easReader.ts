@@ -49,7 +49,10 @@ export class EasReader {
   }
 
   /** Has `send` register a kind's schema, unless anybody has done so before or meanwhile. */
-  async register(kind: AttestationKind, send: (call: Record<"to" | "data", string>) => Promise<unknown>): Promise<void> {
+  async register(
+    kind: AttestationKind,
+    send: (call: Record<"to" | "data", string>) => Promise<unknown>,
+  ): Promise<void> {
     const to = await this.view(this.source.eas, EAS, "getSchemaRegistry");
     const isMissing = async (): Promise<boolean> => {
       this.responses.clear();

@@ -4,7 +4,15 @@ import { pause } from "../chain/pause";
 import { ServerError } from "../site/server";
 
 /** Failures that pass: the host's endpoint may lack the newest block, and its index the newest drop. */
-const PASSING = ["NOT_NAMED", "OVER_PLEDGE", "RPC_UNAVAILABLE", "STORE_UNAVAILABLE", "FILES_UNAVAILABLE", "BUSY", "RATE_LIMITED"];
+const PASSING = [
+  "NOT_NAMED",
+  "OVER_PLEDGE",
+  "RPC_UNAVAILABLE",
+  "STORE_UNAVAILABLE",
+  "FILES_UNAVAILABLE",
+  "BUSY",
+  "RATE_LIMITED",
+];
 const PAUSES_MS = [500, 1_000, 2_000, 4_000, 8_000];
 /** Characters of a refusal that are read. */
 const REJECTION_LENGTH = 1_024;

@@ -204,8 +204,7 @@ export class Layer2 {
 
   /** Returns an exit's present leaf, which a rollback may have changed. */
   private async indexOf(exit: Exit): Promise<number> {
-    const isIt = (leaf: L2Leaf | undefined): boolean =>
-      leaf?.kind === "Exit" && exitBytes(leaf) === exitBytes(exit);
+    const isIt = (leaf: L2Leaf | undefined): boolean => leaf?.kind === "Exit" && exitBytes(leaf) === exitBytes(exit);
     if (isIt(await this.sequencer.leaf(exit.index))) return exit.index;
     const found = (await this.sequencer.exitsOf(exit.owner)).find(isIt);
     if (found === undefined) throw new SdkError("TRANSACTION_LOST", { context: { ...exit } });

@@ -169,12 +169,7 @@ export class RollupClient {
    */
   async fillExit(payer: Signer, exit: Exit): Promise<TransactionReceipt> {
     const token = await this.vault.read("tokenOf", [exit.asset]);
-    return this.vault.write(
-      payer,
-      "fillExit",
-      [exitBytes(exit)],
-      token === ZeroAddress ? exit.amount - exit.fee : 0n,
-    );
+    return this.vault.write(payer, "fillExit", [exitBytes(exit)], token === ZeroAddress ? exit.amount - exit.fee : 0n);
   }
 
   /**

@@ -523,8 +523,7 @@ function read<Value>(path: string, status: number, text: string, form: z.ZodType
     value = JSON.parse(text);
   } catch (cause) {
     // The answer of a proxy in front of the sequencer, such as a rate limit.
-    if (status !== 200)
-      throw new SdkError("SEQUENCER_REJECTED", { context: { path, status, message: excerpt(text) } });
+    if (status !== 200) throw new SdkError("SEQUENCER_REJECTED", { context: { path, status, message: excerpt(text) } });
     throw new SdkError("SEQUENCER_FAILED", { context: { path, status }, cause });
   }
   if (status !== 200) {

@@ -109,7 +109,8 @@ export class RelayLink {
     socket.addEventListener("error", () => undefined);
     socket.addEventListener("close", () => this.socket === socket && this.retry());
     socket.addEventListener("message", ({ data }) => {
-      if (this.socket === socket && typeof data === "string" && data.length <= MAX_RELAY_FRAME_BYTES) this.receive(data);
+      if (this.socket === socket && typeof data === "string" && data.length <= MAX_RELAY_FRAME_BYTES)
+        this.receive(data);
     });
   }
 

@@ -161,7 +161,9 @@ export class Visit {
   private async ask(keyServer: string, question: Question): Promise<KeyResponse | undefined> {
     const event = this.link.seal(KINDS.question, keyServer, JSON.stringify(question));
     if (event === undefined) return undefined;
-    const response = new Promise<KeyResponse | undefined>((resolve) => this.questions.set(keyServer + event.id, resolve));
+    const response = new Promise<KeyResponse | undefined>((resolve) =>
+      this.questions.set(keyServer + event.id, resolve),
+    );
     let timer: ReturnType<typeof setTimeout> | undefined;
     try {
       for (let attempt = 0; attempt < ATTEMPTS && !this.isClosed; attempt++) {

@@ -76,7 +76,12 @@ export class EngineSeat {
       );
       if (settings === undefined) return "NOT_OFFERED";
       const ticket = { ...settings, room: typeof room === "string" ? room : undefined };
-      const session = await findTable({ server, player, ticket, signal: AbortSignal.any([signal, matchmaking.signal]) });
+      const session = await findTable({
+        server,
+        player,
+        ticket,
+        signal: AbortSignal.any([signal, matchmaking.signal]),
+      });
       return session === undefined ? "CANCELLED" : void (await this.sit(session, settings));
     } finally {
       this.matchmaking = undefined;

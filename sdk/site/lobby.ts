@@ -109,7 +109,8 @@ async function visit({ server, player, ticket, onStage, signal }: Seeking, seat:
     await new Promise<void>((resolve, reject) => {
       end = resolve;
       signal.addEventListener("abort", end);
-      for (const type of ["close", "error"] as const) socket.addEventListener(type, () => void mutex.waitForUnlock().then(end));
+      for (const type of ["close", "error"] as const)
+        socket.addEventListener(type, () => void mutex.waitForUnlock().then(end));
       socket.addEventListener("open", () => send({ type: "hello" }));
       socket.addEventListener("message", ({ data }) =>
         mutex.runExclusive(async () => take(JSON.parse(String(data)) as FromLobby)).catch(reject),

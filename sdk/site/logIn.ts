@@ -117,7 +117,8 @@ async function redeem(server: Server, client: object, response: URLSearchParams,
   const [issuer, code] = [server.origin + IDENTITY_PATH, response.get("code")];
   if (response.get("error") === "access_denied") throw new ServerError("LOGIN_DECLINED");
   try {
-    if (code === null || response.get("iss") !== issuer) throw new Error(response.get("error_description") ?? "no code");
+    if (code === null || response.get("iss") !== issuer)
+      throw new Error(response.get("error_description") ?? "no code");
     const form = new URLSearchParams({ ...client, grant_type: "authorization_code", code, code_verifier: verifier });
     const { status, text } = await request(server.fetcher, `${issuer}/token`, "POST", form);
     if (status !== 200) throw new Error(text);

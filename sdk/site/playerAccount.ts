@@ -255,7 +255,9 @@ async function grant(
   const stored = await storedSigner(network, address, keys);
   // A key that is in use keeps its seats. One that was revoked is never granted again.
   const signer =
-    stored !== undefined && accounts.some((each) => keyIn(each, stored)) ? stored : await newKey(network, address, keys);
+    stored !== undefined && accounts.some((each) => keyIn(each, stored))
+      ? stored
+      : await newKey(network, address, keys);
   const slots = accounts.find(({ index }) => index === account.index)?.keys ?? [];
   const isFull =
     slots.length === MAX_KEYS &&

@@ -335,11 +335,7 @@ export class Table {
   }
 
   /** Returns the state after a move; undefined if the rules refuse it. */
-  private async after(
-    { state }: Pick<L2Session, "state">,
-    seat: number,
-    move: string,
-  ): Promise<string | undefined> {
+  private async after({ state }: Pick<L2Session, "state">, seat: number, move: string): Promise<string | undefined> {
     const next = await this.options.rules.play(getBytes(state), BigInt(seat), getBytes(move));
     return next && hexlify(next);
   }
@@ -358,7 +354,10 @@ export class Table {
     const awaitsCertificate = pending.reveals === true && !(await this.mayReveal(session, seat, pending.move));
     if (awaitsCertificate !== this.view.awaitsCertificate) this.show({ awaitsCertificate });
     if (awaitsCertificate) return undefined;
-    return (this.signed = { for: pending, bytes: await player.account.signMove(session, seat, getBytes(pending.move)) });
+    return (this.signed = {
+      for: pending,
+      bytes: await player.account.signMove(session, seat, getBytes(pending.move)),
+    });
   }
 
   /** True at a low stake, if this very move is legal in a certified state, or if time runs out. Nothing here is the sequencer's word. */

@@ -87,7 +87,10 @@ export function buildFiles(fileServer: FileServer): FastifyInstance {
     const size = Number(request.headers["content-length"]);
     if (!(size > 0 && size <= MAX_FILE_BYTES))
       throw new HttpError(size > 0 ? 413 : 400, "BAD_REQUEST", "give the header content-length, from 1 byte to 64 MiB");
-    const accept = await fileServer.admit({ cid, size }, Object.keys(given).length === 0 ? undefined : (given as NamedBy));
+    const accept = await fileServer.admit(
+      { cid, size },
+      Object.keys(given).length === 0 ? undefined : (given as NamedBy),
+    );
     await allowance.uploading(clientOf(request), size, async () => accept(await bodyOf(request.raw, size)));
     return { stored: cid };
   });

@@ -37,7 +37,8 @@ export function indexerChainOf(
 export type IndexerChainConfig = Readonly<ReturnType<typeof indexerChainOf>>;
 
 /** Configuration of an index. It has no private keys. */
-export interface IndexerConfig extends Readonly<z.output<typeof indexerSettings>>, Listening, Pick<RelayerConfig, "peers"> {
+export interface IndexerConfig
+  extends Readonly<z.output<typeof indexerSettings>>, Listening, Pick<RelayerConfig, "peers"> {
   /** Reverse proxies whose `X-Forwarded-For` is trusted. */
   readonly proxies: readonly string[];
   readonly chains: readonly IndexerChainConfig[];

@@ -140,7 +140,10 @@ export class IndexerStore {
     return (await this.entities(kind, [`${id}`])).get(`${id}`);
   }
 
-  async entities<Kind extends keyof Entities>(kind: Kind, ids: readonly string[]): Promise<Map<string, Entities[Kind]>> {
+  async entities<Kind extends keyof Entities>(
+    kind: Kind,
+    ids: readonly string[],
+  ): Promise<Map<string, Entities[Kind]>> {
     const found = new Map<string, Entities[Kind]>();
     for (const some of chunksOf(ids, ROWS_AT_ONCE)) {
       for (const [id, value] of await this.entitiesWhere(kind, `id in ${marks(some)}`, some)) found.set(id, value);
@@ -201,7 +204,11 @@ export class IndexerStore {
     return this.engine.close();
   }
 
-  private async entitiesWhere<Kind extends keyof Entities>(kind: Kind, condition: string, parameters: readonly Parameter[]) {
+  private async entitiesWhere<Kind extends keyof Entities>(
+    kind: Kind,
+    condition: string,
+    parameters: readonly Parameter[],
+  ) {
     const text = `select id, body from indexer_entities where kind = ? and ${condition}`;
     const rows = await this.query<{ id: string; body: string }>(text, [kind, ...parameters]);
     return rows.map(({ id, body }) => [id, JSON.parse(body) as Entities[Kind]] as const);

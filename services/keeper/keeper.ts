@@ -40,7 +40,11 @@ interface Pause {
 }
 
 /** Throws unless the keeper can pay a cost twice: a transaction that cannot be paid would block all later nonces. */
-export async function requireGasBalance(deps: Pick<KeeperDeps, "request" | "txManager">, cost: bigint, signal: AbortSignal) {
+export async function requireGasBalance(
+  deps: Pick<KeeperDeps, "request" | "txManager">,
+  cost: bigint,
+  signal: AbortSignal,
+) {
   const { address } = deps.txManager;
   if (BigInt(`${await deps.request("eth_getBalance", [address, "latest"], signal)}`) >= 2n * cost) return;
   throw new RelayerError("CONFIG_INVALID", `the keeper is empty: send ${address} ${formatEther(10n * cost)} BNB`);
@@ -112,7 +116,12 @@ export class Keeper {
   }
 
   /** True if a run has lost coins, unless somebody else was faster. A call can tell a simulation from a block. */
-  private async hasCheated(scheduledTx: IndexedScheduledTx, dueAt: bigint, outcome: TransactionOutcome, signal: AbortSignal) {
+  private async hasCheated(
+    scheduledTx: IndexedScheduledTx,
+    dueAt: bigint,
+    outcome: TransactionOutcome,
+    signal: AbortSignal,
+  ) {
     const balanceAt = (back: bigint) => this.balance(toQuantity(outcome.blockNumber - back), signal);
     // An endpoint may lack the block for a moment.
     for (let count = 0; count < CHECKS; count++) {

@@ -83,9 +83,22 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
   const dueScheduledTxs: KeeperDeps["dueScheduledTxs"] = async (before, signal) => {
     // The index limits the requests of one address.
     if (before !== undefined) await clock.sleep(INDEXER.pageMs, signal);
-    return ask<Page<IndexedScheduledTx>>(`/scheduled-txs?limit=100${before === undefined ? "" : `&before=${before}`}`, signal);
+    return ask<Page<IndexedScheduledTx>>(
+      `/scheduled-txs?limit=100${before === undefined ? "" : `&before=${before}`}`,
+      signal,
+    );
   };
   const access = new ChainAccess(chain);
   const barred = await openBarredSafes(store);
-  return { module, governor, ask, dueScheduledTxs, request: access.request.bind(access), txManager, barred, clock, log };
+  return {
+    module,
+    governor,
+    ask,
+    dueScheduledTxs,
+    request: access.request.bind(access),
+    txManager,
+    barred,
+    clock,
+    log,
+  };
 }

@@ -121,7 +121,9 @@ export class NostrRelay {
     if (frame === undefined) return tell(client, "NOTICE", "invalid: this is no frame of NIP-01, NIP-42 or presence");
     const [{ storage }, { reader }] = [this, client];
     if (isStored && storage && reader)
-      return storage.write(reader, frame[1]).then((rejection) => tell(client, "OK", frame[1].id, !rejection, rejection ?? ""));
+      return storage
+        .write(reader, frame[1])
+        .then((rejection) => tell(client, "OK", frame[1].id, !rejection, rejection ?? ""));
     if (frame[0] === "AUTH" || frame[0] === "EVENT") {
       const rejection = frame[0] === "AUTH" ? this.prove(client, frame[1]) : this.deliver(client, frame[1], isReply);
       return tell(client, "OK", frame[1].id, rejection === undefined, rejection ?? "");
@@ -198,7 +200,12 @@ function drop(client: Client): void {
   client.drop();
 }
 
-function subscribe(client: Client, subscription: string, filters: Filter[], storage?: EventStorage): void | Promise<void> {
+function subscribe(
+  client: Client,
+  subscription: string,
+  filters: Filter[],
+  storage?: EventStorage,
+): void | Promise<void> {
   if (client.reader === undefined) return tell(client, "CLOSED", subscription, UNPROVED);
   if (!client.subscriptions.has(subscription) && client.subscriptions.size >= MAX_SUBSCRIPTIONS)
     return tell(client, "CLOSED", subscription, "restricted: too many subscriptions: close one");

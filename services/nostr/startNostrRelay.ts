@@ -24,7 +24,10 @@ export async function startNostrRelay(config: NostrConfig & StorageConfig & List
   const app = createHttpApi(config.proxies, log);
   app.get("/health", async () => ({ alive: true }));
   const { openEventStorage } = await import("./storage/openEventStorage");
-  const { storage, close } = await openEventStorage(config, log, { clock: systemClock, hasAccount: accountsAt(config) });
+  const { storage, close } = await openEventStorage(config, log, {
+    clock: systemClock,
+    hasAccount: accountsAt(config),
+  });
   const closables = [
     { name: "nostr", close: () => app.close() },
     { name: "stored events", close },

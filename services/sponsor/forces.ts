@@ -57,7 +57,11 @@ export class Forces {
     }
     if (row?.signed === signed) return;
     if (row !== undefined && (await applies(row.signed))) {
-      throw new HttpError(409, "FORCE_ALREADY_PENDING", "another transaction with this nonce is being forced: wait for it");
+      throw new HttpError(
+        409,
+        "FORCE_ALREADY_PENDING",
+        "another transaction with this nonce is being forced: wait for it",
+      );
     }
     if (row !== undefined) await this.forget(row);
     await this.mutex.runExclusive(() => this.accept(subject, signed, client, signal));

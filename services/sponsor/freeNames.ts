@@ -42,7 +42,11 @@ export class FreeNames {
    * Promises a name, and charges the client's limit for it. Throws NO_DOMAIN, HAS_NAME, NAME_TAKEN, BAD_CONSENT,
    * SPONSOR_BALANCE_LOW, and as `Budget`.
    */
-  async request({ label, address, deadline, consent }: NameRequest, client: string, signal: AbortSignal): Promise<void> {
+  async request(
+    { label, address, deadline, consent }: NameRequest,
+    client: string,
+    signal: AbortSignal,
+  ): Promise<void> {
     const { account, config, budget } = this.deps;
     const cost = await account.costOf(GAS, signal);
     await budget.demand("names", client, cost);
@@ -67,7 +71,11 @@ export class FreeNames {
     await this.mutex.runExclusive(() => this.promise({ owner, label, data }, client, cost));
   }
 
-  private async promise(nameRequest: Record<"owner" | "label" | "data", string>, client: string, cost: bigint): Promise<void> {
+  private async promise(
+    nameRequest: Record<"owner" | "label" | "data", string>,
+    client: string,
+    cost: bigint,
+  ): Promise<void> {
     const { db, budget, clock } = this.deps;
     await budget.demand("names", client, cost);
     const added = await db

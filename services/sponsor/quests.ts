@@ -85,7 +85,14 @@ export class Quests {
       await budget.demand("quests", client, cost);
       await budget.spend("quests", client, cost);
     }
-    const row = { ...player, until: BigInt(clock.now() + RETENTION_MS), games: "[]", batch: 0n, tried: 0n, retry_at: 0n };
+    const row = {
+      ...player,
+      until: BigInt(clock.now() + RETENTION_MS),
+      games: "[]",
+      batch: 0n,
+      tried: 0n,
+      retry_at: 0n,
+    };
     await db
       .insertInto("sponsor_questers")
       .values(row)

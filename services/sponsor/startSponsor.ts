@@ -59,7 +59,10 @@ export async function startSponsor(config: SponsorConfig, log: Log): Promise<Sta
 async function sponsorRole(config: SponsorConfig, context: Context, closables: Closable[]) {
   const { store, clock, log } = context;
   const { chainId, address: rollup, pollMs } = config.relayer.rollup as RollupConfig;
-  const [reader, txManager] = [context.readers.get(chainId) as Reader, context.txManagers.get(chainId) as LeasedTxManager];
+  const [reader, txManager] = [
+    context.readers.get(chainId) as Reader,
+    context.txManagers.get(chainId) as LeasedTxManager,
+  ];
   const runner = await openFollower(context, reader, txManager, closables);
   const db = await openTables(store.engine);
   const sending = { rollup: { chainId, rollup }, reader, txManager, store, clock };

@@ -16,11 +16,13 @@ import type { SiteChain, SiteConfig } from "./siteConfig";
 import type { SiteFacts } from "./siteFacts";
 
 /** Names and public endpoints for wallets. Source: docs.bnbchain.org, "JSON-RPC Endpoint". */
-const KNOWN: ReadonlyMap<bigint, { readonly title: string; readonly nativeSymbol: string; readonly walletRpc: string }> =
-  new Map([
-    [56n, { title: "BNB Smart Chain", nativeSymbol: "BNB", walletRpc: "https://bsc-dataseed.bnbchain.org" }],
-    [97n, { title: "BSC testnet", nativeSymbol: "tBNB", walletRpc: "https://bsc-testnet-dataseed.bnbchain.org" }],
-  ]);
+const KNOWN: ReadonlyMap<
+  bigint,
+  { readonly title: string; readonly nativeSymbol: string; readonly walletRpc: string }
+> = new Map([
+  [56n, { title: "BNB Smart Chain", nativeSymbol: "BNB", walletRpc: "https://bsc-dataseed.bnbchain.org" }],
+  [97n, { title: "BSC testnet", nativeSymbol: "tBNB", walletRpc: "https://bsc-testnet-dataseed.bnbchain.org" }],
+]);
 
 /** Describes a site's chains for wallets. Throws CONFIG_INVALID if one lacks a name that only the file can give. */
 export function listedChains({ chains }: SiteConfig): OnchainConfig["chains"] {

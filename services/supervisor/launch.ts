@@ -148,7 +148,14 @@ async function sendAs(key: KeySource, site: SiteConfig, store: Store, signal: Ab
   const signer = new Wallet(await loadPrivateKey(key, { prompt: undefined, warn: () => undefined }));
   const chain = { chainId: home.chainId, endpoints: home.endpoints, timeoutMs: home.requestTimeoutMs };
   const fees = { minGasPrice: home.minGasPrice, maxGasPrice: home.maxGasPrice };
-  const txManager = new SimpleTxManager({ ...chain, signer, store: store.transactions, clock, fees, pollMs: home.pollMs });
+  const txManager = new SimpleTxManager({
+    ...chain,
+    signer,
+    store: store.transactions,
+    clock,
+    fees,
+    pollMs: home.pollMs,
+  });
   await txManager.recover(signal);
   const reader = new EndpointQuorum({ ...chain, quorum: home.quorum, finality: home.finality });
   const rollup = { chainId: home.chainId, rollup: site.rollup.address };

@@ -55,7 +55,10 @@ async function networkOf(site: string, directory: string): Promise<z.output<type
   const network = await httpRequest(new URL("/network", site), AbortSignal.timeout(READ_MS))
     .then(async (response) => networkSchema.parse(JSON.parse(await readResponseText(response, 1_000_000))))
     .catch((cause: unknown): never => {
-      throw configError([`site: ${site}/network names no world: give a running site, which the first start needs`], cause);
+      throw configError(
+        [`site: ${site}/network names no world: give a running site, which the first start needs`],
+        cause,
+      );
     });
   mkdirSync(directory, { recursive: true });
   writeFileSync(`${file}.partial`, JSON.stringify(network), { flush: true });

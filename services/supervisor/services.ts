@@ -27,7 +27,8 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     server: ({ sequencer }) => sequencer?.api,
     ...{ ready: "/ready", hasMetrics: true },
     async start(site, log, signal) {
-      if (site.sequencer === undefined) throw configError(["sequencer: this file names another site's: give its sender"]);
+      if (site.sequencer === undefined)
+        throw configError(["sequencer: this file names another site's: give its sender"]);
       const { startRelayer } = await import("../../relayer/app/startRelayer");
       return startRelayer(sponsoring(site.sequencer, await listedGames(site, signal)), log, undefined);
     },
@@ -62,7 +63,8 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     ...{ ready: "/health", hasMetrics: false },
     async start({ files, indexer, chains: [home] }, log) {
       const access = new ChainAccess(home);
-      const contracts: Readonly<Record<string, { readonly address: string } | undefined>> = home.deploymentFile.contracts;
+      const contracts: Readonly<Record<string, { readonly address: string } | undefined>> =
+        home.deploymentFile.contracts;
       const endpoint = {
         request: access.request.bind(access),
         addressOf: async (name: string) => contracts[name]?.address,

@@ -87,7 +87,8 @@ export const siteSchema = z.strictObject({
 type SiteFile = z.output<typeof siteSchema>;
 
 /** A chain of a site, with its record. */
-export interface SiteChain extends ChainConfig, Pick<SiteFile["chains"][number], "title" | "nativeSymbol" | "walletRpc"> {
+export interface SiteChain
+  extends ChainConfig, Pick<SiteFile["chains"][number], "title" | "nativeSymbol" | "walletRpc"> {
   readonly deploymentFile: Deployed;
 }
 
@@ -212,7 +213,11 @@ export function siteChainOf(
   folder: string,
 ): SiteChain {
   const deploymentFile = readDeploymentFile(resolve(folder, deployment), `chains.${at}.deployment`);
-  return { ...given, ...chainFrom({ ...given, chainId: BigInt(deploymentFile.chainId), contracts: deploymentFile.contracts }), deploymentFile };
+  return {
+    ...given,
+    ...chainFrom({ ...given, chainId: BigInt(deploymentFile.chainId), contracts: deploymentFile.contracts }),
+    deploymentFile,
+  };
 }
 
 function identityOf({ identity }: SiteFile, folder: string): SiteFile["identity"] {
@@ -233,7 +238,8 @@ function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
   );
   const problems = [
     otherKeys.includes(JSON.stringify(file.keeper?.sender)) && "keeper.sender: give it a key of its own",
-    home.deploymentFile.contracts.RollupVault === undefined && "chains.0.deployment: name the home chain's record first",
+    home.deploymentFile.contracts.RollupVault === undefined &&
+      "chains.0.deployment: name the home chain's record first",
     new Set(chains.map(({ chainId }) => chainId)).size < chains.length &&
       "chains: two deployments are of the same chain: remove one",
     isTestChain(home.chainId) && gift < file.stake && "sponsor.gift: give at least the stake, or no guest can play",

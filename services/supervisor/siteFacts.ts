@@ -29,7 +29,9 @@ export function storedFacts(site: SiteConfig): SiteFacts | undefined {
   if (!existsSync(fileOf(site))) return undefined;
   const stored = JSON.parse(readFileSync(fileOf(site), "utf8")) as SiteFacts;
   if (stored.rollup === site.rollup.address) return { ...stored, games: site.games ?? stored.games };
-  throw configError([`directory: ${site.directory} belongs to the rollup ${stored.rollup}: give this deployment a new one`]);
+  throw configError([
+    `directory: ${site.directory} belongs to the rollup ${stored.rollup}: give this deployment a new one`,
+  ]);
 }
 
 /** Returns the kept facts, or reads and keeps them. Throws CONFIG_INVALID if a game is missing, and as `findGames`. */
@@ -97,7 +99,9 @@ async function agreed<Value>(
   const needed = Math.max(home.quorum, Math.floor(said.length / 2) + 1);
   const found = said.find((text) => said.filter((other) => other === text).length >= needed);
   if (found !== undefined) return JSON.parse(found) as Value;
-  const responses = settled.map((each) => (each.status === "fulfilled" ? JSON.stringify(each.value) : `${each.reason}`));
+  const responses = settled.map((each) =>
+    each.status === "fulfilled" ? JSON.stringify(each.value) : `${each.reason}`,
+  );
   const message = `the endpoints of ${home.name} do not agree (${responses.join("; ")}): try again, or replace one`;
   throw new RelayerError("ENDPOINT_UNAVAILABLE", message);
 }

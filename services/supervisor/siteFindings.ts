@@ -28,7 +28,9 @@ export function machineFindings(site: SiteConfig): Promise<readonly Finding[]> {
       ),
     ),
     find("web", "has the pages", "run npm run build, or correct web.appDirectory", async () =>
-      existsSync(join(site.web.appDirectory, PAGE_PATHS_FILE)) ? site.web.appDirectory : fail(`${site.web.appDirectory} has no built pages`),
+      existsSync(join(site.web.appDirectory, PAGE_PATHS_FILE))
+        ? site.web.appDirectory
+        : fail(`${site.web.appDirectory} has no built pages`),
     ),
     find("web", "can name its chains to wallets", "complete the file", async () =>
       listedChains(site)

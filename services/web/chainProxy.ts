@@ -73,7 +73,9 @@ export function addChainProxy(
     const response = await httpRequest(new URL(rpcUrl), AbortSignal.timeout(TIMEOUT_MS), body).catch(lost);
     const text = await readResponseText(response, MAX_RESPONSE_BYTES).catch(lost);
     if (response.status !== 200) return fail(`HTTP status ${response.status}: ${redactor.first(text)}`);
-    return outcomesIn(redactor.whole(text), calls.length) ?? fail(`the answer is not JSON-RPC: ${redactor.first(text)}`);
+    return (
+      outcomesIn(redactor.whole(text), calls.length) ?? fail(`the answer is not JSON-RPC: ${redactor.first(text)}`)
+    );
   };
 
   app.post(path, async (request, reply) => {

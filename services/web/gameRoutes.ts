@@ -45,7 +45,9 @@ export async function addGameRoutes(
     return (
       sample ??
       askFiles(request, `/games/${/^\d{1,10}$/.test(path) ? path : 0}`).catch(({ code }: ServerError) => {
-        throw code === "UNKNOWN" ? new HttpError(404, code, "this site has no board for that game") : filesUnavailable();
+        throw code === "UNKNOWN"
+          ? new HttpError(404, code, "this site has no board for that game")
+          : filesUnavailable();
       })
     );
   });

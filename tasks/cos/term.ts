@@ -7,7 +7,9 @@ const HOUR = 3_600n;
 /** "90" days, "1h", or "open" for an open-ended pledge: the index of that term. */
 export async function parseTerm(pool: ContractTypes["COSStaking"], value: string): Promise<number> {
   const lengths = await termsOf(pool);
-  const index = lengths.findIndex((length) => formatLockPeriod(length) === value || `${length / DAY}` === daysOf(value));
+  const index = lengths.findIndex(
+    (length) => formatLockPeriod(length) === value || `${length / DAY}` === daysOf(value),
+  );
   if (index < 0) throw new TaskError(`--term ${value}: not one of ${lengths.map(formatLockPeriod).join(", ")}`);
   return index;
 }

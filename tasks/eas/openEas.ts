@@ -31,14 +31,17 @@ export async function openEas(session: Session, site?: string): Promise<EasReade
   return new EasReader({
     ...{ eas: external.EAS.address, factory: contracts.QSCFactory.address, now: Number(await session.time()) },
     call: (to, data) => session.provider.call({ to, data }),
-    list: origin ? (query) => ask<EasAttestationPage>({ origin, fetcher: fetch }, `/api/attestations?${query}`) : undefined,
+    list: origin
+      ? (query) => ask<EasAttestationPage>({ origin, fetcher: fetch }, `/api/attestations?${query}`)
+      : undefined,
   });
 }
 
 /** Reads the record whose id the parameter `key` gives. */
 export async function requireAttestation(reader: EasReader, key: string, uid: string): Promise<EasAttestation> {
   const attestation = isHexString(uid, 32) ? await reader.attestation(uid) : undefined;
-  if (attestation === undefined) throw new TaskError(`--${key} ${uid}: this chain has no well-formed record with this id`);
+  if (attestation === undefined)
+    throw new TaskError(`--${key} ${uid}: this chain has no well-formed record with this id`);
   return attestation;
 }
 

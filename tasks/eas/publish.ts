@@ -1,6 +1,12 @@
 import { sha256 } from "ethers";
 import { task } from "hardhat/config";
-import { ATTESTATION_KINDS, ATTESTATION_LIMITS, SCHEMAS, tidyText, type AttestationContent } from "../../protocol/eas/attestations";
+import {
+  ATTESTATION_KINDS,
+  ATTESTATION_LIMITS,
+  SCHEMAS,
+  tidyText,
+  type AttestationContent,
+} from "../../protocol/eas/attestations";
 import type { EasReader } from "../../sdk/eas/easReader";
 import { parseTime, fileAt } from "../parseValues";
 import { openSession } from "../session";

@@ -37,7 +37,9 @@ withCommonParams(task("files:respond", "Answers an open complaint"))
     await submit(session, `Answer complaint ${args.complaint}`, { to: await files.getAddress(), data });
   });
 
-withCommonParams(task("files:expire-complaint", "Closes a complaint that got no ruling in 45 days, and returns its fee"))
+withCommonParams(
+  task("files:expire-complaint", "Closes a complaint that got no ruling in 45 days, and returns its fee"),
+)
   .addParam("complaint", "Its number")
   .setAction(async (args: Args<"complaint">, hre): Promise<void> => {
     const session = await openSession(hre, args);

@@ -18,7 +18,9 @@ import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { openGovernor, type Governed } from "./proposals";
 
-withSafeParam(task("govern:hand-over", "Hands a role of the multisig over to the governor; run it again after the delay"))
+withSafeParam(
+  task("govern:hand-over", "Hands a role of the multisig over to the governor; run it again after the delay"),
+)
   .addParam("roles", "The role to hand over: parameters or arbitration")
   .setAction(async (args: SafeArgs & { readonly roles: string }, hre): Promise<readonly RoleOutcome["outcome"][]> => {
     if (!Object.hasOwn(HANDOVERS, args.roles))
@@ -44,14 +46,21 @@ withSafeParam(task("govern:hand-over", "Hands a role of the multisig over to the
     }
     const outcomes: RoleOutcome["outcome"][] = [];
     for (const { what, data } of unscheduled.length > 0 ? unscheduled : open) {
-      const { outcome } = await actForRole({ session, args: { ...args, again: true }, deploymentFile }, what, { to, data });
+      const { outcome } = await actForRole({ session, args: { ...args, again: true }, deploymentFile }, what, {
+        to,
+        data,
+      });
       outcomes.push(outcome);
     }
     return outcomes;
   });
 
 /** Finds the account that still holds the role besides the governor; the first multisig if none does. */
-async function currentMember(session: Session, { accessManager, governor, deploymentFile }: Governed, handover: Handover) {
+async function currentMember(
+  session: Session,
+  { accessManager, governor, deploymentFile }: Governed,
+  handover: Handover,
+) {
   for (const account of knownAccounts(session, deploymentFile).filter((each) => each !== governor.target)) {
     if ((await accessManager.hasRole(HANDOVERS[handover], account)).isMember) return account;
   }
@@ -71,7 +80,11 @@ async function requireReady(governed: Governed): Promise<void> {
 }
 
 /** Enters the transaction in which a Safe has executed a call, where the record lacks it. */
-async function enter(session: Session, { accessManager: manager, deploymentFile }: Governed, operation: string): Promise<void> {
+async function enter(
+  session: Session,
+  { accessManager: manager, deploymentFile }: Governed,
+  operation: string,
+): Promise<void> {
   const nonce = await manager.getNonce(operation);
   if (nonce === 0n || importedExecution(deploymentFile, operation, nonce) !== undefined) return;
   const transaction = await findExecution(session, deploymentFile, manager, { operation, nonce });

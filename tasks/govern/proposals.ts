@@ -35,22 +35,25 @@ export async function openGovernor(session: Session): Promise<Governed> {
 }
 
 /** Reads all proposals from the logs, oldest first. */
-export async function proposalsOf(session: Session, { governor, deploymentFile }: Governed): Promise<readonly Proposal[]> {
-    const logs = await withExplainedErrors(session, () =>
-      eventsSince(session.provider, deploymentFile.contracts.StakeGovernor?.block ?? 0, (from, to) =>
-        governor.queryFilter(governor.filters.ProposalCreated(), from, to),
-      ),
+export async function proposalsOf(
+  session: Session,
+  { governor, deploymentFile }: Governed,
+): Promise<readonly Proposal[]> {
+  const logs = await withExplainedErrors(session, () =>
+    eventsSince(session.provider, deploymentFile.contracts.StakeGovernor?.block ?? 0, (from, to) =>
+      governor.queryFilter(governor.filters.ProposalCreated(), from, to),
+    ),
+  );
+  if (logs === undefined) {
+    throw new TaskError(
+      `the endpoint of ${session.network} does not serve the logs since the deployment, which alone have a ` +
+        "proposal's calls: name another one (.env.example), or use a site's page /govern",
     );
-    if (logs === undefined) {
-      throw new TaskError(
-        `the endpoint of ${session.network} does not serve the logs since the deployment, which alone have a ` +
-          "proposal's calls: name another one (.env.example), or use a site's page /govern",
-      );
-    }
-    return logs.map(({ data, blockNumber: block }) => {
-      const { calls, description, descriptionHash } = contentOf(data);
-      const text = descriptionText(description).replace(/[^\P{C}\n]/gu, " ");
-      return { governor, id: BigInt(data.slice(0, 66)), block, calls, text, descriptionHash };
+  }
+  return logs.map(({ data, blockNumber: block }) => {
+    const { calls, description, descriptionHash } = contentOf(data);
+    const text = descriptionText(description).replace(/[^\P{C}\n]/gu, " ");
+    return { governor, id: BigInt(data.slice(0, 66)), block, calls, text, descriptionHash };
   });
 }
 
@@ -81,7 +84,9 @@ export async function functionOf(session: Session, deploymentFile: DeploymentFil
 export function formatCalls(session: Session, deploymentFile: DeploymentFile, calls: readonly ProposalCall[]) {
   const lines = calls.map(async (call) => {
     const [contract = ""] =
-      Object.entries(deploymentFile.contracts).find(([, { address }]) => address.toLowerCase() === call.to.toLowerCase()) ?? [];
+      Object.entries(deploymentFile.contracts).find(
+        ([, { address }]) => address.toLowerCase() === call.to.toLowerCase(),
+      ) ?? [];
     const known = await functionOf(session, deploymentFile, contract, call.data.slice(0, 10));
     const paying = call.value === "0" ? "" : `, paying ${call.value} wei`;
     try {

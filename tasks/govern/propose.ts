@@ -1,11 +1,6 @@
 import { id as hashOf } from "ethers";
 import { task } from "hardhat/config";
-import {
-  callArguments,
-  proposalIdOf,
-  signedDescription,
-  type ProposalCall,
-} from "../../protocol/governance/proposal";
+import { callArguments, proposalIdOf, signedDescription, type ProposalCall } from "../../protocol/governance/proposal";
 import { formatTime } from "../explain";
 import { parseWhole, parseAmount } from "../parseValues";
 import { callOf } from "../role/functions";
@@ -42,7 +37,12 @@ withCommonParams(task("govern:propose", "Creates a proposal from calls that the 
     const { votingDelaySeconds, votingPeriodSeconds, delaySeconds } = await governed.governor.rules();
     const [manager, time] = [`${governed.accessManager.target}`, await session.time()];
     for (const { to, data } of calls.filter((call) => call.to !== manager))
-      await requireFuture(session, manager, { to, data }, time + votingDelaySeconds + votingPeriodSeconds + delaySeconds);
+      await requireFuture(
+        session,
+        manager,
+        { to, data },
+        time + votingDelaySeconds + votingPeriodSeconds + delaySeconds,
+      );
     return propose(session, governed, calls, args.description);
   });
 

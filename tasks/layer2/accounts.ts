@@ -52,9 +52,7 @@ async function show(session: Session, { contracts }: Layer2, { index, balances, 
     const scopes = Object.entries(SCOPE).flatMap(([name, bit]) => ((scope & bit) === 0 ? [] : name.toLowerCase()));
     const rights = `${scopes.join(", ")}${gameId === 0n ? "" : ` (game ${gameId} only)`}`;
     const left = await inAsset(asset, budget);
-    session.say(
-      `  key in slot ${i + 1}: ${getAddress(address)}, ${rights}, ${left} left, until ${formatTime(expiry)}`,
-    );
+    session.say(`  key in slot ${i + 1}: ${getAddress(address)}, ${rights}, ${left} left, until ${formatTime(expiry)}`);
   }
 }
 

@@ -33,7 +33,9 @@ function formatSdkError(rejection: SdkError): string {
   if (rejection.code === "SEQUENCER_UNAVAILABLE") {
     const unavailable = `no sequencer answers at ${baseUrl}: is it running, and is that its URL?`;
     // It may have been taken: who signs again pays twice.
-    return hash === undefined ? unavailable : `${unavailable} It may have taken ${hash} before: look before you run this again`;
+    return hash === undefined
+      ? unavailable
+      : `${unavailable} It may have taken ${hash} before: look before you run this again`;
   }
   if (message !== undefined) return `${message} (${error ?? rejection.code})`;
   return `${rejection.message.replace(`${rejection.code}: `, "")} (${rejection.code}): ${rejection.remedy}`;

@@ -54,7 +54,9 @@ async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Prom
   );
   session.say(`  npx hardhat layer2:withdraw --network ${session.network} --claim ${exit}`);
   if (fee > 0n)
-    session.say(`  Anybody can pay it sooner: npx hardhat layer2:fill-exit --network ${session.network} --exit ${exit}`);
+    session.say(
+      `  Anybody can pay it sooner: npx hardhat layer2:fill-exit --network ${session.network} --exit ${exit}`,
+    );
   return { exits: [exit] };
 }
 

@@ -32,11 +32,15 @@ export async function findHoldings(
   if (splitter === undefined || games === undefined || rollup === undefined) return { tokens: [...tokens], items: [] };
   const [{ channels }, { vault }] = [games, rollup];
   for (let asset = (await vault.assetCount()) - 1n; asset > 0n; asset--) tokens.add(await vault.tokenOf(asset));
-  const logged = await eventsSince(session.provider, deploymentFile.contracts.RevenueSplitter?.block ?? 0, async (from, to) => [
-    ...(await splitter.queryFilter(splitter.filters.TokenAllowed(), from, to)).map(({ args }) => args.token),
-    ...(await channels.queryFilter(channels.filters.PayoutDeferred(account), from, to)).map(({ args }) => args.token),
-    ...(await vault.queryFilter(vault.filters.ItemsOwed(account), from, to)).map(({ args }) => args.id),
-  ]);
+  const logged = await eventsSince(
+    session.provider,
+    deploymentFile.contracts.RevenueSplitter?.block ?? 0,
+    async (from, to) => [
+      ...(await splitter.queryFilter(splitter.filters.TokenAllowed(), from, to)).map(({ args }) => args.token),
+      ...(await channels.queryFilter(channels.filters.PayoutDeferred(account), from, to)).map(({ args }) => args.token),
+      ...(await vault.queryFilter(vault.filters.ItemsOwed(account), from, to)).map(({ args }) => args.id),
+    ],
+  );
   if (logged === undefined) {
     session.say(
       "The endpoint serves no logs: only BNB, COS and the tokens of layer 2 are seen. Name another by --token",

@@ -17,7 +17,11 @@ interface AddLaneArgs extends RoleArgs {
 withRoleParams(task("qcp:add-lane", "Opens a lane to the gateway of another chain, for good"))
   .addParam("chain", "Chain id at its other end")
   .addParam("gateway", "Gateway on that chain")
-  .addOptionalParam("headerInterval", "A header may exist for every so many blocks", LANE_LIMITS.headerInterval.toString())
+  .addOptionalParam(
+    "headerInterval",
+    "A header may exist for every so many blocks",
+    LANE_LIMITS.headerInterval.toString(),
+  )
   .addOptionalParam("maxGas", "Largest gas limit of a message", LANE_LIMITS.maxGas.toString())
   .addOptionalParam("maxBytes", "Longest payload", LANE_LIMITS.maxBytes.toString())
   .setAction(async (args: AddLaneArgs, hre): Promise<RoleOutcome> => {

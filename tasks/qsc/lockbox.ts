@@ -5,7 +5,12 @@ import type { ContractTypes } from "../../deploy/contracts";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { planLockbox, type LockboxPlan, type LockboxTerms } from "../../deploy/deploymentFile/lockboxes";
 import { buildOrigin } from "../../deploy/deploymentFile/origin";
-import { fileDeploymentStore, serializeArgs, type DeploymentFile, type LockboxDeployment } from "../../deploy/deploymentFile/deploymentFile";
+import {
+  fileDeploymentStore,
+  serializeArgs,
+  type DeploymentFile,
+  type LockboxDeployment,
+} from "../../deploy/deploymentFile/deploymentFile";
 import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { symbolOf, unitOf } from "../currency";
 import { loadDeploymentFile, openDeployment, openToken } from "../openDeployment";

@@ -45,7 +45,9 @@ async function lockboxesOf(session: Session, named: string): Promise<readonly Lo
   const deploymentFile = await fileDeploymentStore(session.deploymentPath).load();
   if (deploymentFile?.lockboxes === undefined || BigInt(deploymentFile.chainId) !== session.chainId) return [];
   const wanted = named.startsWith("0x") ? parseAccount("token", named) : named;
-  return deploymentFile.lockboxes.filter(({ symbol, address, args: [token] }) => [symbol, address, token].includes(wanted));
+  return deploymentFile.lockboxes.filter(({ symbol, address, args: [token] }) =>
+    [symbol, address, token].includes(wanted),
+  );
 }
 
 async function isExchange(token: ContractTypes["QSC"]): Promise<boolean> {

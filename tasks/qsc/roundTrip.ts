@@ -28,7 +28,10 @@ export interface RoundTrip {
  * Refuses a token that would not enter a planned lockbox, or not come out of it. One `eth_call` tries both, with the code of
  * `LockboxTrial` in the place of holder and gateway; nothing is sent.
  */
-export async function simulateRoundTrip(session: Session, { token, holder, plan, link, gateway }: RoundTrip): Promise<void> {
+export async function simulateRoundTrip(
+  session: Session,
+  { token, holder, plan, link, gateway }: RoundTrip,
+): Promise<void> {
   const [unit, held, whole] = [await unitOf(token), await token.balanceOf(holder), 10n ** (await token.decimals())];
   if (held === 0n) {
     throw new TaskError(`--holder: ${holder} has none of the token: name any account that has, for a trial`);

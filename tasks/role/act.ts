@@ -101,7 +101,9 @@ async function rejectForGovernor(
 
 /** Refuses a call that could not be executed once its delay is over: for a task that schedules another one before it. */
 export function requireExecutable(context: RoleContext, what: string, call: Call): Promise<void> {
-  return withExplainedErrors(context.session, async () => requireLater(context.session, await understand(context, what, call)));
+  return withExplainedErrors(context.session, async () =>
+    requireLater(context.session, await understand(context, what, call)),
+  );
 }
 
 async function requireLater(session: Session, { manager, call, member, operation }: Wanted): Promise<void> {
@@ -136,7 +138,9 @@ async function findDone(context: RoleContext, wanted: Wanted): Promise<RoleOutco
   const transaction = entered ?? (await findExecution(session, deploymentFile, manager, { operation, nonce }));
   if (transaction === undefined) return undefined;
   if (entered === undefined) await importAdminTxByHash(session, transaction);
-  session.say(`${what}\n  was executed by ${transaction}, which ${session.deploymentPath} has; --again makes it once more`);
+  session.say(
+    `${what}\n  was executed by ${transaction}, which ${session.deploymentPath} has; --again makes it once more`,
+  );
   return { outcome: "done", transaction };
 }
 
@@ -183,7 +187,11 @@ async function nextStep(
 async function cancel(context: RoleContext, wanted: Wanted): Promise<RoleOutcome> {
   const { session, args, deploymentFile } = context;
   const { manager, what, call, signer } = wanted;
-  const by = await scheduledBy(manager, call, args.by === undefined ? knownAccounts(session, deploymentFile) : [args.by]);
+  const by = await scheduledBy(
+    manager,
+    call,
+    args.by === undefined ? knownAccounts(session, deploymentFile) : [args.by],
+  );
   if (by === undefined) throw new TaskError(`${what}: nothing is scheduled; role:pending lists what is`);
   const role = await manager.getTargetFunctionRole(call.to, dataSlice(call.data, 0, 4));
   const guardian = await manager.getRoleGuardian(role);
@@ -224,7 +232,8 @@ async function print(
   { name, call, when, isDue }: Step,
 ): Promise<RoleOutcome> {
   if (isDue && !isFollowing) await rehearse(session, account, call);
-  const title = Object.entries(deploymentFile.roleMembers ?? {}).find(([, known]) => known === account)?.[0] ?? "account";
+  const title =
+    Object.entries(deploymentFile.roleMembers ?? {}).find(([, known]) => known === account)?.[0] ?? "account";
   const who = `the ${title} ${account} (${roleName(role)}, ${delay === 0n ? "no delay" : `delay ${delay} s`})`;
   await printStep(session, args, {
     what,

@@ -77,8 +77,7 @@ function formatArgs(inputs: readonly ParamType[], args: Result): string {
 
 function formatValue(input: ParamType, value: unknown): string {
   if (input.isTuple()) return `[${formatArgs(input.components, value as Result)}]`;
-  if (input.isArray())
-    return `[${(value as Result).map((each) => formatValue(input.arrayChildren, each)).join(", ")}]`;
+  if (input.isArray()) return `[${(value as Result).map((each) => formatValue(input.arrayChildren, each)).join(", ")}]`;
   return String(value);
 }
 

@@ -9,10 +9,7 @@ import type { Session } from "../session";
 import type { Manager } from "./roleMember";
 
 /** Enters into the record what a transaction decided; its caller holds the record. Undefined where it decided nothing. */
-export async function importAdminTx(
-  session: Session,
-  receipt: TransactionReceipt,
-): Promise<AdminTx | undefined> {
+export async function importAdminTx(session: Session, receipt: TransactionReceipt): Promise<AdminTx | undefined> {
   const deploymentFile = await loadDeploymentFile(session);
   const adminTx = (await AdminTxReader.over(deploymentFile, session.artifacts)).adminTxOf(receipt);
   if (adminTx === undefined) return undefined;

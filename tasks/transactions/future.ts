@@ -25,7 +25,10 @@ export async function requireFuture(session: Session, manager: string, call: Cal
       const reason = await contractError(error, artifacts);
       if (reason === undefined) continue;
       if (MAY_CHANGE.test(reason.name)) return;
-      throw new TaskError(`at ${formatTime(time)}, when it could be executed, this fails: ${formatRevert(reason)}`, error);
+      throw new TaskError(
+        `at ${formatTime(time)}, when it could be executed, this fails: ${formatRevert(reason)}`,
+        error,
+      );
     }
   }
 }

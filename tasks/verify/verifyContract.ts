@@ -37,7 +37,10 @@ async function findSubject(session: Session, request: VerifyRequest): Promise<So
   const { constructorArgs, contractFQN } = request;
   const address = getAddress(request.address);
   const deploymentFile = await fileDeploymentStore(session.deploymentPath).load();
-  const subjects = deploymentFile !== undefined && BigInt(deploymentFile.chainId) === session.chainId ? subjectsOf(deploymentFile) : [];
+  const subjects =
+    deploymentFile !== undefined && BigInt(deploymentFile.chainId) === session.chainId
+      ? subjectsOf(deploymentFile)
+      : [];
   const recorded = subjects.find((subject) => getAddress(subject.address) === address);
   if (recorded !== undefined && constructorArgs.length === 0 && contractFQN === undefined) return recorded;
 

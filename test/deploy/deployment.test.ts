@@ -203,7 +203,12 @@ describe("deployment", () => {
     expect(await gateway.currentEpoch()).to.equal(1n);
     expect(validatorRegistry).to.equal(undefined);
     expect(token).to.equal(undefined);
-    expect(Object.keys(deploymentFile.contracts)).to.have.members(["AccessManager", "Gateway", "QSCFactory", "Distributions"]);
+    expect(Object.keys(deploymentFile.contracts)).to.have.members([
+      "AccessManager",
+      "Gateway",
+      "QSCFactory",
+      "Distributions",
+    ]);
   });
 
   describe("hand-over", () => {
@@ -372,7 +377,9 @@ describe("deployment", () => {
     await nodes.setRegistry(deploymentFile.deployer);
     expect(await deploy(options).catch((error: unknown) => error)).to.be.instanceOf(Error);
     expect((await options.deploymentStore.load())?.handedOver).to.equal(false);
-    const findings = (await readWiring(deploymentFile, ethers.provider, testArtifacts)).flatMap((wire) => wire.findings);
+    const findings = (await readWiring(deploymentFile, ethers.provider, testArtifacts)).flatMap(
+      (wire) => wire.findings,
+    );
     expect(findings.find(({ subject }) => subject === "NodeStaking registry")).to.include({
       found: deploymentFile.deployer,
       verdict: "different",

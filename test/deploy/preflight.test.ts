@@ -96,7 +96,9 @@ describe("preflight", () => {
       return { ...parameters, genesis: { ...parameters.genesis, validUntil } };
     };
     expect(await errorMessageOf(check(until(now)))).to.match(/^GENESIS_VALID_UNTIL: .* is past/);
-    expect(await errorMessageOf(check(until(now + 700_000n)))).to.match(/^GENESIS_VALID_UNTIL: .* more than 7 days ahead/);
+    expect(await errorMessageOf(check(until(now + 700_000n)))).to.match(
+      /^GENESIS_VALID_UNTIL: .* more than 7 days ahead/,
+    );
     const { genesis } = parameters;
     await deployChain(await optionsFor(parameters));
     await time.increaseTo(genesis.validUntil + 1n);
@@ -120,7 +122,9 @@ describe("preflight", () => {
     const parameters = { ...(await businessParameters()), live: true, multisig, guardian };
     const code = await ethers.provider.getCode(CREATE2_PROXY);
     await setCode(CREATE2_PROXY, "0x");
-    const message = await errorMessageOf(check(parameters, { deployer: secret })).finally(() => setCode(CREATE2_PROXY, code));
+    const message = await errorMessageOf(check(parameters, { deployer: secret })).finally(() =>
+      setCode(CREATE2_PROXY, code),
+    );
     expect(message).to.contain(CREATE2_PROXY);
   });
 });

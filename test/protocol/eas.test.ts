@@ -23,7 +23,8 @@ interface Vector {
 
 const { records } = JSON.parse(readFileSync("test/vectors/easSdk.json", "utf8")) as { records: Vector[] };
 const decoded = (answer: string) => fieldsOf(EAS.decodeReturned("getAttestation", answer));
-const sample = (kind: AttestationKind): RawAttestation => decoded(records.find(({ content }) => content.kind === kind)!.answer);
+const sample = (kind: AttestationKind): RawAttestation =>
+  decoded(records.find(({ content }) => content.kind === kind)!.answer);
 
 describe("Records", () => {
   it("are read and written as by EAS's own SDK", () => {

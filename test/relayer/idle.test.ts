@@ -152,7 +152,9 @@ describe("An idle process", () => {
   });
 
   it("makes at most 3 calls a second as index", async () => {
-    const chains = [{ name: "home", deploymentFile: deployment.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }];
+    const chains = [
+      { name: "home", deploymentFile: deployment.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" },
+    ];
     const indexer = await runIndexer(chains, { pollMs: 1_000 }, clock);
     try {
       while (!(await indexer.request("/validators")).ok) await clock.advance(1_000);

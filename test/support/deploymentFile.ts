@@ -22,7 +22,10 @@ interface WithRollup {
 }
 
 /** Writes the record of a rollup's fixture on chain 31337. `change` makes it a wrong one. */
-export async function writeRollupDeployment({ gateway, rollup, beginning }: WithRollup, change: object = {}): Promise<string> {
+export async function writeRollupDeployment(
+  { gateway, rollup, beginning }: WithRollup,
+  change: object = {},
+): Promise<string> {
   const Rollup = { address: await rollup.getAddress(), block: Number(beginning.blockNumber), ...change };
   return writeDeploymentFile(31_337, { Gateway: await gateway.getAddress(), Rollup });
 }

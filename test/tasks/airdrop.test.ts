@@ -35,7 +35,10 @@ async function folder(): Promise<Files> {
 
 async function home(): Promise<AirdropFixture> {
   const files = await folder();
-  const options = { ...(await optionsFor(await homeParameters())), deploymentStore: fileDeploymentStore(files.deploymentFile) };
+  const options = {
+    ...(await optionsFor(await homeParameters())),
+    deploymentStore: fileDeploymentStore(files.deploymentFile),
+  };
   const deployment = await deploy(options);
   const { token } = deployment;
   if (token === undefined) throw new Error("no COS");
@@ -119,7 +122,9 @@ describe("airdrop tasks", () => {
       for (let line = 3; line <= lines.length; ++line) expect(words).to.contain(`line ${line}: `);
       expect(words).not.to.contain("line 2: ");
       expect(words).to.contain("does not match its checksum").and.contain(`${ALICE} is on line 2 already`);
-      expect(await errorMessageOf(run(files, "airdrop:claim", { tree: files.tree, round: "0" }))).to.contain("cannot be read");
+      expect(await errorMessageOf(run(files, "airdrop:claim", { tree: files.tree, round: "0" }))).to.contain(
+        "cannot be read",
+      );
     });
 
     it("names at most 20 lines", async () => {
@@ -282,7 +287,10 @@ describe("vesting:release", () => {
     const start = BigInt(await time.latest());
     const { vesting } = parameters.token;
     const token = { ...parameters.token, vesting: { ...vesting, advisors: { ...vesting.advisors, start } } };
-    await deploy({ ...(await optionsFor({ ...parameters, token })), deploymentStore: fileDeploymentStore(later.deploymentFile) });
+    await deploy({
+      ...(await optionsFor({ ...parameters, token })),
+      deploymentStore: fileDeploymentStore(later.deploymentFile),
+    });
     expect(await errorMessageOf(run(later, "vesting:release", { group: "advisors" }))).to.contain(
       "nothing is released before",
     );

@@ -150,7 +150,9 @@ describe("tasks of bonds", () => {
       expect(await errorMessageOf(run(fixture, "validator:withdraw", { id: "3" }))).to.contain(
         "there is no unbonding of this number",
       );
-      expect(await errorMessageOf(run(fixture, "validator:withdraw", { id: "x" }))).to.contain("--id x: not a whole number");
+      expect(await errorMessageOf(run(fixture, "validator:withdraw", { id: "x" }))).to.contain(
+        "--id x: not a whole number",
+      );
     });
   });
 

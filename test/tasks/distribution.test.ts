@@ -128,7 +128,10 @@ describe("A token with its distribution", () => {
     for (const args of [{ cap: "1" }, { home: "56" }])
       expect(await errorMessageOf(create(CHAOS, args))).to.contain("--allocations");
     await errorMessageOf(create(CHAOS, { admin: ZeroAddress }));
-    const without = { ...deployment.deploymentFile, contracts: { ...deployment.deploymentFile.contracts, Distributions: undefined } };
+    const without = {
+      ...deployment.deploymentFile,
+      contracts: { ...deployment.deploymentFile.contracts, Distributions: undefined },
+    };
     expect(await errorMessageOf(create(CHAOS, { deployment: write(JSON.stringify(without)) }))).to.contain("COMMERCE");
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
   });

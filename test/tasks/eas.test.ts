@@ -10,8 +10,7 @@ import { afresh, recordingSay, errorMessageOf, run, running, type TasksFixture }
 
 describe("The tasks of records", () => {
   let [fixture, scene, file] = [] as unknown as [TasksFixture, EasScene, string];
-  const ask = (from: string, name: string, args: object) =>
-    run<string>(fixture.file, `eas:${name}`, { from, ...args });
+  const ask = (from: string, name: string, args: object) => run<string>(fixture.file, `eas:${name}`, { from, ...args });
   const show = async (args: object): Promise<string> =>
     (await recordingSay(() => run<object>(fixture.file, "eas:show", { ...args, quiet: false }))).lines.join("\n");
 
@@ -60,7 +59,9 @@ describe("The tasks of records", () => {
     const uid = await ask(farm, "credit", { subject: shop, file });
     expect(await errorMessageOf(ask(farm, "identity", { subject: shop, file }))).to.contain("move it away");
     expect(await errorMessageOf(show({ uid }))).to.contain("no consent");
-    expect(await errorMessageOf(ask(farm, "consent", { uid, file: copy }))).to.contain("no credit or identity record about");
+    expect(await errorMessageOf(ask(farm, "consent", { uid, file: copy }))).to.contain(
+      "no credit or identity record about",
+    );
     expect(await errorMessageOf(ask(shop, "consent", { uid, file }))).to.contain("not this record's file");
     expect(await errorMessageOf(ask(shop, "consent", { uid, file: copy, until: "1" }))).to.contain("--until");
     const consent = await ask(shop, "consent", { uid, file: copy });

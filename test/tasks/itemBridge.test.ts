@@ -27,7 +27,13 @@ describe("tasks for items on other chains", () => {
   let remoteDeployment: Deployment;
   let otherDeployment: string;
   const task = <Result>(name: string, args: object = {}) =>
-    run<Result>(home.file, name, { chain: `${REMOTE_CHAIN_ID}`, target: node.url, otherDeployment, item: `${POTION}`, ...args });
+    run<Result>(home.file, name, {
+      chain: `${REMOTE_CHAIN_ID}`,
+      target: node.url,
+      otherDeployment,
+      item: `${POTION}`,
+      ...args,
+    });
 
   /** Schedules and executes a task's call as the multisig, without recording it. */
   async function decide(name: string, args: object = {}): Promise<void> {
@@ -104,7 +110,11 @@ describe("tasks for items on other chains", () => {
     const reclaim = () => task("asset:reclaim", { sent: transaction, to });
     const to = await user.getAddress();
     expect(await errorMessageOf(reclaim())).to.contain("Not reclaimable");
-    const remote = new RemoteChain({ chainId: 31_337n, gateway: `${gateway.target}` }, REMOTE_CHAIN_ID, `${remoteDeployment.gateway.target}`);
+    const remote = new RemoteChain(
+      { chainId: 31_337n, gateway: `${gateway.target}` },
+      REMOTE_CHAIN_ID,
+      `${remoteDeployment.gateway.target}`,
+    );
     remote.deliverBatch(2n, 1n);
     await gateway.deliver(encodeDelivery(remote.delivery([...attesters()], { resultsFrom: 0 })));
     await reclaim();

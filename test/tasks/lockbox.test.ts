@@ -53,7 +53,11 @@ describe("tasks for a lockbox", () => {
     const { contracts, roleMembers } = deployment.deploymentFile;
     const [token, gateway, roles, links] = created.args;
     expect([token, gateway]).to.deep.equal([contracts.COSToken?.address, contracts.Gateway?.address]);
-    expect(roles).to.include({ admin: roleMembers?.multisig, pauser: roleMembers?.guardian, linker: roleMembers?.multisig });
+    expect(roles).to.include({
+      admin: roleMembers?.multisig,
+      pauser: roleMembers?.guardian,
+      linker: roleMembers?.multisig,
+    });
     const inbound = { capacity: parseEther("500").toString(), window: "86400" };
     expect(links).to.deep.equal([{ chainId: CHAIN, counterpart, inbound }]);
     const deploymentFile = await fileDeploymentStore(file).load();

@@ -19,7 +19,9 @@ describe("The tasks of consumption mining", () => {
     await buyName(deployment, "bakery", bob.address);
 
     expect(await errorMessageOf(ask("show"))).to.contain("mining:create");
-    expect(await errorMessageOf(ask("create", { from: "bakery", daily: "50", ceiling: "2" }))).to.contain("Not token owner");
+    expect(await errorMessageOf(ask("create", { from: "bakery", daily: "50", ceiling: "2" }))).to.contain(
+      "Not token owner",
+    );
     await ask("create", { daily: "50", ceiling: "2" });
     await ask("fund", { amount: "100", reserve: "10" });
     await ask("lock", { amount: "1" });

@@ -60,9 +60,13 @@ describe("the tasks of nodes", () => {
     const pledge = (args: Readonly<Record<string, string>>): Promise<unknown> =>
       run(file, "node:pledge", { from: "9", ...args });
     expect(await errorMessageOf(pledge({ kind: "big" }))).to.equal("--kind big: not one of cellular, core");
-    expect(await errorMessageOf(pledge({ kind: "core" }))).to.contain("they open once that many cellular nodes were pledged");
+    expect(await errorMessageOf(pledge({ kind: "core" }))).to.contain(
+      "they open once that many cellular nodes were pledged",
+    );
     const rewardsUntil = `${BigInt(await time.latest()) + 1_001n * DAY}`;
-    expect(await errorMessageOf(pledge({ kind: "cellular", rewardsUntil }))).to.contain("the rewards are funded until then");
+    expect(await errorMessageOf(pledge({ kind: "cellular", rewardsUntil }))).to.contain(
+      "the rewards are funded until then",
+    );
   });
 
   it("refuse another's node, and the bond of a validator", async () => {
@@ -70,7 +74,9 @@ describe("the tasks of nodes", () => {
     await startValidators(deployment);
     await time.increase(2n * LOCK);
     // Account 3 is the first operator.
-    expect(await errorMessageOf(run(file, "node:withdraw", { position: "1", from: "3" }))).to.contain("behind a validator");
+    expect(await errorMessageOf(run(file, "node:withdraw", { position: "1", from: "3" }))).to.contain(
+      "behind a validator",
+    );
     expect(await errorMessageOf(run(file, "node:claim", { position: "1", from: "9" }))).to.contain("see --from");
     expect(await errorMessageOf(run(file, "node:claim", { position: "9", from: "9" }))).to.contain("there are 1 to 4");
   });

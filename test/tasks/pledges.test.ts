@@ -51,8 +51,12 @@ describe("the tasks of pledges", () => {
     const paid = await run<WithdrawResult>(file, "cos:withdraw", { position: `${position}`, to: receiver, from: "5" });
     expect(paid).to.deep.equal({ outcome: "paid", amount: parseEther("250.5") });
     expect(await deployment.token?.cos.balanceOf(receiver)).to.equal(reward + parseEther("250.5"));
-    expect(await errorMessageOf(run(file, "cos:withdraw", { position: `${position}`, from: "5" }))).to.contain("already");
-    expect(await errorMessageOf(run(file, "cos:claim", { position: `${position}`, from: "5" }))).to.contain("paid already");
+    expect(await errorMessageOf(run(file, "cos:withdraw", { position: `${position}`, from: "5" }))).to.contain(
+      "already",
+    );
+    expect(await errorMessageOf(run(file, "cos:claim", { position: `${position}`, from: "5" }))).to.contain(
+      "paid already",
+    );
   });
 
   it("return to the vault what the pools did not pay", async () => {

@@ -75,7 +75,9 @@ describe("tasks of revenue", () => {
     expect(paid.to).to.equal(RECEIVER);
     expect(paid.amount).to.be.within(due - 1_000n, due);
     expect(await deployment.revenueSplitter?.claimed(0, 1, ZeroAddress)).to.equal(paid.amount);
-    expect(await errorMessageOf(run(file, "revenue:withdraw", { ...args, from: "0" }))).to.contain("Not position owner");
+    expect(await errorMessageOf(run(file, "revenue:withdraw", { ...args, from: "0" }))).to.contain(
+      "Not position owner",
+    );
   });
 
   it("refuse bad input in words", async () => {

@@ -133,13 +133,16 @@ describe("validator:slash", () => {
     });
 
     it(`proves false results ${when} in a lane by its logs`, async () => {
-      expect(await slash(logged(REMOTE_TARGET, { ...lane[when], resAcc: FALSE }))).to.deep.equal([OFFENCE.invalidResult]);
+      expect(await slash(logged(REMOTE_TARGET, { ...lane[when], resAcc: FALSE }))).to.deep.equal([
+        OFFENCE.invalidResult,
+      ]);
     });
   }
 
   it("proves an equivocation about another chain, and nothing by true headers or by a single one of there", async () => {
     const [{ target }, header] = [lane.remote, lane.remote.header()];
-    for (const text of [logged(REMOTE_TARGET, lane.early), logged(target, header), "0x1234", ""]) await errorMessageOf(slash(text));
+    for (const text of [logged(REMOTE_TARGET, lane.early), logged(target, header), "0x1234", ""])
+      await errorMessageOf(slash(text));
     expect(await slash(logged(target, header, lane.remote.header({ acc: FALSE })))).to.deep.equal([OFFENCE.messages]);
   });
 

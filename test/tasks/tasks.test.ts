@@ -32,7 +32,16 @@ import {
 } from "../support/scenes/deployment";
 import { startCannedEndpoint } from "../support/endpoints/cannedEndpoint";
 import { startHardhatNode } from "../../devnet/nodes/nodes";
-import { afresh, writeDeploymentFile, recordingSay, errorMessageOf, run, running, deployed, type TasksFixture } from "./support";
+import {
+  afresh,
+  writeDeploymentFile,
+  recordingSay,
+  errorMessageOf,
+  run,
+  running,
+  deployed,
+  type TasksFixture,
+} from "./support";
 import { listen, type Listening } from "../support/endpoints/loopback";
 import { providerAt } from "../support/localAccounts";
 
@@ -134,7 +143,10 @@ describe("tasks", () => {
       expect(await deployment.gateway.laneChainIds()).to.deep.equal([56n, 97n]);
       expect((await run<RoleOutcome>(file, "qcp:add-lane", lane)).outcome).to.equal("done");
       const added = { chainId: "97", gateway: REMOTE_GATEWAY };
-      expect((await fileDeploymentStore(file).load())?.lanes).to.deep.equal([...deployment.deploymentFile.lanes, added]);
+      expect((await fileDeploymentStore(file).load())?.lanes).to.deep.equal([
+        ...deployment.deploymentFile.lanes,
+        added,
+      ]);
       expect(await errorMessageOf(run(file, "qcp:add-lane", lane))).to.contain("opened once, for good");
     });
 
@@ -171,9 +183,13 @@ describe("tasks", () => {
 
     it("refuses a lane that is open, a chain without a number and the chain itself", async () => {
       const { file } = await afresh(running);
-      expect(await errorMessageOf(run(file, "qcp:add-lane", { ...lane, chain: "56" }))).to.contain("opened once, for good");
+      expect(await errorMessageOf(run(file, "qcp:add-lane", { ...lane, chain: "56" }))).to.contain(
+        "opened once, for good",
+      );
       expect(await errorMessageOf(run(file, "qcp:add-lane", { ...lane, chain: "bsc" }))).to.contain("--chain bsc");
-      expect(await errorMessageOf(run(file, "qcp:add-lane", { ...lane, chain: "31337" }))).to.contain("this is that chain");
+      expect(await errorMessageOf(run(file, "qcp:add-lane", { ...lane, chain: "31337" }))).to.contain(
+        "this is that chain",
+      );
     });
   });
 
@@ -329,7 +345,10 @@ describe("tasks", () => {
         const remoteGateway = await gateway.getAddress();
         const file = await writeDeploymentFile();
         const lanes = [{ chainId: 31_338n, gateway: remoteGateway, limits }];
-        const options = { ...(await optionsFor(await homeParameters({ lanes }))), deploymentStore: fileDeploymentStore(file) };
+        const options = {
+          ...(await optionsFor(await homeParameters({ lanes }))),
+          deploymentStore: fileDeploymentStore(file),
+        };
         const here = await deploy(options);
         await startValidators(here);
         await openLane(there, { chainId: 31_337n, gateway: await here.gateway.getAddress(), limits });
@@ -363,7 +382,8 @@ describe("tasks", () => {
 
     it("refuses bad input in words", async () => {
       const { file } = await afresh(running);
-      const retry = (args: Readonly<Record<string, unknown>>): Promise<string> => errorMessageOf(run(file, "qcp:retry", args));
+      const retry = (args: Readonly<Record<string, unknown>>): Promise<string> =>
+        errorMessageOf(run(file, "qcp:retry", args));
       expect(await retry({})).to.contain("--id and --source, or --message and --chain");
       expect(await retry({ message: "0x12", chain: "56" })).to.contain("at least 58 bytes");
       expect(await retry({ message: "0x12", chain: "57" })).to.contain("no lane leads from chain 57");
@@ -547,7 +567,9 @@ describe("tasks", () => {
       const { file, holder } = await loadFixture(withToken);
       expect(await run(file, "qsc:pause", { token: "GAME" })).to.deep.equal({ paused: true });
       const exchange = { token: "GAME", chain: "56", to: holder, amount: "1", unchecked: true };
-      expect(await errorMessageOf(run(file, "qsc:exchange", exchange))).to.contain("Enforced pause: the token is paused");
+      expect(await errorMessageOf(run(file, "qsc:exchange", exchange))).to.contain(
+        "Enforced pause: the token is paused",
+      );
       expect(await errorMessageOf(run(file, "qsc:pause", { token: "GAME" }))).to.contain("paused");
       expect(await run(file, "qsc:pause", { token: "GAME", unpause: true })).to.deep.equal({ paused: false });
       expect(await errorMessageOf(run(file, "qsc:pause", { token: "GAME", unpause: true }))).to.contain("not paused");
@@ -615,7 +637,9 @@ describe("tasks", () => {
           const exchange = { token: "GAME", chain: "56", to: holder, amount: "1", target: other.url };
           try {
             expect(await errorMessageOf(run(file, "qsc:exchange", exchange))).to.contain(words[index]);
-            expect(await errorMessageOf(run(file, "qsc:exchange", { ...exchange, target: undefined }))).to.contain("--target");
+            expect(await errorMessageOf(run(file, "qsc:exchange", { ...exchange, target: undefined }))).to.contain(
+              "--target",
+            );
           } finally {
             await other.stop();
           }

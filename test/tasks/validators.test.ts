@@ -138,7 +138,9 @@ describe("tasks of validators", () => {
       await run(fixture.file, "validator:register", { ...rest, keystore, passwordFile });
       expect((await fixture.deployment.validatorRegistry!.operatorOf(fixture.candidate)).signer).to.equal(key.address);
       const wrong = { ...rest, from: "13", keystore, passwordFile: keystore };
-      expect(await errorMessageOf(run(fixture.file, "validator:register", wrong))).to.contain("does not open the keystore");
+      expect(await errorMessageOf(run(fixture.file, "validator:register", wrong))).to.contain(
+        "does not open the keystore",
+      );
     });
 
     it("refuses bad input in words", async () => {
@@ -174,9 +176,9 @@ describe("tasks of validators", () => {
       const { candidate, deployment } = fixture;
       const registry = deployment.validatorRegistry!;
       const { expiresAt } = await registry.proposalOf(candidate);
-      expect(await errorMessageOf(run(fixture.file, "validator:vote", { candidate, from: String(CANDIDATE) }))).to.contain(
-        "Proposal open",
-      );
+      expect(
+        await errorMessageOf(run(fixture.file, "validator:vote", { candidate, from: String(CANDIDATE) })),
+      ).to.contain("Proposal open");
       await time.increaseTo(expiresAt);
       expect(await errorMessageOf(run(fixture.file, "validator:vote", { candidate, from: String(FIRST) }))).to.contain(
         "Proposal expired",
@@ -200,9 +202,13 @@ describe("tasks of validators", () => {
       const fixture = await loadFixture(running);
       const from = String(FIRST);
       const validator = await operator(0);
-      expect(await errorMessageOf(run(fixture.file, "validator:close", { validator }))).to.contain("is active, not inactive");
+      expect(await errorMessageOf(run(fixture.file, "validator:close", { validator }))).to.contain(
+        "is active, not inactive",
+      );
       const { closableAt } = await run<{ closableAt: bigint }>(fixture.file, "validator:revoke", { from });
-      expect(await errorMessageOf(run(fixture.file, "validator:close", { validator }))).to.contain("can be closed from");
+      expect(await errorMessageOf(run(fixture.file, "validator:close", { validator }))).to.contain(
+        "can be closed from",
+      );
       await time.increaseTo(closableAt);
       expect(await run(fixture.file, "validator:close", { validator })).to.deep.equal({ status: "closed" });
       expect((await fixture.deployment.delegation!.poolOf(validator)).closed).to.equal(true);

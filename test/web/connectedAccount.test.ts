@@ -353,7 +353,9 @@ describe("A holder, by the pages' code", () => {
   it("moves tokens and items to a wallet, and the coins only once nothing else can need gas", async () => {
     const { assets, registry } = home.games;
     const { user: creator } = await parts();
-    await registry.connect(creator).registerGame(home.deploymentFile.contracts.TicTacToe?.address ?? "", 0, 100_000, "", 0);
+    await registry
+      .connect(creator)
+      .registerGame(home.deploymentFile.contracts.TicTacToe?.address ?? "", 0, 100_000, "", 0);
     const item = {
       kind: 1,
       unique: false,

@@ -37,7 +37,10 @@ describe("The pages of mutual cover", () => {
   it("read a club whose name is not UTF-8 and whose token is none, and no club that does not exist", async () => {
     const home = await loadFixture(deployForWebApp);
     const [{ site }, mutual] = [accountScene(home), home.mutual!];
-    const { to, data } = await mutual.createClub.populateTransaction(mutual, 1, "zzzzzzzz", [accountAt(0), accountAt(1)]);
+    const { to, data } = await mutual.createClub.populateTransaction(mutual, 1, "zzzzzzzz", [
+      accountAt(0),
+      accountAt(1),
+    ]);
     await (
       await ethers.provider.getSigner()
     ).sendTransaction({ to, data: data.replace("7a".repeat(8), "ff".repeat(8)) });

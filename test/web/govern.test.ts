@@ -144,9 +144,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
 
   it("simulate a call with the governor's rights", async () => {
     const errorOf = async ({ to, data }: ProposalCall) => {
-      const { succeeds, error } = await scene.indexer.get<Simulation>(
-        `/governor/simulation?to=${to}&data=${data}`,
-      );
+      const { succeeds, error } = await scene.indexer.get<Simulation>(`/governor/simulation?to=${to}&data=${data}`);
       return succeeds || error;
     };
     expect(await errorOf(call("Marketplace.setFee", 300))).to.equal(true);
@@ -163,9 +161,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     const { site, user, governor, validator, reviews, home } = scene;
     const key = await propose(user, [call("Marketplace.setFee", 300)], "Lower the fee to 1 %");
     const read = () => readProposal(site, key);
-    expect([await due(user.address), (await stepsOf(site, await read(), user.address)).length]).to.deep.equal([
-      0, 1,
-    ]);
+    expect([await due(user.address), (await stepsOf(site, await read(), user.address)).length]).to.deep.equal([0, 1]);
     await time.increase(DELAY);
     await governor.castVote(key.id, 0);
     expect(await due(await validator.getAddress())).to.equal(0);

@@ -12,7 +12,13 @@ import { spend } from "../../web/src/chain/spend";
 import type { ConnectedAccount } from "../../web/src/chain/transact";
 import { requireSubject } from "../../web/src/complaints/subject";
 import { readCandidates, readClub, type Club } from "../../web/src/cover/clubs";
-import { findByFile, forkWarning, noConsentText, readAttestation, type AttestationDetails } from "../../web/src/attestations/attestations";
+import {
+  findByFile,
+  forkWarning,
+  noConsentText,
+  readAttestation,
+  type AttestationDetails,
+} from "../../web/src/attestations/attestations";
 import { parcelOn } from "../../web/src/world/deeds/contracts";
 import { deployForWebApp, accountScene } from "../support/scenes/accountScene";
 import { easScene, type EasScene } from "../support/scenes/easScene";
@@ -99,8 +105,7 @@ describe("The pages, with an index that lies or is silent", () => {
     const [files, parcel] = [site.contract("Files", FILES), { x: 0, y: 0 }];
     const [land, file] = [toBeHex((await parcelOn(site, parcel)).id, 32), id("file")];
     const fee = { label: "Complain", token: site.cos, amount: await files.read("COMPLAINT_FEE") };
-    for (const subject of [land, file])
-      await spend(user, { ...fee, call: files.call("complain", [subject, "Theft"]) });
+    for (const subject of [land, file]) await spend(user, { ...fee, call: files.call("complain", [subject, "Theft"]) });
     const outcomes = [
       { id: 1, subject: land, parcel },
       { id: 2, subject: file },

@@ -37,7 +37,11 @@ async function shopScene() {
   await home.token.cos.connect(await signerAs(home.token.ecosystemVault)).transfer(admin, 2n * HUNDRED);
   await home.token.cos.connect(admin).approve(mining, MaxUint256);
   const tokens = [
-    { symbol: "HOST", decimals: 18, contracts: [{ chainId: home.deploymentFile.chainId, address: `${listed.target}` }] },
+    {
+      symbol: "HOST",
+      decimals: 18,
+      contracts: [{ chainId: home.deploymentFile.chainId, address: `${listed.target}` }],
+    },
   ];
   const site = new Site(scene.site.server, scene.site.network, { ...scene.site, tokens });
   const open = (token = listed, more = "") =>

@@ -61,7 +61,12 @@ describe("Savings, by the pages' code and the index", () => {
     await pay(9n * ONE);
     await pay(ONE, scene.site.cos);
     const { scheduledTxs } = await read();
-    expect(scheduledTxs.map((scheduledTx) => [scheduledTxText(scene.site, safe, scheduledTx), scheduledTx.call?.tip === "0"])).to.deep.equal([
+    expect(
+      scheduledTxs.map((scheduledTx) => [
+        scheduledTxText(scene.site, safe, scheduledTx),
+        scheduledTx.call?.tip === "0",
+      ]),
+    ).to.deep.equal([
       [`Pay 1 COS to ${FRIEND}`, false],
       [`Pay 9 BNB to ${FRIEND}`, true],
     ]);

@@ -21,7 +21,11 @@ const [ONE, PLENTY] = [parseEther("1"), parseEther("100000")];
 
 /** A deployment that got its router later. One BNB, GOLD or HOST costs ten COS; BNB's pool has 100 of it, the others 1,000. */
 async function withPools() {
-  const [before, file, { deployer: trader, multisig }] = [await deployForWebApp(), await writeDeploymentFile(), await parts()];
+  const [before, file, { deployer: trader, multisig }] = [
+    await deployForWebApp(),
+    await writeDeploymentFile(),
+    await parts(),
+  ];
   const commerce = { ...before.parameters.commerce, SwapRouter: await createSwapRouter(trader) };
   const deploymentStore = fileDeploymentStore(file);
   await deploymentStore.save(before.deploymentFile);
@@ -32,7 +36,15 @@ async function withPools() {
   const holdings = [trader, accountScene(before).user.address].map((account) => ({ account, amount: PLENTY }));
   const roles = { admin: trader, adminDelay: 0, freezer: trader, pauser: trader, banker: trader, linker: trader };
   await before.qscFactory.connect(multisig).certify(trader, 2 ** 40, ZeroHash);
-  const terms = { name: "Gold", symbol: "GOLD", decimals: 18, homeChainId: deploymentFile.chainId, cap: 0, roles, holdings };
+  const terms = {
+    name: "Gold",
+    symbol: "GOLD",
+    decimals: 18,
+    homeChainId: deploymentFile.chainId,
+    cap: 0,
+    roles,
+    holdings,
+  };
   await before.qscFactory.createQSC(terms, (await artifacts.readArtifact("QSC")).bytecode);
   const gold = await ethers.getContractAt("QSC", await before.qscFactory.tokenOf("GOLD"));
   const hostile = await ethers.deployContract("HostileERC20Mock");
@@ -40,7 +52,14 @@ async function withPools() {
   await before.token.cos.connect(await signerAs(before.token.airdropVault)).transfer(trader, PLENTY);
   await run(file, "swap:pool", { token: "BNB", amount: "100", cos: "1000" });
   for (const token of ["GOLD", hostile.target]) await run(file, "swap:pool", { token, amount: "1000", cos: "10000" });
-  return { before, deployment: { ...before, deploymentFile, parameters }, file, gold, hostile, router: commerce.SwapRouter };
+  return {
+    before,
+    deployment: { ...before, deploymentFile, parameters },
+    file,
+    gold,
+    hostile,
+    router: commerce.SwapRouter,
+  };
 }
 
 async function setup() {
@@ -82,7 +101,9 @@ describe("A swap", () => {
     const { trade, BNB, COS, reviews, file } = await setup();
     expect(await trade(BNB, COS, 3n * ONE)).to.equal(outOf(3n * ONE, 100n, 1_000n));
     expect(reviews[0]?.warning).to.contain("3.2 %");
-    expect(await errorMessageOf(run(file, "swap", { sell: "COS", buy: "BNB", amount: "50" }))).to.contain("--high-impact");
+    expect(await errorMessageOf(run(file, "swap", { sell: "COS", buy: "BNB", amount: "50" }))).to.contain(
+      "--high-impact",
+    );
   });
 
   it("is refused if the price moves in front of it, or if it comes late", async () => {
@@ -100,7 +121,9 @@ describe("A swap", () => {
     const { trade, COS, HOST, hostile, file } = await setup();
     await hostile.setFee(200);
     expect([await trade(COS, HOST), await trade(HOST, COS)]).to.deep.equal(["LESS_THAN_QUOTED", "LESS_THAN_QUOTED"]);
-    expect(await errorMessageOf(run(file, "swap", { sell: "COS", buy: HOST.address, amount: "1" }))).to.contain("--slippage");
+    expect(await errorMessageOf(run(file, "swap", { sell: "COS", buy: HOST.address, amount: "1" }))).to.contain(
+      "--slippage",
+    );
     expect(await trade(HOST, COS, ONE, 300n)).to.equal(outOf((98n * ONE) / 100n, 1_000n, 10_000n));
   });
 

@@ -47,7 +47,8 @@ async function main(): Promise<void> {
   record("all", { ...origin, seconds });
 
   const rows = ROWS.map(
-    ([description, unit, file, ...paths]) => `| ${description} | ${paths.map((path) => measurement(file, path)).join("; ")} ${unit} |`,
+    ([description, unit, file, ...paths]) =>
+      `| ${description} | ${paths.map((path) => measurement(file, path)).join("; ")} ${unit} |`,
   );
   const heading = `\`npm run bench -- all\`, ${origin.date}. Chains, servers and clients shared ${origin.machine}.`;
   const table = `\n${heading}\n\n| what | measured |\n| - | - |\n${rows.join("\n")}\n\n`;

@@ -92,9 +92,7 @@ async function main(): Promise<void> {
     console.log(results);
     if (MESSAGES === RECORDED.messages) record("indexer", results);
     if (results.eventsPerSecond < MIN_EVENTS_PER_SECOND || Math.max(...Object.values(results.p95Ms)) > MAX_P95_MS) {
-      console.warn(
-        `missed the aim of ${MIN_EVENTS_PER_SECOND} events a second, and a p95 of at most ${MAX_P95_MS} ms`,
-      );
+      console.warn(`missed the aim of ${MIN_EVENTS_PER_SECOND} events a second, and a p95 of at most ${MAX_P95_MS} ms`);
     }
   } finally {
     indexer.kill();

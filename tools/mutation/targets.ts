@@ -29,7 +29,10 @@ export const TARGETS: readonly Target[] = [
   {
     sources: ["layer2/Rollup.sol", "layer2/PosterBonds.sol", "layer2/L1Queue.sol", "layer2/BatchRateLimiter.sol"],
     contracts: { Rollup: "layer2/Rollup.sol" },
-    tests: tests("layer2", "Rollup bonds posting queue freeze fraud certificates halts batchRateLimiter launch flood blobs"),
+    tests: tests(
+      "layer2",
+      "Rollup bonds posting queue freeze fraud certificates halts batchRateLimiter launch flood blobs",
+    ),
   },
   {
     sources: ["layer2/CertificateSlashing.sol", "layer2/libraries/BatchCertificate.sol"],

@@ -181,6 +181,9 @@ function parameterTable(heading: string, parameters: readonly JsonFragmentType[]
 /** Describes an event or an error. */
 function rowOf({ name, inputs, selector, definitions }: Entry): readonly string[] {
   const { text, params } = docOf(definitions);
-  const meaning = [...text, ...Array.from(params, ([parameter, description]) => `${code(parameter)}: ${description}`)].join(" ");
+  const meaning = [
+    ...text,
+    ...Array.from(params, ([parameter, description]) => `${code(parameter)}: ${description}`),
+  ].join(" ");
   return [code(`${name}(${listed(inputs)})`), code(selector), cell(meaning)];
 }

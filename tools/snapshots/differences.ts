@@ -32,7 +32,8 @@ export function settled(before: Measurements, now: Measurements): Measurements {
   return Object.fromEntries(
     Object.entries(now).map(([path, measurement]) => {
       const was = before[path];
-      const near = typeof was === "number" && typeof measurement === "number" && Math.abs(measurement - was) <= NOISE * was;
+      const near =
+        typeof was === "number" && typeof measurement === "number" && Math.abs(measurement - was) <= NOISE * was;
       return [path, near ? was : measurement];
     }),
   );

@@ -225,7 +225,11 @@ async function segments(): Promise<unknown> {
 
 /** Returns two of each form of the entries that the segments consume: of all kinds, forced in each way, and malformed. */
 function entries(made: readonly Uint8Array[]): readonly unknown[] {
-  const all = made.map((bytes) => ({ bytes, entry: decodeL1QueueEntry(bytes) as L1QueueEntry, entryHash: crypto.keccak256(bytes) }));
+  const all = made.map((bytes) => ({
+    bytes,
+    entry: decodeL1QueueEntry(bytes) as L1QueueEntry,
+    entryHash: crypto.keccak256(bytes),
+  }));
   const forms = all.map(({ entry }) => {
     const fields = Object.entries(entry).flatMap(([name, value]) => (value === undefined ? [] : [name]));
     return [entry.kind, ...fields].join();

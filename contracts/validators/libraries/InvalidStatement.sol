@@ -74,7 +74,8 @@ library InvalidStatement {
         }
         // If `ackSeq` is in the middle of a batch, the header is invalid regardless of its `resAcc`, because only whole
         // batches are acknowledged.
-        if (first == header.ackSeq + 1 && evidence.resAcc == header.resAcc) revert ISlashing.StatementIsValid(header.resAcc);
+        if (first == header.ackSeq + 1 && evidence.resAcc == header.resAcc)
+            revert ISlashing.StatementIsValid(header.resAcc);
     }
 
     /// @notice Reverts unless the rotation is invalid. If the registry published the epoch, the rotation is invalid if

@@ -60,7 +60,12 @@ export function savedMicros(challengeSeconds: bigint): bigint {
 }
 
 /** Returns the clocks after a batch that is posted at `now`, in Unix seconds. A counter that falls costs nothing. */
-export function charged({ rates, challengeSeconds }: RateLimitParams, before: RateLimitState, load: BatchLoad, now: bigint): RateLimitState {
+export function charged(
+  { rates, challengeSeconds }: RateLimitParams,
+  before: RateLimitState,
+  load: BatchLoad,
+  now: bigint,
+): RateLimitState {
   const nextLeaf = BigInt(load.nextLeaf);
   const data = rates.batchMicros + BigInt(load.blobs) * rates.blobMicros + BigInt(load.segments) * rates.segmentMicros;
   const rules = max(0n, load.gas - before.gas) / rates.gasPerMicro;

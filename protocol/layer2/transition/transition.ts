@@ -60,7 +60,12 @@ export function* applyTransaction(step: Step): Asking<Result> {
 }
 
 /** Applies one queue entry; `queue` is the number of the next one. */
-export function* applyL1QueueEntry(view: LedgerView, entry: L1QueueEntry, queue: bigint, context: BatchContext): Asking<Result> {
+export function* applyL1QueueEntry(
+  view: LedgerView,
+  entry: L1QueueEntry,
+  queue: bigint,
+  context: BatchContext,
+): Asking<Result> {
   switch (entry.kind) {
     case "Deposit":
       return deposit(view, entry);

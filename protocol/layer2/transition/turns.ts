@@ -85,7 +85,8 @@ function isOverdue({ forced, clock, queue, context }: Step, session: SessionLeaf
 function* expire(step: Step, index: number, session: SessionLeaf, game: Game): Asking<void> {
   const { view } = step;
   const response = yield { call: "expire", ...grantCall(view, game), state: session.state };
-  if (response === undefined || !("state" in response) || same(response.state, session.state)) giveBack(view, index, session);
+  if (response === undefined || !("state" in response) || same(response.state, session.state))
+    giveBack(view, index, session);
   else view.put(index, nextTurn(step, session, response.state));
 }
 

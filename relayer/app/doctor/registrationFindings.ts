@@ -47,8 +47,7 @@ export function registrationFindings(
       "set both to the same URL: api.publicUrl here, the registry's by validator:change; peers collect signatures there",
       async () => {
         const { publicUrl } = await operator;
-        if (own.publicUrl === undefined)
-          return fail(`it announces ${publicUrl}, and api.publicUrl is missing`);
+        if (own.publicUrl === undefined) return fail(`it announces ${publicUrl}, and api.publicUrl is missing`);
         return sameUrl(publicUrl, own.publicUrl)
           ? publicUrl
           : fail(`it announces ${publicUrl}, configured is ${own.publicUrl}`);

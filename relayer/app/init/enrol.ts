@@ -18,6 +18,7 @@ export async function enrol(file: string, key: string, address: string): Promise
     present.add(entry);
   } else if (isOwn(present)) return;
   else if ((present ?? "") === "") values.set(key, address);
-  else throw configError([`${file}: ${key} is ${String(present)} already: empty it, or use the keystore of that account`]);
+  else
+    throw configError([`${file}: ${key} is ${String(present)} already: empty it, or use the keystore of that account`]);
   await writeFile(file, values.toString({ lineWidth: 0 }));
 }

@@ -15,7 +15,9 @@ export async function initRelayer(
 ): Promise<readonly string[]> {
   const { publicUrl, port, config } = options;
   if (!httpUrl.safeParse(publicUrl).success) {
-    throw configError(["--public-url: give the public URL of this relayer, at which the others collect its signatures"]);
+    throw configError([
+      "--public-url: give the public URL of this relayer, at which the others collect its signatures",
+    ]);
   }
   const prepare: Initializer["prepare"] = async ({ access, contracts, keyOf }) => {
     const staking = contracts.NodeStaking?.address as string;

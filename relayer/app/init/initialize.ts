@@ -58,7 +58,8 @@ export async function initialize(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const { network, rpc, config, deployment = `deploy/deployments/${network}.json` } = options;
-  if (existsSync(config)) throw configError([`--config: ${config} exists: ${name} doctor checks it; or name another file`]);
+  if (existsSync(config))
+    throw configError([`--config: ${config} exists: ${name} doctor checks it; or name another file`]);
   const folder = dirname(resolve(config));
   const keyOf = (key: string): Promise<InitKey> => initKey(folder, key);
   const [keys, values] = [join(folder, "keys"), `deploy/networks/${network}.yaml`];

@@ -4,13 +4,7 @@ import { quorumProof, type QuorumProof } from "../../../protocol/crosschain/quor
 import { ContractRevert } from "../../../runtime/errors";
 import { gasLimitFor } from "../../../runtime/txManager/fees/gasLimit";
 import { whileSending } from "../../../runtime/txManager/whileSending";
-import type {
-  AttestationPeer,
-  ChainReader,
-  Clock,
-  RotationAttestation,
-  TxManager,
-} from "../../../runtime/ports";
+import type { AttestationPeer, ChainReader, Clock, RotationAttestation, TxManager } from "../../../runtime/ports";
 import type { Store } from "../../store/store";
 import { submitAttempt } from "../../store/submitAttempt";
 import { EPOCHS_BACK, type AuthorityEpochs } from "./authorityEpochs";

@@ -229,7 +229,12 @@ export class LivenessKeeper {
       return;
     }
     keys.add(key);
-    const outcome = await submitAttempt(store, txManager, { chainId, key, to, data, gasLimit: gasLimitFor(gas) }, signal);
+    const outcome = await submitAttempt(
+      store,
+      txManager,
+      { chainId, key, to, data, gasLimit: gasLimitFor(gas) },
+      signal,
+    );
     if (!outcome.succeeded) return;
     emit({ kind: "liveness_called", target: this.target, call, subject, transactionHash: outcome.hash });
   }

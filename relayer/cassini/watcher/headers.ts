@@ -182,7 +182,8 @@ function recordsOf(
     messages.push(...stretch.messages);
     results.push(...stretch.results);
     const { headerInterval } = state;
-    const first = headerInterval === 0n ? stretch.to : ((stretch.from + headerInterval - 1n) / headerInterval) * headerInterval;
+    const first =
+      headerInterval === 0n ? stretch.to : ((stretch.from + headerInterval - 1n) / headerInterval) * headerInterval;
     if (first > stretch.to) continue;
     const header = headerInterval === 0n ? undefined : headerAt(lane, first, state, settled.state);
     if (header !== undefined) {

@@ -74,7 +74,8 @@ export class Certifier {
     const set = await epochs.current(at.block, signal);
     await this.sign(pending, set, signal);
     const { txManager } = this.deps;
-    if (txManager !== undefined) await whileSending(txManager, (term) => this.send(txManager, pending, set, term), signal);
+    if (txManager !== undefined)
+      await whileSending(txManager, (term) => this.send(txManager, pending, set, term), signal);
   }
 
   /** Finds the highest certified batch. If that batch was rolled back, lower ones count again. */

@@ -48,7 +48,9 @@ function entriesOf(name: Queueing, args: Arguments, call: BlockCall, queuedAt: b
       ];
     case "closeGame":
       // Any call's data can hold a larger number than the entry takes.
-      return [encodeL1QueueEntry({ kind: "CloseGame", queuedAt, gameId: BigInt.asUintN(64, first), game: Number(second) })];
+      return [
+        encodeL1QueueEntry({ kind: "CloseGame", queuedAt, gameId: BigInt.asUintN(64, first), game: Number(second) }),
+      ];
     default:
       return [
         encodeL1QueueEntry({

@@ -429,7 +429,8 @@ export class Sequencer {
       this.rejectWaiting();
       return false;
     }
-    const isWanted = this.mempool.length > 0 || (this.sealer.isEmptyBatchDue(recovered) && recovered.batcher.unposted === 0);
+    const isWanted =
+      this.mempool.length > 0 || (this.sealer.isEmptyBatchDue(recovered) && recovered.batcher.unposted === 0);
     const entries = recovered.nextHeader.known(...this.sealer.nextBatch(recovered))?.entries ?? [];
     if (!isWanted && entries.length === 0) return false;
     await this.sealer.begin(recovered, signal);

@@ -1,12 +1,6 @@
 import { once, setMaxListeners } from "node:events";
 import { RelayerError } from "../../../runtime/errors";
-import type {
-  GasMarket,
-  GasPrices,
-  TransactionCall,
-  TransactionOutcome,
-  TxManager,
-} from "../../../runtime/ports";
+import type { GasMarket, GasPrices, TransactionCall, TransactionOutcome, TxManager } from "../../../runtime/ports";
 import type { ThreadLink } from "../../../runtime/threads/threadLink";
 import type { LeasedTxManager } from "../../../runtime/txManager/leasedTxManager";
 

@@ -35,5 +35,9 @@ export async function handleRequest(
     ...(body !== undefined && { payload: Buffer.from(body.buffer, body.byteOffset, body.length) }),
   });
   const type = response.headers["content-type"];
-  return { status: response.statusCode, contentType: type === undefined ? undefined : String(type), body: response.body };
+  return {
+    status: response.statusCode,
+    contentType: type === undefined ? undefined : String(type),
+    body: response.body,
+  };
 }

@@ -83,7 +83,8 @@ export class Peers {
     }
     const { present, missing } = await this.space.plan();
     for (const want of present.filter(({ priority }) => priority === PRIORITY.own))
-      for (const peer of this.order) await attempt(`${want.cid} ${peer}`, () => this.offer(want, peer, unavailable, signal));
+      for (const peer of this.order)
+        await attempt(`${want.cid} ${peer}`, () => this.offer(want, peer, unavailable, signal));
     // A copied file that goes missing is fetched at once.
     for (const want of present) attempts.delete(keyOf(want));
     this.attempts = attempts;

@@ -37,7 +37,8 @@ export class WorldFiles {
     const { parcels, creations, listings } = this.catalog;
     for (const parcel of parcels.values())
       (this.bans.hasParcel(parcel) ? banned : wants).push(await this.ofParcel(parcel));
-    for (const creation of creations.values()) (this.isBanned(creation) ? banned : wants).push(await this.ofCreation(creation));
+    for (const creation of creations.values())
+      (this.isBanned(creation) ? banned : wants).push(await this.ofCreation(creation));
     for (const account of listings.keys()) wants.push(this.ofAccount(account));
     // A scene comes after its models: an interrupted deletion needs it to find them.
     return { wants: wants.flat(), banned: banned.flatMap((each) => each.map(({ cid }) => cid).reverse()) };

@@ -30,8 +30,7 @@ export function createSeeder(seeding: Seeding): { readonly server: Server; close
   const server = createServer((socket) => {
     const client = clientIp(socket.remoteAddress ?? "");
     socket.on("error", () => undefined).setTimeout(IDLE_TIMEOUT_MS, () => socket.destroy());
-    if ([...clients.values()].filter((each) => each === client).length >= CONNECTIONS.perIp)
-      return socket.destroy();
+    if ([...clients.values()].filter((each) => each === client).length >= CONNECTIONS.perIp) return socket.destroy();
     clients.set(socket, client);
     // Each connection ends by an error: its end, or a malformed message.
     return serve(socket, client, id, seeding)

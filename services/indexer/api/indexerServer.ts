@@ -64,7 +64,8 @@ export function buildIndexerApi(indexer: Indexer, log: Log): FastifyInstance {
     if (typeof body === "string") charge(clientIp(request.ip), body);
   });
   const dispatcher = new RouteDispatcher(indexer, closingSignal(app), log);
-  for (const route of ROUTES) app.get(`/api${route.path}`, (request, reply) => dispatcher.handler(route, request, reply));
+  for (const route of ROUTES)
+    app.get(`/api${route.path}`, (request, reply) => dispatcher.handler(route, request, reply));
   app.options("/api/*", async (_request, reply) =>
     reply.header("access-control-allow-headers", "*").status(204).send(),
   );
@@ -125,10 +126,7 @@ class RouteDispatcher {
   async remote(request: FastifyRequest, ask: (signal: AbortSignal) => Promise<unknown>): Promise<unknown> {
     const { waiting } = this;
     const client = clientIp(request.ip);
-    if (
-      waiting.length >= MAX_REMOTE.all ||
-      waiting.filter((each) => each === client).length >= MAX_REMOTE.perIp
-    ) {
+    if (waiting.length >= MAX_REMOTE.all || waiting.filter((each) => each === client).length >= MAX_REMOTE.perIp) {
       throw new HttpError(503, "BUSY", "too many requests wait for the chains: try again");
     }
     waiting.push(client);
@@ -160,7 +158,11 @@ class RouteDispatcher {
     const rows: object[] = [];
     let { before } = given;
     for (let pages = 0; pages < CSV_PAGES && (pages === 0 || before !== undefined); pages++) {
-      const page = (await route.handler(this.indexer, { ...given, before, limit: "100" }, this.closing)) as Page<object>;
+      const page = (await route.handler(
+        this.indexer,
+        { ...given, before, limit: "100" },
+        this.closing,
+      )) as Page<object>;
       rows.push(...page.rows);
       before = page.next;
     }

@@ -1,6 +1,11 @@
 import { EAS } from "../../../protocol/abi/eas";
 import { type RawAttestation } from "../../../protocol/eas/eas";
-import { ATTESTATION_LIMITS, follows, decodeAttestation, type EasAttestation } from "../../../protocol/eas/attestations";
+import {
+  ATTESTATION_LIMITS,
+  follows,
+  decodeAttestation,
+  type EasAttestation,
+} from "../../../protocol/eas/attestations";
 import type { Log } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
 import type { IndexerStore } from "../indexerStore";
@@ -32,7 +37,8 @@ export async function readAttestations(
     for (const [at, { uid, tries }] of waiting.entries()) {
       const response = responses[at];
       // An endpoint that is behind the stored blocks answers with zeros.
-      if (response?.status === "fulfilled" && response.value.uid === uid && (await settle(inner, response.value))) continue;
+      if (response?.status === "fulfilled" && response.value.uid === uid && (await settle(inner, response.value)))
+        continue;
       const due = clock.now() + 1_000 * 2 ** Math.min(Number(tries), MAX_DOUBLINGS);
       await inner.query("update indexer_attestations set tries = tries + 1, due = ? where uid = ?", [due, uid]);
     }
@@ -52,7 +58,11 @@ async function settle(store: IndexerStore, raw: RawAttestation): Promise<boolean
   if (earlier?.body === null) return false;
   const [attestation, depth] = [decodeAttestation(raw), Number(earlier?.depth ?? 0) + 1];
   const before = earlier && (JSON.parse(earlier.body) as EasAttestation);
-  if (!attestation || depth > ATTESTATION_LIMITS.stepsInLine || (attestation.refersTo && !(before && follows(attestation, before)))) {
+  if (
+    !attestation ||
+    depth > ATTESTATION_LIMITS.stepsInLine ||
+    (attestation.refersTo && !(before && follows(attestation, before)))
+  ) {
     await store.query("delete from indexer_attestations where uid = ?", [raw.uid]);
     return true;
   }
@@ -66,6 +76,9 @@ async function settle(store: IndexerStore, raw: RawAttestation): Promise<boolean
     },
   };
   const assignments = Object.keys(columns).map((column) => `${column} = ?`);
-  await store.query(`update indexer_attestations set ${assignments.join()} where uid = ?`, [...Object.values(columns), uid]);
+  await store.query(`update indexer_attestations set ${assignments.join()} where uid = ?`, [
+    ...Object.values(columns),
+    uid,
+  ]);
   return true;
 }

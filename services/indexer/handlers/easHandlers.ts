@@ -39,5 +39,6 @@ export const CERTIFICATE_HANDLERS: Handlers<QSCFactoryAbi> = {
       text("issuer"),
       Math.min(number("validUntil"), Number.MAX_SAFE_INTEGER),
     ),
-  IssuerRevoked: ({ changes, text }) => changes.run("delete from indexer_certificates where issuer = ?", text("issuer")),
+  IssuerRevoked: ({ changes, text }) =>
+    changes.run("delete from indexer_certificates where issuer = ?", text("issuer")),
 };

@@ -82,7 +82,8 @@ export const LANE_HANDLERS: Handlers<GatewayAbi> = {
       fee: "0",
     });
   },
-  LimitsSet: (event) => changeLane(event, event.number("chainId"), () => ({ headerInterval: event.number("headerInterval") })),
+  LimitsSet: (event) =>
+    changeLane(event, event.number("chainId"), () => ({ headerInterval: event.number("headerInterval") })),
   FeesSet(event) {
     const units = BigInt(event.text("base")) + BigInt(event.text("perGas")) * DEFAULT_GAS_LIMIT;
     changeLane(event, event.number("chainId"), () => ({ fee: `${units * FEE_UNIT}` }));

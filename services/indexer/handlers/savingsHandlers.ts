@@ -68,6 +68,11 @@ export const SAVINGS_HANDLERS: Handlers<SavingsModuleAbi> = {
     const [safe, by] = [event.text("safe"), event.text("by")];
     const isKey = "exists (select 1 from indexer_safes where safe = ? and holder = ?)";
     acted(event, by);
-    event.changes.run(`delete from indexer_scheduled_txs where safe = ? and (administers = 0 or ${isKey})`, safe, safe, by);
+    event.changes.run(
+      `delete from indexer_scheduled_txs where safe = ? and (administers = 0 or ${isKey})`,
+      safe,
+      safe,
+      by,
+    );
   },
 };

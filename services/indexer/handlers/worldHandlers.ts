@@ -55,7 +55,11 @@ export const WORLD_HANDLERS: Handlers<WorldAbi> = {
     changes.set("published", `${creator}:${creationId(id)}`, true);
   },
   CreationBought({ changes, text }) {
-    changes.update("creation", creationId(text("itemId")), (creation) => creation && { ...creation, sold: plus(creation.sold, 1n) });
+    changes.update(
+      "creation",
+      creationId(text("itemId")),
+      (creation) => creation && { ...creation, sold: plus(creation.sold, 1n) },
+    );
   },
 };
 
@@ -82,7 +86,14 @@ export const FILES_HANDLERS: Handlers<FilesAbi> = {
   },
   Complained({ changes, place, text, number }) {
     const [id, subject] = [number("complaintId"), text("subject")];
-    const complaint = { id, subject, plaintiff: text("plaintiff"), reason: text("reason"), opened: place, responses: 0 };
+    const complaint = {
+      id,
+      subject,
+      plaintiff: text("plaintiff"),
+      reason: text("reason"),
+      opened: place,
+      responses: 0,
+    };
     changes.set("complaint", complaintId(id), complaint);
     changes.set("accused", `${subject}:${complaintId(id)}`, true);
   },

@@ -238,7 +238,9 @@ export class EventStore {
     const namesOf = (each: (typeof share)[number]) => (isKnown ? [each.sender] : [each.sender, each.network]);
     for (const name of share.flatMap(namesOf)) counts.set(name, (counts.get(name) ?? 0) + 1);
     const weightOf = (each: (typeof share)[number]) => Math.max(...namesOf(each).map((name) => counts.get(name) ?? 0));
-    const heaviest = share.reduce((heaviestSoFar, each) => (weightOf(each) > weightOf(heaviestSoFar) ? each : heaviestSoFar));
+    const heaviest = share.reduce((heaviestSoFar, each) =>
+      weightOf(each) > weightOf(heaviestSoFar) ? each : heaviestSoFar,
+    );
     return weightOf(heaviest) > 1 ? [heaviest.number] : "full";
   }
 }

@@ -32,7 +32,9 @@ withRoleParams(task("asset:link", "Lets items cross from the home chain to anoth
     if (!(await gateway.laneChainIds()).includes(chainId)) {
       throw new TaskError(`--chain ${chainId}: open its lane first (qcp:add-lane)`);
     }
-    const other = await (args.otherDeployment ? fileDeploymentStore(args.otherDeployment).load() : loadOtherDeployment(session, chainId));
+    const other = await (args.otherDeployment
+      ? fileDeploymentStore(args.otherDeployment).load()
+      : loadOtherDeployment(session, chainId));
     const { BridgedItems: counterpart, AccessManager: manager } = other?.contracts ?? {};
     const values = `COMMERCE=items ITEM_LOCKBOX=${session.chainId}:${address}`;
     if (other === undefined || counterpart === undefined || manager === undefined) {
@@ -53,5 +55,9 @@ withRoleParams(task("asset:link", "Lets items cross from the home chain to anoth
     if (code === "0x")
       throw new TaskError(`chain ${chainId} has no contract at ${counterpart.address}: check its record`);
     const call = { to: address, data: end.interface.encodeFunctionData("link", [chainId, counterpart.address]) };
-    return actForRole({ session, args, deploymentFile }, `Link items to ${counterpart.address} on chain ${chainId}`, call);
+    return actForRole(
+      { session, args, deploymentFile },
+      `Link items to ${counterpart.address} on chain ${chainId}`,
+      call,
+    );
   });

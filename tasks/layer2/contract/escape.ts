@@ -48,7 +48,14 @@ withCommonParams(
     return withChainData(session, contracts, args, async (deps) => {
       session.say("Re-executing layer 2 from what layer 1 has of it");
       const { number: latest } = await contracts.rollup.head();
-      const plan = { upTo: undefined, latest, isFinal: () => false, txManager: undefined, payout: "", say: session.say };
+      const plan = {
+        upTo: undefined,
+        latest,
+        isFinal: () => false,
+        txManager: undefined,
+        payout: "",
+        say: session.say,
+      };
       const reexecution = new Reexecution({ ...deps, provesFinal: true }, plan);
       const { found } = await withExplainedErrors(session, () => reexecution.run());
       if (found !== undefined) throw new TaskError("prove that batch false first: layer2:challenge");

@@ -137,7 +137,8 @@ export class Reexecution {
     const advice = code === "DATA_UNAVAILABLE" ? ": a node that has it, or a later state, is named by --node" : "";
     // What never answered is the wrong endpoint, rather than one with a bad moment.
     const maxRetries = this.runner.node === undefined ? 0 : MAX_RETRIES;
-    if (!error.retriable || this.failures > maxRetries) return this.fail(new TaskError(`${description}${advice}`, error));
+    if (!error.retriable || this.failures > maxRetries)
+      return this.fail(new TaskError(`${description}${advice}`, error));
     if (isRetried) this.plan.say(`  ${description}; trying again`);
   }
 

@@ -234,7 +234,8 @@ describe("Mutual", () => {
       await rejected(createClub(accountAt(9), 1, "x", two), "InvalidClubTerms");
       await rejected(createClub(f.token, 0, "x", two), "InvalidClubTerms");
       for (const bytes of [0, 65]) await rejected(createClub(f.token, 1, "x".repeat(bytes), two), "InvalidClubTerms");
-      for (const count of [1, 64]) await rejected(createClub(f.token, 1, "x", accountsAt(1, count)), "InvalidClubTerms");
+      for (const count of [1, 64])
+        await rejected(createClub(f.token, 1, "x", accountsAt(1, count)), "InvalidClubTerms");
       for (const again of accountsAt(0, 2))
         await rejected(createClub(f.token, 1, "x", [...two, again]), "AlreadyInClub", again);
       expect(await createClub(f.token, 1, "x".repeat(64), accountsAt(1, 63))).to.equal(2);

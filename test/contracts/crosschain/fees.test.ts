@@ -300,7 +300,10 @@ describe("Fees", () => {
     it("reverts where the receiver refuses, and keeps the credit", async () => {
       const { gateway, operator, withdraw } = await load(earn);
       await operator.setRejects(true);
-      await expect(withdraw(await operator.getAddress())).to.be.revertedWithCustomError(operator, "NativeTransferRejected");
+      await expect(withdraw(await operator.getAddress())).to.be.revertedWithCustomError(
+        operator,
+        "NativeTransferRejected",
+      );
       expect(await gateway.owed(operator, ZeroAddress)).to.equal(feeOf(0n));
     });
 

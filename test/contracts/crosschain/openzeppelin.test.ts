@@ -337,7 +337,9 @@ describe("Applications over two gateways", function () {
       expect(await here.gateway.statusOf(rejected)).to.equal(STATUS.failedFinal);
       await home.connect(here.admin).pause();
       await expect(home.connect(here.admin).qcpReclaim(rejected)).to.changeTokenBalance(home, here.user, 300n);
-      await expect(home.qcpReclaim(rejected)).to.be.revertedWithCustomError(home, "NothingToReclaim").withArgs(rejected);
+      await expect(home.qcpReclaim(rejected))
+        .to.be.revertedWithCustomError(home, "NothingToReclaim")
+        .withArgs(rejected);
       await expect(home.qcpReclaim(arrived))
         .to.be.revertedWithCustomError(home, "NotReclaimable")
         .withArgs(arrived, STATUS.succeeded);

@@ -113,7 +113,10 @@ describe("The work clock", () => {
     await expect(claim(layer2, now + 1n, { leaves: -1 }))
       .to.be.revertedWithCustomError(rollup, "CounterFalls")
       .withArgs(2, 3);
-    await expect(claim(layer2, now + 1n, { gas: 2n ** 64n - 6n })).to.be.revertedWithCustomError(rollup, "BatchRateLimitExceeded");
+    await expect(claim(layer2, now + 1n, { gas: 2n ** 64n - 6n })).to.be.revertedWithCustomError(
+      rollup,
+      "BatchRateLimitExceeded",
+    );
     await expect(claim(layer2, now + 1n, { leaves: 2 ** 32 - 4 })).to.be.revertedWithCustomError(
       rollup,
       "LeafRateLimitExceeded",

@@ -6,7 +6,15 @@ import { METER } from "../../../protocol/layer2/batches/meter";
 import { MICROS } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { segmentOf } from "../../support/layer2/ledger";
-import { L1_QUEUE_GAS_PRICE, IDLE, Layer2, PARAMS, claimOn, deployRollupFrom, launched } from "../../support/layer2/rollup";
+import {
+  L1_QUEUE_GAS_PRICE,
+  IDLE,
+  Layer2,
+  PARAMS,
+  claimOn,
+  deployRollupFrom,
+  launched,
+} from "../../support/layer2/rollup";
 
 const PEAK = 10n ** 10n;
 const BURNED = "0x000000000000000000000000000000000000dEaD";

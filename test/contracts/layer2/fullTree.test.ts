@@ -3,7 +3,11 @@ import { expect } from "chai";
 import { hexlify } from "ethers";
 import { network } from "hardhat";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
-import { decodeL1QueueEntry, encodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
+import {
+  decodeL1QueueEntry,
+  encodeL1QueueEntry,
+  type L1QueueEntry,
+} from "../../../protocol/layer2/transactions/l1QueueEntries";
 import type { LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { executeSegment } from "../../../protocol/layer2/batches/segment";
@@ -62,7 +66,8 @@ function withAccount() {
 function executed(tree: FullTree, body: Uint8Array, entries: readonly Uint8Array[] = []) {
   tree.nextLeaf = TREE_CAPACITY;
   const context: BatchContext = contextOf({ queueTo: QUEUE + BigInt(entries.length) });
-  const entryAt = (number: bigint): L1QueueEntry => decodeL1QueueEntry(entries[Number(number - QUEUE)]!) as L1QueueEntry;
+  const entryAt = (number: bigint): L1QueueEntry =>
+    decodeL1QueueEntry(entries[Number(number - QUEUE)]!) as L1QueueEntry;
   const step = executeSegment(tree, body, QUEUE, entryAt, context).next();
   if (step.done !== true) throw new Error("no rules are called");
   const { indices, leaves, siblings, before, after } = tree.proof();
@@ -80,7 +85,12 @@ function executed(tree: FullTree, body: Uint8Array, entries: readonly Uint8Array
 function deposit(entry: Omit<Extract<L1QueueEntry, { readonly kind: "Deposit" }>, "kind" | "queuedAt">, own: number) {
   const { tree, account } = withAccount();
   const balance = tree.plant({ kind: "Balance", account, asset: 0, amount: FUNDS });
-  const bytes = encodeL1QueueEntry({ kind: "Deposit", queuedAt: TIME - 100n, ...entry, balance: own === 0 ? 0 : balance });
+  const bytes = encodeL1QueueEntry({
+    kind: "Deposit",
+    queuedAt: TIME - 100n,
+    ...entry,
+    balance: own === 0 ? 0 : balance,
+  });
   const done = executed(tree, segmentOf(1), [bytes]);
   return { ...done, amount: (tree.leaf(balance) as LeafOf<"Balance">).amount };
 }

@@ -109,7 +109,9 @@ describe("the forced queue", () => {
     const played = await loadPlayed();
     const { rollup, vault, admin, layer2 } = played;
     const { address: to } = player(3);
-    const entry = encodeL1QueueEntry({ kind: "Deposit", queuedAt: 0n, to, balance: 0, asset: 1, amount: 3n }).subarray(8);
+    const entry = encodeL1QueueEntry({ kind: "Deposit", queuedAt: 0n, to, balance: 0, asset: 1, amount: 3n }).subarray(
+      8,
+    );
     const price = await rollup.depositPrice();
     expect(price % L1_QUEUE_GAS_PRICE).to.equal(0);
     await expect(rollup.connect(admin).enqueue(entry, { value: price }))

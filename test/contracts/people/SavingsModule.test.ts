@@ -236,7 +236,10 @@ describe("SavingsModule", () => {
 
     it("administers only in the key's own order, and never removes the key", async () => {
       const { module, key, safe, own, alice, bob, parting } = await loadFixture(planned);
-      const swap = { ...parting, data: own.interface.encodeFunctionData("swapOwner", [SENTINEL, alice.address, NEW_OWNER]) };
+      const swap = {
+        ...parting,
+        data: own.interface.encodeFunctionData("swapOwner", [SENTINEL, alice.address, NEW_OWNER]),
+      };
       await key.schedule(safe, swap, 0, 0, 1);
       await time.increase(MONTH);
       await expect(module.connect(bob).run(safe, 2, parting))
@@ -263,7 +266,10 @@ describe("SavingsModule", () => {
       expect(await open(1, 2)).to.deep.equal([false, false]);
       await module.connect(asSafe).configure(NEW_OWNER, DELAY, IDLE);
       expect(await open(1, 2)).to.deep.equal([false, false]);
-      expect([await module.scheduledTxOf(safe, 1), (await module.accountOf(safe)).txCount]).to.deep.equal([[0n, 0n], 2n]);
+      expect([await module.scheduledTxOf(safe, 1), (await module.accountOf(safe)).txCount]).to.deep.equal([
+        [0n, 0n],
+        2n,
+      ]);
     });
   });
 
@@ -282,13 +288,18 @@ describe("SavingsModule", () => {
           .to.be.revertedWithCustomError(module, "NotPartner")
           .withArgs(account);
       for (const newOwner of [SENTINEL, safe, carol.address])
-        await expect(partner.voteForRecovery(safe, newOwner)).to.be.revertedWithCustomError(module, "InvalidNewOwner").withArgs(newOwner);
+        await expect(partner.voteForRecovery(safe, newOwner))
+          .to.be.revertedWithCustomError(module, "InvalidNewOwner")
+          .withArgs(newOwner);
     });
 
     it("does not begin while the key is no owner", async () => {
       const { module, safe, own, alice, bob } = await loadFixture(agreed);
       await own.getFunction("swapOwner")(SENTINEL, alice, OTHER);
-      await expect(module.connect(bob).voteForRecovery(safe, NEW_OWNER)).to.be.revertedWithCustomError(module, "NotPartner");
+      await expect(module.connect(bob).voteForRecovery(safe, NEW_OWNER)).to.be.revertedWithCustomError(
+        module,
+        "NotPartner",
+      );
     });
 
     it("needs all partners to name the same heir, and each can take its vote back", async () => {

@@ -102,7 +102,6 @@ describe("COSStaking", () => {
     it("reverts for a term of more than six years", () =>
       rejected({ termSeconds: [2_190n * DAY + 1n] }, "TermTooLong", [2_190n * DAY + 1n, 2_190n * DAY]));
 
-
     it("gives the longest possible term a multiplier of ten", async () => {
       const { pool } = await deployCOSPool([2_190n * DAY]);
       expect(await pool.termOf(0)).to.deep.equal([2_190n * DAY, 100_000n]);
@@ -274,7 +273,8 @@ describe("COSStaking", () => {
       await pool.sync();
       let split = 0n;
       for (let position = 1n; position <= 11n; position++) {
-        if ((await pool.earningPeriodOf(position)).owner === (await bob.getAddress())) split += await pool.rewardOf(position);
+        if ((await pool.earningPeriodOf(position)).owner === (await bob.getAddress()))
+          split += await pool.rewardOf(position);
       }
       const whole = await pool.rewardOf(1);
       expect((await pool.earningPeriodOf(1)).owner).to.equal(await alice.getAddress());
@@ -542,9 +542,7 @@ describe("COSStaking", () => {
     });
   });
 
-
   describe("votes", () => {
-
     it("go to a delegate that was chosen before staking", async () => {
       const { pool, alice, carol } = await loadFixture(funded);
       await pool.connect(alice).delegate(carol);
@@ -594,7 +592,6 @@ describe("COSStaking", () => {
         expect(await pool.getPastTotalSupply(end)).to.equal(MINIMUM);
       });
     }
-
 
     it("are checkpointed by timestamp", async () => {
       const { pool } = await loadFixture(funded);

@@ -74,7 +74,8 @@ describe("NodeStaking", () => {
     it("reverts with fewer cellular places than open the core nodes", () =>
       rejected({ coreOpensAt: 4 }, "CapOutOfRange", [3, 4]));
 
-    it("reverts with fewer core places than genesis operators", () => rejected({ coreCap: 0 }, "CapOutOfRange", [0, 1]));
+    it("reverts with fewer core places than genesis operators", () =>
+      rejected({ coreCap: 0 }, "CapOutOfRange", [0, 1]));
 
     it("takes as many core places as genesis operators", () => deployNodes({ coreCap: 4 }));
 
@@ -538,9 +539,7 @@ describe("NodeStaking", () => {
         .to.be.revertedWithCustomError(pool, "NotIdle")
         .withArgs(end + IDLE - 1n, end + IDLE);
       await at(end + IDLE);
-      await expect(pool.connect(bob).release(position))
-        .to.emit(pool, "NodeReleased")
-        .withArgs(position, KIND.cellular);
+      await expect(pool.connect(bob).release(position)).to.emit(pool, "NodeReleased").withArgs(position, KIND.cellular);
       await pledgeNode(pool, bob, KIND.cellular);
       expect(await pool.stateOf(position)).to.equal(STATE.released);
       await pool.connect(alice).claim(position, NOBODY);

@@ -269,7 +269,9 @@ describe("RevenueSplitter", () => {
         await gold.setReaction(address, call);
         await credit(fixture, gold, 100n);
         expect(await gold.reacted()).to.equal(false);
-        expect(await gold.returnData()).to.equal(splitter.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []));
+        expect(await gold.returnData()).to.equal(
+          splitter.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []),
+        );
       }
       expect(await splitter.outstanding(gold)).to.equal(400n);
     });
@@ -706,7 +708,9 @@ describe("RevenueSplitter", () => {
         splitter.interface.encodeFunctionData("claim", [POOL.node, position, await gold.getAddress(), RECEIVER]),
       );
       await splitter.connect(alice).claim(POOL.node, position, gold, RECEIVER);
-      expect(await gold.returnData()).to.equal(splitter.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []));
+      expect(await gold.returnData()).to.equal(
+        splitter.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []),
+      );
       expect(await gold.balanceOf(RECEIVER)).to.equal(NODES_PER_SECOND * EPOCH);
     });
   });
@@ -747,7 +751,9 @@ describe("RevenueSplitter", () => {
       await account.setReaction(address, call);
       await expect(account.execute(address, call)).to.changeEtherBalance(address, -7_000n);
       expect(await account.reacted()).to.equal(false);
-      expect(await account.returnData()).to.equal(splitter.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []));
+      expect(await account.returnData()).to.equal(
+        splitter.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []),
+      );
     });
 
     it("pays the caller's parts, once", async () => {

@@ -413,7 +413,10 @@ describe("Slashing.proveInvalidResult", () => {
   it("takes the deposit for results beyond the end", async () => {
     const { slashing, registry, members, history } = await loadFixture(withHistory);
     const statement = signedHeader(members[0]!.key, history.header({ ackSeq: END + 1n }));
-    await expect(slashing.proveInvalidResult(LANE, statement, history.result(END))).to.emit(registry, "OperatorSlashed");
+    await expect(slashing.proveInvalidResult(LANE, statement, history.result(END))).to.emit(
+      registry,
+      "OperatorSlashed",
+    );
   });
 });
 

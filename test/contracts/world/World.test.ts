@@ -144,12 +144,16 @@ describe("World", () => {
       await expect(world.connect(bob).setPrice(creation, 1))
         .to.be.revertedWithCustomError(world, "NotTheCreator")
         .withArgs(bob, alice);
-      await expect(world.connect(alice).setPrice(creation, 11)).to.emit(world, "CreationPriced").withArgs(creation, alice, 11);
+      await expect(world.connect(alice).setPrice(creation, 11))
+        .to.emit(world, "CreationPriced")
+        .withArgs(creation, alice, 11);
       await expect(world.connect(bob).buy(creation, 10))
         .to.be.revertedWithCustomError(world, "PriceAboveLimit")
         .withArgs(11, 10);
       await world.connect(alice).setPrice(creation, 0);
-      await expect(world.connect(bob).buy(creation, 10)).to.be.revertedWithCustomError(world, "NotForSale").withArgs(creation);
+      await expect(world.connect(bob).buy(creation, 10))
+        .to.be.revertedWithCustomError(world, "NotForSale")
+        .withArgs(creation);
     });
 
     it("can be passed on unless it is bound", async () => {

@@ -11,7 +11,9 @@ const errorMessageOf = async (promise: Promise<unknown>): Promise<string> => (aw
 describe("the lock of a deployment's record", () => {
   it("lets one run at a time, and is gone after it, also where that failed", async () => {
     const deploymentFile = join(temporaryFolder("lock-"), "deployments", "record.json");
-    const inner = await withDeploymentLock(deploymentFile, () => errorMessageOf(withDeploymentLock(deploymentFile, () => Promise.resolve())));
+    const inner = await withDeploymentLock(deploymentFile, () =>
+      errorMessageOf(withDeploymentLock(deploymentFile, () => Promise.resolve())),
+    );
     expect(inner).to.contain(deploymentFile);
     const failed = withDeploymentLock(deploymentFile, () => Promise.reject(new Error("stopped")));
     expect(await failed.catch((error: unknown) => (error as Error).message)).to.equal("stopped");

@@ -5,7 +5,11 @@ import hre, { ethers } from "hardhat";
 import { buildCompilations } from "../../../deploy/build/compilation";
 import { lockboxName, planLockbox } from "../../../deploy/deploymentFile/lockboxes";
 import { subjectsOf } from "../../../deploy/publish/publishSources";
-import { serializeArgs, type DeploymentFile, type LockboxDeployment } from "../../../deploy/deploymentFile/deploymentFile";
+import {
+  serializeArgs,
+  type DeploymentFile,
+  type LockboxDeployment,
+} from "../../../deploy/deploymentFile/deploymentFile";
 import { verifyState } from "../../../deploy/verify/verifyState";
 import type { HostileERC20Mock, Lockbox } from "../../../typechain-types";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, deployBusiness, parts, testArtifacts } from "../../support/scenes/deployment";

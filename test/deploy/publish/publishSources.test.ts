@@ -39,7 +39,11 @@ describe("sources for an explorer", () => {
   afterEach(() => stub.stop());
 
   async function start(override?: ExplorerBehaviour["override"]): Promise<void> {
-    stub = await startExplorerStub({ apiKey: KEY, chainId: `${CHAIN}`, ...(override === undefined ? {} : { override }) });
+    stub = await startExplorerStub({
+      apiKey: KEY,
+      chainId: `${CHAIN}`,
+      ...(override === undefined ? {} : { override }),
+    });
   }
 
   function publish(
@@ -166,7 +170,10 @@ describe("sources for an explorer", () => {
     if (gateway === undefined || factory === undefined) throw new Error("not deployed");
     await start();
     const swapped = { ...contracts, Gateway: { ...gateway, address: factory.address, commit: "abc" } };
-    const published = await publish({ ...deployment, deploymentFile: { ...deployment.deploymentFile, contracts: swapped } });
+    const published = await publish({
+      ...deployment,
+      deploymentFile: { ...deployment.deploymentFile, contracts: swapped },
+    });
     expect(published.map(({ outcome }) => outcome)).to.deep.equal(["verified", "failed", "verified", "verified"]);
     expect(published[1]?.reason).to.contain("commit abc");
     expect(stub.calls.filter(({ contractname }) => contractname?.endsWith(":Gateway"))).to.deep.equal([]);

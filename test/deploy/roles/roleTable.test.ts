@@ -16,7 +16,12 @@ import {
 const PUBLIC_ROLE = 2n ** 64n - 1n;
 
 async function rowsOf({ parameters, deploymentFile }: Deployment): Promise<readonly RoleRow[]> {
-  const table = await readRoleTable({ provider: ethers.provider, artifacts: testArtifacts, parameters, deploymentFile });
+  const table = await readRoleTable({
+    provider: ethers.provider,
+    artifacts: testArtifacts,
+    parameters,
+    deploymentFile,
+  });
   expect(table.complete).to.equal(true);
   return table.rows;
 }

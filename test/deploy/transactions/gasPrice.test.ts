@@ -7,11 +7,7 @@ const gwei = (value: string): bigint => parseUnits(value, "gwei");
 
 /** An endpoint that suggests this: one price, or the most and a tip. */
 function suggesting(gasPrice: string, max?: string, tip?: string): Provider {
-  const data = new FeeData(
-    gwei(gasPrice),
-    max === undefined ? null : gwei(max),
-    tip === undefined ? null : gwei(tip),
-  );
+  const data = new FeeData(gwei(gasPrice), max === undefined ? null : gwei(max), tip === undefined ? null : gwei(tip));
   return { getFeeData: () => Promise.resolve(data) } as unknown as Provider;
 }
 

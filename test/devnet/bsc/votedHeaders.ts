@@ -4,7 +4,13 @@ import { BscFinality } from "../../../protocol/bsc/finality";
 import { hashesTo, type RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { parseBlsKeys } from "../../../runtime/chain/finality/compiledBlsKeys";
 
-export const RULES = { ...BSC_TESTNET_RULES, epochLength: 20, turnLength: 2, lateEvery: Infinity, retainedStates: 1_000 };
+export const RULES = {
+  ...BSC_TESTNET_RULES,
+  epochLength: 20,
+  turnLength: 2,
+  lateEvery: Infinity,
+  retainedStates: 1_000,
+};
 
 type HeaderSource = (number: number) => Promise<RpcHeader>;
 

@@ -30,7 +30,13 @@ describe("A hostile sequencer, index or sponsor", () => {
     );
     const url = await upstream.listen({ host: "127.0.0.1", port: 0 });
     const config = {
-      ...{ ...webSettings.parse({}), host: "", port: 0, appDirectory: await ensureBuilt("web"), network: () => NETWORK },
+      ...{
+        ...webSettings.parse({}),
+        host: "",
+        port: 0,
+        appDirectory: await ensureBuilt("web"),
+        network: () => NETWORK,
+      },
       ...{ sequencer: url, indexer: url, files: url, sponsor: url, rpcUrl: url, otherChains: {} },
     };
     web = await buildWeb(config, systemClock, createLog({ operator: "test", level: "silent" }, process.stdout));

@@ -65,7 +65,10 @@ describe("A holder with an installed wallet", () => {
       await mined(manager.schedule(gateway, data, 0));
       const due = (await local.network.home.deployment.cosStaking!.clock()) + parameters.delays.lanes;
       return async () => {
-        await until("the delay of the fee", async () => (await local.network.home.deployment.cosStaking!.clock()) > due);
+        await until(
+          "the delay of the fee",
+          async () => (await local.network.home.deployment.cosStaking!.clock()) > due,
+        );
         return mined(manager.execute(gateway, data));
       };
     };
@@ -299,7 +302,9 @@ describe("A holder with an installed wallet", () => {
       const isShort = (id: number) => calls.some((call) => call.id === id && Number(call.params[0]?.gas) < 600_000);
       const responses = (await (await route.fetch()).json()) as { id: number }[];
       const error = { message: "out of gas" };
-      await route.fulfill({ json: responses.map((response) => (isShort(response.id) ? { id: response.id, error } : response)) });
+      await route.fulfill({
+        json: responses.map((response) => (isShort(response.id) ? { id: response.id, error } : response)),
+      });
     });
     const send = await fillBridge(page, "GOLD: Home → Remote", "3");
     await see(page, "This token needs more gas than most");

@@ -99,7 +99,9 @@ describe("The world", () => {
     await button(bob, "Wear Top hat").waitFor();
     await picture(bob, "world-menu");
     await Promise.all([
-      ada.waitForResponse(async (response) => response.url().includes("/wearables/") && /ipfs/.test(await response.text())),
+      ada.waitForResponse(
+        async (response) => response.url().includes("/wearables/") && /ipfs/.test(await response.text()),
+      ),
       button(bob, "Wear Top hat").click(),
     ]);
     await say(bob, "Good evening");
@@ -185,7 +187,8 @@ describe("The world", () => {
         const found = new Set<string>();
         page.on(
           "response",
-          (response) => void (response.ok() && response.url().startsWith(`${second.url}/ipfs/`) && found.add(response.url())),
+          (response) =>
+            void (response.ok() && response.url().startsWith(`${second.url}/ipfs/`) && found.add(response.url())),
         );
         await page.goto(
           `${pathToFileURL(join(folder, "world.html"))}#servers=${liar.origin},${local.webApp.url},${second.url}&at=0,0`,

@@ -32,7 +32,10 @@ describe("The commands of docs/operator.md, on the rehearsal's chain alone", () 
   const terminal = (script: string): Terminal => {
     const { url } = chain.endpoint;
     const names = `NETWORK=bscTestnet RPC=${url} PUBLIC_URL=http://127.0.0.1:${port}`;
-    return new Terminal(folder, `export BSC_TESTNET_RPC=${url} BSC_TESTNET_DEPLOYMENT=${deploymentPath}; ${names}\n${script}`);
+    return new Terminal(
+      folder,
+      `export BSC_TESTNET_RPC=${url} BSC_TESTNET_DEPLOYMENT=${deploymentPath}; ${names}\n${script}`,
+    );
   };
   async function run(script: string, expected = 0): Promise<string> {
     const user = terminal(script);
@@ -86,7 +89,9 @@ describe("The commands of docs/operator.md, on the rehearsal's chain alone", () 
     contracts = await connectContracts((await fileDeploymentStore(deploymentPath).load())!, provider, buildArtifacts());
     const publicUrl = "http://127.0.0.1:9";
     await Promise.all(
-      others.map((operator) => registerOperator(contracts, { operator, attester: wallet(operator.address), publicUrl })),
+      others.map((operator) =>
+        registerOperator(contracts, { operator, attester: wallet(operator.address), publicUrl }),
+      ),
     );
   }
 

@@ -49,7 +49,12 @@ async function startSite(name: string): Promise<{ readonly app: FastifyInstance;
   writeFileSync(join(appDirectory, PAGE_PATHS_FILE), "[]");
   const app = await buildWeb(
     {
-      ...{ host: "127.0.0.1", port: 0, appDirectory, network: () => ({ state: "starting", name, stake: "1", steps: [] }) },
+      ...{
+        host: "127.0.0.1",
+        port: 0,
+        appDirectory,
+        network: () => ({ state: "starting", name, stake: "1", steps: [] }),
+      },
       ...{ sequencer: NOWHERE, rpcUrl: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, nostr: NOWHERE },
       ...{ proxies: [], otherChains: {}, callsPerSecond: 20, totalCallsPerSecond: 100 },
     },

@@ -149,7 +149,9 @@ for (const [library, parseKeys] of libraries) {
     });
 
     it("begins with an epoch header of the trusted hash, and with no other", () => {
-      expect(outcome(() => new BscFinality(at(4000), String(at(3000).hash), parseKeys))).to.equal("BLOCK_HASH_MISMATCH");
+      expect(outcome(() => new BscFinality(at(4000), String(at(3000).hash), parseKeys))).to.equal(
+        "BLOCK_HASH_MISMATCH",
+      );
       expect(outcome(() => trusting(at(4045)))).to.equal("NOT_AN_EPOCH");
     });
 

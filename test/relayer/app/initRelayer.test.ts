@@ -44,7 +44,11 @@ describe("relayer init", () => {
   }
 
   async function init(change: Partial<InitOptions> = {}): Promise<string> {
-    const given = { network: "bscTestnet", deployment: writeDeploymentFile(97, HOME), publicUrl: "https://relayer.one.net" };
+    const given = {
+      network: "bscTestnet",
+      deployment: writeDeploymentFile(97, HOME),
+      publicUrl: "https://relayer.one.net",
+    };
     const options: InitOptions = { ...given, port: 7_400, rpc: [await rpc()], config, ...change };
     return (await initRelayer(options, new AbortController().signal)).join("\n");
   }

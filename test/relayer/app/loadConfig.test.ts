@@ -18,7 +18,11 @@ const HOME_CONTRACTS = {
   ...{ ValidatorRegistry: addressOf("01"), Liveness: addressOf("02") },
   ...{ StateChannels: addressOf("cc"), COSStaking: addressOf("03") },
 };
-const [LEFT, RIGHT, HOME] = [writeDeploymentFile(31337), writeDeploymentFile(31338), writeDeploymentFile(31337, HOME_CONTRACTS)];
+const [LEFT, RIGHT, HOME] = [
+  writeDeploymentFile(31337),
+  writeDeploymentFile(31338),
+  writeDeploymentFile(31337, HOME_CONTRACTS),
+];
 
 /** Returns the path of a record after a change of its text. */
 function spoiled(change: (text: string) => string): string {
@@ -147,7 +151,10 @@ describe("relayer configuration", () => {
       (document) => live(document, NAMED, { deployment: writeDeploymentFile(56), maxGasPriceGwei: 0.05 }),
     ],
     ["chains.0.maxBlobGasPriceGwei", (document) => (document.chains[0]!.maxBlobGasPriceGwei = 0)],
-    ["chains.2.name", (document) => document.chains.push({ ...document.chains[0], deployment: writeDeploymentFile(31339) })],
+    [
+      "chains.2.name",
+      (document) => document.chains.push({ ...document.chains[0], deployment: writeDeploymentFile(31339) }),
+    ],
     ["chains.1.deployment", (document) => (document.chains[1]!.deployment = LEFT)],
     [
       "chains",

@@ -826,7 +826,9 @@ describe("Store", () => {
     });
 
     it("gives up a server that does not answer, and the connection to it", async () => {
-      const engine = openPostgres<Schema>((await freshLocation()).postgres, () => undefined, { queryTimeoutMs: SHORT_MS });
+      const engine = openPostgres<Schema>((await freshLocation()).postgres, () => undefined, {
+        queryTimeoutMs: SHORT_MS,
+      });
       try {
         const asked = Array.from({ length: 20 }, () =>
           sql`select pg_sleep(60)`.execute(engine.db).catch(() => "given up"),

@@ -25,7 +25,10 @@ describe("insisting on an answer", () => {
   }
 
   it("outlasts errors that pass by themselves", async () => {
-    expect(await ask([unavailable, unavailable])).to.deep.equal({ result: "an answer", seen: [unavailable, unavailable] });
+    expect(await ask([unavailable, unavailable])).to.deep.equal({
+      result: "an answer",
+      seen: [unavailable, unavailable],
+    });
   });
 
   it("ends by an error that stays, and by its signal", async () => {

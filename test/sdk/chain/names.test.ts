@@ -15,7 +15,10 @@ describe("Names in the SDK", () => {
     const [names, ada] = [deployment.names!, (await ethers.getSigners())[5]!];
     await buyName(deployment, "grace", ada.address);
     await names.connect(ada).setPrimary(nodeOf("grace.cos"));
-    const named = new BrowserProvider(network.provider, namesNetwork(deployment.deploymentFile.chainId, `${names.target}`));
+    const named = new BrowserProvider(
+      network.provider,
+      namesNetwork(deployment.deploymentFile.chainId, `${names.target}`),
+    );
     expect([await addressOf("Grace", named), await named.lookupAddress(ada.address)]).to.deep.equal([
       ada.address,
       "grace.cos",

@@ -23,7 +23,9 @@ describe("Transfers of files", () => {
       flood,
       (response: ServerResponse) => response.writeHead(302, { location }).end(),
     ];
-    const bad = await Promise.all(ways.map((way) => scene.serve((_request, response) => void [asked++, way(response)])));
+    const bad = await Promise.all(
+      ways.map((way) => scene.serve((_request, response) => void [asked++, way(response)])),
+    );
     expect(LARGE.equals(await fetchFile({ origins: [...bad, await honest()] }, fileIdOf(LARGE)))).to.equal(true);
     expect([asked, misled, await codeOf(fetchFile({ origins: bad }, fileIdOf(SMALL)))]).to.deep.equal([
       3,

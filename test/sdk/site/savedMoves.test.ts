@@ -1,7 +1,11 @@
 import { expect } from "chai";
 import { noteAfter, withMove, type SavedMove } from "../../../sdk/site/savedMoves";
 
-const commit = (nonce: number, digit: string): SavedMove => ({ nonce, move: `0x${digit.repeat(64)}`, note: `0x${digit}0` });
+const commit = (nonce: number, digit: string): SavedMove => ({
+  nonce,
+  move: `0x${digit.repeat(64)}`,
+  note: `0x${digit}0`,
+});
 
 describe("A seat's notes", () => {
   it("outlast any moves that a sequencer provokes with other nonces, or with the same", () => {

@@ -24,7 +24,8 @@ function standIn(): Server {
     const { pathname, searchParams } = new URL(`${request.url}`, "http://store");
     const key = pathname.slice("/bucket/".length);
     if (!request.headers.authorization?.includes(`Credential=${S3_KEY}/`)) return response.writeHead(403).end();
-    if (!pathname.startsWith("/bucket/")) return response.writeHead(404).end("<Error><Code>NoSuchBucket</Code></Error>");
+    if (!pathname.startsWith("/bucket/"))
+      return response.writeHead(404).end("<Error><Code>NoSuchBucket</Code></Error>");
     if (key === "") {
       const from = Number(searchParams.get("continuation-token"));
       const found = [...objects].filter(([name]) => name.startsWith(`${searchParams.get("prefix")}`)).slice(from);

@@ -56,7 +56,11 @@ describe("The files of games, through a site", () => {
     const web = fastify({ forceCloseConnections: true });
     registerErrorHandlers(web, LOG);
     const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;
-    await addGameRoutes(web, { appDirectory: directory, files: await files.listen({ host: "127.0.0.1", port: 0 }), network });
+    await addGameRoutes(web, {
+      appDirectory: directory,
+      files: await files.listen({ host: "127.0.0.1", port: 0 }),
+      network,
+    });
     origin = await web.listen({ host: "127.0.0.1", port: 0 });
     servers.push(web, files);
   }

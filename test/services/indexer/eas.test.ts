@@ -25,7 +25,8 @@ describe("Records, in the index and for a reader who does not trust it", () => {
   const uids = async (query: string) => (await list(`${query}&order=oldest`)).rows.map(({ uid }) => uid);
   /** @param claimed The answer of a hostile index; default: the real one's. */
   const examine = async (uid: string, claimed?: readonly string[]) => {
-    const hostile = async () => ({ rows: claimed?.map((each) => ({ uid: each })), isSyncing: false }) as EasAttestationPage;
+    const hostile = async () =>
+      ({ rows: claimed?.map((each) => ({ uid: each })), isSyncing: false }) as EasAttestationPage;
     return (await (await scene.reader(claimed ? hostile : list)).examine(uid)) as Required<Examined>;
   };
 
@@ -37,9 +38,12 @@ describe("Records, in the index and for a reader who does not trust it", () => {
         throw new Error("out of gas");
       return result;
     });
-    indexer = await runIndexer([{ name: "home", deploymentFile: scene.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }], {
-      pollMs: 10,
-    });
+    indexer = await runIndexer(
+      [{ name: "home", deploymentFile: scene.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }],
+      {
+        pollMs: 10,
+      },
+    );
   });
   after(async () => {
     await indexer.stop();
@@ -134,7 +138,9 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     await time.increaseTo(end);
     expect(await uids(`${query}&writers=certified`)).to.deep.equal([]);
     expect(await (await scene.reader()).isCertified(mill)).to.equal(false);
-    expect(await indexer.get(`/search?q=${all[0]}`)).to.deep.equal([{ kind: "attestations", id: all[0], label: "Record" }]);
+    expect(await indexer.get(`/search?q=${all[0]}`)).to.deep.equal([
+      { kind: "attestations", id: all[0], label: "Record" },
+    ]);
   });
 
   it("are read without other schemas' logs, and past malformed data", async () => {

@@ -59,7 +59,12 @@ describe("The index of a whole home chain", () => {
       if (method !== "eth_getLogs" || (result as unknown[]).length < 2) return result;
       throw new Error("query returned more than 1 results");
     });
-    const chain = { name: "home", deploymentFile: deployment.deploymentFile, rpcUrls: [capped.url], finality: "latest" };
+    const chain = {
+      name: "home",
+      deploymentFile: deployment.deploymentFile,
+      rpcUrls: [capped.url],
+      finality: "latest",
+    };
     const other = await runIndexer([chain], { pollMs: 10 });
     try {
       await other.reached(await ethers.provider.getBlockNumber());
@@ -152,7 +157,9 @@ describe("The index of a whole home chain", () => {
         const order = orderAt(price);
         const signature = await signer.signTypedData(marketDomain(venue), ORDER_TYPES, order);
         const sent = { method: "POST", headers: { "content-type": "application/json" } };
-        return (await indexer.request("/orders", { ...sent, body: writeOrderFile({ venue, order, signature }) })).text();
+        return (
+          await indexer.request("/orders", { ...sent, body: writeOrderFile({ venue, order, signature }) })
+        ).text();
       };
       const open = () => caughtUp().then(() => indexer.get<api.IndexedOrder[]>(`/items/${item}/orders`));
       await assets.connect(seller).setApprovalForAll(market, true);
@@ -181,7 +188,8 @@ describe("The index of a whole home chain", () => {
         };
         const signature = await signer.signTypedData(marketDomain(venue), ORDER_TYPES, order);
         const sent = { method: "POST", headers: { "content-type": "application/json" } };
-        return (await indexer.request("/orders", { ...sent, body: writeOrderFile({ venue, order, signature }) })).status;
+        return (await indexer.request("/orders", { ...sent, body: writeOrderFile({ venue, order, signature }) }))
+          .status;
       };
       const prices = async () =>
         (await caughtUp().then(() => indexer.get<api.IndexedOrder[]>(`/items/${item}/orders`))).map(
@@ -335,9 +343,11 @@ describe("The index of a whole home chain", () => {
       // Without an event they are read again after five minutes.
       await time.increase(300);
       await indexer.until<api.Validators>("/validators", (read) => read.time > since);
-      expect((await indexer.get<api.Condition[]>("/operations")).find(({ code }) => code === "SIGNERS_FEW")).to.include({
-        since,
-      });
+      expect((await indexer.get<api.Condition[]>("/operations")).find(({ code }) => code === "SIGNERS_FEW")).to.include(
+        {
+          since,
+        },
+      );
     });
 
     it("shows no statements that an endpoint invents", async () => {

@@ -26,7 +26,9 @@ describe("The index of the world", () => {
   let land: bigint;
 
   const start = () =>
-    runIndexer([{ name: "home", deploymentFile: deployment.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }]);
+    runIndexer([
+      { name: "home", deploymentFile: deployment.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" },
+    ]);
   async function get<Value>(path: string, from = indexer): Promise<Value> {
     await from.reached(await ethers.provider.getBlockNumber());
     return from.get<Value>(path);
@@ -182,7 +184,10 @@ describe("The index of the world", () => {
   });
 
   it("blocks a parcel or a work by its file too, until an appeal is upheld", async () => {
-    const blocked = async () => [(await parcel(1, 0))?.isBlocked, (await all<api.IndexedCreation>("/creations"))[2]?.isBlocked];
+    const blocked = async () => [
+      (await parcel(1, 0))?.isBlocked,
+      (await all<api.IndexedCreation>("/creations"))[2]?.isBlocked,
+    ];
     for (const digest of [TWO, THREE]) await ruled(digest, true, 100);
     expect(await blocked()).to.deep.equal([true, true]);
     await ruled(THREE, true, 0);

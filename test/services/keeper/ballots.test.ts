@@ -62,7 +62,10 @@ describe("The keeper of polls", () => {
     const config = { ...(site.keeper as KeeperConfig), sqlite: join(temporaryFolder("keeper-"), "store.sqlite") };
     const log = createLog({ operator: "keeper", level: "error" }, process.stdout);
     const deps = await openKeeper(config, log, systemClock, closables);
-    const submit: typeof deps.txManager.submit = async (...args) => (await meanwhile?.(), deps.txManager.submit(...args));
+    const submit: typeof deps.txManager.submit = async (...args) => (
+      await meanwhile?.(),
+      deps.txManager.submit(...args)
+    );
     const clock = { ...systemClock, monotonic: () => 0 };
     api = createHttpApi([], log);
     addBallotRoutes(api, { ...deps, clock, polls: config.polls, txManager: { ...deps.txManager, submit } }, signal);

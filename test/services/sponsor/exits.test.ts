@@ -14,7 +14,11 @@ describe("The sponsor's advances", () => {
       view: { entry: async () => ({ queuedAt: POSTED_AT - age }), delay: async () => 0n },
     };
     const between = async (read: (node: object) => unknown) => read({ isCurrent, at: { head, headHash: "0x09" } });
-    const deps = { runner: { readers, between }, account: { spare: async () => 7n }, config: { maxFastWithdrawal: 9n } };
+    const deps = {
+      runner: { readers, between },
+      account: { spare: async () => 7n },
+      config: { maxFastWithdrawal: 9n },
+    };
     return new Exits(deps as unknown as SponsorDeps).max(new AbortController().signal);
   }
 

@@ -36,7 +36,9 @@ describe("The sponsor's quests on PostgreSQL", () => {
       const deps = {
         ...{ rollup: {}, store: { transactions: { find: async () => undefined } } },
         reader: { estimateGas: async () => estimate(key) },
-        txManager: { submit: async () => ({ succeeded: world.sent.push(key) > 0 && (succeeded || call.data === PROOF) }) },
+        txManager: {
+          submit: async () => ({ succeeded: world.sent.push(key) > 0 && (succeeded || call.data === PROOF) }),
+        },
       };
       return sendOnce(deps as unknown as SendDeps, key, call, signal);
     };

@@ -319,10 +319,10 @@ describe("The sponsor", () => {
     expect([await offer(), await post("names", await nameRequest("ada", ada))]).to.deep.equal([{}, "NO_DOMAIN"]);
     await buyName(deployment, "dice", key.address);
     expect(await offer()).to.deep.equal({ domain: "dice" });
-    expect([await post("names", await nameRequest("ada", ada)), await post("names", await nameRequest("eve", ada))]).to.deep.equal([
-      "OK",
-      "HAS_NAME",
-    ]);
+    expect([
+      await post("names", await nameRequest("ada", ada)),
+      await post("names", await nameRequest("eve", ada)),
+    ]).to.deep.equal(["OK", "HAS_NAME"]);
     await until(async () => (await names.primaryOf(ada.address)) === "ada.dice.cos");
     const rejected = [
       await nameRequest("eve", ada),

@@ -50,7 +50,12 @@ describe("The start of a site", () => {
     const place = async (more = {}) => ({ port: await freePort(), ...more });
     return siteOf({
       chains: [{ ...hardhatChain(deploymentFile, endpoint.url), ...chain }],
-      ...{ web: await place({ appDirectory: "." }), monitor: await place(), indexer: await place(), files: await place() },
+      ...{
+        web: await place({ appDirectory: "." }),
+        monitor: await place(),
+        indexer: await place(),
+        files: await place(),
+      },
       nostr: await place(),
       identity: await place(),
       sequencer: await place({ sender: { privateKey: SEQUENCER.privateKey } }),

@@ -10,7 +10,10 @@ describe("An upload through the site", () => {
     const [service, app] = [createServer().listen(0, "127.0.0.1"), fastify({ forceCloseConnections: true })];
     await once(service, "listening");
     try {
-      await addFileRoutes(app, { appDirectory: "", files: `http://127.0.0.1:${(service.address() as AddressInfo).port}` });
+      await addFileRoutes(app, {
+        appDirectory: "",
+        files: `http://127.0.0.1:${(service.address() as AddressInfo).port}`,
+      });
       const origin = await app.listen({ host: "127.0.0.1", port: 0 });
       request(`${origin}/files/bafkqaaa`, { method: "PUT", headers: { "transfer-encoding": "chunked" } })
         .on("error", () => undefined)

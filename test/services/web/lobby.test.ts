@@ -17,7 +17,14 @@ import { addLobby } from "../../../services/web/lobby/lobbySocket";
 import { now as chainTime } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene } from "../../support/scenes/layer2Scene";
 
-const TICKET: MatchmakingTicket = { gameId: 1, stake: "0", seats: 2, moveSeconds: 60, lifeSeconds: 6_000, allowsItems: false };
+const TICKET: MatchmakingTicket = {
+  gameId: 1,
+  stake: "0",
+  seats: 2,
+  moveSeconds: 60,
+  lifeSeconds: 6_000,
+  allowsItems: false,
+};
 const CHAIN_TIME = 1_000_000n;
 
 describe("The lobby", () => {

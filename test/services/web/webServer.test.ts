@@ -190,7 +190,8 @@ describe("The server of the pages", () => {
   it("lets a studio's own page use sponsor and lobby, and nothing that it does not need", async () => {
     const allowed = async (method: "GET" | "OPTIONS", url: string) =>
       (await web.inject({ method, url })).headers["access-control-allow-origin"];
-    for (const url of ["/network", "/lobby", "/sponsor/fast-withdrawals"]) expect(await allowed("GET", url), url).to.equal("*");
+    for (const url of ["/network", "/lobby", "/sponsor/fast-withdrawals"])
+      expect(await allowed("GET", url), url).to.equal("*");
     expect([await allowed("OPTIONS", "/sponsor/fund"), await allowed("GET", "/")]).to.deep.equal(["*", undefined]);
   });
 

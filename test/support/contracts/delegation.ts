@@ -149,7 +149,9 @@ export function actions({ delegation, registry, vault }: DelegationFixture) {
     slash: (validator: Account, bps: bigint): Sent => delegation.connect(registry.signer).slash(validator.address, bps),
     close: (validator: Account): Sent => delegation.connect(registry.signer).close(validator.address),
     updateActiveSet: (leaving: Account | undefined, entering: Account | undefined): Sent =>
-      delegation.connect(registry.signer).updateActiveSet(leaving?.address ?? ZeroAddress, entering?.address ?? ZeroAddress),
+      delegation
+        .connect(registry.signer)
+        .updateActiveSet(leaving?.address ?? ZeroAddress, entering?.address ?? ZeroAddress),
     settle: (
       epoch: bigint,
       proposer: Account | undefined,

@@ -256,10 +256,7 @@ export class FaultyEndpoint {
     const { gasPrice, maxPriorityFeePerGas } = Transaction.from(raw);
     const tip = maxPriorityFeePerGas ?? gasPrice ?? 0n;
     if (tip >= min) return;
-    throw new JsonRpcFailure(
-      -32000,
-      `transaction gas price below minimum: gas tip cap ${tip}, minimum needed ${min}`,
-    );
+    throw new JsonRpcFailure(-32000, `transaction gas price below minimum: gas tip cap ${tip}, minimum needed ${min}`);
   }
 
   /** Resolves a block tag to this endpoint's block number. */

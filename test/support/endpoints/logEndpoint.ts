@@ -7,7 +7,10 @@ import type { ChainLog } from "../../../runtime/ports";
 import { listen } from "./loopback";
 
 /** A refusal by HTTP status, by a JSON-RPC error, or by silence. */
-export type LogRejection = { readonly status: number } | { readonly code: number; readonly message: string } | "silence";
+export type LogRejection =
+  | { readonly status: number }
+  | { readonly code: number; readonly message: string }
+  | "silence";
 
 /** A request for logs. */
 export interface LogQuestion {

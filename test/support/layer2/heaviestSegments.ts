@@ -1,6 +1,10 @@
 import { TypedDataEncoder, getBytes, id } from "ethers";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
-import { decodeL1QueueEntry, encodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
+import {
+  decodeL1QueueEntry,
+  encodeL1QueueEntry,
+  type L1QueueEntry,
+} from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { FREE_SEAT, RUNNING, WAITING, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import { MAX_IN_SEGMENT, METER, SEGMENT_METER, meterOf } from "../../../protocol/layer2/batches/meter";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
@@ -274,7 +278,14 @@ class Maker {
     switch (part) {
       case "Deposit":
         // Names another owner's balance: its account is read too, and then a new one opened.
-        return encodeL1QueueEntry({ kind: part, queuedAt, to, balance: named(this.balance()), asset: ASSET, amount: AMOUNT });
+        return encodeL1QueueEntry({
+          kind: part,
+          queuedAt,
+          to,
+          balance: named(this.balance()),
+          asset: ASSET,
+          amount: AMOUNT,
+        });
       case "ItemDeposit":
       case "Allow":
         return encodeL1QueueEntry({ kind: part, queuedAt, to, account: named(this.account()), id: ID, amount: PIECES });
@@ -295,7 +306,12 @@ class Maker {
       case "CloseGame":
         return encodeL1QueueEntry({ kind: part, queuedAt, game: named(this.game("state")), gameId: LONG });
       case "Malformed":
-        return encodeL1QueueEntry({ kind: "Forced", queuedAt, sender: to, body: new Uint8Array(MAX_FORCED_BYTES).fill(255) });
+        return encodeL1QueueEntry({
+          kind: "Forced",
+          queuedAt,
+          sender: to,
+          body: new Uint8Array(MAX_FORCED_BYTES).fill(255),
+        });
       default: {
         const body = this.signed(part.slice("Forced".length) as TransactionKind);
         return encodeL1QueueEntry({ kind: "Forced", queuedAt, sender: to, body });
@@ -348,7 +364,8 @@ export function heavySegment(
   const digests = new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(domain)));
   const context = contextOf({ queueTo: queue + BigInt(entries.length), digests });
   const { nextLeaf, gas } = tree;
-  const entryAt = (number: bigint): L1QueueEntry => decodeL1QueueEntry(entries[Number(number - queue)] as Uint8Array) as L1QueueEntry;
+  const entryAt = (number: bigint): L1QueueEntry =>
+    decodeL1QueueEntry(entries[Number(number - queue)] as Uint8Array) as L1QueueEntry;
   const steps = executeSegment(tree, body, queue, entryAt, context);
   let step = steps.next();
   while (step.done !== true) step = steps.next(resultOf(step.value));

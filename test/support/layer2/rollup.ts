@@ -21,7 +21,12 @@ import {
   type StateHeader,
 } from "../../../protocol/layer2/batches/batch";
 import { encodeBlobs } from "../../../protocol/layer2/batches/blobs";
-import { decodeL1QueueEntry, encodeL1QueueEntry, type L1QueueEntry, type ForcedEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
+import {
+  decodeL1QueueEntry,
+  encodeL1QueueEntry,
+  type L1QueueEntry,
+  type ForcedEntry,
+} from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { Ledger, type Undo, type Witness } from "../../../protocol/layer2/ledger/ledger";
 import type { Result } from "../../../protocol/layer2/transition/result";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
@@ -382,7 +387,8 @@ export class Layer2 {
     const consumed = bodies.reduce((sum, body) => sum + (body[0] ?? 0), 0);
     const queueTo = this.ledger.queue + BigInt(consumed);
     const next = this.entries[Number(queueTo)];
-    const queueTime = options.queueTime ?? (next === undefined ? time : (decodeL1QueueEntry(next) as L1QueueEntry).queuedAt - 1n);
+    const queueTime =
+      options.queueTime ?? (next === undefined ? time : (decodeL1QueueEntry(next) as L1QueueEntry).queuedAt - 1n);
     const { digests } = this.fixture;
     const movesHalt = options.movesHalt ?? NO_HALT;
     const context: BatchContext = { time, queueTime, queueTo, movesHalt, digests, crypto };
@@ -407,7 +413,8 @@ export class Layer2 {
   }
 
   private steps(body: Uint8Array, context: BatchContext, callRules: (call: RulesCall) => RulesResult): SegmentResult {
-    const entryAt = (number: bigint): L1QueueEntry => decodeL1QueueEntry(this.entries[Number(number)] as Uint8Array) as L1QueueEntry;
+    const entryAt = (number: bigint): L1QueueEntry =>
+      decodeL1QueueEntry(this.entries[Number(number)] as Uint8Array) as L1QueueEntry;
     const steps = executeSegment(this.ledger, body, this.ledger.queue, entryAt, context);
     let step = steps.next();
     while (step.done !== true) step = steps.next(callRules(step.value));

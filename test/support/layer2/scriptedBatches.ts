@@ -1,6 +1,10 @@
 import { hexlify } from "ethers";
 import { batchHash, type PostedSegment } from "../../../protocol/layer2/batches/batch";
-import { decodeL1QueueEntry, encodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
+import {
+  decodeL1QueueEntry,
+  encodeL1QueueEntry,
+  type L1QueueEntry,
+} from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";

@@ -255,7 +255,14 @@ export function stakesOf(shares: Readonly<Record<number, number>>, developer?: n
 
 /** Starts a sequencer on a chain in memory. */
 export async function start(chain: MemoryChain, directory: string, options: StartOptions = {}): Promise<Running> {
-  const { send = true, stakes = NO_STAKES, callRules = () => undefined, states, clock = systemClock, ...rest } = options;
+  const {
+    send = true,
+    stakes = NO_STAKES,
+    callRules = () => undefined,
+    states,
+    clock = systemClock,
+    ...rest
+  } = options;
   const native = await createLedgerCrypto();
   const { events = [] } = options;
   const sequencer = new Sequencer(

@@ -116,7 +116,12 @@ export async function startIndexerScene() {
   });
   const Rollup = { address: layer2.fixture.rollup.target, block: Number(layer2.fixture.beginning.blockNumber) };
   const chains: [ChainSettings, ChainSettings] = [
-    { name: "home", deploymentFile: deploymentFileOf(home, { Rollup }), rpcUrls: [voted.url], epochLength: EPOCH_LENGTH },
+    {
+      name: "home",
+      deploymentFile: deploymentFileOf(home, { Rollup }),
+      rpcUrls: [voted.url],
+      epochLength: EPOCH_LENGTH,
+    },
     { name: "remote", deploymentFile: deploymentFileOf(remote), rpcUrls: [remote.node.url] },
   ];
   const indexer = await runIndexer(chains, {

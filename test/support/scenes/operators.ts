@@ -113,7 +113,14 @@ export class Operator {
         signer: this.signer,
         clock: realClock,
         emit,
-        options: { staggerMs: 100, ackDelayMs: 0, rotationMs: 200, maxBackoffMs: 200, resubmissionTimeoutMs: 2_000, ...options },
+        options: {
+          staggerMs: 100,
+          ackDelayMs: 0,
+          rotationMs: 200,
+          maxBackoffMs: 200,
+          resubmissionTimeoutMs: 2_000,
+          ...options,
+        },
       },
       stop.signal,
     );

@@ -19,7 +19,9 @@ describe("game:claim-quest", () => {
       .defineQuest({ gameId: 1, until, played: 0, won: 0, claims: 9, achievements: 1, item, amount: 2 });
     await quests.connect(developer).grantAchievements(1, account, 1);
 
-    expect(await errorMessageOf(run(file, "game:claim-quest", { quest: "1", sessions: "4,x" }))).to.contain("--sessions x");
+    expect(await errorMessageOf(run(file, "game:claim-quest", { quest: "1", sessions: "4,x" }))).to.contain(
+      "--sessions x",
+    );
     await run(file, "game:claim-quest", { quest: "1", account });
     expect(await assets.balanceOf(account, item)).to.equal(2n);
     expect(await errorMessageOf(run(file, "game:claim-quest", { quest: "1", account }))).to.contain("claimed already");

@@ -94,7 +94,9 @@ describe("tasks of assets and the market", () => {
 
     expect(await errorMessageOf(run(file, "asset:define", { ...args, kind: "sword" }))).to.contain("--kind sword");
     expect(await errorMessageOf(run(file, "asset:define", { ...args, royalty: "10.01" }))).to.contain("at most 10");
-    expect(await errorMessageOf(run(file, "asset:define", { ...args, from: BUYER }))).to.contain("Not authorized for game");
+    expect(await errorMessageOf(run(file, "asset:define", { ...args, from: BUYER }))).to.contain(
+      "Not authorized for game",
+    );
   });
 
   it("mint pieces, and say their ids", async () => {
@@ -131,7 +133,9 @@ describe("tasks of assets and the market", () => {
     const rest = await run<Trade>(file, "market:buy", { from: BUYER, order: out });
     expect(rest).to.deep.equal({ amount: 2n, total: 2n * PRICE, left: 0n });
     expect(await games.assets.balanceOf(buyer, potion)).to.equal(3n);
-    expect(await errorMessageOf(run(file, "market:buy", { from: BUYER, order: out }))).to.contain("filled or cancelled");
+    expect(await errorMessageOf(run(file, "market:buy", { from: BUYER, order: out }))).to.contain(
+      "filled or cancelled",
+    );
 
     const due = await market.owed(seller, ZeroAddress);
     const before = await ethers.provider.getBalance(RECEIVER);
@@ -176,7 +180,9 @@ describe("tasks of assets and the market", () => {
     const { file, games, potion, out } = await listed();
     expect(await errorMessageOf(run(file, "market:cancel", { from: OTHER, order: out }))).to.contain("made it, not");
     await run(file, "market:cancel", { from: SELLER, order: out });
-    expect(await errorMessageOf(run(file, "market:buy", { from: BUYER, order: out }))).to.contain("filled or cancelled");
+    expect(await errorMessageOf(run(file, "market:buy", { from: BUYER, order: out }))).to.contain(
+      "filled or cancelled",
+    );
     expect(await errorMessageOf(run(file, "market:cancel", { from: SELLER, order: out }))).to.contain("nothing of it");
     await run(file, "market:list", { from: SELLER, id: String(potion), price: "0.25", out });
     await run(file, "market:cancel", { from: SELLER, all: true });

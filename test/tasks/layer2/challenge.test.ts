@@ -115,7 +115,9 @@ describe("layer2:challenge", () => {
     expect(await errorMessageOf(challenge(file, { rpcUrls: "here" }))).to.contain("--rpc-urls here: not a URL");
     expect(await errorMessageOf(challenge(file, { rpcUrls: undefined }))).to.contain("has no endpoint");
     expect(await errorMessageOf(challenge(file, { node: "ftp://node" }))).to.contain("--node ftp://node: not a URL");
-    expect(await errorMessageOf(run(file, "layer2:challenge", { deployment: "nowhere.json" }))).to.contain("nowhere.json");
+    expect(await errorMessageOf(run(file, "layer2:challenge", { deployment: "nowhere.json" }))).to.contain(
+      "nowhere.json",
+    );
   });
 
   it("believes no endpoint that is alone with what it says", async () => {

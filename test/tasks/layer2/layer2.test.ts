@@ -49,7 +49,8 @@ describe("tasks of layer 2", () => {
   const address = (account: string): Promise<string> => (accounts[Number(account)] as Signer).getAddress();
   const ask = <Result>(name: string, from: string, args: Args = {}): Promise<Result> =>
     run<Result>(fixture.file, name, { from, sequencer: layer2.url, ...args });
-  const rejected = (name: string, from: string, args: Args = {}): Promise<string> => errorMessageOf(ask(name, from, args));
+  const rejected = (name: string, from: string, args: Args = {}): Promise<string> =>
+    errorMessageOf(ask(name, from, args));
   const holderOf = async (account: string): Promise<L2Holder> =>
     (await api.accountsOf((await address(account)).toLowerCase()))[0]!;
   const finalize = async (leaf: number): Promise<void> => {
@@ -114,7 +115,9 @@ describe("tasks of layer 2", () => {
       expect(none).to.contain("SEQUENCER_URL");
       const unavailable = await rejected("layer2:deposit", ALICE, { amount: "1", sequencer: "http://127.0.0.1:1" });
       expect(unavailable).to.contain("http://127.0.0.1:1");
-      expect(await rejected("layer2:deposit", ALICE, { amount: "1", sequencer: "here" })).to.contain("--sequencer here");
+      expect(await rejected("layer2:deposit", ALICE, { amount: "1", sequencer: "here" })).to.contain(
+        "--sequencer here",
+      );
       const { file } = await running();
       const foreign = errorMessageOf(run(file, "layer2:deposit", { from: ALICE, sequencer: layer2.url, amount: "1" }));
       expect(await foreign).to.contain("is of the rollup");

@@ -141,7 +141,9 @@ describe("accounts of tasks", () => {
 
   it("come from one place: none and two are refused, empty ones are absent", async () => {
     expect(await errorMessageOf(live({ KEYSTORE: "", SIGNER_RPC: " " }))).to.contain("has no account");
-    expect(await errorMessageOf(live({ DEPLOYER_KEY: id("a key"), KEYSTORE: "k" }))).to.contain("KEYSTORE and DEPLOYER_KEY");
+    expect(await errorMessageOf(live({ DEPLOYER_KEY: id("a key"), KEYSTORE: "k" }))).to.contain(
+      "KEYSTORE and DEPLOYER_KEY",
+    );
   });
 
   it("are the node's on a local chain, whatever the environment names", async () => {

@@ -193,7 +193,9 @@ describe("the audit of layer 2", () => {
 
   it("finds a certificate of what is false, a lie that stands, and a proof against what is true", () => {
     expect(ledger({ certified: ["lie"] })).to.deep.equal(["batch lie is certified and proven false"]);
-    expect(ledger({ canonical: ["one", "lie"], provenInvalid: [] })).to.deep.equal(["the forged batch lie still stands"]);
+    expect(ledger({ canonical: ["one", "lie"], provenInvalid: [] })).to.deep.equal([
+      "the forged batch lie still stands",
+    ]);
     expect(ledger({ forged: [] })).to.deep.equal(["batch lie was proven false, and nobody forged it"]);
   });
 
@@ -248,7 +250,13 @@ describe("the audit of layer 2", () => {
 
 describe("the audit of signatures", () => {
   const signatures = (change: Partial<SigningFacts>): readonly string[] =>
-    auditSignatures({ rows: [], headers: [], accumulators: new Set(["acc", "results"]), invalidBatches: [], ...change });
+    auditSignatures({
+      rows: [],
+      headers: [],
+      accumulators: new Set(["acc", "results"]),
+      invalidBatches: [],
+      ...change,
+    });
   const row = (operator: string, signer: string, subject: string, content: string) => ({
     operator,
     signer,

@@ -4,7 +4,14 @@ import { HDNodeWallet, ZeroHash, concat, dataSlice, decodeRlp, encodeRlp, getByt
 import { commandValidators } from "../../../devnet/bsc/roster";
 import { headerHash, type RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { rotationDigest } from "../../../protocol/crosschain/header";
-import type { Evidence, IndexedBatch, IndexedEvent, Page, Replay, WholeMessage } from "../../../protocol/api/indexerApi";
+import type {
+  Evidence,
+  IndexedBatch,
+  IndexedEvent,
+  Page,
+  Replay,
+  WholeMessage,
+} from "../../../protocol/api/indexerApi";
 import { BLOB_BYTES, SLOTS_PER_BLOB, encodeBlobs } from "../../../protocol/layer2/batches/blobs";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../../protocol/layer2/rollupStorage";
@@ -84,7 +91,8 @@ describe("Proofs in the browser", () => {
     async function ask(path: string, body?: object): Promise<unknown> {
       const response = await honest.ask(path, body);
       const name = (body && "method" in body ? body.method : path.split("/").at(-1)) as keyof Lies;
-      if ((response as { result?: unknown }).result !== null) lies[name]?.(response as never, Number(path.split("/")[2]));
+      if ((response as { result?: unknown }).result !== null)
+        lies[name]?.(response as never, Number(path.split("/")[2]));
       return response;
     }
     return { ...honest, ask, pause: () => scene.home.mine(1) };
@@ -222,7 +230,11 @@ describe("Proofs in the browser", () => {
     ["another target", "subject", { evidence: ({ target }) => (target.gateway = DELIVERER) }],
     ["a message left out", "hash chain", { evidence: ({ leavesAfter }) => leavesAfter.shift() }],
     ["another signer set", "signer set", { evidence: ({ signed }) => (signed!.members[3] = DELIVERER) }],
-    ["other code of the signer set", "storage", { eth_getCode: (response) => (response.result = changed(response.result)) }],
+    [
+      "other code of the signer set",
+      "storage",
+      { eth_getCode: (response) => (response.result = changed(response.result)) },
+    ],
     ["other storage of the source", "storage", withStorage(31_337)],
     ["other storage of the target", "storage", withStorage(31_338)],
     ["another status", "result", { message: (message) => (message.status = "failed") }],
@@ -363,7 +375,9 @@ describe("Proofs in the browser", () => {
   it("prove an old message by the checkpoints after it", async () => {
     const { home } = scene;
     const burst = await deploy<BurstSenderMock>("BurstSenderMock", [], home.admin);
-    await mined(burst.send(home.gateway, interoperableAddress(31_338n, DELIVERER), "0x", [ATTRIBUTE.gasLimit(1n)], 260));
+    await mined(
+      burst.send(home.gateway, interoperableAddress(31_338n, DELIVERER), "0x", [ATTRIBUTE.gasLimit(1n)], 260),
+    );
     const last = await scene.lastId(home);
     do await scene.deliver(last, home);
     while ((await scene.message(last)).status === "sent");
@@ -446,7 +460,12 @@ describe("Proofs in the browser", () => {
       ["another poster on the page", 1, "batch", { batch: ({ execution }) => (execution!.poster = DELIVERER) }],
       ["a segment more on the page", 1, "batch", { batch: ({ execution }) => execution!.segments++ }],
       ["calldata that is shown as blobs", 1, "batch", { batch: ({ execution }) => (execution!.inBlobs = true) }],
-      ["a true batch that is shown as false", 1, "batch", { batch: ({ execution }) => (execution!.invalidSegment = 0) }],
+      [
+        "a true batch that is shown as false",
+        1,
+        "batch",
+        { batch: ({ execution }) => (execution!.invalidSegment = 0) },
+      ],
       ["no leaves", 1, "inputs", { replay: (data) => (data.leaves = []) }],
       ["another deposit", 0, "inputs", { replay: ({ entries }) => (entries[0] = changed(entries[0]!)) }],
       ["other rules", 1, "storage", { eth_getCode: (response) => (response.result = changed(response.result)) }],

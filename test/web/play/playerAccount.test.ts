@@ -153,9 +153,7 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
       setup: new Uint8Array(),
       startBy: now() + 60n,
     };
-    return (await scene.api.session(
-      (await account.openSession(balance, { ...terms, ...more })).session,
-    )) as L2Session;
+    return (await scene.api.session((await account.openSession(balance, { ...terms, ...more })).session)) as L2Session;
   };
   return { server, owner, keys, signIn, seek, open };
 }
@@ -169,7 +167,9 @@ function accountAt(scene: Scene, script: Script) {
   const contracts = Object.fromEntries(
     APP_CONTRACT_NAMES.map((name) => [name, VENUE.rollup]),
   ) as OnchainConfig["contracts"];
-  const chains = [{ chainId: NETWORK.chainId, name: "Home", nativeSymbol: "BNB", walletRpc: "", gateway: VENUE.rollup }];
+  const chains = [
+    { chainId: NETWORK.chainId, name: "Home", nativeSymbol: "BNB", walletRpc: "", gateway: VENUE.rollup },
+  ];
   const site = new Site(serverOf(scene, script), NETWORK, { chains, contracts, tokens: [] });
   const [wallet, reviews] = [keyWallet(site, { address, unlock: async () => privateKey }), [] as Review[]];
   const user = connectAccount(site, { address, wallet }, memoryTextStore(), async (shown) => void reviews.push(shown));
@@ -205,7 +205,10 @@ describe("A guest of the pages", () => {
         expect(await seek([join(await open(other))]), Object.keys(other).join()).to.equal(undefined);
       const table = await open();
       expect(
-        await seek([join(table)], { ...TICKET, players: [0, 2].map((number) => walletOf(number).address.toLowerCase()) }),
+        await seek([join(table)], {
+          ...TICKET,
+          players: [0, 2].map((number) => walletOf(number).address.toLowerCase()),
+        }),
       ).to.equal(undefined);
       expect(await seek([join(table)])).to.include({ opening: table.opening });
     }));

@@ -3,7 +3,12 @@ import { expect } from "chai";
 import { MaxUint256 } from "ethers";
 import { ethers, network } from "hardhat";
 import type { Chain } from "../../../web/src/chain/chain";
-import { checkBridgeTransfer, bridgeToken, quote, type BridgeTransfer } from "../../../web/src/wallet/bridge/bridgeTransfer";
+import {
+  checkBridgeTransfer,
+  bridgeToken,
+  quote,
+  type BridgeTransfer,
+} from "../../../web/src/wallet/bridge/bridgeTransfer";
 import { RpcError, type Rpc } from "../../../web/src/chain/rpc";
 import type { Token } from "../../../web/src/chain/site";
 import { momentText } from "../../../web/src/ui/text";
@@ -60,7 +65,10 @@ async function wayBack() {
 describe("A crossing, by the pages' code", () => {
   it("names the gas that the token needs, and is not sent at a price that was not shown", async () => {
     const { token, transfer, sender } = await loadFixture(wayBack);
-    expect(await checkBridgeTransfer(sender, transfer)).to.deep.equal({ gasLimit: 250_000n, fee: 250_000n * WEI_PER_GAS });
+    expect(await checkBridgeTransfer(sender, transfer)).to.deep.equal({
+      gasLimit: 250_000n,
+      fee: 250_000n * WEI_PER_GAS,
+    });
     await token.setTransferGas(300_000n);
     const price = { gasLimit: 500_000n, fee: 500_000n * WEI_PER_GAS };
     expect(await checkBridgeTransfer(sender, transfer)).to.deep.equal(price);

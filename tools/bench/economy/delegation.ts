@@ -95,7 +95,8 @@ export async function delegationGas(): Promise<GasReport> {
   gas.settle21First = await settle(activeSet, activeSet[0]!);
   gas.settle21 = await settle(activeSet, activeSet[0]!);
   // As many more validators as can have lost their seat, each for the first time.
-  for (const wallet of wallets.slice(MAX_ACTIVE_VALIDATORS)) await updateActiveSet({ signer: wallet, address: wallet.address }, undefined);
+  for (const wallet of wallets.slice(MAX_ACTIVE_VALIDATORS))
+    await updateActiveSet({ signer: wallet, address: wallet.address }, undefined);
   gas.settle21AndDeparted = await settle(all, activeSet[0]!);
   return gas;
 }

@@ -336,7 +336,8 @@ export class Disturber {
     const replaced = new Map<string, string[]>();
     for (let number = head - depth + 1; number <= head; number++) {
       const { miner, transactions } = await blockAt(number);
-      if (rosterOf(miner).offline !== OFFLINE_VALIDATORS) throw new Error(`block ${number} has votes, and may be final`);
+      if (rosterOf(miner).offline !== OFFLINE_VALIDATORS)
+        throw new Error(`block ${number} has votes, and may be final`);
       for (const { from, hash } of transactions) {
         replaced.set(from, [
           ...(replaced.get(from) ?? []),

@@ -28,7 +28,9 @@ export async function readIndexer(network: ChaosNetwork, { batches }: LedgerFact
   const { home, remote, tokens } = network;
   const ofChain = async ({ name, node, provider, deployment }: LocalChain): Promise<IndexerFacts> => {
     const address = [
-      ...Object.entries(deployment.deploymentFile.contracts).flatMap(([key, each]) => (key in CONTRACTS ? each.address : [])),
+      ...Object.entries(deployment.deploymentFile.contracts).flatMap(([key, each]) =>
+        key in CONTRACTS ? each.address : [],
+      ),
       ...[tokens.gold, tokens.frost].map((token) => `${(name === "home" ? token.home : token.remote).target}`),
     ];
     const logs = await provider.getLogs({ address, fromBlock: 0 });

@@ -30,7 +30,9 @@ export async function readLedger(
   const { provider } = home;
   const crypto = await createLedgerCrypto();
   const logs = await rollup.queryFilter(rollup.filters.BatchPosted(), deploymentFile.contracts.Rollup?.block ?? 0);
-  const entries = (await rollup.queryFilter(rollup.filters.L1QueueEntryAdded())).map(({ args }) => getBytes(args.entry));
+  const entries = (await rollup.queryFilter(rollup.filters.L1QueueEntryAdded())).map(({ args }) =>
+    getBytes(args.entry),
+  );
   const [beginning] = logs;
   const block = beginning && (await provider.getBlock(beginning.blockNumber));
   if (beginning === undefined || block === null || block === undefined)
@@ -92,7 +94,10 @@ export async function readLedger(
     rows: readonly Row[],
   ): bigint =>
     rows.filter(({ args }) => args.asset === BigInt(ASSET.BNB)).reduce((sum, { args }) => sum + args.amount, 0n);
-  const owed = (await vault.queryFilter(vault.filters.PayoutDeferred())).reduce((sum, { args }) => sum + args.amount, 0n);
+  const owed = (await vault.queryFilter(vault.filters.PayoutDeferred())).reduce(
+    (sum, { args }) => sum + args.amount,
+    0n,
+  );
   const forged: string[] = [];
   for (const { transactionHash, args } of logs) {
     if ((await provider.getTransaction(transactionHash))?.from === forger) forged.push(args.batchHash);

@@ -96,7 +96,10 @@ function NewWords() {
   const finish = async (): Promise<void> => {
     const [list, typed] = [words.split(" "), [one, other].map(({ value }) => value.trim().toLowerCase())];
     if (typed[0] !== list[first] || typed[1] !== list[second])
-      throw new UserFacingError("RECOVERY_PHRASE_MISMATCH", t("These are other words. See all twelve again, and correct your sheet."));
+      throw new UserFacingError(
+        "RECOVERY_PHRASE_MISMATCH",
+        t("These are other words. See all twelve again, and correct your sheet."),
+      );
     await signInByWords(words);
   };
   if (!isWritten.value) {

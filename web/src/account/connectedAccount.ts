@@ -32,7 +32,10 @@ function walletOf(site: Site, { wallet: id }: Remembered): Wallet {
     if (id === undefined) return ownKey(site);
     const choice = walletChoices(site).find((each) => each.id === id);
     if (choice !== undefined) return choice.open();
-    throw new UserFacingError("NO_WALLET", t("This account’s wallet is not in this browser. Switch it on, and try again."));
+    throw new UserFacingError(
+      "NO_WALLET",
+      t("This account’s wallet is not in this browser. Switch it on, and try again."),
+    );
   };
   return {
     ...((id === undefined || id === "test") && { hasNoWindow: true }),

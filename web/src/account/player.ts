@@ -35,7 +35,10 @@ function ownerOf(account: Remembered): Owner {
   const { address, wallet } = account;
   if (wallet === undefined) return keyOwner(address, ownWords(account).unlock);
   const signer: Owner["signer"] = async () => {
-    const [{ requireAccount }, { l2Signer }] = await Promise.all([import("./connectedAccount"), import("../wallet/layer2")]);
+    const [{ requireAccount }, { l2Signer }] = await Promise.all([
+      import("./connectedAccount"),
+      import("../wallet/layer2"),
+    ]);
     return l2Signer(await requireAccount());
   };
   return { address, signer };

@@ -1,4 +1,10 @@
-import { ATTESTATION_LIMITS, appliesFrom, isInForce, needsConsent, type Branch } from "../../../protocol/eas/attestations";
+import {
+  ATTESTATION_LIMITS,
+  appliesFrom,
+  isInForce,
+  needsConsent,
+  type Branch,
+} from "../../../protocol/eas/attestations";
 import { SALTED_ENDING, unsalted } from "../../../protocol/eas/saltedFile";
 import { connectedAccount } from "../account/connectedAccount";
 import { SiteFrame } from "../account/AccountFrame";
@@ -175,7 +181,10 @@ function Steps({ found, branch: { steps, forks } }: Props & { readonly branch: B
   );
 }
 
-function Verdict({ found: { attestations, marks }, file: { name, hash, content } }: Props & { readonly file: HashedFile }) {
+function Verdict({
+  found: { attestations, marks },
+  file: { name, hash, content },
+}: Props & { readonly file: HashedFile }) {
   const [match, original] = [attestations.find(({ document }) => document === hash), unsalted(content)];
   if (match === undefined)
     return (

@@ -29,7 +29,13 @@ export function AttestationsPage({ id }: WithId) {
   if (!site?.home.optional?.EAS || !/^(|new|0x[0-9a-f]{64})$/.test(id)) return <NoSuchPage />;
   return (
     <div class="attestations">
-      {id === "" ? <Overview site={site} /> : id === "new" ? <NewAttestation /> : <AttestationView site={site} uid={id} />}
+      {id === "" ? (
+        <Overview site={site} />
+      ) : id === "new" ? (
+        <NewAttestation />
+      ) : (
+        <AttestationView site={site} uid={id} />
+      )}
     </div>
   );
 }

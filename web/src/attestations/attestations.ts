@@ -30,7 +30,8 @@ interface Draft {
 
 const easOf = ({ home }: Site): string => home.optional?.EAS ?? "";
 
-const listAttestations = (site: Site, query: string) => askLists<EasAttestationPage>(site, `/api/attestations?${query}`);
+const listAttestations = (site: Site, query: string) =>
+  askLists<EasAttestationPage>(site, `/api/attestations?${query}`);
 
 async function readerOf(site: Site): Promise<EasReader> {
   const { home, contracts } = site;
@@ -83,7 +84,9 @@ export async function findByFile(site: Site, hash: string) {
     const attestation = await reader.attestation(uid);
     if (attestation?.document !== hash || attestation.kind === "consent") return [];
     // A step only says that its writer has recorded the file; its own page checks the trace.
-    const found = format.needsConsent(attestation.kind) ? await reader.examine(uid) : { attestation, isWithheld: false };
+    const found = format.needsConsent(attestation.kind)
+      ? await reader.examine(uid)
+      : { attestation, isWithheld: false };
     return typeof found === "string" ? [] : [found];
   };
   const matches = (await Promise.all([...new Set(uids)].map(check))).flat();

@@ -26,7 +26,8 @@ const secondsOf = ({ value }: Signal<string>, time: string) =>
 /** Returns a function that writes a record and opens its page. */
 function useWriting() {
   const { route } = useLocation();
-  return async (...given: Parameters<typeof writeAttestation>) => route(`/attestations/${await writeAttestation(...given)}`, true);
+  return async (...given: Parameters<typeof writeAttestation>) =>
+    route(`/attestations/${await writeAttestation(...given)}`, true);
 }
 
 export const NewAttestation = () => <AccountFrame title={t("Write a record")} back="/attestations" Content={Choice} />;
@@ -144,7 +145,9 @@ export function PersonalActions({
   found: { attestation, consents, isWithheld, marks },
 }: AccountProps & { readonly found: AttestationDetails }) {
   const [day, write, label] = [useSignal(""), useWriting(), t("Consent to show it")];
-  const [isSubject, isWriter] = [attestation.subject, attestation.writer].map((each) => isSameAddress(each, user.address));
+  const [isSubject, isWriter] = [attestation.subject, attestation.writer].map((each) =>
+    isSameAddress(each, user.address),
+  );
   const consent = async (): Promise<void> => {
     const { uid, document } = attestation;
     if (dropped.value?.hash !== document)

@@ -26,7 +26,11 @@ export const Ended = ({ attestation, now }: { readonly attestation: EasAttestati
     <Badge word="failed" text={attestation.revoked ? t("revoked by its writer") : t("no longer valid")} />
   );
 
-export const AttestationLink = ({ attestation: { uid, kind, lot, text } }: { readonly attestation: EasAttestation }) => (
+export const AttestationLink = ({
+  attestation: { uid, kind, lot, text },
+}: {
+  readonly attestation: EasAttestation;
+}) => (
   <a href={`/attestations/${uid}`}>
     <bdi>{lot === undefined ? (text ?? KINDS[kind]) : `${lot}: ${text}`}</bdi>
   </a>

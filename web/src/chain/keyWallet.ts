@@ -70,7 +70,10 @@ async function send(
 ): Promise<string> {
   const count = await rpc("eth_getTransactionCount", owner.address, "pending");
   if (BigInt(gas) * BigInt(gasPrice) > MAX_FEE_WEI) {
-    throw new UserFacingError("GAS_PRICE_TOO_HIGH", t("Gas is unusually expensive now. Nothing was sent: try again later."));
+    throw new UserFacingError(
+      "GAS_PRICE_TOO_HIGH",
+      t("Gas is unusually expensive now. Nothing was sent: try again later."),
+    );
   }
   const transaction = Transaction.from({
     type: 0,

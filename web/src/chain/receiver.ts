@@ -74,7 +74,9 @@ export function payingTo(user: ConnectedAccount, account: Account): ConnectedAcc
 export async function resolveAddresses(site: Site, texts: readonly string[]): Promise<readonly string[]> {
   const resolve = (text: string) =>
     resolveAccount(site, text).catch((cause: unknown): never => {
-      throw cause instanceof UserFacingError ? new UserFacingError(cause.code, `${text}: ${cause.message}`, { cause }) : cause;
+      throw cause instanceof UserFacingError
+        ? new UserFacingError(cause.code, `${text}: ${cause.message}`, { cause })
+        : cause;
     });
   const accounts = await Promise.all([...new Set(texts)].map(resolve));
   return [...new Set(accounts.map(({ address }) => address))];

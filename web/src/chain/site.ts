@@ -90,7 +90,12 @@ export class Site {
   }
 }
 
-export const nativeTokenOf = (chain: Chain): Token => ({ chain, address: ZeroAddress, symbol: chain.nativeSymbol, decimals: 18 });
+export const nativeTokenOf = (chain: Chain): Token => ({
+  chain,
+  address: ZeroAddress,
+  symbol: chain.nativeSymbol,
+  decimals: 18,
+});
 
 function tokensOf(chain: Chain, isHome: boolean, listed: readonly ListedToken[]): readonly Token[] {
   const tokens = listed.flatMap(({ symbol, decimals, asset, contracts }) =>
@@ -98,5 +103,7 @@ function tokensOf(chain: Chain, isHome: boolean, listed: readonly ListedToken[])
       .filter(({ chainId }) => chainId === chain.chainId)
       .map(({ address, exchange }) => ({ chain, address, exchange, symbol, decimals, asset })),
   );
-  return [{ ...nativeTokenOf(chain), asset: 0 }, ...tokens].map((token) => (isHome ? token : { ...token, asset: undefined }));
+  return [{ ...nativeTokenOf(chain), asset: 0 }, ...tokens].map((token) =>
+    isHome ? token : { ...token, asset: undefined },
+  );
 }

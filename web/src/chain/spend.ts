@@ -34,7 +34,9 @@ export interface Spending extends Action {
 const erc20 = ({ chain, address }: Token) => new Contract(chain, address, COS_TOKEN);
 
 export function balanceOf(token: Token, account: string): Promise<bigint> {
-  return token.address === ZeroAddress ? getNativeBalance(token.chain, account) : erc20(token).read("balanceOf", [account]);
+  return token.address === ZeroAddress
+    ? getNativeBalance(token.chain, account)
+    : erc20(token).read("balanceOf", [account]);
 }
 
 /** Simulates a spending as far as it gets without an allowance. Throws UserFacingError. */
@@ -76,13 +78,21 @@ export async function spend(user: ConnectedAccount, given: Spending): Promise<En
     call: approval,
   }).catch((error: UserFacingError) => {
     if (error.code !== "PROPOSED") throw error;
-    throw new UserFacingError("PROPOSED", t("Your account’s owners must sign the approval first. Then send this again."));
+    throw new UserFacingError(
+      "PROPOSED",
+      t("Your account’s owners must sign the approval first. Then send this again."),
+    );
   });
   return transact(reviewed, spending);
 }
 
 /** Asks for a permit; undefined if that fails in any way but a refusal, since an approval does the same. */
-async function signPermit(user: ConnectedAccount, token: Token, spender: string, value: bigint): Promise<Permit | undefined> {
+async function signPermit(
+  user: ConnectedAccount,
+  token: Token,
+  spender: string,
+  value: bigint,
+): Promise<Permit | undefined> {
   const [contract, owner, { chain }] = [erc20(token), user.address, token];
   try {
     const [name, separator, nonce, now, hasNoKey] = await Promise.all([

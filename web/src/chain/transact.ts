@@ -31,7 +31,12 @@ export interface Action {
   readonly terms?: Omit<Review, "title" | "gas">;
 }
 
-export function connectAccount(site: Site, account: WalletAccount, store: TextStore, review: Reviewer): ConnectedAccount {
+export function connectAccount(
+  site: Site,
+  account: WalletAccount,
+  store: TextStore,
+  review: Reviewer,
+): ConnectedAccount {
   return { ...account, site, store, review, journal: new Journal(store, site.network.id, account.address) };
 }
 
@@ -81,10 +86,12 @@ export async function transact(user: ConnectedAccount, { label, call, terms }: A
   // With `chainId` a wallet refuses if its chain has changed meanwhile.
   const request = { from, to, data, value: toQuantity(value), gas: toQuantity(gas), chainId: toQuantity(chainId) };
   const priced = wallet.hasNoWindow ? { ...request, gasPrice: toQuantity(fee / gas) } : request;
-  const hash = await askWallet<unknown>(wallet, "eth_sendTransaction", priced).catch((error: UserFacingError): never => {
-    if (error.code !== "WALLET_FAILED") journal.forget(asked.id);
-    throw error;
-  });
+  const hash = await askWallet<unknown>(wallet, "eth_sendTransaction", priced).catch(
+    (error: UserFacingError): never => {
+      if (error.code !== "WALLET_FAILED") journal.forget(asked.id);
+      throw error;
+    },
+  );
   if (!isHexString(hash, 32))
     throw new UserFacingError(
       "WALLET_FAILED",

@@ -50,7 +50,10 @@ export function RulingForm({ site, rules, complaint }: Arbitration & { readonly 
     const names = arbiters.map(accountText).join(", ");
     return names === "" ? null : <p class="muted">{t("To rule, sign in as the arbiter: {names}.", { names })}</p>;
   }
-  const rulings = rulingsFrom(BigInt(complaint.opened.time + rules.responseSeconds), complaint.blockedUntil > rules.now);
+  const rulings = rulingsFrom(
+    BigInt(complaint.opened.time + rules.responseSeconds),
+    complaint.blockedUntil > rules.now,
+  );
   const rule = async (): Promise<string> => {
     const ruling = rulings[choice.value];
     if (ruling === undefined) throw new UserFacingError("NO_RULING", t("Choose a ruling."));

@@ -34,7 +34,13 @@ async function readRules(site: Site): Promise<Rules> {
     site.constant(files, "MAX_TEXT_BYTES"),
     timeOf(site.home),
   ]);
-  return { fee, responseSeconds: Number(response), expirySeconds: Number(expiry), maxBytes: Number(max), now: Number(now) };
+  return {
+    fee,
+    responseSeconds: Number(response),
+    expirySeconds: Number(expiry),
+    maxBytes: Number(max),
+    now: Number(now),
+  };
 }
 
 export const useRules = (site: Site): QueryResult<Rules> =>

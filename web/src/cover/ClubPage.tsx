@@ -36,10 +36,7 @@ function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
   const read = async () => {
     const club = await readClub(site, id);
     if (club === null) return null;
-    const [claims, person] = await Promise.all([
-      readClaims(site, club),
-      user && readPerson(site, club, user.address),
-    ]);
+    const [claims, person] = await Promise.all([readClaims(site, club), user && readPerson(site, club, user.address)]);
     return { club, claims, person };
   };
   // No event tells that a time is over.

@@ -100,9 +100,7 @@ function NewClaim({ club, me }: OwnProps) {
       <ActionForm
         look="primary"
         label={t("Open the claim")}
-        action={async () =>
-          openClaim(me.user, club, amount.value, file.value ? (await hashFile(file.value)).hash : "")
-        }
+        action={async () => openClaim(me.user, club, amount.value, file.value ? (await hashFile(file.value)).hash : "")}
       >
         <FileField label={t("File that shows the loss")} value={file} />
         <AmountField

@@ -153,7 +153,11 @@ export const shortRoomText = ({ room, token }: Club): string =>
     { room: exactText(room, token) },
   );
 
-export function settle(user: ConnectedAccount, club: Club, { id, award, payers, claimant }: OpenClaim): Promise<string> {
+export function settle(
+  user: ConnectedAccount,
+  club: Club,
+  { id, award, payers, claimant }: OpenClaim,
+): Promise<string> {
   const amount = exactText(lesser(award, club.room), club.token);
   return send(user, t("Settle the claim"), "settle", [id], {
     effect: t("Moves {amount} from each of {count} balances to that of {claimant}.", {

@@ -72,7 +72,10 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
   const isSlashed = nodeState === SLASHED;
   if (principal === 0n && reward === 0n && !isSlashed) return [];
 
-  const [held, earned] = [amountText(principal, isNode ? nativeTokenOf(site.home) : site.cos), amountText(reward, site.cos)];
+  const [held, earned] = [
+    amountText(principal, isNode ? nativeTokenOf(site.home) : site.cos),
+    amountText(reward, site.cos),
+  ];
   const act = (isPossible: boolean, label: string, call: Call): Action | undefined =>
     isPossible ? { label, call } : undefined;
   const claim = act(
@@ -93,7 +96,8 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
     pledges.call("leave", [number]),
   );
   const sentences = [
-    isSlashed && t("Slashed: its validator signed something false, and the {coin} is lost.", { coin: site.home.nativeSymbol }),
+    isSlashed &&
+      t("Slashed: its validator signed something false, and the {coin} is lost.", { coin: site.home.nativeSymbol }),
     principal > 0n && lockText(isNode, now, freeAt),
     reward > 0n &&
       (isClaimable

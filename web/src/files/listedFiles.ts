@@ -45,7 +45,8 @@ export async function readStorage({ site, address }: ConnectedAccount): Promise<
 /** Lists a file, unless the account has, and uploads it. Throws UserFacingError. */
 export async function pinFile(user: ConnectedAccount, file: File, { space, used }: Storage): Promise<void> {
   const [{ site, address }, { size }] = [user, file];
-  if (size === 0 || size > MAX_FILE_BYTES) throw new UserFacingError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
+  if (size === 0 || size > MAX_FILE_BYTES)
+    throw new UserFacingError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
   const bytes = new Uint8Array(await file.arrayBuffer());
   const [{ cid }, contract] = [fileIdOf(bytes), site.contract("Files", FILES)];
   if (Number(await contract.read("sizeOf", [address, digestOf(cid)])) !== size) {

@@ -26,7 +26,10 @@ export async function encrypted(user: ConnectedAccount, file: File): Promise<Fil
   const secret = currentSecret(user);
   const material = await secret.material(secretData(user));
   if (material !== (await secret.material(secretData(user))))
-    throw new UserFacingError("NO_KEY", t("This wallet signs differently each time, and could not open the file again."));
+    throw new UserFacingError(
+      "NO_KEY",
+      t("This wallet signs differently each time, and could not open the file again."),
+    );
   const bytes = await encryptFile(material, { name: file.name, content: new Uint8Array(await file.arrayBuffer()) });
   return new File([bytes as Uint8Array<ArrayBuffer>], "");
 }

@@ -109,7 +109,11 @@ function Question({ request }: { readonly request: Request }) {
 }
 
 function ByKey({ request: { game, query, origin, key, budget: asked } }: { readonly request: Request }) {
-  const [user, typed, isFull] = [connectedAccount.value, useSignal(exactAmount(asked, nativeToken())), useSignal(false)];
+  const [user, typed, isFull] = [
+    connectedAccount.value,
+    useSignal(exactAmount(asked, nativeToken())),
+    useSignal(false),
+  ];
   const logIn = async (): Promise<void> => {
     if (user === undefined) return void (await requireAccount());
     const { site, review } = user;

@@ -38,7 +38,10 @@ export const askIdentity = <Value>(name: string, body: object): Promise<Value> =
   ask<Value>(server, `${IDENTITY_PATH}/${name}`, body).catch(rethrow);
 
 /** Signs a login, for a game's request or for the account's page. The owner that it returns needs no second passkey. */
-export async function prove(user: ConnectedAccount, query?: string): Promise<{ readonly proof: Proof; readonly owner: Owner }> {
+export async function prove(
+  user: ConnectedAccount,
+  query?: string,
+): Promise<{ readonly proof: Proof; readonly owner: Owner }> {
   const [{ address, site }, account] = [user, remembered.value as Remembered];
   const secret = account.wallet === undefined ? await ownWords(account).unlock() : undefined;
   const { nonce, issuedAt } = await askIdentity<Greeting>("challenge", {});

@@ -111,7 +111,11 @@ function Cheapest({ catalogueItem }: { readonly catalogueItem: CatalogueItem }) 
   return <>{price < (offered?.offer.price ?? 0n) ? buttons.reverse() : buttons}</>;
 }
 
-function Owned({ user, item, catalogueItem: { name } }: AccountProps & { readonly item: HeldItem; readonly catalogueItem: CatalogueItem }) {
+function Owned({
+  user,
+  item,
+  catalogueItem: { name },
+}: AccountProps & { readonly item: HeldItem; readonly catalogueItem: CatalogueItem }) {
   const { amount = 0n, price = 0n, until = 0n } = item.offer ?? {};
   const out = () => takeOut(user, item, name).then(() => t("{what} is on its way", { what: name }));
   return amount > 0n && until > chainSeconds(requireNetwork()) ? (
@@ -133,12 +137,16 @@ function OnLayer1({ user, catalogue }: AccountProps & { readonly catalogue: read
     site
       .contract("GameAssets", GAME_ASSETS)
       .read("balanceOfBatch", [catalogue.map(() => address), catalogue.map(({ id }) => id)]);
-  const amounts = useCachedQuery(`pieces ${address} ${catalogue.map(({ id }) => id)}`, read, { topics: [address] }).value;
+  const amounts = useCachedQuery(`pieces ${address} ${catalogue.map(({ id }) => id)}`, read, {
+    topics: [address],
+  }).value;
   const orders = useApi<IndexedOrder[]>(`/addresses/${address.toLowerCase()}/orders`).value;
   const tiles = catalogue.flatMap((catalogueItem, at) => {
     const amount = amounts?.[at] ?? 0n;
     const action = () =>
-      bringIn(user, catalogueItem.id, amount, catalogueItem.name).then(() => t("{what} is on its way", { what: catalogueItem.name }));
+      bringIn(user, catalogueItem.id, amount, catalogueItem.name).then(() =>
+        t("{what} is on its way", { what: catalogueItem.name }),
+      );
     const ends = (orders ?? [])
       .filter((each) => sells(each, catalogueItem))
       .map((each) => {
@@ -157,7 +165,9 @@ function OnLayer1({ user, catalogue }: AccountProps & { readonly catalogue: read
           <Tile key={`${catalogueItem.id}`} catalogueItem={catalogueItem}>
             {amount > 0n && <ActionForm label={t("Make {what} ready to play", { what: amount })} action={action} />}
             {ends}
-            {ends.length < amount && <Sell name={catalogueItem.name} sell={(price) => list(user, catalogueItem, price)} />}
+            {ends.length < amount && (
+              <Sell name={catalogueItem.name} sell={(price) => list(user, catalogueItem, price)} />
+            )}
           </Tile>,
         ];
   });

@@ -32,7 +32,11 @@ export async function fill(user: ConnectedAccount, { order, signature }: Indexed
 }
 
 /** Signs an order for one piece on layer 1, for thirty days, and hands it to the index. */
-export async function list(user: ConnectedAccount, { id, name }: Pick<CatalogueItem, "id" | "name">, unitPrice: bigint): Promise<void> {
+export async function list(
+  user: ConnectedAccount,
+  { id, name }: Pick<CatalogueItem, "id" | "name">,
+  unitPrice: bigint,
+): Promise<void> {
   const [{ site, address: maker, review }, market] = [user, marketOf(user)];
   if (await isContract(site.home, maker))
     throw new UserFacingError("NO_KEY", t("This site shows no signed offers of contract accounts, such as a Safe."));

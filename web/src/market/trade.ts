@@ -123,6 +123,9 @@ export async function bringIn(user: ConnectedAccount, id: bigint, amount: bigint
   await transact(user, {
     label: t("Make {what} ready to play", { what: name }),
     call: vault.call("depositItems", [id, amount, address, balance?.account ?? 0], fee),
-    terms: { leaves: `${amount} × ${name}`, fee: t("at most {amount}", { amount: exactText(fee, nativeTokenOf(site.home)) }) },
+    terms: {
+      leaves: `${amount} × ${name}`,
+      fee: t("at most {amount}", { amount: exactText(fee, nativeTokenOf(site.home)) }),
+    },
   });
 }

@@ -103,7 +103,10 @@ function textsOf(draft: Draft): Pick<format.PollTerms, "question" | "choices"> {
 
 async function membersOf(site: Site, typed: readonly string[]): Promise<string[]> {
   const { minMembers, maxMembers } = format.POLL_LIMITS;
-  const wrong = new UserFacingError("BAD_MEMBERS", t("Give 5 to 128 different members. Among fewer, a vote is no secret."));
+  const wrong = new UserFacingError(
+    "BAD_MEMBERS",
+    t("Give 5 to 128 different members. Among fewer, a vote is no secret."),
+  );
   if (new Set(typed).size > maxMembers) throw wrong;
   const members = format.seated(await resolveAddresses(site, typed));
   if (members.length < minMembers) throw wrong;

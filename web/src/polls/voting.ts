@@ -46,7 +46,9 @@ async function askKeeper<Value>({ server }: Site, path: string, body?: object): 
     const code = dynamicCode(cause.code);
     const [rejection, failure] = [REJECTIONS[code], KEEPER_FAILURES[code]];
     if (rejection !== undefined) throw new UserFacingError(code, rejection, { cause });
-    throw new UserFacingError(NO_KEEPER, failure ?? t("This site’s keeper does not answer. Try again later."), { cause });
+    throw new UserFacingError(NO_KEEPER, failure ?? t("This site’s keeper does not answer. Try again later."), {
+      cause,
+    });
   });
 }
 
@@ -81,7 +83,10 @@ async function requireCounted(site: Site, { pollId, choices }: Poll, choice: num
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
     if (Number((await readPoll(site, pollId))?.choices[choice]?.count) > Number(choices[choice]?.count)) return;
   }
-  throw new UserFacingError("NOT_COUNTED", t("The poll does not show your vote yet. Send it again, or at another site."));
+  throw new UserFacingError(
+    "NOT_COUNTED",
+    t("The poll does not show your vote yet. Send it again, or at another site."),
+  );
 }
 
 /** Votes through the keeper; or, `inPublic`, by a transaction of the voter's. Throws UserFacingError. */

@@ -42,9 +42,17 @@ export function WaitingList(props: SavingsProps) {
   );
 }
 
-function ScheduledTxRow({ user: { site, address }, savings, scheduledTx }: SavingsProps & { readonly scheduledTx: ScheduledTx }) {
+function ScheduledTxRow({
+  user: { site, address },
+  savings,
+  scheduledTx,
+}: SavingsProps & { readonly scheduledTx: ScheduledTx }) {
   const [{ safe, key, owners, now }, { txId, call, dueAt, administers }] = [savings, scheduledTx];
-  const [module, text, terms] = [moduleOf(site), scheduledTxText(site, safe, scheduledTx), scheduledTxTerms(site, scheduledTx)];
+  const [module, text, terms] = [
+    moduleOf(site),
+    scheduledTxText(site, safe, scheduledTx),
+    scheduledTxTerms(site, scheduledTx),
+  ];
   const mayCancel = address === key || (owners.includes(address) && administers !== true);
   const cancel = { label: t("Cancel plan {txId}", { txId }), call: module.call("cancel", [safe, txId]) };
   const run = call && {

@@ -121,10 +121,7 @@ function timingOf(day: string, every: string, times: string): Timing {
 
 function Pay(props: SavingsProps) {
   const [{ user, savings }, propose] = [props, useProposal(props)];
-  const [{ token, amount: held, field }, receiver] = [
-    useHolding(savings),
-    useTypedAccount(user.site, user.address),
-  ];
+  const [{ token, amount: held, field }, receiver] = [useHolding(savings), useTypedAccount(user.site, user.address)];
   const [typed, day, every, times] = [useSignal(""), useSignal(""), useSignal(""), useSignal("12")];
   const action = async (): Promise<string> => {
     const [account, amount] = [await receiver.resolve(), parseAmount(typed.value, token)];

@@ -18,7 +18,8 @@ const INDEXED_TXS = 20;
 const SCHEDULED_TXS_SLOT = 2;
 
 /** An open plan, as the chain has it. Its call is the index's, and absent unless it fits the chain's hash. */
-export interface ScheduledTx extends Pick<IndexedScheduledTx, "call">, Partial<Pick<IndexedScheduledTx, "administers" | "everySeconds">> {
+export interface ScheduledTx
+  extends Pick<IndexedScheduledTx, "call">, Partial<Pick<IndexedScheduledTx, "administers" | "everySeconds">> {
   readonly txId: number;
   readonly dueAt: number;
   readonly runs: number;
@@ -88,11 +89,20 @@ export async function readWaiting(site: Site, address: string): Promise<Waiting 
   return { safe, key, owners, partners, ...times, ...scheduledTxs, votes, readyAt: Number(readyAt) };
 }
 
-async function scheduledTxsOf(site: Site, safe: string, count: number): Promise<Pick<Waiting, "scheduledTxs" | "hasMore">> {
-  const { scheduledTxs: indexed, hasMore } = await ask<OpenScheduledTxs>(site.server, `/api/savings/${safe.toLowerCase()}/scheduled-txs`)
+async function scheduledTxsOf(
+  site: Site,
+  safe: string,
+  count: number,
+): Promise<Pick<Waiting, "scheduledTxs" | "hasMore">> {
+  const { scheduledTxs: indexed, hasMore } = await ask<OpenScheduledTxs>(
+    site.server,
+    `/api/savings/${safe.toLowerCase()}/scheduled-txs`,
+  )
     .then((told) => ({
       ...told,
-      scheduledTxs: told.scheduledTxs.slice(0, INDEXED_TXS).filter(({ txId }) => Number.isSafeInteger(txId) && txId > 0),
+      scheduledTxs: told.scheduledTxs
+        .slice(0, INDEXED_TXS)
+        .filter(({ txId }) => Number.isSafeInteger(txId) && txId > 0),
     }))
     .catch((): OpenScheduledTxs => ({ scheduledTxs: [], hasMore: count > NEWEST_TXS }));
   const newest = Array.from({ length: Math.min(count, NEWEST_TXS) }, (_, back) => count - back);
@@ -124,7 +134,10 @@ async function storedScheduledTx({ home, contracts }: Site, safe: string, txId: 
 }
 
 /** Returns the plans to warn of; undefined if nothing waits, or may wait. @param known Payments that were found right. */
-export function warningsOf({ scheduledTxs, votes, hasMore }: Waiting, known: readonly number[]): readonly ScheduledTx[] | undefined {
+export function warningsOf(
+  { scheduledTxs, votes, hasMore }: Waiting,
+  known: readonly number[],
+): readonly ScheduledTx[] | undefined {
   const unknown = scheduledTxs.filter(({ txId, administers }) => !known.includes(txId) || administers === true);
   return unknown.length + votes.length > 0 || hasMore ? unknown : undefined;
 }

@@ -89,7 +89,12 @@ export function goingAlone(site: Site, { safe, key, owners }: Waiting): readonly
 }
 
 /** Tells what a plan does, by its call alone. @param who Shows an address. */
-export function scheduledTxText(site: Site, safe: string, { call, administers }: ScheduledTx, who = getAddress): string {
+export function scheduledTxText(
+  site: Site,
+  safe: string,
+  { call, administers }: ScheduledTx,
+  who = getAddress,
+): string {
   if (call === undefined && administers !== true) return t("A call whose details the index does not have");
   const [, removed, threshold] = ifValid(() => [...SAFE.decodeFunctionData("removeOwner", call?.data ?? "")]) ?? [];
   if (removed !== undefined && isSameAddress(call?.to, safe))
@@ -116,4 +121,7 @@ export function scheduledTxText(site: Site, safe: string, { call, administers }:
 export const scheduledTxTerms = (site: Site, scheduledTx: ScheduledTx): string =>
   scheduledTx.call === undefined || scheduledTx.call.tip === "0"
     ? timesOf(scheduledTx)
-    : t("{times}. Tip: {tip}", { times: timesOf(scheduledTx), tip: exactText(BigInt(scheduledTx.call.tip), nativeTokenOf(site.home)) });
+    : t("{times}. Tip: {tip}", {
+        times: timesOf(scheduledTx),
+        tip: exactText(BigInt(scheduledTx.call.tip), nativeTokenOf(site.home)),
+      });

@@ -79,7 +79,12 @@ export async function setUp(user: ConnectedAccount, change: Change): Promise<str
       "Without a partner, a thief with your key can take everything at once, and nobody can replace a lost key.",
     ),
   };
-  const reviewed = await reviewSteps(user, { title: label, effect: effectOf(steps), gas: { wei, nativeToken }, ...alone });
+  const reviewed = await reviewSteps(user, {
+    title: label,
+    effect: effectOf(steps),
+    gas: { wei, nativeToken },
+    ...alone,
+  });
   if (!exists) {
     const factory = safeAt(site, SAFE_CONTRACTS.SafeProxyFactory);
     const call = factory.call("createProxyWithNonce", [SAFE_CONTRACTS.SafeL2, initializerOf(key), salt]);

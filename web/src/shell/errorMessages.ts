@@ -24,7 +24,9 @@ const SENTENCES: Readonly<Record<string, string>> = {
   FILES_UNAVAILABLE: t("The server of the games’ boards does not answer. Try again in a moment."),
   NO_FUNDS: t("You have no coins here. Add some in your wallet."),
   SPONSOR_UNAVAILABLE: t("The service that opens accounts and gives coins does not answer. Try again in a moment."),
-  SPONSOR_BALANCE_LOW: t("This site has run out of coins for its guests. Tell its operator, or add your own in your wallet."),
+  SPONSOR_BALANCE_LOW: t(
+    "This site has run out of coins for its guests. Tell its operator, or add your own in your wallet.",
+  ),
   BUDGET_SPENT: t(
     "This site has spent today’s budget for guests. Come back tomorrow, or add your own coins in your wallet.",
   ),

@@ -112,7 +112,9 @@ function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">)
         <Terms
           of={{
             [t("You get about")]: offer ? amountText(offer.amountOut, to) : "–",
-            [t("You get at least")]: offer ? amountText(minAmountOut(offer.amountOut, BigInt(slippage.value)), to) : "–",
+            [t("You get at least")]: offer
+              ? amountText(minAmountOut(offer.amountOut, BigInt(slippage.value)), to)
+              : "–",
             [t("Price impact and pool fees")]: offer ? percentText(offer.impactBps) : "–",
           }}
         />

@@ -28,7 +28,8 @@ export async function offerFor(site: Site, from: Token, to: Token, amount: bigin
   const symbols = { from: from.symbol, to: to.symbol };
   if (quote === undefined)
     throw new UserFacingError("NO_POOL", t("No pools lead from {from} to {to} yet. Choose other tokens.", symbols));
-  if (quote.amountOut === 0n) throw new UserFacingError("BAD_AMOUNT", t("That is too little to buy any {to}.", symbols));
+  if (quote.amountOut === 0n)
+    throw new UserFacingError("BAD_AMOUNT", t("That is too little to buy any {to}.", symbols));
   return { ...quote, from, to };
 }
 
@@ -56,7 +57,11 @@ async function requireMovable({ from, to, pools, amountIn, amountOut }: Offer, a
 }
 
 /** Refuses an offer that the pools or the tokens would not keep now. */
-async function requireOpen({ site, address }: ConnectedAccount, { from, to, amountIn }: Offer, minOut: bigint): Promise<void> {
+async function requireOpen(
+  { site, address }: ConnectedAccount,
+  { from, to, amountIn }: Offer,
+  minOut: bigint,
+): Promise<void> {
   requireFunds(await balanceOf(from, address), amountIn, from, from.chain.name);
   const now = await offerFor(site, from, to, amountIn);
   if (now.amountOut < minOut)

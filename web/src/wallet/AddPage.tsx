@@ -26,7 +26,9 @@ function Add({ user }: AccountProps) {
   const { name: chain, nativeSymbol: coin } = site.home;
   const token = site.tokens.find(({ asset }) => asset === 0);
   const payer = useSignal<ConnectedAccount | undefined>(undefined);
-  const held = useCachedQuery(`coins ${address}`, () => getNativeBalance(site.home, address), { everyMs: () => ARRIVAL_MS });
+  const held = useCachedQuery(`coins ${address}`, () => getNativeBalance(site.home, address), {
+    everyMs: () => ARRIVAL_MS,
+  });
   if (token === undefined || (held.value ?? held.failure) === undefined) return <Skeleton />;
   const requestTestFunds = async (): Promise<string> => {
     await (site.isLocal ? askFaucet(site, address) : requestFunds(site.server, address));
@@ -61,7 +63,10 @@ function Add({ user }: AccountProps) {
       {remembered.value?.wallet === undefined && (
         <Section title={t("From a wallet")}>
           {payer.value === undefined ? (
-            <WalletPicker site={site} use={(account) => void (payer.value = connectAccount(site, account, store, review))} />
+            <WalletPicker
+              site={site}
+              use={(account) => void (payer.value = connectAccount(site, account, store, review))}
+            />
           ) : (
             <>
               <Unfinished user={payer.value} />

@@ -159,13 +159,17 @@ function Actions({ user }: AccountProps) {
 /** Leads on from coins that an exchange has paid, which cannot be played with yet. */
 function Arrived({ user, places }: AccountProps & { readonly places: ReturnType<typeof useAssets> }) {
   const nativeToken = nativeTokenOf(user.site.home);
-  const [ready, home] = places.map(({ value }) => value?.rows.find(({ symbol }) => symbol === nativeToken.symbol)?.amount);
+  const [ready, home] = places.map(
+    ({ value }) => value?.rows.find(({ symbol }) => symbol === nativeToken.symbol)?.amount,
+  );
   if (ready === undefined || home === undefined) return null;
   const stake = BigInt(user.site.network.stake);
   if (ready >= stake || home <= stake) return null;
   return (
     <p class="note">
-      <a href="/wallet/add">{t("{amount} has arrived. Make it ready to play.", { amount: amountText(home, nativeToken) })}</a>
+      <a href="/wallet/add">
+        {t("{amount} has arrived. Make it ready to play.", { amount: amountText(home, nativeToken) })}
+      </a>
     </p>
   );
 }
@@ -173,8 +177,13 @@ function Arrived({ user, places }: AccountProps & { readonly places: ReturnType<
 /** Formats the sum in the home chain's coin, and the sums of all else. */
 function split({ site }: ConnectedAccount, amounts: readonly (Amount | undefined)[]): readonly [string, string] {
   const [sums, nativeToken] = [sumsOf(amounts), nativeTokenOf(site.home)];
-  const others = sums.filter(({ symbol }) => symbol !== nativeToken.symbol).map((each) => amountText(each.amount, each));
-  return [amountText(sums.find(({ symbol }) => symbol === nativeToken.symbol)?.amount ?? 0n, nativeToken), others.join(" · ")];
+  const others = sums
+    .filter(({ symbol }) => symbol !== nativeToken.symbol)
+    .map((each) => amountText(each.amount, each));
+  return [
+    amountText(sums.find(({ symbol }) => symbol === nativeToken.symbol)?.amount ?? 0n, nativeToken),
+    others.join(" · "),
+  ];
 }
 
 interface BalanceProps extends AccountProps {

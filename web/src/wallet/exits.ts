@@ -44,7 +44,13 @@ export function exitTerms(site: Site, token: Token, parts: readonly bigint[], ma
   };
 }
 
-async function reviewExit({ site, review }: ConnectedAccount, token: Token, parts: readonly bigint[], to: string, max: bigint) {
+async function reviewExit(
+  { site, review }: ConnectedAccount,
+  token: Token,
+  parts: readonly bigint[],
+  to: string,
+  max: bigint,
+) {
   const what = amountText(sum(parts), token);
   await review({
     title: t("Cash out {what}", { what }),

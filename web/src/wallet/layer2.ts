@@ -129,7 +129,11 @@ export async function deposit(
 }
 
 /** Divides an amount among the holder's balances, largest first. Throws `TOO_LITTLE`. */
-export async function takeFrom({ site, address }: ConnectedAccount, token: Token, amount: bigint): Promise<readonly Balance[]> {
+export async function takeFrom(
+  { site, address }: ConnectedAccount,
+  token: Token,
+  amount: bigint,
+): Promise<readonly Balance[]> {
   const balances = balancesIn(await accountsOf(site, address), token.asset);
   requireFunds(totalOf(balances), amount, token, t("Layer 2"));
   let left = amount;
@@ -158,9 +162,13 @@ export async function inParts(
       const error = asMaybeSent(cause);
       if (count === 0 || error !== cause) throw error;
       const sent = amountText(totalOf(parts.slice(0, count)), unit);
-      throw new UserFacingError("PARTLY_SENT", t("{sent} was sent, and the rest failed. Look at your balance.", { sent }), {
-        cause,
-      });
+      throw new UserFacingError(
+        "PARTLY_SENT",
+        t("{sent} was sent, and the rest failed. Look at your balance.", { sent }),
+        {
+          cause,
+        },
+      );
     });
   }
 }

@@ -35,8 +35,7 @@ export async function assetsOnLayer2(site: Site, account: string): Promise<Found
     .map((token): WalletAsset => {
       const { symbol, decimals, asset } = token;
       const amount = totalOf(balancesIn(accounts, asset));
-      const send: WalletAsset["send"] = (user, to, wanted) =>
-        pay(user, token, to, wanted === "all" ? amount : wanted);
+      const send: WalletAsset["send"] = (user, to, wanted) => pay(user, token, to, wanted === "all" ? amount : wanted);
       return { key: `asset-${asset}`, place, symbol, decimals, amount, free: amount, send };
     });
   const items = held.flatMap(({ rows }) => rows).filter(({ amount }) => amount > 0n);
@@ -44,7 +43,13 @@ export async function assetsOnLayer2(site: Site, account: string): Promise<Found
   return { rows: [...tokens, ...named], isComplete: isComplete && held.every((each) => each.isComplete) };
 }
 
-function reviewTransfer({ review }: ConnectedAccount, amount: bigint, unit: Unit, to: string, isNew = false): Promise<void> {
+function reviewTransfer(
+  { review }: ConnectedAccount,
+  amount: bigint,
+  unit: Unit,
+  to: string,
+  isNew = false,
+): Promise<void> {
   const title = t("Send {amount} to {address}", { amount: amountText(amount, unit), address: shortHex(to) });
   const warning = t(
     "This address has never been used here. An exchange would not see the coins: use Cash out for one.",

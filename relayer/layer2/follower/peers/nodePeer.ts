@@ -1,6 +1,11 @@
 import { getBytes } from "ethers";
 import type { z } from "zod";
-import { ResponseTooLargeError, readResponseText, httpRequest, type HttpResponse } from "../../../../runtime/http/httpRequest";
+import {
+  ResponseTooLargeError,
+  readResponseText,
+  httpRequest,
+  type HttpResponse,
+} from "../../../../runtime/http/httpRequest";
 import { within } from "../../../../runtime/async/abort";
 import { RelayerError } from "../../../../runtime/errors";
 import type { SignedCertificate } from "../../../../runtime/ports";

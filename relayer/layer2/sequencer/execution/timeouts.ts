@@ -77,7 +77,15 @@ export class Timeouts {
       else {
         const { callGas } = this.leaf(after.game) as LeafOf<"Game">;
         const grace = BigInt(Math.min(moveSeconds, Number(MAX_GRACE_SECONDS)));
-        this.running.set(index, { opening, callGas, grace, deadline, rejectedAt: 0n, left: players, isTimedOut: false });
+        this.running.set(index, {
+          opening,
+          callGas,
+          grace,
+          deadline,
+          rejectedAt: 0n,
+          left: players,
+          isTimedOut: false,
+        });
       }
     }
   }

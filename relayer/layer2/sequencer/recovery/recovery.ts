@@ -190,7 +190,9 @@ export class Recovery {
   }
 
   /** Builds the indices of the pending state, and keeps them current. */
-  private follow(engine: Engine): Pick<RecoveredState, "index" | "freeLeaves" | "timeouts" | "reservations" | "unpublished"> {
+  private follow(
+    engine: Engine,
+  ): Pick<RecoveredState, "index" | "freeLeaves" | "timeouts" | "reservations" | "unpublished"> {
     const index = new OwnerIndex((leaf) => leafOf(engine, leaf));
     const freeLeaves = new FreeLeaves(this.deps.clock);
     const timeouts = new Timeouts((leaf) => leafOf(engine, leaf), this.deps.clock, this.options.pollMs);

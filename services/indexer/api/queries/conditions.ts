@@ -69,7 +69,9 @@ export interface Overview {
   readonly supplies: readonly Supply[];
   readonly roles: readonly Roles[];
   readonly entities: {
-    readonly [Kind in "rollup" | "frozen" | "halt" | "validators" | "rewards" | "shortSince"]?: Entities[Kind] | undefined;
+    readonly [Kind in "rollup" | "frozen" | "halt" | "validators" | "rewards" | "shortSince"]?:
+      | Entities[Kind]
+      | undefined;
   };
   /** The first batch that this index has not found true. */
   readonly nextBatch?: IndexedBatch | undefined;

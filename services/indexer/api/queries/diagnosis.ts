@@ -55,7 +55,8 @@ async function obstacleOf(indexer: Indexer, leg: Leg, signal: AbortSignal): Prom
   // A header names the epoch of its source, so the first one that the target accepts may be later than the message.
   const shared = await store.entity("epoch", `${from}:${accepted.epoch}`);
   const block = Math.max(leg.block, shared?.block ?? 0);
-  if (here.block < Math.ceil(block / near.headerInterval) * near.headerInterval) return { reason: "HEADER_NOT_DUE", chainId: from };
+  if (here.block < Math.ceil(block / near.headerInterval) * near.headerInterval)
+    return { reason: "HEADER_NOT_DUE", chainId: from };
   const signed = await publishedHeader(indexer, { ...leg, block }, signal);
   if (signed === "unavailable") return { reason: "SIGNERS_UNAVAILABLE", chainId: from };
   if (signed === undefined) return { reason: "SIGNATURES_MISSING", chainId: from };

@@ -30,7 +30,11 @@ type Stored = Entities["order"];
 const idOf = ({ order, hash }: IndexedOrder): string => `${order.id}:${toBeHex(order.unitPrice, 16)}:${hash}`;
 
 /** Stores an order file that can be filled now. Throws BAD_ORDER and TOO_MANY_ORDERS. */
-export async function addOrder(indexer: Indexer, file: unknown, signal: AbortSignal): Promise<{ readonly hash: string }> {
+export async function addOrder(
+  indexer: Indexer,
+  file: unknown,
+  signal: AbortSignal,
+): Promise<{ readonly hash: string }> {
   const bad = (why: string): HttpError => new HttpError(400, "BAD_ORDER", why);
   const given = readOrderFile(JSON.stringify(file));
   if (given === undefined) throw bad("give an order's file, as the task market:list writes it");
@@ -89,7 +93,9 @@ async function current(indexer: Indexer, orders: readonly Stored[], signal: Abor
     }
     const rejection = isExpired ? undefined : await rejectionOf(indexer, stored, signal);
     const next =
-      isExpired || ENDS.has(rejection ?? "") ? undefined : { ...stored, checkedAt, isSuspended: rejection !== undefined };
+      isExpired || ENDS.has(rejection ?? "")
+        ? undefined
+        : { ...stored, checkedAt, isSuspended: rejection !== undefined };
     if (next !== undefined) kept.push(next);
     isChanged = true;
     change(changes, stored, next);

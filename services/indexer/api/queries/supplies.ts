@@ -22,7 +22,12 @@ export async function suppliesOf(store: IndexerStore): Promise<Supply[]> {
   );
   const entitiesOf = <Kind extends keyof Entities>(wanted: Kind) =>
     new Map(rows.filter(({ kind }) => kind === wanted).map(({ id, body }) => [id, JSON.parse(body) as Entities[Kind]]));
-  const [tokens, cursors, lanes, arrivals] = [entitiesOf("token"), entitiesOf("cursor"), entitiesOf("lane"), entitiesOf("arrival")];
+  const [tokens, cursors, lanes, arrivals] = [
+    entitiesOf("token"),
+    entitiesOf("cursor"),
+    entitiesOf("lane"),
+    entitiesOf("arrival"),
+  ];
   const unread = [...arrivals].filter(([id, { time }]) => {
     const { source, target, seq } = partsOfId(id);
     return (

@@ -27,7 +27,10 @@ async function forSale(indexer: Indexer, parcels: readonly Entities["parcel"][])
   for (const ids of chunksOf([...holders.keys()], PARCELS_AT_ONCE)) {
     const ranges = ids.map(() => "(kind = 'order' and id > ? and id < ?)").join(" or ");
     const bounds = ids.flatMap((id) => [`${id}:`, `${id}:~`]);
-    const found = await indexer.store.bodies<Entities["order"]>(`select body from indexer_entities where ${ranges}`, bounds);
+    const found = await indexer.store.bodies<Entities["order"]>(
+      `select body from indexer_entities where ${ranges}`,
+      bounds,
+    );
     asks.push(...found.map(({ order }) => order).filter(({ id, maker }) => holders.get(id) === maker));
   }
   const counters = await indexer.store.entities("counter", [...new Set(asks.map(({ maker }) => maker))]);
@@ -48,10 +51,16 @@ export async function shownParcels(indexer: Indexer, parcels: readonly Entities[
   });
 }
 
-export async function shownCreations(indexer: Indexer, creations: readonly Entities["creation"][]): Promise<IndexedCreation[]> {
+export async function shownCreations(
+  indexer: Indexer,
+  creations: readonly Entities["creation"][],
+): Promise<IndexedCreation[]> {
   const subjects = creations.map(({ id, uri }) => subjectsOf(id, cidIn(uri)));
   const blocked = await blocksOf(indexer, subjects.flat());
-  return creations.map((creation, at) => ({ ...creation, isBlocked: subjects[at]?.some((each) => blocked.has(each)) === true }));
+  return creations.map((creation, at) => ({
+    ...creation,
+    isBlocked: subjects[at]?.some((each) => blocked.has(each)) === true,
+  }));
 }
 
 export async function shownComplaints(
@@ -61,7 +70,10 @@ export async function shownComplaints(
   const subjects = complaints.map(({ subject }) => subject);
   const ids = subjects.map((subject) => `${BigInt(subject)}`);
   const blocked = await blocksOf(indexer, subjects);
-  const [land, creations] = [await indexer.store.entities("land", ids), await indexer.store.entities("creation", ids.map(creationId))];
+  const [land, creations] = [
+    await indexer.store.entities("land", ids),
+    await indexer.store.entities("creation", ids.map(creationId)),
+  ];
   return complaints.map((complaint) => {
     const id = `${BigInt(complaint.subject)}`;
     const about = { parcel: land.get(id), isCreation: creations.get(creationId(id))?.id === id };

@@ -62,9 +62,9 @@ export const EAS_ROUTES: readonly Route[] = [
     async handler(indexer, { writers, order, before, limit, refersTo, ...columns }) {
       const { certified, shown } = await conditionsOf(indexer);
       const uids = async (rest: string, ...values: readonly (string | number)[]) =>
-        (await indexer.store.query<{ uid: string }>(`select uid from indexer_attestations it where ${rest}`, values)).map(
-          ({ uid }) => uid,
-        );
+        (
+          await indexer.store.query<{ uid: string }>(`select uid from indexer_attestations it where ${rest}`, values)
+        ).map(({ uid }) => uid);
       // Asked first: a record that is read meanwhile is then among the rows.
       const isSyncing = (await uids(`body is null and tries < ${HOPEFUL_TRIES} limit 1`)).length > 0;
       const given = Object.entries({ ...columns, refers_to: refersTo }).filter(([, value]) => value !== undefined);
@@ -75,7 +75,10 @@ export const EAS_ROUTES: readonly Route[] = [
       ].join(" and ");
       const values = given.map(([, value = ""]) => value);
       const [beyond, start] = order === "newest" ? ["key < ? order by key desc", "~"] : ["key > ? order by key", ""];
-      const found = await shownWhere(indexer, `${where} and ${beyond} limit ${limit + 1}`, [...values, before ?? start]);
+      const found = await shownWhere(indexer, `${where} and ${beyond} limit ${limit + 1}`, [
+        ...values,
+        before ?? start,
+      ]);
       const { rows, next } = paged(found, limit, ({ key }) => key);
       const lacking = `${where} and kind <> 'consent' and not ${shown} order by key limit ${MAX_WITHHELD}`;
       const withheld = columns.document === undefined ? undefined : await uids(lacking, ...values);
@@ -88,6 +91,7 @@ export const EAS_ROUTES: readonly Route[] = [
     cost: "live",
     input: { uid: PARAMETER.hash },
     output: attestationSchema,
-    handler: async (indexer, { uid }) => known((await shownWhere(indexer, "uid = ?", [uid]))[0], "such record").attestation,
+    handler: async (indexer, { uid }) =>
+      known((await shownWhere(indexer, "uid = ?", [uid]))[0], "such record").attestation,
   }),
 ];

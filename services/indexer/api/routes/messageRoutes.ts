@@ -70,7 +70,8 @@ export const MESSAGE_ROUTES: readonly Route[] = [
     cost: "remote",
     input: { id: hash, payout: address },
     output: api.deliveryCallSchema,
-    handler: async (indexer, { id, payout }, signal) => deliveryCall(indexer, await messageOf(indexer, id), payout, signal),
+    handler: async (indexer, { id, payout }, signal) =>
+      deliveryCall(indexer, await messageOf(indexer, id), payout, signal),
   }),
   route({
     path: "/messages/:id/evidence",

@@ -25,7 +25,8 @@ export const NAME_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { name: z.string() },
     output: indexedNameSchema,
-    handler: async (indexer, { name }) => known(await findName(indexer, name), "such name: give one like ada or ada@dice"),
+    handler: async (indexer, { name }) =>
+      known(await findName(indexer, name), "such name: give one like ada or ada@dice"),
   }),
   route({
     path: "/players/:owner/names",

@@ -52,7 +52,8 @@ export const PLAY_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { gameId: whole, ...PAGING },
     output: api.pageOf(api.ratingSchema),
-    handler: async (indexer, { gameId, ...paging }) => valuesOf(await descending(indexer, "rank", `${gameId}:`, paging)),
+    handler: async (indexer, { gameId, ...paging }) =>
+      valuesOf(await descending(indexer, "rank", `${gameId}:`, paging)),
   }),
   route({
     path: "/games/:gameId/points",

@@ -159,7 +159,8 @@ export const ROUTES: readonly Route[] = [
     cost: "shared",
     input: {},
     output: z.array(api.revenueSchema),
-    handler: async ({ store }) => [...(await store.entitiesUnder("revenue"))].map(([token, amount]) => ({ token, amount })),
+    handler: async ({ store }) =>
+      [...(await store.entitiesUnder("revenue"))].map(([token, amount]) => ({ token, amount })),
   }),
   route({
     path: "/roles",

@@ -1,5 +1,10 @@
 import { pageOf } from "../../../../protocol/api/indexerApi";
-import { openScheduledTxsSchema, scheduledTxSchema, saverSchema, type IndexedScheduledTx } from "../../../../protocol/api/savingsApi";
+import {
+  openScheduledTxsSchema,
+  scheduledTxSchema,
+  saverSchema,
+  type IndexedScheduledTx,
+} from "../../../../protocol/api/savingsApi";
 import { PAGING, PARAMETER, chainTime, paged, route, type Indexer, type Route } from "../route";
 
 const MAX_SAFES = 8;
@@ -8,7 +13,11 @@ const MAX_SCHEDULED_TXS = 20;
 type ScheduledTxRow = Record<"safe" | "body", string> & Record<"id" | "administers" | "due", bigint | number>;
 
 /** Returns plans that have not lapsed. @param rest A further condition, the order and the limit. */
-async function scheduledTxsOf(indexer: Indexer, rest: string, parameters: readonly (string | number)[]): Promise<IndexedScheduledTx[]> {
+async function scheduledTxsOf(
+  indexer: Indexer,
+  rest: string,
+  parameters: readonly (string | number)[],
+): Promise<IndexedScheduledTx[]> {
   const text = `select * from indexer_scheduled_txs where expires_at > ? and ${rest}`;
   const rows = await indexer.store.query<ScheduledTxRow>(text, [await chainTime(indexer), ...parameters]);
   return rows.map(({ safe, id, administers, due, body }) => ({
@@ -41,7 +50,11 @@ export const SAVINGS_ROUTES: readonly Route[] = [
     input: { safe: PARAMETER.address },
     output: openScheduledTxsSchema,
     async handler(indexer, { safe }) {
-      const found = await scheduledTxsOf(indexer, `safe = ? order by administers desc, id desc limit ${MAX_SCHEDULED_TXS + 1}`, [safe]);
+      const found = await scheduledTxsOf(
+        indexer,
+        `safe = ? order by administers desc, id desc limit ${MAX_SCHEDULED_TXS + 1}`,
+        [safe],
+      );
       return { scheduledTxs: found.slice(0, MAX_SCHEDULED_TXS), hasMore: found.length > MAX_SCHEDULED_TXS };
     },
   }),

@@ -138,7 +138,10 @@ describe("a new node of a rollup", function () {
       for (const byte of Buffer.from("COSL2/1\n")) yield Uint8Array.of(byte);
       await new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason as Error)));
     };
-    const peer = { publicUrl: "slow", snapshot: async (signal: AbortSignal) => snapshot(signal) } as unknown as NodePeer;
+    const peer = {
+      publicUrl: "slow",
+      snapshot: async (signal: AbortSignal) => snapshot(signal),
+    } as unknown as NodePeer;
     const { events } = await followed(scene, new SnapshotFiles(directory, 3_600n), [peer], { snapshotMs: 50 });
     expect(events.flatMap((event) => (event.kind === "snapshot_rejected" ? [event.source] : []))).to.deep.equal([
       "slow",

@@ -275,7 +275,10 @@ describe("RollupVault: exits", () => {
       await expect(bank.withdraw(ZeroAddress, to)).to.be.revertedWithCustomError(bank, "NothingOwed");
       const withdrawal = (receiver: string) =>
         contract.execute(bank, bank.interface.encodeFunctionData("withdraw", [ZeroAddress, receiver]));
-      await expect(withdrawal(await contract.getAddress())).to.be.revertedWithCustomError(contract, "NativeTransferRejected");
+      await expect(withdrawal(await contract.getAddress())).to.be.revertedWithCustomError(
+        contract,
+        "NativeTransferRejected",
+      );
       await expect(withdrawal(to)).to.changeEtherBalances([bank, to], [-500, 500]);
       await expect(withdrawal(to)).to.be.revertedWithCustomError(bank, "NothingOwed").withArgs(ZeroAddress);
     });

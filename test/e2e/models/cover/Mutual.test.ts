@@ -231,7 +231,9 @@ describe("Mutual, beside a model of two clubs in one token", () => {
     for (const { club, one, index } of seats) {
       one.invitedUntil = Infinity;
       const enter = () =>
-        index === 0 ? f.by(0).createClub(f.token, club.cap, "Club", accountsAt(1, PEOPLE - 1)) : f.by(index).join(club.id);
+        index === 0
+          ? f.by(0).createClub(f.token, club.cap, "Club", accountsAt(1, PEOPLE - 1))
+          : f.by(index).join(club.id);
       await run.both(club, () => club.join(one), enter);
       await run.deposit(club, index, 2 * club.cap);
     }

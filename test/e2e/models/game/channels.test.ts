@@ -423,7 +423,16 @@ describe("StateChannels: model", () => {
         const gained = model.gains.get(model.key(account, token)) ?? 0n;
         expect(await fixture.token.balanceOf(account)).to.equal(before[index]! + gained);
       }
-      for (const name of ["deposit", "close", "challenge", "respond", "play", "expire", "conclude", "withdrawDeposit"]) {
+      for (const name of [
+        "deposit",
+        "close",
+        "challenge",
+        "respond",
+        "play",
+        "expire",
+        "conclude",
+        "withdrawDeposit",
+      ]) {
         expect(model.done.get(name) ?? 0, name).to.be.greaterThan(3);
       }
       for (const name of ["close refused", "answer refused", "play refused", "expire refused", "conclude refused"]) {

@@ -65,11 +65,7 @@ class Run {
       balances: { home: [held, 0n], remote: [0n, 0n] },
     });
     const heroes = bucketsOf(20n);
-    this.items = [
-      item(potion, POTIONS, bucketsOf(1_000n)),
-      item(hero + 1n, 1n, heroes),
-      item(hero + 2n, 1n, heroes),
-    ];
+    this.items = [item(potion, POTIONS, bucketsOf(1_000n)), item(hero + 1n, 1n, heroes), item(hero + 2n, 1n, heroes)];
     this.holders = [alice, bob];
     this.ends = {
       home: { end: fixture.lockbox, token: fixture.assets, gateway: fixture.homeGateway, chainId: REMOTE },

@@ -2,7 +2,12 @@ import { expect } from "chai";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { RUNNING, type LeafOf, type SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
-import { decodeL1QueueEntry, encodeL1QueueEntry, forcedBytes, type L1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
+import {
+  decodeL1QueueEntry,
+  encodeL1QueueEntry,
+  forcedBytes,
+  type L1QueueEntry,
+} from "../../../../protocol/layer2/transactions/l1QueueEntries";
 import { leafContextOf } from "../../../../protocol/layer2/transactions/leafContext";
 import { signingOf } from "../../../../protocol/layer2/transactions/signing";
 import {
@@ -134,7 +139,9 @@ class World {
   }
 
   force(body: Uint8Array, sender = STRANGER): void {
-    this.queue.push(decodeL1QueueEntry(encodeL1QueueEntry({ kind: "Forced", queuedAt: this.now, sender, body })) as L1QueueEntry);
+    this.queue.push(
+      decodeL1QueueEntry(encodeL1QueueEntry({ kind: "Forced", queuedAt: this.now, sender, body })) as L1QueueEntry,
+    );
   }
 
   /** Opens a batch that will consume the first `entries` of the queue. */

@@ -167,7 +167,10 @@ class Run {
     this.operations += 1;
     const { bank, games, assets } = this.fixture;
     const waiting = this.waiting();
-    const [{ reserve, repaid }, { postingGwei }] = [await bank.postingRepayment(), await this.fixture.rollup.rateLimitState()];
+    const [{ reserve, repaid }, { postingGwei }] = [
+      await bank.postingRepayment(),
+      await this.fixture.rollup.rateLimitState(),
+    ];
     expect(reserve + repaid).to.equal(this.reserved);
     expect(repaid).to.be.at.most(postingGwei * 10n ** 9n);
     waiting.add(Sums.asset(BNB_ASSET), reserve);

@@ -368,7 +368,10 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
           model.settledReward = total;
           const weights = signed.map((pool) => model.stood(pool).times(pool.factor));
           const sum = weights.reduce((all, weight) => all.plus(weight), Fraction.ZERO);
-          const rounding = signed.reduce((all, pool) => all + model.bondSlack(pool, pool.peakShares) * pool.seconds, 0n);
+          const rounding = signed.reduce(
+            (all, pool) => all + model.bondSlack(pool, pool.peakShares) * pool.seconds,
+            0n,
+          );
           // Invariant 9: the reward is what is due, or the yearly rate of the bonds, less their rounding.
           const excess = (await delegation.undistributed()) - model.undistributed;
           model.undistributed += excess;

@@ -205,7 +205,11 @@ export class Observer {
       emit: (event) => events.push(event),
       peers: () => [],
       ...(wallet && {
-        challenger: { txManager: new KeyedTxManager(wallet.address, wallet, store), payout: wallet.address, freezes: true },
+        challenger: {
+          txManager: new KeyedTxManager(wallet.address, wallet, store),
+          payout: wallet.address,
+          freezes: true,
+        },
       }),
     });
     return new Observer(runner, store, events);

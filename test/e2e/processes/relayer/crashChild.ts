@@ -122,7 +122,10 @@ async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
         fees: { maxGasPrice: 100_000_000_000n },
         pollMs: 10,
       });
-      return [common.chainId, { direct: reader, reader: fuse.around(reader), txManager: fuseTxManager(fuse, txManager) }];
+      return [
+        common.chainId,
+        { direct: reader, reader: fuse.around(reader), txManager: fuseTxManager(fuse, txManager) },
+      ];
     }),
   );
   const chain = (id: bigint) => chains.get(id) as NonNullable<ReturnType<typeof chains.get>>;
@@ -160,7 +163,13 @@ async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
       clock: noSleepClock,
       emit,
       operator: signer.address,
-      options: { limits: DEFAULT_LIMITS, payout: account.address, staggerMs: 0, ackDelayMs: 0, resubmissionTimeoutMs: 0 },
+      options: {
+        limits: DEFAULT_LIMITS,
+        payout: account.address,
+        staggerMs: 0,
+        ackDelayMs: 0,
+        resubmissionTimeoutMs: 0,
+      },
     });
     return {
       watcher: new Watcher(lane, {

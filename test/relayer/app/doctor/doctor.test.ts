@@ -99,7 +99,9 @@ describe("relayer doctor", () => {
   });
 
   it("names the operators whose word is taken for a live chain, and none for a local one", async () => {
-    const unavailable = await Promise.all(["two", "one"].map(async (operator) => ({ operator, port: await freePort() })));
+    const unavailable = await Promise.all(
+      ["two", "one"].map(async (operator) => ({ operator, port: await freePort() })),
+    );
     const endpoints = unavailable.map(({ operator, port }) => ({ url: `http://127.0.0.1:${port}`, operator }));
     const without = { roles: {}, signer: undefined, sender: undefined };
     const all = await findings(configured(without, { deployment: writeDeploymentFile(9_700), rpcUrls: endpoints }));

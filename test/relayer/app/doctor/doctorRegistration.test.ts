@@ -29,7 +29,9 @@ describe("relayer doctor about a registration", () => {
       (_contract: unknown, to: string) =>
       (name: string): Promise<unknown> => {
         expect(to).to.equal(REGISTRY);
-        return Promise.resolve(name === "operators" ? [OPERATOR] : { signer: SIGNER, publicUrl: PUBLIC_URL, ...operator });
+        return Promise.resolve(
+          name === "operators" ? [OPERATOR] : { signer: SIGNER, publicUrl: PUBLIC_URL, ...operator },
+        );
       };
     const access = { config: { name: "home" }, views } as unknown as ChainAccess;
     const all = await Promise.all(registrationFindings(access, REGISTRY, { signer: SIGNER, publicUrl }, signal));
@@ -90,7 +92,11 @@ describe("relayer doctor about peers and disks", () => {
   after(() => peer.stop());
 
   const configured = (change: Record<string, unknown>): RelayerConfig =>
-    twoChains((each) => (each === 1 ? { deployment: writeDeploymentFile(31_337, { Rollup: OTHER }) } : {}), change, directory);
+    twoChains(
+      (each) => (each === 1 ? { deployment: writeDeploymentFile(31_337, { Rollup: OTHER }) } : {}),
+      change,
+      directory,
+    );
 
   /** The finding about two peers beside this operator: one that answers, and one that does not. */
   async function peersOf(members: readonly string[]): Promise<Finding> {

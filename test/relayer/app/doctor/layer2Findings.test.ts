@@ -51,7 +51,9 @@ describe("relayer doctor about a rollup", () => {
       operator: "sequencer",
       roles: { sequencer: true, ...roles },
       send: true,
-      chains: [{ name: "home", deployment: await writeRollupDeployment(fixture, record), rpcUrls: [url], finality: "latest" }],
+      chains: [
+        { name: "home", deployment: await writeRollupDeployment(fixture, record), rpcUrls: [url], finality: "latest" },
+      ],
       rollup: { snapshots: "snapshots", sequencer: { directory: "log" }, ...change },
       sender: { privateKey: accountOf(account).privateKey },
       store: { sqlite: "store.sqlite" },

@@ -91,7 +91,11 @@ describe("seats that a relayer gives at the registry", () => {
     await setBond(fixture, second, 90n);
     await relay(fixture);
 
-    expect(told()).to.deep.equal([["active_set_entered", second.address], ["active_set_entered", first.address], ["epoch_published"]]);
+    expect(told()).to.deep.equal([
+      ["active_set_entered", second.address],
+      ["active_set_entered", first.address],
+      ["epoch_published"],
+    ]);
     const active = [...members.slice(0, 19), first, second];
     expect(await registry.latestEpoch()).to.equal(2);
     expect(await gateway.signersOf(2)).to.deep.equal(sortSigners(active.map(({ key }) => key.address)));

@@ -76,7 +76,11 @@ describe("seats before an epoch is published", () => {
     };
     await turns(await publishers());
     expect(calls()).to.deep.equal([["enterActiveSet", FIRST], ["enterActiveSet", SECOND], ["publishEpoch"]]);
-    expect(events.map(({ kind }) => kind)).to.deep.equal(["active_set_entered", "active_set_entered", "epoch_published"]);
+    expect(events.map(({ kind }) => kind)).to.deep.equal([
+      "active_set_entered",
+      "active_set_entered",
+      "epoch_published",
+    ]);
   });
 
   it("starts the line anew after each seat: whoever is first goes on alone", async () => {

@@ -177,7 +177,12 @@ describe("Watcher of a lane that is far behind", () => {
   it("is there after a question for each range of blocks, and one for each refusal", async () => {
     const shape = { blocks: 2_000_000n, every: 10_000n, messages: 1, payloadBytes: 32 };
     const rejection = { milliseconds: 300, everyMs: 10_000 };
-    const { questions, rejected, messages } = await catchUp(store, { shape, range: 5_000, queryTimeoutMs: 100, rejection });
+    const { questions, rejected, messages } = await catchUp(store, {
+      shape,
+      range: 5_000,
+      queryTimeoutMs: 100,
+      rejection,
+    });
     expect(messages).to.equal(200n);
     expect(questions - rejected).to.equal(400);
     expect(rejected).to.be.lessThan(20);

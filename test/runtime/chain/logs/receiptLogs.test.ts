@@ -49,7 +49,10 @@ describe("A block with more logs than an endpoint returns", () => {
 
   for (const rejection of [TOO_MANY, 413, 504]) {
     it(`is read from its receipts after ${JSON.stringify(rejection)}`, async () => {
-      const responses: Record<string, object | number> = { eth_getLogs: rejection, eth_getTransactionReceipt: NO_METHOD };
+      const responses: Record<string, object | number> = {
+        eth_getLogs: rejection,
+        eth_getTransactionReceipt: NO_METHOD,
+      };
       expect(await positions((method) => responses[method])).to.deep.equal([0, 2, 4, 6, 8, 10]);
     });
   }

@@ -143,9 +143,7 @@ describe("Watchtower, over a relayer's own API", () => {
         posts.push(JSON.parse(init.body ?? "{}").state.version as string);
         return fetcher(url, init);
       };
-      return new WatchtowerFeed(client, channel, VENUE, new Watchtower(baseUrl, noting), (error) =>
-        errors.push(error),
-      );
+      return new WatchtowerFeed(client, channel, VENUE, new Watchtower(baseUrl, noting), (error) => errors.push(error));
     }
 
     it("hands over the newest state, once", async () => {

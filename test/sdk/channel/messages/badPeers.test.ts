@@ -144,7 +144,9 @@ describe("ChannelClient: bad peers", () => {
 
   it("refuses another stake than the round's", async () => {
     const { rejectedWith, client } = await running();
-    expect(await rejectedWith(await proposal(0, MOVE, { ...client.state, ...NEXT, stake: 0n }))).to.equal("WRONG_STAKE");
+    expect(await rejectedWith(await proposal(0, MOVE, { ...client.state, ...NEXT, stake: 0n }))).to.equal(
+      "WRONG_STAKE",
+    );
   });
 
   it("refuses another game state than the rules give", async () => {

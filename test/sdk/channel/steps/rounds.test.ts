@@ -157,7 +157,8 @@ describe("ChannelClient: rounds", () => {
     expect(await codeOf(one.close())).to.equal("STOPPED");
     const given = new AbortController();
     const closed = codeOf(two.close(given.signal));
-    const isRejected = (): boolean => parties[1]?.events.some((event) => "of" in event && event.of === "close") ?? false;
+    const isRejected = (): boolean =>
+      parties[1]?.events.some((event) => "of" in event && event.of === "close") ?? false;
     while (!isRejected()) await new Promise((resolve) => setImmediate(resolve));
     given.abort();
     expect(await closed).to.equal("PEER_TIMEOUT");

@@ -204,7 +204,9 @@ async function rulesOf(
   )) {
     codes.set(address, await chain.code(address));
   }
-  return new RulesBookExecutor(new RuleBook({ getCode: async (address) => codes.get(address.toLowerCase()) as string }));
+  return new RulesBookExecutor(
+    new RuleBook({ getCode: async (address) => codes.get(address.toLowerCase()) as string }),
+  );
 }
 
 function checkShown(shown: Omit<ShownBatch, "hash">, batch: Batch, count: number): void {

@@ -13,11 +13,16 @@ const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 
 
 /** A prover that reads from the pages' server. */
 export function serverProver({ origin, fetcher }: Server, parts: Pick<Prover, "site" | "trust" | "report">): Prover {
-  const fetchWithLongTimeout: Server["fetcher"] = (url, init) => fetcher(url, { ...init, signal: AbortSignal.timeout(REPLAY_MS) });
+  const fetchWithLongTimeout: Server["fetcher"] = (url, init) =>
+    fetcher(url, { ...init, signal: AbortSignal.timeout(REPLAY_MS) });
   async function askIndexer(path: string, body?: object): Promise<unknown> {
     for (let attempt = 1; ; attempt++) {
       try {
-        return await ask({ origin, fetcher: path.endsWith("/replay") ? fetchWithLongTimeout : fetcher }, `/api${path}`, body);
+        return await ask(
+          { origin, fetcher: path.endsWith("/replay") ? fetchWithLongTimeout : fetcher },
+          `/api${path}`,
+          body,
+        );
       } catch (error) {
         const code = error instanceof ServerError ? error.code : "";
         if (attempt === ATTEMPTS || !["RATE_LIMITED", "BUSY"].includes(code))

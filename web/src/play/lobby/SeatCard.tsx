@@ -48,7 +48,10 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
     <>
       {room ? (
         <h2>
-          {t("You are invited: {stake}, {seats} players", { stake: settings && stakeText(settings), seats: seats.value })}
+          {t("You are invited: {stake}, {seats} players", {
+            stake: settings && stakeText(settings),
+            seats: seats.value,
+          })}
         </h2>
       ) : (
         <>
@@ -87,7 +90,11 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
   );
 }
 
-function labelOf(settings: TableSettings, offered: readonly TableSettings[], waiting: readonly WaitingPlayers[]): string {
+function labelOf(
+  settings: TableSettings,
+  offered: readonly TableSettings[],
+  waiting: readonly WaitingPlayers[],
+): string {
   const count = waiting.find((row) => keyOf(row) === keyOf(settings))?.count;
   const isTwice = !isFast(settings) && offered.some((other) => other !== settings && other.stake === settings.stake);
   return [stakeText(settings), isTwice && t("protected"), count && t("{count} waiting", { count })]

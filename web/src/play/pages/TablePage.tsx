@@ -123,7 +123,8 @@ async function sceneOf(name: string): Promise<Scene> {
 async function seatedIn(game: GameWithRules, session: L2Session, reader: PostedApi | undefined) {
   const own = seatOf(session, player.value?.address);
   const playerAccount = own && (await knownPlayer({ account: own.account, reader }));
-  const kind = own === undefined || (playerAccount && playsAt(playerAccount, own)) ? ("live" as const) : ("locked" as const);
+  const kind =
+    own === undefined || (playerAccount && playsAt(playerAccount, own)) ? ("live" as const) : ("locked" as const);
   return { kind, game, session, playerAccount };
 }
 

@@ -8,7 +8,11 @@ import { RulesList } from "../RulesList";
 import { isMuted, mute } from "./attention";
 
 /** Shows a table's rules and settings. @param reload Loads the board anew. */
-export function showMenu({ manifest }: HostedGame, settings: Parameters<typeof clockText>[0], reload?: () => void): void {
+export function showMenu(
+  { manifest }: HostedGame,
+  settings: Parameters<typeof clockText>[0],
+  reload?: () => void,
+): void {
   showSheet(t("Rules"), (done) => (
     <>
       <RulesList manifest={manifest} />

@@ -119,7 +119,8 @@ function BridgeForm({ user, route, name }: AccountProps & { readonly route: Rout
   const [quoted, held] = result.value ?? [];
   const seconds = useCachedQuery(`time ${name}`, () => bridgeSeconds(site, from.chain.chainId, to.chain.chainId)).value;
   const transfer = ({ address: target }: Account): BridgeTransfer => {
-    if (quoted === undefined) throw new UserFacingError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
+    if (quoted === undefined)
+      throw new UserFacingError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
     return { ...route, receiver: target, amount: parseAmount(typed.value, from), ...quoted };
   };
   const valid = ifValid(() => receiver.account && transfer(receiver.account));
@@ -167,7 +168,10 @@ function BridgeForm({ user, route, name }: AccountProps & { readonly route: Rout
 }
 
 /** Tries a crossing on both chains. Returns the outcome in words, and the price at which it would arrive. */
-async function simulateBridgeTransfer(sender: string, transfer: BridgeTransfer): Promise<{ verdict: string; price?: Price }> {
+async function simulateBridgeTransfer(
+  sender: string,
+  transfer: BridgeTransfer,
+): Promise<{ verdict: string; price?: Price }> {
   try {
     const price = await checkBridgeTransfer(sender, transfer);
     const verdict =

@@ -43,7 +43,10 @@ const unitOf = async ({ site }: ConnectedAccount, id: bigint) => ({ symbol: awai
 export const itemFee = ({ from, to }: ItemRoute): Promise<bigint> => endOn(from).read("fee", [to.chainId, ITEM_GAS]);
 
 /** Refuses a transfer that would not arrive now. Throws UserFacingError. */
-async function checkItemBridgeTransfer(sender: string, { from, to, receiver, id, amount }: ItemBridgeTransfer): Promise<void> {
+async function checkItemBridgeTransfer(
+  sender: string,
+  { from, to, receiver, id, amount }: ItemBridgeTransfer,
+): Promise<void> {
   const [source, target, { name }] = [endOn(from), endOn(to), to];
   if (!isSameAddress(await source.read("counterpartOn", [to.chainId]), target.address))
     throw new UserFacingError("ItemChainNotLinked", t("The bridge for items to {name} is not open.", { name }));
@@ -94,7 +97,10 @@ export async function bridgeItem(user: ConnectedAccount, transfer: ItemBridgeTra
 }
 
 /** Returns the holder's unfinished transfers and the newest one, from this browser's journal and the index's list. */
-export function itemBridgeTransfersOf(user: ConnectedAccount, indexed: readonly SentItem[]): Promise<readonly Position[]> {
+export function itemBridgeTransfersOf(
+  user: ConnectedAccount,
+  indexed: readonly SentItem[],
+): Promise<readonly Position[]> {
   const { site, address, journal } = user;
   const bridges = site.chains.map(({ optional }) => optional?.ItemLockbox ?? optional?.BridgedItems);
   const own = journal

@@ -174,7 +174,9 @@ function Picture({
     );
   };
   const url = useCachedQuery(`picture ${id}`, () => draw().catch(() => undefined)).value;
-  return <div class="creation-picture">{url ? <img src={url} alt="" /> : <Icon name={model ? "world" : "ticket"} />}</div>;
+  return (
+    <div class="creation-picture">{url ? <img src={url} alt="" /> : <Icon name={model ? "world" : "ticket"} />}</div>
+  );
 }
 
 function Price({ site, listed: { id, price } }: { readonly site: Site; readonly listed: ListedCreation }) {

@@ -22,13 +22,17 @@ export interface ListedCreation extends IndexedCreation {
 }
 
 /** Adds the metadata, and leaves out what is blocked or has none. */
-export async function withMetadata({ server }: Site, rows: readonly IndexedCreation[]): Promise<readonly ListedCreation[]> {
+export async function withMetadata(
+  { server }: Site,
+  rows: readonly IndexedCreation[],
+): Promise<readonly ListedCreation[]> {
   const read = async (row: IndexedCreation): Promise<readonly ListedCreation[]> => {
     const cid = row.isBlocked ? undefined : cidIn(row.uri);
     const bytes = cid && (await fetchBlock({ origins: [server.origin] }, cid, MAX_BYTES.json).catch(() => undefined));
     const creation = bytes && parseFile(userCreationSchema, bytes);
     // A buyer must be able to open what it buys.
-    const isWhole = creation && (creation.kind === "ticket" || (creation.model && (creation.model.lock?.item ?? row.id) === row.id));
+    const isWhole =
+      creation && (creation.kind === "ticket" || (creation.model && (creation.model.lock?.item ?? row.id) === row.id));
     return creation && isWhole ? [{ ...row, creation }] : [];
   };
   return (await Promise.all(rows.map(read))).flat();
@@ -58,7 +62,9 @@ export function useOwnCreations(): readonly (ListedCreation & { readonly isHeld:
     if (user === undefined) return [];
     const { site } = user;
     const [made, held, game] = await Promise.all([
-      askLists<Page<IndexedCreation>>(site, `/api/creations?creator=${owner}`).then(({ rows }) => withMetadata(site, rows)),
+      askLists<Page<IndexedCreation>>(site, `/api/creations?creator=${owner}`).then(({ rows }) =>
+        withMetadata(site, rows),
+      ),
       heldItems(user),
       site.constant(worldOf(site), "GAME"),
     ]);

@@ -60,7 +60,8 @@ export async function sendFiles(user: ConnectedAccount, creation: Unsent): Promi
   if (!(await isIt(id))) {
     const { rows } = await ask<Page<IndexedCreation>>(site.server, `/api/creations?creator=${address.toLowerCase()}`);
     const found = rows.find(({ uri }) => uri === creation.uri);
-    if (found === undefined) throw new UserFacingError("NOT_YET", t("It is not on the chain yet. Try again in a moment."));
+    if (found === undefined)
+      throw new UserFacingError("NOT_YET", t("It is not on the chain yet. Try again in a moment."));
     id = BigInt(found.id);
   }
   // The holders of that other work would get the key. Without its files no page offers this one.

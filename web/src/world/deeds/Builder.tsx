@@ -50,7 +50,11 @@ export function Builder({ world, onEnd }: BuilderProps) {
 }
 
 function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }) {
-  const [chosen, { run, problem }, creations] = [useSignal<number | undefined>(undefined), useAction(), useOwnCreations()];
+  const [chosen, { run, problem }, creations] = [
+    useSignal<number | undefined>(undefined),
+    useAction(),
+    useOwnCreations(),
+  ];
   const name = useSignal(draft.scene.value.name);
   useEffect(() => {
     const onTap = (x: number, z: number): void => run(() => move(world, draft, chosen.value, x, z));
@@ -82,7 +86,10 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
         {...{ world, onModel, onTable }}
         creations={creations.filter(({ isHeld, creation }) => isHeld || !creation.model?.lock)}
       />
-      <SelectedObject {...{ world, draft, chosen, run }} tickets={creations.filter(({ creation }) => creation.kind === "ticket")} />
+      <SelectedObject
+        {...{ world, draft, chosen, run }}
+        tickets={creations.filter(({ creation }) => creation.kind === "ticket")}
+      />
       <Failure problem={problem} />
       <div>
         <input

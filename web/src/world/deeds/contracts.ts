@@ -37,7 +37,8 @@ export async function requireUnblocked(site: Site, id: bigint): Promise<void> {
 export async function buyCreation(user: ConnectedAccount, id: bigint, name: string, shown?: bigint): Promise<void> {
   const { site } = user;
   const [, price] = await worldOf(site).read("creationOf", [id]);
-  if (price === 0n) throw new UserFacingError("NOT_FOR_SALE", t("Its maker does not sell it here. Look in the market."));
+  if (price === 0n)
+    throw new UserFacingError("NOT_FOR_SALE", t("Its maker does not sell it here. Look in the market."));
   if (shown !== undefined && price > shown)
     throw new UserFacingError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
   await requireUnblocked(site, id);

@@ -119,7 +119,12 @@ export class Draft {
     // On a spiral, so that a new piece is not hidden in the last one.
     const [angle, metres] = [2.4 * models.length, models.length === 0 ? 0 : 6];
     if (creation) this.world.land.given.set(fileKey(creation), bytes);
-    const model: Placing = { ...(creation ?? this.add({ stored: bytes, plain: bytes })), at: [0, 0, 0], turn: 0, ...scale };
+    const model: Placing = {
+      ...(creation ?? this.add({ stored: bytes, plain: bytes })),
+      at: [0, 0, 0],
+      turn: 0,
+      ...scale,
+    };
     await this.change({ models: [...models, fit(model, bytes, metres * Math.sin(angle), metres * Math.cos(angle))] });
   }
 

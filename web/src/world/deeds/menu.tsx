@@ -62,7 +62,15 @@ function Menu({ world, done }: { readonly world: World; readonly done: () => voi
   );
 }
 
-function Sale({ user, cell, done }: { readonly user: ConnectedAccount; readonly cell: Cell; readonly done: () => void }) {
+function Sale({
+  user,
+  cell,
+  done,
+}: {
+  readonly user: ConnectedAccount;
+  readonly cell: Cell;
+  readonly done: () => void;
+}) {
   const read = async () => {
     const { id } = await parcelOn(user.site, cell);
     return { id, asks: await asksOf(user.site, id) };

@@ -53,7 +53,11 @@ describe("shares of stakers", () => {
   });
 
   it("are not lent without a stake, into the past, beyond a year, or more than once", async () => {
-    const rejections = [await lend({}, BORROWER), await lend({ until: 0n }), await lend({ until: 366n * 86_400n + 1n })];
+    const rejections = [
+      await lend({}, BORROWER),
+      await lend({ until: 0n }),
+      await lend({ until: 366n * 86_400n + 1n }),
+    ];
     expect(await lend()).to.equal("taken");
     expect([...rejections, await lend({ shareBps: 8_001 })]).to.deep.equal(Array(4).fill("LOAN_REJECTED"));
     expect(await lend({ shareBps: 8_000 })).to.equal("taken");

@@ -14,7 +14,10 @@ describe("the state that a sequencer takes from its follower", () => {
     ledger.commit(0n);
     const at = { batch: { ...firstBatch({ number: 1n, timestamp: 1n }), state: ledger.state() } };
     const [node, steps] = [{ isCurrent: true, replica: { ledger, at, batches: [at] } }, new Mutex()];
-    const runner = { node, between: (read: (follower: unknown) => Promise<unknown>) => steps.runExclusive(() => read(node)) };
+    const runner = {
+      node,
+      between: (read: (follower: unknown) => Promise<unknown>) => steps.runExclusive(() => read(node)),
+    };
     let isCopying = true;
     const copied = new ChainStates(runner as never, crypto).latest().finally(() => (isCopying = false));
     for (let amount = 1n; isCopying; amount++) {
