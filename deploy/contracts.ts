@@ -195,7 +195,7 @@ export function buildArtifacts(root = resolve(__dirname, "../artifacts")): Artif
     try {
       return JSON.parse(await readFile(file, "utf8")) as ContractArtifact;
     } catch (cause) {
-      throw new DeploymentError(`${file} cannot be read: run \`npx hardhat compile\` first`, { cause });
+      throw new DeploymentError(`${file} cannot be read. Run \`npx hardhat compile\` first.`, { cause });
     }
   };
   return (name) => {

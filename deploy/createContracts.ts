@@ -8,7 +8,7 @@ import { revertData } from "../protocol/revertData";
 import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
 import type { Run } from "./deploymentRun";
 
-/** Creates and records each contract that the record lacks. */
+/** Deploys each contract that is missing from the deployment file, and adds it to the file. */
 export async function createContracts(run: Run): Promise<void> {
   const { parameters } = run.options;
   const creations = creationsOf(parameters, run.deployer, run.artifacts);
@@ -16,7 +16,7 @@ export async function createContracts(run: Run): Promise<void> {
   let hasProxy = false;
   const addresses: Partial<Record<ContractName, string>> = {};
   for (const { name, args } of creations) {
-    // `World` takes a game's number too, and a local chain's samples are to be the first games.
+    // `World` also takes a game ID, and the sample games of a local chain must get the first IDs.
     if (name === "World") await registerSamples(run);
     const values = await args(addresses);
     const initCode = await initCodeOf(run, name, values);
@@ -26,9 +26,10 @@ export async function createContracts(run: Run): Promise<void> {
     if (recorded !== undefined && recorded.address !== address) {
       const changed = await changedArguments(run, name, recorded.args, values);
       throw new DeploymentError(
-        `${name} is recorded at ${recorded.address}, but the present parameters, code and deployer lead to ${address}` +
-          `${changed.map((each) => `, ${each}`).join("")}: restore them, or set DEPLOYMENT_SALT and remove the record to ` +
-          "deploy a second time",
+        `${name} is recorded at ${recorded.address}, but the current parameters, code and deployer would ` +
+        `deploy it at ${address}` +
+          `${changed.map((each) => `, ${each}`).join("")}. Restore the original parameters, code and deployer. ` +
+          "To start a separate deployment instead, set DEPLOYMENT_SALT and remove the deployment file.",
       );
     }
     if (recorded !== undefined) {
@@ -55,7 +56,7 @@ async function changedArguments(
   );
 }
 
-/** Registers the sample games of a local chain: the deployer is their developer, which is no role. */
+/** Registers the sample games on a local chain, with the deployer as their developer. */
 async function registerSamples(run: Run): Promise<void> {
   for (const [index, name] of (run.options.parameters.games?.samples ?? []).entries()) {
     const step = `register ${name}`;
@@ -86,11 +87,11 @@ async function create(
     await begin(run);
     await rehearse(run, name, initCode);
     const call = create2Call(saltOf(parameters.salt, run.deployer, name), initCode);
-    // Another run of this deployment may be faster: the code at this address can be no other.
+    // A concurrent run may deploy the contract first. That is safe, because CREATE2 ties the address to the code.
     receipt = await run.send(step, call, async () => (await run.provider.getCode(address)) !== "0x");
   }
   const code = await run.provider.getCode(address);
-  if (code === "0x") throw new DeploymentError(`${name} was not created at ${address}: see ${receipt?.hash}`);
+  if (code === "0x") throw new DeploymentError(`${name} was not created at ${address}. Check transaction ${receipt?.hash}.`);
   const created: ContractDeployment = {
     address,
     block: receipt?.blockNumber ?? (await creationBlock(run, address)),
@@ -103,14 +104,14 @@ async function create(
   await run.observe({ step, phase: "recorded" });
 }
 
-/** Remembers before the first transaction from when on to look for what an interrupted run created. */
+/** Saves the current block before the first transaction, so that a resumed run knows where to start searching. */
 async function begin(run: Run): Promise<void> {
   const { begun, contracts } = run.deploymentFile;
   if (begun !== undefined || Object.keys(contracts).length > 0) return;
   await run.save({ ...run.deploymentFile, begun: await run.provider.getBlockNumber() });
 }
 
-/** The proxy hides why a constructor reverts; a call without a recipient shows it. */
+/** The CREATE2 proxy hides a constructor's revert reason, so simulate a direct deployment to get it. */
 async function rehearse(run: Run, name: ContractName, initCode: string): Promise<void> {
   try {
     await run.provider.call({ from: run.deployer, data: initCode });
@@ -119,13 +120,13 @@ async function rehearse(run: Run, name: ContractName, initCode: string): Promise
     const { abi } = await run.artifacts(name);
     const known = data === undefined ? null : interfaceOf(abi).parseError(data);
     const reason = known === null ? (cause as Error).message : `${known.name}(${known.args.join(", ")})`;
-    throw new DeploymentError(`the constructor of ${name} refuses its parameters: ${reason}`, { cause });
+    throw new DeploymentError(`The constructor of ${name} reverts with these parameters: ${reason}`, { cause });
   }
 }
 
 /**
- * First block with code at `address`, by bisection: for a creation that was not recorded. Where the endpoint keeps no state
- * that old, as public ones of BSC, the block of what was created before it.
+ * Finds the first block with code at `address` by binary search, for a contract missing from the deployment file.
+ * If the RPC endpoint has pruned that state, as public BSC endpoints do, falls back to an earlier contract's block.
  */
 async function creationBlock(run: Run, address: string): Promise<number> {
   const { begun, contracts } = run.deploymentFile;
@@ -140,10 +141,10 @@ async function creationBlock(run: Run, address: string): Promise<number> {
     }
   } catch {
     if (floor !== undefined) return floor;
-    // The endpoint keeps no old state: where it began to be missing is a lower bound only of what it can serve.
+    // The RPC endpoint has pruned old state, so the search would only find the oldest block that it still serves.
     throw new DeploymentError(
-      `${address} exists, but its creation block is not in reach of this endpoint: restore the record, or use an ` +
-        "endpoint that keeps old state",
+      `A contract exists at ${address}, but this RPC endpoint cannot find the block that created it. ` +
+        "Restore the deployment file, or use an archive node.",
     );
   }
   return has;

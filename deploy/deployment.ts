@@ -12,7 +12,7 @@ export interface Deployment extends DeployedContracts {
   readonly parameters: DeploymentParameters;
 }
 
-/** Creates the contracts and gives them the roles that they hold; those of accounts wait for `handOver`. */
+/** Deploys the contracts and grants them their roles. Accounts receive their roles later, in `handOver`. */
 export async function deployChain(options: DeploymentOptions): Promise<Deployment> {
   const run = await Run.start(options);
   await createContracts(run);
@@ -22,21 +22,21 @@ export async function deployChain(options: DeploymentOptions): Promise<Deploymen
   return deploymentOf(run);
 }
 
-/** Opens a lane, as the deployer before its hand-over. */
+/** Opens a lane from the deployer's account. This only works before the handover. */
 export async function openLane(options: DeploymentOptions, lane: LaneParameters): Promise<Deployment> {
   const run = await Run.start(options);
   await addLane(run, lane);
   return deploymentOf(run);
 }
 
-/** Gives the rest away in one transaction: layer 2 to its sequencer, every account its roles; then the deployer holds nothing. */
+/** Sets up layer 2, grants every account its roles and removes the deployer's, all in one transaction. */
 export async function handOver(options: DeploymentOptions): Promise<Deployment> {
   const run = await Run.start(options);
   await giveRolesAway(run);
   return deploymentOf(run);
 }
 
-/** The whole deployment of one chain: contracts, roles, the parameters' lanes, hand-over. */
+/** Runs a full deployment on one chain: contracts, roles, the configured lanes and the handover. */
 export async function deploy(given: DeploymentOptions): Promise<Deployment> {
   const options = { ...given, signer: deployerOf(given) };
   await deployChain(options);
@@ -64,7 +64,7 @@ async function grantContractRoles(run: Run): Promise<void> {
   await multicall(run, step, calls);
 }
 
-/** Lets the release schedule take its budget from the ecosystem's vault, while that is still the deployer's to decide. */
+/** Approves the release schedule to draw its budget from the ecosystem vault, while the deployer still can. */
 async function approveBudget(run: Run): Promise<void> {
   const { token } = run.options.parameters;
   if (token === undefined) return;
@@ -95,7 +95,8 @@ async function addLane(run: Run, lane: LaneParameters): Promise<void> {
     const { remoteGateway } = await gateway.laneState(lane.chainId);
     if (remoteGateway !== lane.gateway) {
       throw new DeploymentError(
-        `the lane to chain ${lane.chainId} leads to ${remoteGateway} for good, not to ${lane.gateway}`,
+        `The lane to chain ${lane.chainId} already points to gateway ${remoteGateway}, not ${lane.gateway}. A ` +
+        `lane's gateway cannot be changed.`,
         { key: "LANES" },
       );
     }
@@ -114,7 +115,7 @@ async function addLane(run: Run, lane: LaneParameters): Promise<void> {
   await setFees(run, lane);
 }
 
-/** A lane opens without fees; once the multisig has it, they are the multisig's. */
+/** Sets a lane's fees, which start at zero. After the handover, only the multisig changes them. */
 async function setFees(run: Run, { chainId, fees = NO_FEES }: LaneParameters): Promise<void> {
   if (run.deploymentFile.handedOver) return;
   const gateway = await run.contract("Gateway");
@@ -133,7 +134,7 @@ async function giveRolesAway(run: Run): Promise<void> {
   if (isAdmin) {
     const renounce = manager.interface.encodeFunctionData("renounceRole", [ADMIN_ROLE, run.deployer]);
     const setup = await setupOf(run);
-    // Layer 2 first: its functions are the admin's until they get their role.
+    // Set up layer 2 first, because the admin can call its functions only until they are assigned to their role.
     const calls = [...(await missingWires(setup)), ...(await rollupSetup(setup))];
     await multicall(run, step, [...calls, ...(await missingGrants(setup, ROLES)), renounce]);
   } else {
@@ -155,8 +156,8 @@ async function requireAdmin(run: Run, step: string): Promise<void> {
   const [isAdmin, delay] = await manager.hasRole(ADMIN_ROLE, run.deployer);
   if (isAdmin && delay === 0n) return;
   throw new DeploymentError(
-    `${step}: the deployment is handed over, ${run.deployer} may not do this any more: the multisig ` +
-      `${run.options.parameters.multisig} can (for a lane, see \`npx hardhat qcp:add-lane\`)`,
+    `${step}: The deployer ${run.deployer} has handed over its roles and can no longer do this. Use the multisig ` +
+      `${run.options.parameters.multisig} instead. To add a lane, run \`npx hardhat qcp:add-lane\`.`,
   );
 }
 

@@ -1,4 +1,4 @@
-/** A deployment that was refused or cannot go on; the message says what to do. */
+/** Thrown when a deployment cannot start or continue. The message says what to do. */
 export class DeploymentError extends Error {
   /** The parameter or environment variable at fault, where there is one. */
   readonly key: string | undefined;
@@ -10,7 +10,7 @@ export class DeploymentError extends Error {
   }
 }
 
-/** Refuses the value of a parameter. */
+/** Throws a `DeploymentError` for an invalid parameter. The message is printed after "KEY: ". */
 export function throwInvalid(key: string, message: string): never {
   throw new DeploymentError(message, { key });
 }

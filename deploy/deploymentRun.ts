@@ -8,10 +8,10 @@ import type { DeploymentFile, Origin, DeploymentStore } from "./deploymentFile/d
 import { awaitPending, sendAndWait, type Sending } from "./transactions/transactions";
 import { validateParameters } from "./validateParameters";
 
-/** Progress of a run, reported as it happens. An observer that throws stops the run there; the next run goes on. */
+/** A progress event. If the observer throws, the run stops, and the next run resumes from that point. */
 export interface DeploymentEvent {
   readonly step: string;
-  /** done: found on the chain, nothing to do. sending → mined → recorded otherwise. */
+  /** `done` means that the step was already on chain. Other steps go through sending, mined and recorded. */
   readonly phase: "done" | "sending" | "mined" | "recorded";
   readonly transaction?: string;
   readonly gasUsed?: bigint;
@@ -20,25 +20,25 @@ export interface DeploymentEvent {
 }
 
 export interface DeploymentOptions {
-  /** The deployer, connected to the chain. It ends with nothing. */
+  /** The deployer's signer, connected to a provider. It has no roles left after the deployment. */
   readonly signer: Signer;
   readonly parameters: DeploymentParameters;
   readonly deploymentStore: DeploymentStore;
-  /** The build's by default. */
+  /** Defaults to the artifacts of the current build. */
   readonly artifacts?: ArtifactSource;
-  /** Recorded beside each contract. */
+  /** Stored with each contract in the deployment file. */
   readonly origin?: (name: ContractName) => Promise<Origin>;
   readonly observe?: (event: DeploymentEvent) => void | Promise<void>;
   /** Gas price that each transaction offers; the signer decides where absent. */
   readonly fees?: () => Promise<Fees>;
 }
 
-/** The signer; one that has to wait for more than one block reads as if the endpoint were one node. */
+/** Returns the signer. If it needs several confirmations, it is wrapped so that load-balanced reads are consistent. */
 export function deployerOf({ signer, parameters }: Pick<DeploymentOptions, "signer" | "parameters">): Signer {
   return parameters.confirmations > 1 ? BalancedSigner.over(signer, parameters) : signer;
 }
 
-/** One run of a deployment: its record, checked against the chain, and its transactions. */
+/** One run of a deployment. It checks the deployment file against the chain and sends the transactions. */
 export class Run {
   private constructor(
     readonly options: DeploymentOptions,
@@ -54,10 +54,10 @@ export class Run {
     validateParameters(parameters, deployer);
     const options = { ...given, signer: deployerOf(given) };
     const { provider } = options.signer;
-    if (provider === null) throw new DeploymentError("the deployer's signer is not connected to a chain");
+    if (provider === null) throw new DeploymentError("The deployer's signer is not connected to a provider.");
     const { chainId } = await provider.getNetwork();
     if (chainId !== parameters.chainId) {
-      throw new DeploymentError(`the endpoint serves chain ${chainId}, not ${parameters.chainId}: check its URL`);
+      throw new DeploymentError(`The RPC endpoint serves chain ${chainId}, not ${parameters.chainId}. Check the RPC URL.`);
     }
     const empty: DeploymentFile = {
       network: parameters.network,
@@ -74,20 +74,22 @@ export class Run {
     return run;
   }
 
-  /** A record of another chain is refused; one of a local chain that has been started anew is dropped. */
+  /** Throws if the deployment file is for another chain. Discards the file of a local chain that was reset. */
   private async checkDeploymentFile(empty: DeploymentFile): Promise<void> {
     const { deploymentFile } = this;
     if (deploymentFile.chainId !== empty.chainId) {
       throw new DeploymentError(
-        `the record is of chain ${deploymentFile.chainId}, this is chain ${empty.chainId}: record it under another name`,
+        `The deployment file is for chain ${deploymentFile.chainId}, but this is chain ${empty.chainId}. Use a ` +
+        `different deployment file for this chain.`,
       );
     }
     if (Object.keys(deploymentFile.contracts).length === 0) {
-      // Another account may have begun, and left nothing to go on with.
+      // Another account may have started a deployment without creating anything to resume.
       this.deploymentFile = { ...deploymentFile, deployer: this.deployer };
     } else if (deploymentFile.deployer !== this.deployer && !deploymentFile.handedOver) {
       throw new DeploymentError(
-        `${deploymentFile.deployer} began this deployment: go on with its key, not ${this.deployer}'s`,
+        `This deployment was started by ${deploymentFile.deployer}, but you are using ${this.deployer}. Resume ` +
+        `it with the original deployer's key.`,
         {
           key: "DEPLOYER_KEY",
         },
@@ -97,8 +99,8 @@ export class Run {
       if ((await this.provider.getCode(address)) !== "0x") continue;
       if (this.options.parameters.live) {
         throw new DeploymentError(
-          `${name} is recorded at ${address}, where this chain has no code: check the endpoint. If the record is of another ` +
-            `chain with the same id, such as a rehearsal, remove it`,
+          `The deployment file lists ${name} at ${address}, but that address has no code. Check the RPC URL. ` +
+            `If the file belongs to another chain with the same ID, such as a rehearsal, remove it.`,
         );
       }
       this.deploymentFile = empty;
@@ -106,7 +108,7 @@ export class Run {
     }
   }
 
-  /** @param done Whether a failure does not matter, as somebody else has done the same. */
+  /** @param done Returns true if someone else has completed the step, in which case a failure is ignored. */
   async send(
     step: string,
     transaction: { to: string; data: string },
@@ -130,7 +132,7 @@ export class Run {
 
   async contract<Name extends ContractName>(name: Name): Promise<ContractTypes[Name]> {
     const address = this.deploymentFile.contracts[name]?.address;
-    if (address === undefined) throw new DeploymentError(`${name} is not deployed yet: deploy the chain first`);
+    if (address === undefined) throw new DeploymentError(`${name} is not deployed yet. Deploy the contracts first.`);
     return connect(name, address, this.options.signer, this.artifacts);
   }
 

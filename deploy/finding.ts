@@ -1,11 +1,11 @@
-/** One fact of a deployment, as it should be and as the chain has it. */
+/** The result of one verification check: the expected value and the value found on chain. */
 export interface Finding {
   readonly subject: string;
   readonly expected: string;
   readonly found: string;
-  /** unknown: the endpoint cannot tell, as it does not serve the logs. */
+  /** `unknown` means that the check needs event logs, which the RPC endpoint does not serve. */
   readonly verdict: "same" | "different" | "unknown";
-  /** Set what was found, where that differs and the endpoint serves the logs. */
+  /** The transaction that set the unexpected value, if the RPC endpoint serves the logs to find it. */
   readonly transaction?: string;
 }
 
@@ -14,12 +14,12 @@ export function finding(subject: string, expected: unknown, found: unknown): Fin
   return { subject, expected: wanted, found: present, verdict: wanted === present ? "same" : "different" };
 }
 
-/** Finding about a value that its holders may change without the deployment: it is shown, and compared with nothing. */
+/** Creates an informational finding, for a value that may legitimately change after the deployment. */
 export function shown(subject: string, found: string): Finding {
   return { subject, expected: found, found, verdict: "same" };
 }
 
-/** Finding about something unexpected that the endpoint cannot rule out, because it serves no logs. */
+/** Creates a finding for a check that cannot run because the RPC endpoint does not serve logs. */
 export function withoutLogs(subject: string): Finding {
   return { subject, expected: "none", found: "no logs are served", verdict: "unknown" };
 }

@@ -16,14 +16,14 @@ export interface ValidatorContracts {
 /** `NodeKind.Core` of the nodes. */
 export const CORE_NODE = 1n;
 
-/** The most that a commission can be, the most that it changes by at once, and what it is at first, in parts of 10,000. */
+/** A validator's maximum commission, maximum change per update and initial commission, in basis points. */
 export interface CommissionTerms {
   readonly maxCommissionBps: bigint;
   readonly maxChangeBps: bigint;
   readonly commissionBps: bigint;
 }
 
-/** At most a fifth, by at most a hundredth a day. */
+/** A maximum commission of 20%, which can change by at most one percentage point a day. */
 const DEFAULT_COMMISSION: CommissionTerms = {
   maxCommissionBps: 2_000n,
   maxChangeBps: 100n,
@@ -31,26 +31,26 @@ const DEFAULT_COMMISSION: CommissionTerms = {
 };
 
 export interface OperatorRegistration {
-  /** The account that owns the core node, or pledges one. */
+  /** The account that owns the core node, or will stake one. */
   readonly operator: Signer;
-  /** The attestation key. */
+  /** The validator's signing key. */
   readonly attester: BaseWallet;
   /** Account that receives payments; the operator's own by default. */
   readonly payout?: string;
   /** URL of its attestation endpoint. */
   readonly publicUrl: string;
-  /** Its core node; it pledges a new one by default. */
+  /** The operator's existing core node. By default, a new one is staked. */
   readonly position?: bigint;
   readonly commission?: CommissionTerms;
 }
 
-/** Registers an operator with its core node: a genesis operator is a member at once, anyone else a candidate. */
+/** Registers an operator. A genesis operator becomes a validator immediately, and anyone else a candidate. */
 export async function registerOperator(
   { validatorRegistry, nodeStaking }: ValidatorContracts,
   registration: OperatorRegistration,
 ): Promise<ContractTransactionReceipt | null> {
   if (validatorRegistry === undefined || nodeStaking === undefined) {
-    throw new DeploymentError("operators register on the home chain: this one has no validator registry");
+    throw new DeploymentError("This chain has no validator registry. Register validators on the home chain.");
   }
   const { operator, attester, publicUrl, commission = DEFAULT_COMMISSION } = registration;
   const account = await operator.getAddress();
@@ -68,7 +68,7 @@ export async function registerOperator(
   return sent.wait();
 }
 
-/** The signing key's consent to be `account`'s. */
+/** Signs the signing key's consent to be registered to `account`. */
 export async function consentOf(registry: Registry, account: string, attester: BaseWallet): Promise<string> {
   const digest = await registry.signerClaimDigest(account, attester.address);
   return new SigningKey(attester.privateKey).sign(digest).compactSerialized;
@@ -84,10 +84,10 @@ async function pledgeCoreNode(nodes: ContractTypes["NodeStaking"], operator: Sig
     const event = NODE_STAKING.parseLog(log);
     if (event?.name === "NodePledged") return event.args.position;
   }
-  throw new DeploymentError(`the pledge ${sent.hash} opened no node`);
+  throw new DeploymentError(`The staking transaction ${sent.hash} did not open a core node.`);
 }
 
-/** Makes the registered operators' keys the home gateway's next epoch. Anyone may. */
+/** Publishes the registered operators' keys as the home gateway's next epoch. Anyone can do this. */
 export async function publishEpoch(registry: Registry, caller: Signer): Promise<Rotation> {
   const sent = await registry.connect(caller).publishEpoch();
   await sent.wait();
@@ -99,7 +99,7 @@ export async function publishEpoch(registry: Registry, caller: Signer): Promise<
 /** Longest validity that a gateway takes. */
 const MAX_VALIDITY_SECONDS = 7n * 86_400n;
 
-/** An epoch as a business chain can start with it: its clock may be behind the home chain's. */
+/** Returns an epoch that a remote chain can start with, even if its clock is behind the home chain's. */
 export async function genesisOf(epoch: Rotation, business: Provider): Promise<Rotation> {
   const now = BigInt((await business.getBlock("latest"))?.timestamp ?? 0);
   const latest = now + MAX_VALIDITY_SECONDS;

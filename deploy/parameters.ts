@@ -207,7 +207,7 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     genesis: home ? NO_GENESIS : readGenesis(read),
     multisig,
     allowEoaMultisig: read.flag("ALLOW_EOA_MULTISIG", false),
-    guardian: read.address("GUARDIAN", "the account that may pause lanes at once"),
+    guardian: read.address("GUARDIAN", "the account that may pause lanes without a delay"),
     lanes: readLanes(read, LANE_LIMITS, LANE_FEES),
   };
   read.requireAll();
@@ -257,7 +257,7 @@ export function parametersOf(
 function readGenesis(read: EnvironmentReader): Rotation {
   return {
     epoch: read.integer("GENESIS_EPOCH", "the number of the home chain's current epoch"),
-    validUntil: read.integer("GENESIS_VALID_UNTIL", "the Unix seconds until which that epoch is valid"),
+    validUntil: read.integer("GENESIS_VALID_UNTIL", "the Unix timestamp, in seconds, at which the home chain's current epoch expires"),
     signers: sortSigners(read.addresses("GENESIS_SIGNERS", "the signers of the home chain's current epoch")),
   };
 }

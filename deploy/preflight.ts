@@ -32,15 +32,15 @@ export interface PreflightOptions {
 export interface Preflight {
   readonly missing: readonly ContractName[];
   readonly present: readonly ContractName[];
-  /** No less than what it takes; what is not used is not paid. */
+  /** Upper bound on the gas. Unused gas is not charged. */
   readonly gas: bigint;
   /** Likely gas. */
   readonly expectedGas: bigint;
-  /** Wei per gas, at most. */
+  /** Maximum gas price, in wei. */
   readonly gasPrice: bigint;
-  /** Wei, of `gas`. */
+  /** Cost of `gas`, in wei. */
   readonly cost: bigint;
-  /** Wei, of `expectedGas`. */
+  /** Cost of `expectedGas`, in wei. */
   readonly expectedCost: bigint;
   readonly balance: bigint;
 }
@@ -52,22 +52,22 @@ const MAX_INIT_CODE_BYTES = 49_152;
 /** Seconds: `Quorum.MAX_VALIDITY`. */
 const MAX_VALIDITY = 7n * DAY;
 
-/** Roles, release budget, layer 2's settings, hand-over. */
+/** Gas budget for setting up roles, the release budget and layer 2, and for the handover. */
 const STEPS_GAS = 4_000_000n;
 const LANE_GAS = 400_000n;
-/** The same as measured. */
+/** The gas that those steps used when measured. */
 const HOME_STEPS_GAS = 2_465_000n;
 const BUSINESS_STEPS_GAS = 826_000n;
 const LANE_MEASURED_GAS = 280_000n;
 
-/** Checks, before anything is sent, all that would stop a deployment half-way; says what it will cost. */
+/** Checks for problems that would stop a deployment halfway, and estimates its cost. Sends no transactions. */
 export async function preflight(options: PreflightOptions): Promise<Preflight> {
   const { deployer, provider, parameters } = options;
   const artifacts = options.artifacts ?? buildArtifacts();
   validateParameters(parameters, deployer);
   const { chainId } = await provider.getNetwork();
   if (chainId !== parameters.chainId) {
-    throw new DeploymentError(`the endpoint serves chain ${chainId}, not ${parameters.chainId}: check its URL`);
+    throw new DeploymentError(`The RPC endpoint serves chain ${chainId}, not ${parameters.chainId}. Check the RPC URL.`);
   }
   await requireMultisig(provider, parameters);
   await checkExternal(provider, parameters.commerce);
@@ -89,7 +89,7 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
     requireAtMost(name, "creation code", dataLength(initCode), MAX_INIT_CODE_BYTES);
     const { max, expected } = await creationGasOf(provider, deployer, initCode, codeBytes);
     if (max > MAX_TRANSACTION_GAS) {
-      throw new DeploymentError(`creating ${name} may take ${max} gas, more than a transaction may use`);
+      throw new DeploymentError(`Deploying ${name} may take ${max} gas, which exceeds the transaction gas limit.`);
     }
     gas += max;
     expectedGas += expected;
@@ -108,20 +108,22 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
   const cost = gas * gasPrice;
   if (balance < cost) {
     throw new DeploymentError(
-      `${deployer} holds ${formatEther(balance)} coins, and this may cost ${formatEther(cost)} (${gas} gas at ` +
-        `${formatUnits(gasPrice, "gwei")} gwei): send it ${formatEther(cost - balance)} more, then run again`,
+      `The deployer ${deployer} holds ${formatEther(balance)} in native tokens, but the deployment may cost ` +
+        `${formatEther(cost)} (${gas} gas at ` +
+        `${formatUnits(gasPrice, "gwei")} gwei). Send it ${formatEther(cost - balance)} more, then run the ` +
+        `command again.`,
     );
   }
   return { missing, present, gas, expectedGas, gasPrice, cost, expectedCost: expectedGas * gasPrice, balance };
 }
 
-/** The last guard against a value that no rule of the parameters knows to be too large. */
+/** Catches values that pass parameter validation but are too large to encode as constructor arguments. */
 function encodeArguments(name: ContractName, { abi }: ContractArtifact, args: readonly unknown[]): string {
   try {
     return interfaceOf(abi).encodeDeploy(args);
   } catch (cause) {
     if (!isError(cause, "INVALID_ARGUMENT")) throw cause;
-    throw new DeploymentError(`${name} cannot be created with ${cause.argument} ${String(cause.value)}`, { cause });
+    throw new DeploymentError(`Cannot deploy ${name}: ${String(cause.value)} is not a valid value for ${cause.argument}.`, { cause });
   }
 }
 
@@ -136,34 +138,34 @@ async function isAdmin(
 }
 
 function requireAtMost(name: ContractName, what: string, bytes: number, limit: number): void {
-  if (bytes > limit) throw new DeploymentError(`the ${what} of ${name} has ${bytes} bytes, a chain takes ${limit}`);
+  if (bytes > limit) throw new DeploymentError(`Cannot deploy: the ${what} of ${name} has ${bytes} bytes, but the limit is ${limit}.`);
 }
 
-/** The address of a multisig on another chain is nobody's here, and what it is given is lost for good. */
+/** Requires the multisig to exist on this chain. Roles granted to an address that nobody controls are lost. */
 async function requireMultisig(provider: Provider, parameters: DeploymentParameters): Promise<void> {
   const { multisig, allowEoaMultisig, chainId } = parameters;
   if (allowEoaMultisig || (await provider.getCode(multisig)) !== "0x") return;
   throw new DeploymentError(
-    `${multisig} has no code on chain ${chainId}: create the multisig there first, or set ALLOW_EOA_MULTISIG to true where a ` +
-      "plain account is meant",
+    `${multisig} has no code on chain ${chainId}. Deploy the multisig on this chain first. ` +
+      "To use an externally owned account (EOA) instead, set ALLOW_EOA_MULTISIG to true.",
     { key: "MULTISIG" },
   );
 }
 
-/** The gateway's own condition: an epoch that is still valid, and for no longer than one ever is. */
+/** Applies the gateway's own check: the epoch must not have expired or exceed the maximum validity period. */
 async function requireValidGenesis(provider: Provider, { registry, genesis }: DeploymentParameters): Promise<void> {
   if (registry !== undefined) return;
   const now = BigInt((await provider.getBlock("latest"))?.timestamp ?? 0);
   if (genesis.validUntil > now && genesis.validUntil <= now + MAX_VALIDITY) return;
-  const why = genesis.validUntil > now ? "more than 7 days ahead" : "past";
+  const why = genesis.validUntil > now ? "more than 7 days ahead" : "in the past";
   throw new DeploymentError(
-    `${genesis.validUntil} is ${why} on this chain, whose time is ${now}: take the home chain's present epoch, as ` +
-      "`qcp:status` prints it there",
+    `${genesis.validUntil} is ${why} on this chain, where the current time is ${now}. ` +
+      "Run `qcp:status` on the home chain, and use the values of its current epoch.",
     { key: "GENESIS_VALID_UNTIL" },
   );
 }
 
 async function requireProxy(provider: Provider, live: boolean): Promise<void> {
   if (!live || (await provider.getCode(CREATE2_PROXY)) !== "0x") return;
-  throw new DeploymentError(`this chain has no deterministic deployment proxy at ${CREATE2_PROXY}: create it first`);
+  throw new DeploymentError(`This chain has no deterministic deployment proxy at ${CREATE2_PROXY}. Deploy the proxy first.`);
 }

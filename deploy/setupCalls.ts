@@ -7,21 +7,21 @@ import { expectedMembers } from "./roles/members";
 import { ADMIN_ROLE, type RoleDefinition } from "./roles/roles";
 import { readWiring } from "./wiring";
 
-/** A chain with all of its contracts. The functions here encode the calls of its access manager that it still lacks. */
+/** A chain whose contracts are all deployed. The functions here encode the setup calls that it still needs. */
 export interface Setup extends DeployedContracts {
   readonly parameters: DeploymentParameters;
   readonly provider: Provider;
   readonly artifacts: ArtifactSource;
 }
 
-/** Calls that set up layer 2: its vault, for good, the price of entries, and who may post at any time. */
+/** Returns the calls that set up layer 2: the vault (permanent), the L1 queue gas price and the sequencer. */
 export async function rollupSetup({
   accessManager: manager,
   rollup: contracts,
   parameters: { rollup: parameters },
 }: Setup): Promise<readonly string[]> {
   if (parameters === undefined) return [];
-  if (contracts === undefined) throw new DeploymentError("Rollup is not deployed yet: deploy the chain first");
+  if (contracts === undefined) throw new DeploymentError("Rollup is not deployed yet. Deploy the contracts first.");
   const { rollup, vault } = contracts;
   const [target, encode] = [await rollup.getAddress(), rollup.interface];
   const calls = [
@@ -34,7 +34,7 @@ export async function rollupSetup({
   return calls.map((data) => manager.interface.encodeFunctionData("execute", [target, data]));
 }
 
-/** Calls that set the wires which differ. One that was set to another account reverts, and so stops the hand-over. */
+/** Returns the calls that link contracts. A link already set to another address reverts, and stops the handover. */
 export async function missingWires({
   accessManager: manager,
   deploymentFile,
@@ -88,7 +88,7 @@ async function selectorsOf(
   const contract = interfaceOf(abi);
   return functions.map((wanted) => {
     const found = contract.getFunction(wanted);
-    if (found === null) throw new DeploymentError(`${name} has no function ${wanted}: correct deploy/roles/roles.ts`);
+    if (found === null) throw new DeploymentError(`${name} has no function ${wanted}. Correct the entry in deploy/roles/roles.ts.`);
     return found.selector;
   });
 }

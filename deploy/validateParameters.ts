@@ -10,7 +10,7 @@ import { validateRegistry, validateNodeTerms, validateDelegation } from "./param
 
 const MIN_LIVE_SIGNERS = 4n;
 
-/** Refuses what would make a deployment worthless or, on a live network, anybody's. */
+/** Throws if the parameters would make the deployment unusable or, on a live network, insecure. */
 export function validateParameters(parameters: DeploymentParameters, deployer: string): void {
   const { live, multisig, guardian, minSigners, genesis, registry, token, delegation, revenue, games, rollup } =
     parameters;
@@ -19,41 +19,41 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   accounts.require("MULTISIG", multisig);
   accounts.require("GUARDIAN", guardian);
   if (live && minSigners < MIN_LIVE_SIGNERS) {
-    throwInvalid("MIN_SIGNERS", `is ${minSigners}: fewer than ${MIN_LIVE_SIGNERS} signers tolerate no fault`);
+    throwInvalid("MIN_SIGNERS", `must be at least ${MIN_LIVE_SIGNERS} to tolerate one faulty signer, but is ${minSigners}.`);
   }
   if (registry === undefined) {
     if (genesis.epoch === 0n)
-      throwInvalid("GENESIS_EPOCH", "is 0: a business chain starts with an epoch of the home chain");
+      throwInvalid("GENESIS_EPOCH", "must not be 0 on a remote chain. Set it to the home chain's current epoch.");
     const size = BigInt(genesis.signers.length);
     if (size < minSigners) {
       throwInvalid(
         "GENESIS_SIGNERS",
-        `names ${size} signers, MIN_SIGNERS asks for ${minSigners}: take the home chain's set`,
+        `lists ${size} signers, but MIN_SIGNERS requires ${minSigners}. Use the home chain's current signer set.`,
       );
     }
     for (const signer of genesis.signers) accounts.requireSecret("GENESIS_SIGNERS", signer);
   } else {
     if (genesis.epoch !== 0n) {
-      throwInvalid("GENESIS_EPOCH", "is set on the home chain, whose registry makes epoch 1: remove it");
+      throwInvalid("GENESIS_EPOCH", "must not be set on the home chain, where the validator registry creates epoch 1.");
     }
     validateRegistry(registry, minSigners, accounts);
     validateNodeTerms(registry.nodes, parameters.chainId);
   }
   if ((token === undefined) !== (registry === undefined))
-    throwInvalid("HOME_CHAIN", "has COS and the registry, or neither");
+    throwInvalid("HOME_CHAIN", "COS and the validator registry must be deployed together.");
   if ((delegation === undefined) !== (registry === undefined))
-    throwInvalid("HOME_CHAIN", "has bonds and COS, or neither");
+    throwInvalid("HOME_CHAIN", "delegation and COS must be deployed together.");
   if ((revenue === undefined) !== (token === undefined))
-    throwInvalid("HOME_CHAIN", "divides revenue and has COS, or neither");
+    throwInvalid("HOME_CHAIN", "revenue sharing and COS must be deployed together.");
   if ((games === undefined) !== (revenue === undefined))
-    throwInvalid("HOME_CHAIN", "has games and divides revenue, or neither");
+    throwInvalid("HOME_CHAIN", "games and revenue sharing must be deployed together.");
   if ((rollup === undefined) !== (games === undefined))
-    throwInvalid("HOME_CHAIN", "has a rollup and games, or neither");
+    throwInvalid("HOME_CHAIN", "the rollup and games must be deployed together.");
   if ((parameters.world === undefined) !== (games === undefined))
-    throwInvalid("HOME_CHAIN", "has land and games, or neither");
-  if (parameters.people !== undefined && token === undefined) throwInvalid("HOME_CHAIN", "has names only with COS");
+    throwInvalid("HOME_CHAIN", "land and games must be deployed together.");
+  if (parameters.people !== undefined && token === undefined) throwInvalid("HOME_CHAIN", "the name service cannot be deployed without COS.");
   if (parameters.governance !== undefined && token === undefined)
-    throwInvalid("HOME_CHAIN", "has a governor only with COS");
+    throwInvalid("HOME_CHAIN", "the governor cannot be deployed without COS.");
   if (delegation !== undefined) validateDelegation(delegation, accounts);
   if (token !== undefined) validateToken(token, accounts);
   if (games !== undefined) validateGames(games, live);
@@ -61,12 +61,12 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   if (rollup !== undefined) validateRollup(rollup, accounts);
   if (rollup !== undefined && !isLocalChain(parameters.chainId)) requireFollowable(rollup.rates);
   if (parameters.commerce.itemLockbox !== undefined && !parameters.commerce.parts.includes("items"))
-    throwInvalid("ITEM_LOCKBOX", "is set, but COMMERCE lacks items: add that part, or remove this value");
+    throwInvalid("ITEM_LOCKBOX", "is set, but COMMERCE does not include items. Add items, or remove this value.");
   const reached = new Set<bigint>();
   for (const { chainId } of parameters.lanes) {
-    if (chainId === parameters.chainId) throwInvalid("LANES", `leads from chain ${chainId} to itself`);
+    if (chainId === parameters.chainId) throwInvalid("LANES", `cannot include chain ${chainId}, because that is the chain being deployed.`);
     if (reached.has(chainId))
-      throwInvalid("LANES", `names chain ${chainId} twice: a lane leads to one gateway, for good`);
+      throwInvalid("LANES", `lists chain ${chainId} twice. Each chain can have only one lane.`);
     reached.add(chainId);
   }
 }
@@ -78,7 +78,8 @@ export function cautionsOf(parameters: DeploymentParameters): readonly string[] 
   const cautions: string[] = [];
   if (guardian === multisig) {
     cautions.push(
-      `GUARDIAN is the same account as MULTISIG, ${multisig}: nobody else can cancel what it schedules. Name another account.`,
+      `GUARDIAN is the same account as MULTISIG, ${multisig}, so no independent account can cancel the ` +
+        `multisig's scheduled calls. Use a separate account.`,
     );
   }
   const count = registry?.genesisOperators.length ?? 0;
@@ -88,8 +89,8 @@ export function cautionsOf(parameters: DeploymentParameters): readonly string[] 
 
 function noSpareOperator(count: number): string {
   return (
-    `GENESIS_OPERATORS names ${count} accounts, as many as the smallest set has: while one of them has left, or is jailed ` +
-    "or slashed, no further epoch can be published, and 7 days after the last one all lanes stand still. Nobody else can " +
-    "take its place before core nodes open (CORE_OPENS_AT). Name spare accounts: they may register at any time."
+    `GENESIS_OPERATORS lists only ${count} accounts, the minimum size of the signer set. If one leaves, or is jailed ` +
+    "or slashed, no new epoch can be published, and all lanes stop 7 days after the last one. Nobody can " +
+    "replace it until core nodes open to everyone (CORE_OPENS_AT). Add spare accounts, which can register later."
   );
 }

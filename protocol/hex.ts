@@ -18,12 +18,12 @@ function worthOf(text: string, at: number): number {
  */
 export function hexToBytes(text: string): Uint8Array {
   const length = (text.length - 2) / 2;
-  if (!text.startsWith("0x") || !Number.isInteger(length)) throw new RangeError(`not whole bytes in hex: ${text}`);
+  if (!text.startsWith("0x") || !Number.isInteger(length)) throw new RangeError(`expected 0x-prefixed hex of even length: ${text}`);
   const bytes = new Uint8Array(length);
   for (let index = 0; index < length; index++) {
     const high = worthOf(text, 2 + 2 * index);
     const low = worthOf(text, 3 + 2 * index);
-    if (high === NOT_A_DIGIT || low === NOT_A_DIGIT) throw new RangeError(`not hex: ${text}`);
+    if (high === NOT_A_DIGIT || low === NOT_A_DIGIT) throw new RangeError(`invalid hex string: ${text}`);
     bytes[index] = high * 16 + low;
   }
   return bytes;

@@ -11,7 +11,7 @@ import { addressOf, keystoreAddress, terminalPrompt, writeKeystore, type KeyOpti
 const out = (line: string): void => void process.stdout.write(`${line}\n`);
 
 const withConfig = (command: Command): Command =>
-  command.option("-c, --config <path>", "configuration file", "relayer.yaml");
+  command.option("-c, --config <path>", "path of the configuration file", "relayer.yaml");
 
 const configOf = (options: { readonly config: string }): RelayerConfig => loadConfig(options.config, process.env);
 
@@ -61,7 +61,8 @@ async function inspect(config: RelayerConfig, words: readonly string[]): Promise
   const { Store } = await import("./store/store");
   const found = findMessage(config, words);
   if (found === undefined) {
-    out("name a message by its id, or by source chain, target chain and sequence, of a configured lane");
+    out("No configured lane matches these arguments. Pass a message ID, or a source chain, a target chain and a " +
+      "sequence number.");
     return 1;
   }
   const store = await Store.openReadOnly(config.store);
@@ -77,11 +78,11 @@ async function newPassword(passwordFile: string | undefined): Promise<string> {
   if (passwordFile !== undefined) return readFileSync(passwordFile, "utf8").replace(/\r?\n$/, "");
   const prompt = terminalPrompt();
   if (prompt === undefined) {
-    throw new RelayerError("KEYSTORE_INVALID", "there is no terminal to ask at: give --password-file");
+    throw new RelayerError("KEYSTORE_INVALID", "Cannot prompt for a password because there is no terminal. Pass --password-file instead.");
   }
   const password = await prompt("Password: ");
-  if (password !== (await prompt("Again: "))) {
-    throw new RelayerError("KEYSTORE_INVALID", "the two passwords differ");
+  if (password !== (await prompt("Repeat password: "))) {
+    throw new RelayerError("KEYSTORE_INVALID", "The passwords do not match. Run the command again.");
   }
   return password;
 }
@@ -91,7 +92,7 @@ async function importedKey(keyFile: string | undefined): Promise<string> {
   const given = keyFile !== undefined ? readFileSync(keyFile, "utf8") : await prompt?.("Private key: ");
   const key = given?.trim();
   if (key === undefined || !isHexString(key, 32)) {
-    throw new RelayerError("KEYSTORE_INVALID", "a private key is 32 bytes of hex, 0x-prefixed, typed or in --key-file");
+    throw new RelayerError("KEYSTORE_INVALID", "The private key is missing or invalid. Enter 32 bytes of 0x-prefixed hex at the prompt, or pass --key-file.");
   }
   return key;
 }
@@ -103,35 +104,35 @@ interface KeyCommandOptions {
 }
 
 const keyPath = (value: string): string => {
-  if (value.length === 0) throw new InvalidArgumentError("give a path");
+  if (value.length === 0) throw new InvalidArgumentError("The path must not be empty.");
   return value;
 };
 
 function keysCommand(): Command {
-  const keys = new Command("keys").description("make, import and name encrypted keystores");
+  const keys = new Command("keys").description("create, import and inspect encrypted keystores");
   const write = (command: Command, keyOf: (options: KeyCommandOptions) => Promise<string>): Command =>
     command
-      .argument("<path>", "keystore to write; existing files are never overwritten", keyPath)
-      .option("--password-file <path>", "else the password is asked for")
-      .option("--light", "a weak but fast encryption, for local chains only")
+      .argument("<path>", "path of the new keystore (an existing file is never overwritten)", keyPath)
+      .option("--password-file <path>", "file that contains the keystore password (default: prompt for it)")
+      .option("--light", "use fast but weak encryption (for local chains only)")
       .action(async (path: string, options: KeyCommandOptions) => {
         const password = await newPassword(options.passwordFile);
         out(await writeKeystore(path, await keyOf(options), password, { light: options.light === true }));
       });
   keys.addCommand(
-    write(new Command("new").description("write a new random key"), async () => hexlify(randomBytes(32))),
+    write(new Command("new").description("generate a random key, save it in a keystore and print its address"), async () => hexlify(randomBytes(32))),
   );
   keys.addCommand(
     write(
       new Command("import")
-        .description("write a given key")
-        .option("--key-file <path>", "file that holds the private key, else it is asked for"),
+        .description("save an existing private key in a keystore and print its address")
+        .option("--key-file <path>", "file that contains the private key (default: prompt for it)"),
       (options) => importedKey(options.keyFile),
     ),
   );
   keys.addCommand(
     new Command("address")
-      .description("name the address of a keystore")
+      .description("print the address of a keystore")
       .argument("<path>")
       .action(async (path: string) => {
         out(await keystoreAddress(path));
@@ -142,7 +143,7 @@ function keysCommand(): Command {
 
 function initCommand(): Command {
   return withInitOptions(withConfig(new Command("init")), 7_400)
-    .requiredOption("--public-url <url>", "public URL of this relayer")
+    .requiredOption("--public-url <url>", "public URL at which other relayers fetch this relayer's signatures")
     .action(async (options: InitOptions & { readonly publicUrl: string }) => {
       const { initRelayer } = await import("./app/init/initRelayer");
       (await initRelayer(options, new AbortController().signal)).forEach(out);
@@ -151,22 +152,22 @@ function initCommand(): Command {
 
 const exit = (code: number): void => void (process.exitCode = code);
 
-const program = new Command("relayer").description("Relays messages between chains by a quorum of signatures.");
+const program = new Command("relayer").description("Signs and delivers cross-chain messages, and runs the layer 2 and watchtower roles.");
 program.addCommand(initCommand());
-withConfig(program.command("run").description("run the configured roles")).action(
+withConfig(program.command("run").description("start the relayer with the roles that the configuration enables")).action(
   async (options: { readonly config: string }) => exit(await run(configOf(options))),
 );
-withConfig(program.command("doctor").description("check everything that a relayer depends on")).action(
+withConfig(program.command("doctor").description("check the RPC endpoints, contracts, keys, peers and storage, and suggest a fix for each problem")).action(
   async (options: { readonly config: string }) => exit(await doctor(configOf(options))),
 );
-withConfig(program.command("status").description("show lanes, signers, balances, batches, and what needs you")).action(
+withConfig(program.command("status").description("show lanes, signers, balances, layer 2 batches and any problems that need attention")).action(
   async (options: { readonly config: string }) => exit(await status(configOf(options))),
 );
 withConfig(
   program
     .command("inspect")
-    .description("show everything that is known of a message")
-    .argument("<words...>", "message id, or: source chain, target chain, sequence"),
+    .description("show the content, signatures and delivery status of a cross-chain message")
+    .argument("<words...>", "a message ID, or a source chain, a target chain and a sequence number"),
 ).action(async (words: readonly string[], options: { readonly config: string }) =>
   exit(await inspect(configOf(options), words)),
 );

@@ -16,7 +16,7 @@ export async function serve(
   const { createLog } = await import("./log/log");
   const output = standardOutput();
   const log = createLog(options, output);
-  output.onRead((dropped) => log.warn({ dropped }, "log lines dropped: nothing reads the log"));
+  output.onRead((dropped) => log.warn({ dropped }, "log lines dropped because the output was not being read"));
   try {
     const { parts, closables } = await start(log, output);
     return await runUntilStopped(parts, closables, { log, drainMs: DRAIN_MS, signals: process });

@@ -6,9 +6,9 @@ const INTEGER_MAX = (1n << 63n) - 1n;
 
 export const uint64 = z
   .string()
-  .regex(/^(0|[1-9][0-9]{0,19})$/, "give a decimal integer")
+  .regex(/^(0|[1-9][0-9]{0,19})$/, "expected a decimal integer")
   .transform((value) => BigInt(value))
-  .refine((value) => value <= INTEGER_MAX, "give at most 2^63 - 1");
+  .refine((value) => value <= INTEGER_MAX, "must be at most 2^63 - 1");
 
 /** End of a range whose start a client chose, within what the store can hold. */
 export const storable = (end: bigint): bigint => (end < INTEGER_MAX ? end : INTEGER_MAX);
@@ -17,20 +17,20 @@ export const storable = (end: bigint): bigint => (end < INTEGER_MAX ? end : INTE
 export const wholeNumber = (max: number) =>
   z
     .string()
-    .regex(/^[0-9]{1,10}$/, "give a whole number")
+    .regex(/^[0-9]{1,10}$/, "expected a whole number")
     .transform(Number)
-    .refine((value) => value <= max, `give at most ${max}`);
+    .refine((value) => value <= max, `must be at most ${max}`);
 
 /** Exactly `length` bytes. */
 export const lowercaseHex = (length: number) =>
-  z.string().regex(new RegExp(`^0x[0-9a-f]{${2 * length}}$`), `give ${length} bytes of lowercase hex`);
+  z.string().regex(new RegExp(`^0x[0-9a-f]{${2 * length}}$`), `expected ${length} bytes of lowercase hex`);
 
 /** An address with `0x`: ethers alone also accepts one without, which other code then fails on. */
 export const address = z
   .string()
   .refine(
     (value) => value.startsWith("0x") && isAddress(value),
-    "give a 20-byte address, 0x-prefixed, in lowercase or with a right checksum",
+    "expected a 0x-prefixed 20-byte address, in lowercase or with a valid checksum",
   );
 
 /** JSON form of a value: bigints become decimal strings, bytes hex. */

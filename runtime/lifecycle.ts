@@ -73,7 +73,7 @@ export async function runUntilStopped(
   late.abort();
   if (!drained) {
     exitCode = 1;
-    log.error({ drainMs }, "shutdown timed out: work abandoned");
+    log.error({ drainMs }, "shutdown timed out, abandoning unfinished work");
   }
   for (const closable of closables) {
     await closable.close().catch((error: unknown) => {

@@ -5,72 +5,84 @@
 export const SDK_ERRORS = {
   // Rules
   RULES_MISSING: [
-    "there is no code at the rules' address",
-    "check the address, and that the endpoint is of this chain",
+    "no contract is deployed at the rules address",
+    "check the address, and that the RPC URL is for the right chain",
   ],
-  RULES_IMPURE: ["the rules contain an opcode that rules may not have", "do not play this game"],
-  ILLEGAL_MOVE: ["the rules refuse the move", "choose another move"],
+  RULES_IMPURE: ["the rules contract contains a forbidden opcode", "do not play this game"],
+  ILLEGAL_MOVE: ["the game's rules do not allow this move", "choose another move"],
   SECRET_MISSING: [
-    "this device does not have the secret that the move reveals",
-    "make the move on the device that the player committed on",
+    "this device does not have the secret needed to reveal the move",
+    "reveal the move on the device that made the commitment",
   ],
-  BAD_SETUP: ["the rules refuse this setup or number of players", "use a setup that the game knows"],
+  BAD_SETUP: ["the game's rules do not allow this setup or number of players", "use a setup that the game supports"],
 
   // Names
-  INVALID_NAME: ["this is neither an address nor a name", "give one such as ada or ada@dice"],
-  UNKNOWN_NAME: ["nobody has this name", "check its spelling"],
-  NO_NAMES: ["the provider knows no names", "create it with `namesNetwork`"],
+  INVALID_NAME: ["the value is not a valid address or name", "use an address, or a name such as ada or ada@dice"],
+  UNKNOWN_NAME: ["the name is not registered", "check the spelling"],
+  NO_NAMES: ["the provider is not configured to resolve names", "create the provider with `namesNetwork`"],
 
   // Turns and rounds
-  NOT_YOUR_TURN: ["it is another player's turn", "wait for its move"],
-  NO_ROUND: ["no round runs in this channel", "agree on a round first"],
-  ROUND_RUNS: ["a round runs", "finish and settle it first"],
-  ROUND_OVER: ["the round is over, or its state cannot be decided", "settle it"],
-  NOT_OVER: ["the rules say that the game is not over", "play on, or dispute once the other does not move"],
-  STAKE_TOO_HIGH: ["a player's balance is below the stake", "agree on a lower stake, or close and open with more"],
-  TERMS_DECLINED: ["a player does not want this round", "propose other terms, or close the channel"],
-  TERMS_CHANGED: ["the terms differ from those shown to the player", "show the current terms, and ask again"],
+  NOT_YOUR_TURN: ["it is another player's turn", "wait for their move"],
+  NO_ROUND: ["no round is in progress in this channel", "agree on a round first"],
+  ROUND_RUNS: ["a round is already in progress", "finish and settle it first"],
+  ROUND_OVER: ["the round is over, or its state has no valid outcome", "settle the round"],
+  NOT_OVER: ["the game is not over yet", "keep playing, or open a dispute if your opponent stops moving"],
+  STAKE_TOO_HIGH: [
+    "a player's balance is below the stake",
+    "agree on a lower stake, or open a new channel with larger deposits",
+  ],
+  TERMS_DECLINED: ["a player declined the round", "propose different terms, or close the channel"],
+  TERMS_CHANGED: ["the terms differ from those shown to the player", "show the current terms and ask again"],
 
-  // Messages of peers
-  GARBAGE: ["the message is not one of this protocol", "use the same version of the SDK on both sides"],
-  UNKNOWN_CHANNEL: ["the peer does not hold this channel", "the peer has to open its side of the channel first"],
-  OLD_VERSION: ["the state is not newer than the one that all have signed", "take the newest state that was sent back"],
-  CONFLICT: ["another state of this version is signed already", "never run one key in two places"],
+  // Messages from channel peers
+  GARBAGE: ["the message is malformed", "use the same SDK version on both sides"],
+  UNKNOWN_CHANNEL: ["the peer does not know this channel", "wait for the peer to open its side of the channel"],
+  OLD_VERSION: [
+    "the state is not newer than the latest fully signed state",
+    "continue from the newer state that the peer sent back",
+  ],
+  CONFLICT: ["a different state with this version is already signed", "never use one key in two clients at once"],
   NOT_THE_PROPOSER: [
-    "this participant may not propose this step",
-    "let the player whose turn it is, or the first, propose",
+    "this participant is not allowed to propose this step",
+    "let the player whose turn it is, or the first participant, propose it",
   ],
-  NOT_MY_MOVE: ["the request is for the move of another player", "request only your own moves"],
-  NOT_ACCEPTED: ["a round cannot be requested", "invite to the round"],
-  WRONG_STAKE: ["the state has another stake than agreed", "dispute if it is repeated"],
-  WRONG_BALANCES: ["the state has other balances than the rules give", "dispute if it is repeated"],
-  WRONG_GAME_STATE: ["the state has another game state than the rules give", "dispute if it is repeated"],
-  BAD_SIGNATURE: ["the signature is not the participant's", "check the key, the channel's id and the chain"],
+  NOT_MY_MOVE: ["the request is for another player's move", "request only your own moves"],
+  NOT_ACCEPTED: ["a round cannot be started by a request", "send an invitation instead"],
+  WRONG_STAKE: ["the state's stake differs from the agreed stake", "open a dispute if this happens again"],
+  WRONG_BALANCES: ["the state's balances do not match the rules' result", "open a dispute if this happens again"],
+  WRONG_GAME_STATE: ["the game state does not match the rules' result", "open a dispute if this happens again"],
+  BAD_SIGNATURE: ["the signature is not from the expected participant", "check the key, channel ID and chain ID"],
 
-  // A channel's end
+  // Closing a channel
   CLOSING: [
-    "this participant has signed to close and signs no more states",
-    "wait until the chain has closed the channel",
+    "this participant has agreed to close the channel and will not sign new states",
+    "wait for the channel to close on chain",
   ],
-  STOPPED: ["the channel is in dispute or over on chain, and nothing more is signed", "play on chain, or conclude"],
+  STOPPED: [
+    "the channel is disputed or closed on chain, so no more states can be signed",
+    "continue the game on chain, or conclude the dispute",
+  ],
   NOT_CLOSABLE: ["a channel can be closed by agreement only between rounds", "settle the round first"],
   NOT_CLOSED: [
-    "not every endpoint says that the chain has closed the channel, so it still needs its guard",
-    "keep the client running; open a dispute if a peer does not sign to close",
+    "not all RPC endpoints report the channel as closed, so it must still be watched for disputes",
+    "keep the client running, and open a dispute if a peer does not sign the closing state",
   ],
 
-  // Waiting, keeping, asking
+  // Timeouts, storage and keys
   PEER_TIMEOUT: [
-    "a peer did not answer in time, and the call is called off, unless `isSigned` in the context",
-    "call again later; what is signed may still come to be, so read the state first, or open a dispute",
+    "a peer did not respond in time, so the call was canceled unless `context.isSigned` is true",
+    "a signed update can still take effect, so read the state before you retry, or open a dispute",
   ],
-  SUPERSEDED: ["another step came before this one", "read the new state and try again"],
+  SUPERSEDED: ["another update took precedence over this one", "read the new state and try again"],
   STORE_LOCKED: [
-    "another process holds this store",
-    "end it first: two processes with one key could sign against each other",
+    "the store is locked by another process",
+    "stop that process first, because two processes with one key could sign conflicting states",
   ],
-  STORE_CORRUPT: ["a stored record cannot be read", "restore it; the peers will send what is missing"],
-  BAD_WORDS: ["these are not twelve recovery words in their order", "compare each word with the sheet that you wrote"],
+  STORE_CORRUPT: [
+    "the stored channel state is corrupt",
+    "restore it from a backup, and the peers will send any newer state",
+  ],
+  BAD_WORDS: ["the recovery phrase is invalid", "check all 12 words and their order"],
   NOT_A_PARTICIPANT: [
     "the key does not belong to a participant of the channel",
     "use the key that the channel was opened with",
@@ -78,58 +90,67 @@ export const SDK_ERRORS = {
 
   // The chain and services
   CHAIN_REVERTED: ["the contract reverted", "see `error`, `means` and `remedy` in the context"],
-  CHAIN_FAILED: ["the endpoint did not answer, or its answer is unusable", "try again or use another endpoint"],
-  CHAIN_UNFUNDED: ["the sender has too few coins for this transaction and its gas", "send it coins on this chain"],
-  DEPLOYMENT_MALFORMED: ["this is not the record of a deployment", "read `deploy/deployments/<network>.json`"],
-  NOT_DEPLOYED: ["the deployment has no contract of this name", "check the name, and that the record is of this chain"],
-  STATE_UNKNOWN: [
-    "the disputed state is neither stored nor in the endpoint's logs or receipts",
-    "use an endpoint that still has them",
+  CHAIN_FAILED: ["the RPC request failed or returned an invalid response", "try again, or use another RPC URL"],
+  CHAIN_UNFUNDED: [
+    "the sender has insufficient funds for the transaction's value and gas",
+    "fund the sender with this chain's native token",
   ],
-  WATCHTOWER_UNAVAILABLE: ["the watchtower does not answer", "try again, or use another watchtower"],
+  DEPLOYMENT_MALFORMED: ["the deployment file is malformed", "use the contents of `deploy/deployments/<network>.json`"],
+  NOT_DEPLOYED: [
+    "the deployment has no contract with this name",
+    "check the name, and that the deployment file is for this chain",
+  ],
+  STATE_UNKNOWN: [
+    "the disputed state was not found in the store, or in the RPC endpoint's logs or receipts",
+    "use an RPC endpoint that keeps older logs or receipts",
+  ],
+  WATCHTOWER_UNAVAILABLE: ["the watchtower is not responding", "try again, or use another watchtower"],
   WATCHTOWER_REJECTED: [
-    "the watchtower did not take the state",
-    "see `code` and `message` in the context; or use another watchtower",
+    "the watchtower rejected the state",
+    "see `code` and `message` in the context, or use another watchtower",
   ],
 
   // Layer 2
   ROLLUP_MISMATCH: [
-    "the sequencer serves another rollup or chain",
-    "use the URL of this rollup's sequencer, and the record of this deployment",
+    "the sequencer serves a different rollup or chain",
+    "check that the sequencer URL and the deployment file are for the same rollup",
   ],
   SEQUENCER_UNAVAILABLE: [
-    "the sequencer does not answer",
-    "repeat the call on the same L2Account, or force the transaction on layer 1 with the nonce in the context",
+    "the sequencer is not responding",
+    "retry on the same L2Account, or force the transaction on layer 1 with `context.nonce`",
   ],
-  SEQUENCER_REJECTED: ["the sequencer did not take the request", "see `error` and `message` in the context"],
-  SEQUENCER_FAILED: ["the sequencer's answer is not one of this protocol", "use the same version of the SDK"],
-  L2_REJECTED: ["the sequencer refused the transaction", "see `error` and `message` in the context"],
-  UNKNOWN_L2_LEAF: ["a leaf that the transaction names does not exist, or is of another kind", "look it up again"],
-  UNKNOWN_L2_ACCOUNT: ["there is no such account on layer 2", "deposit to it first"],
+  SEQUENCER_REJECTED: ["the sequencer rejected the request", "see `error` and `message` in the context"],
+  SEQUENCER_FAILED: ["the sequencer returned an invalid response", "use the SDK version that matches the sequencer"],
+  L2_REJECTED: ["the sequencer rejected the transaction", "see `error` and `message` in the context"],
+  UNKNOWN_L2_LEAF: [
+    "the transaction refers to a state leaf that is missing or of the wrong kind",
+    "look up the leaf again",
+  ],
+  UNKNOWN_L2_ACCOUNT: ["the account does not exist on layer 2", "make a deposit to create it"],
   AMOUNT_NOT_PAYABLE: [
-    "a transfer carries 35 bits of digits and a power of ten: this amount has more digits",
-    "use the nearest amount (`payable`); a withdrawal carries any",
+    "the amount has too many significant digits for a transfer (35 bits times a power of ten)",
+    "round the amount with `payable()`, or use a withdrawal, which accepts any amount",
   ],
   CONTEXT_MISSING: [
-    "a forced transaction does not say what its leaves must be",
-    "pass their whole context, such as `sessionContext(session)`",
+    "the forced transaction lacks the context that identifies its state leaves",
+    "pass the full context, such as `sessionContext(session)`",
   ],
   NOT_A_SIGNER: [
     "the signer is neither the account's owner nor one of its session keys",
-    "let the owner grant the key, or sign as the owner",
+    "have the owner grant the key, or sign as the owner",
   ],
-  NO_FREE_SLOT: ["the account has four session keys", "name the `slot` of the one to replace"],
+  NO_FREE_SLOT: ["the account already has the maximum of four session keys", "pass the `slot` of the key to replace"],
   TRANSACTION_LOST: [
     "the batch was rolled back, and the transaction is no longer valid",
     "sign it again with the same L2Account",
   ],
   NONCE_MOVED: [
-    "an earlier transaction was refused or not answered, but its nonce is used: it may have been executed",
-    "check the account's balance and tables before you call again",
+    "an earlier transaction was rejected or timed out, but its nonce is used, so it may have executed",
+    "check the account's balance and tables before you retry",
   ],
   NONCE_WENT_BACK: [
-    "the account already signed for later nonces, and those transactions can still be executed",
-    "check which of them would do harm; then continue with a new L2Account",
+    "the account already signed transactions with later nonces, which can still be executed",
+    "check whether any of them would do harm, then continue with a new L2Account",
   ],
 } as const satisfies Readonly<Record<string, readonly [means: string, remedy: string]>>;
 
@@ -178,7 +199,7 @@ export class SdkError extends Error {
     options: { readonly context?: Readonly<Record<string, unknown>>; readonly cause?: unknown } = {},
   ) {
     const [means, remedy] = SDK_ERRORS[code];
-    // A log often has the message alone.
+    // Include the details in the message, because logs often omit the context.
     const details = [options.context?.error, options.context?.message].filter((each) => typeof each === "string");
     super(`${code}: ${means}${details.length === 0 ? "" : ` (${details.join(": ")})`}`, { cause: options.cause });
     this.name = "SdkError";

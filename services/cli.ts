@@ -8,7 +8,7 @@ import { loadSiteConfig, type SiteConfig } from "./supervisor/siteConfig";
 
 // Entry point of `npm run site`.
 
-const program = new Command("site").description("Serves the public, without a validator's key.");
+const program = new Command("site").description("Runs the public services of a site: the web app and its backend. They need no validator key.");
 const { signal } = new AbortController();
 const out = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -28,7 +28,7 @@ withInitOptions(withConfig("init"), 7_480).action(async (options: InitOptions) =
   (await (await import("./supervisor/initSite")).initSite(options, signal)).forEach(out),
 );
 
-add("run", "check everything, then start and supervise all services", async (site, yes) => {
+add("run", "run the preflight checks, then start and supervise all services", async (site, yes) => {
   await (await import("./supervisor/prepareSite")).prepareSite(site, yes, out);
   const { supervise } = await import("./supervisor/supervise");
   return serve({ operator: "site", level: site.logLevel }, async (log, output) => {
@@ -36,9 +36,9 @@ add("run", "check everything, then start and supervise all services", async (sit
     log.info({ address: started.address }, "site started");
     return started;
   });
-}).option("--yes", "pay the bond and register the games without asking");
+}).option("--yes", "pay the sequencer bond and register the sample games without asking for confirmation");
 
-add("doctor", "check everything that the site depends on", async (site) => {
+add("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances and databases", async (site) => {
   const warnings: string[] = [];
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void =>
     void warnings.push(`! ${String(path)}: ${message}`);
@@ -47,31 +47,31 @@ add("doctor", "check everything that the site depends on", async (site) => {
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings, warnings);
 });
 
-add("status", "show if the services, the rollup and the operators' quorum work", async (site) => {
+add("status", "show the health of the services, the rollup and the validator quorum", async (site) => {
   const findings = await (await import("./supervisor/siteFindings")).statusFindings(site, signal);
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings);
 });
 
 program
   .command("private")
-  .description("a private server: a host of files and a relay, which follow a site")
-  .requiredOption("--site <origin>", "site whose index, chain and files it reads")
-  .option("--owner <address>", "account whose files it keeps for good")
-  .option("--directory <path>", "folder of its data", "data/private")
+  .description("run a self-hosted mirror of a site: a file server and a Nostr relay")
+  .requiredOption("--site <origin>", "origin of the site from which to read indexer data, chain data and files")
+  .option("--owner <address>", "account whose files are stored permanently")
+  .option("--directory <path>", "directory for the mirror's data", "data/private")
   .option("--host <address>", "address to listen on", "127.0.0.1")
   .option("--port <number>", "port to listen on", "7490")
-  .option("--max-bytes <number>", "space for files; default: 2 GB", Number)
-  .option("--peers <origins...>", "further hosts to copy from")
-  .option("--denylist <names...>", "CIDs, parcels as x,y, and ids of works to refuse")
-  .option("--seeding <address:port>", "seed by BitTorrent, at this public IPv4 address")
-  .option("--proxies <addresses...>", "reverse proxies in front of it")
+  .option("--max-bytes <number>", "maximum storage for files, in bytes (default: 2 GB)", Number)
+  .option("--peers <origins...>", "additional file servers to copy files from")
+  .option("--denylist <names...>", "content to block: CIDs, parcels as x,y, and creation IDs")
+  .option("--seeding <address:port>", "seed files over BitTorrent at this public IPv4 address and port")
+  .option("--proxies <addresses...>", "IP addresses or ranges of trusted reverse proxies")
   .action(async (options: object) => {
     const { startPrivateServer } = await import("./supervisor/privateServer");
     process.exitCode = await serve({ operator: "private", level: "info" }, (log) => startPrivateServer(options, log));
   });
 
 for (const [name, { description, start }] of Object.entries(SERVICES)) {
-  add(name, `one service alone: ${description}`, async (site) => {
+  add(name, `run only this service: ${description}`, async (site) => {
     process.title = `cos-gamenet-${name}`;
     // A supervisor that was killed leaves no process behind.
     const stop = (): void => void process.kill(process.pid, "SIGTERM");

@@ -20,9 +20,9 @@ import { withExplainedErrors, openBuildSession } from "./session";
 import { withSessionParams, type BuildArgs } from "./taskParams";
 
 withSessionParams(
-  task("deploy", "Deploys every contract, opens the lanes, hands all roles over; goes on where it stopped"),
+  task("deploy", "Deploys all contracts, opens the lanes and transfers the roles. Resumes an interrupted deployment"),
 )
-  .addFlag("noCompile", "Take the contracts as they were compiled last")
+  .addFlag("noCompile", "Skip compilation and use the existing build artifacts")
   .setAction(async (args: BuildArgs, hre): Promise<DeploymentFile> => {
     const session = await openBuildSession(hre, args);
     const { artifacts, provider, say } = session;
@@ -41,12 +41,13 @@ withSessionParams(
     say(`  ${missing.length} contracts to create, ${present.length} exist`);
     say(
       `  about ${likely.expectedGas} gas at ${formatUnits(gasPrice, "gwei")} gwei: ${formatEther(likely.expectedCost)} ` +
-        `coins; at most ${gas} gas: ${formatEther(cost)} coins`,
+        `native tokens; at most ${gas} gas: ${formatEther(cost)} native tokens`,
     );
     if (gas > 0n) {
       await session.confirm(
-        `Deploy on ${session.network} (chain ${session.chainId}) as ${account.address}, which holds ` +
-          `${formatEther(balance)} coins; roles go to ${parameters.multisig} and ${parameters.guardian}`,
+        `Deploy on ${session.network} (chain ${session.chainId}) from ${account.address} (balance: ` +
+          `${formatEther(balance)} native tokens). Roles go to the multisig ${parameters.multisig} and the ` +
+          `guardian ${parameters.guardian}`,
       );
     }
     let used = 0n;
@@ -55,10 +56,10 @@ withSessionParams(
     const observe = (event: DeploymentEvent): void => {
       used += event.gasUsed ?? 0n;
       paid += event.fee ?? 0n;
-      if (event.phase === "done") say(`  ${event.step}: done before`);
+      if (event.phase === "done") say(`  ${event.step}: already done`);
       if (event.phase === "mined") say(`  ${event.step}: ${event.gasUsed} gas, ${event.transaction}`);
       // An earlier run sent it and ended before it could record it.
-      if (event.phase === "recorded" && event.step !== sent) say(`  ${event.step}: found on the chain, recorded`);
+      if (event.phase === "recorded" && event.step !== sent) say(`  ${event.step}: found on chain and saved`);
       if (event.phase === "mined") sent = event.step;
     };
     const origin = buildOrigin(buildCompilations(hre.config.paths.artifacts));
@@ -75,11 +76,11 @@ withSessionParams(
     const different = left.rows.filter(({ verdict }) => verdict !== "same");
     if (different.length > 0) {
       const list = different.map(({ verdict, role, ability, member }) => `${verdict}: ${role}, ${ability}, ${member}`);
-      throw new TaskError(`the roles are not those of deploy/roles/roles.ts and the parameters:\n${list.join("\n")}`);
+      throw new TaskError(`The roles on chain differ from deploy/roles/roles.ts and the parameters:\n${list.join("\n")}`);
     }
-    if (!left.complete) say("this endpoint serves no logs: let `roles` and `verify:state` ask one that does");
-    say(`${used} gas used, ${formatEther(paid)} coins paid; the deployer ${deploymentFile.deployer} holds no role`);
-    say(forgotten ? "not recorded: this chain ends now" : `recorded in ${session.deploymentPath}`);
+    if (!left.complete) say("This RPC endpoint does not serve logs. Run `roles` and `verify:state` with one that does.");
+    say(`${used} gas used, ${formatEther(paid)} native tokens paid. Deployer ${deploymentFile.deployer} holds no role.`);
+    say(forgotten ? "Not saved: the in-process chain is temporary" : `Deployment saved to ${session.deploymentPath}`);
     await session.said();
     return deploymentFile;
   });

@@ -36,7 +36,7 @@ export async function explain(error: unknown, artifacts: ArtifactSource): Promis
   if (reason !== undefined) return formatRevert(reason);
   const text = error instanceof Error ? error.message : String(error);
   if (/insufficient funds|doesn't have enough funds/i.test(text)) {
-    return "the account has not enough native coin for the gas and the value: send it some";
+    return "The account has insufficient funds for the gas and the value. Send it some of the native token";
   }
   return undefined;
 }
@@ -56,7 +56,7 @@ const TIMES = /^(timestamp|earliest|validUntil|deadline|latest|withdrawableAt|re
 
 function formatValue(name: string, value: unknown): string {
   if (typeof value === "bigint" && TIMES.test(name) && value > 1_000_000_000n) return formatTime(value);
-  if (typeof value === "bigint" && name === "deposit") return `${formatEther(value)} coins`;
+  if (typeof value === "bigint" && name === "deposit") return `${formatEther(value)} native tokens`;
   return String(value);
 }
 

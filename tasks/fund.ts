@@ -11,13 +11,14 @@ import { submitAll, type PlannedCall } from "./transactions/submit";
 /** Wei that each account should have. */
 const listSchema = z.record(address, z.string().regex(/^\d+$/).transform(BigInt));
 
-withCommonParams(task("fund", "Sends the new keys of an operator or a site the coins that their `init` has named"))
-  .addParam("list", "The file that `init` wrote, such as keys/site-funds.json")
+withCommonParams(task("fund", "Funds the new keys of an operator or a site with the BNB amounts that `init` listed"))
+  .addParam("list", "Path of the funding list that `init` wrote, such as keys/site-funds.json")
   .setAction(async (args: CommonArgs & { readonly list: string }, hre): Promise<void> => {
     const wanted = await readFile(args.list, "utf8")
       .then((text) => listSchema.parse(JSON.parse(text)))
       .catch((error: unknown) => {
-        throw new TaskError(`--list ${args.list}: name the file that \`init\` wrote after the deployment`, error);
+        throw new TaskError(`--list ${args.list}: cannot read a funding list from this file. Use the file that \`init\` wrote ` +
+          "after the deployment.", error);
       });
     const session = await openSession(hre, args);
     const { provider } = session;
@@ -25,8 +26,8 @@ withCommonParams(task("fund", "Sends the new keys of an operator or a site the c
     for (const [to, wei] of Object.entries(wanted)) {
       const value = wei - (await provider.getBalance(to));
       // An account that has paid its pledge or bond must not get it again.
-      if ((await provider.getTransactionCount(to)) > 0) session.say(`${to} is in use already, and gets nothing`);
-      else if (value <= 0n) session.say(`${to} has its ${formatEther(wei)} BNB`);
+      if ((await provider.getTransactionCount(to)) > 0) session.say(`Skipping ${to}: it has already sent transactions`);
+      else if (value <= 0n) session.say(`Skipping ${to}: it already has at least ${formatEther(wei)} BNB`);
       else calls.push({ what: `Send ${formatEther(value)} BNB to ${to}`, call: { to, data: "0x", value } });
     }
     await submitAll(session, calls);

@@ -10,7 +10,8 @@ export function parseName(key: string, value: string): string {
   const name = ensName(value);
   if (name !== undefined) return name;
   throw new TaskError(
-    `--${key} ${value}: no valid name. Its parts have 3 to 32 of a-z, 0-9 and single inner hyphens, such as ada or ada@dice`,
+    `--${key} ${value}: not a valid name. Each part must have 3 to 32 characters (a-z, 0-9 and single ` +
+      "inner hyphens), as in ada or ada@dice.",
   );
 }
 
@@ -32,11 +33,12 @@ export class NamedAccounts {
     const holder = await this.holderOf(name);
     if (holder === undefined) {
       throw new TaskError(
-        `--${key} ${value}: not an address, and this chain has no names. Give the address that name:show prints on the home chain`,
+        `--${key} ${value}: not an address, and names cannot be resolved on this chain. Use the address that ` +
+          "name:show prints on the home chain.",
       );
     }
-    if (holder === ZeroAddress) throw new TaskError(`--${key} ${value}: not an address, and nobody has this name`);
-    this.say(`${value} is ${holder}`);
+    if (holder === ZeroAddress) throw new TaskError(`--${key} ${value}: not an address, and the name is not registered. Check the spelling.`);
+    this.say(`${value} resolves to ${holder}`);
     this.holders.set(name, this.holders.get(name) ?? holder);
     return holder;
   }
@@ -45,7 +47,8 @@ export class NamedAccounts {
   async requireUnchanged(): Promise<void> {
     for (const [name, before] of this.holders) {
       const now = await this.holderOf(name);
-      if (now !== before) throw new TaskError(`${name} has just gone from ${before} to ${now}: this was not sent`);
+      if (now !== before) throw new TaskError(`The name ${name} has just moved from ${before} to ${now}, so the transaction was not sent. Check the ` +
+        "address before you try again.");
     }
   }
 

@@ -13,9 +13,9 @@ export async function networkParameters(session: Session): Promise<DeploymentPar
   return withExplainedErrors(session, () =>
     Promise.resolve().then(() => {
       const { settings, file, overridden } = networkSettings(network, process.env);
-      if (file !== undefined) say(`parameters of ${file}`);
+      if (file !== undefined) say(`Using the deployment parameters in ${file}`);
       for (const { key, value, inFile } of overridden) {
-        const instead = inFile === "" ? "where the file leaves it empty" : `not to the file's ${inFile}`;
+        const instead = inFile === "" ? "which the file leaves empty" : `overriding ${inFile} in the file`;
         say(`  caution: the environment sets ${key} to ${value}, ${instead}`);
       }
       return parametersOf(network, chainId, settings, {

@@ -13,12 +13,14 @@ export async function loadDeploymentFile(session: Session): Promise<DeploymentFi
   const deploymentFile = await fileDeploymentStore(session.deploymentPath).load();
   if (deploymentFile === undefined) {
     throw new TaskError(
-      `nothing is recorded in ${session.deploymentPath}: run \`npx hardhat deploy --network ${session.network}\` first`,
+      `No deployment file was found at ${session.deploymentPath}. Run \`npx hardhat deploy --network ` +
+        `${session.network}\` first.`,
     );
   }
   if (BigInt(deploymentFile.chainId) !== session.chainId) {
     throw new TaskError(
-      `${session.deploymentPath} is of chain ${deploymentFile.chainId}, this is chain ${session.chainId}`,
+      `The deployment file ${session.deploymentPath} is for chain ${deploymentFile.chainId}, but you are ` +
+        `connected to chain ${session.chainId}. Check --network and --deployment.`,
     );
   }
   return deploymentFile;
@@ -30,8 +32,8 @@ export async function loadDeployed(session: Session): Promise<DeploymentFile> {
   const gateway = deploymentFile.contracts.Gateway?.address;
   if (gateway === undefined || (await session.provider.getCode(gateway)) !== "0x") return deploymentFile;
   throw new TaskError(
-    `${session.deploymentPath} names contracts that this chain does not have: check the endpoint, or remove the file, where it is ` +
-      "of a chain that has ended, and deploy again",
+    `The deployment file ${session.deploymentPath} lists contracts that do not exist on this chain. Check ` +
+      "the RPC URL. If the file belongs to a chain that no longer exists, delete it and deploy again.",
   );
 }
 
@@ -44,7 +46,7 @@ export async function openDeployment(session: Session): Promise<DeployedContract
 /** COS and what gives it out, on the home chain. */
 export async function openCOS(session: Session): Promise<TokenContracts> {
   const { token } = await openDeployment(session);
-  if (token === undefined) throw new TaskError(`COS is on the home chain, not on ${session.network}`);
+  if (token === undefined) throw new TaskError(`COS is on the home chain, not on ${session.network}. Set --network to the home chain.`);
   return token;
 }
 
@@ -54,7 +56,7 @@ export async function openPledges(
 ): Promise<{ readonly pool: ContractTypes["COSStaking"]; readonly cos: ContractTypes["COSToken"] }> {
   const { cosStaking, token } = await openDeployment(session);
   if (cosStaking === undefined || token === undefined) {
-    throw new TaskError(`COS is pledged on the home chain, not on ${session.network}`);
+    throw new TaskError(`COS staking is on the home chain, not on ${session.network}. Set --network to the home chain.`);
   }
   return { pool: cosStaking, cos: token.cos };
 }
@@ -65,7 +67,7 @@ export async function openNodes(
 ): Promise<{ readonly pool: ContractTypes["NodeStaking"]; readonly cos: ContractTypes["COSToken"] }> {
   const { nodeStaking, token } = await openDeployment(session);
   if (nodeStaking === undefined || token === undefined) {
-    throw new TaskError(`nodes are on the home chain, not on ${session.network}`);
+    throw new TaskError(`Node staking is on the home chain, not on ${session.network}. Set --network to the home chain.`);
   }
   return { pool: nodeStaking, cos: token.cos };
 }
@@ -81,14 +83,14 @@ export async function openToken(session: Session, token: string): Promise<Contra
     if (BigInt(address) === 0n) throw new TaskError(`--token ${token}: ${noTokenMessage(token)}`);
   }
   if ((await session.provider.getCode(address)) === "0x") {
-    throw new TaskError(`--token ${address}: there is no contract at this address`);
+    throw new TaskError(`--token ${address}: there is no contract at this address. Check the address and --network.`);
   }
   return connect("QSC", address, session.provider, session.artifacts);
 }
 
 function noTokenMessage(symbol: string): string {
-  if (symbol === "BNB") return "BNB is no token, and stays on its chain";
+  if (symbol === "BNB") return "BNB is the native token, not an ERC-20 token, and cannot be bridged.";
   return symbol === "COS"
-    ? "COS is no QSC, and has no lockbox to that chain yet: qsc:lockbox creates one"
-    : "this chain has no token with this symbol";
+    ? "COS is not a QSC (bridgeable token), and has no lockbox for that chain yet. Create one with qsc:lockbox."
+    : "this chain has no token with this symbol. Check the symbol, or use the token's address.";
 }

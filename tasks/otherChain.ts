@@ -41,13 +41,14 @@ export async function onOtherChain<Result>(
   const configured = hre.config.networks[named];
   const url = configured !== undefined && "url" in configured ? configured.url : named;
   if (url === undefined || !/^https?:\/\//.test(url)) {
-    throw new TaskError(`--${key} ${named}: neither a network of hardhat.config.ts nor an http URL`);
+    throw new TaskError(`--${key} ${named}: expected a network name from hardhat.config.ts or an HTTP URL.`);
   }
   const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 } as const;
   const provider = new JsonRpcProvider(url, Network.from(chainId), options);
   try {
     const served = BigInt((await provider.send("eth_chainId", [])) as string);
-    if (served !== chainId) throw new TaskError(`--${key} ${named}: serves chain ${served}, not ${chainId}`);
+    if (served !== chainId) throw new TaskError(`--${key} ${named}: this RPC endpoint serves chain ${served}, not ${chainId}. Use an endpoint of chain ` +
+      `${chainId}.`);
     return await action(provider);
   } finally {
     provider.destroy();

@@ -13,11 +13,11 @@ withLogParam(
   withCommonParams(
     task(
       "roles",
-      "Shows who may call what after which delay, read from the chain; fails where deploy/roles/roles.ts differs",
+      "Shows each role's members, functions and delay on chain. Fails if they differ from deploy/roles/roles.ts",
     ),
   ),
 )
-  .addFlag("noCompile", "Take the contracts as they were compiled last")
+  .addFlag("noCompile", "Skip compilation and use the existing build artifacts")
   .setAction(async (args: LogArgs, hre): Promise<RoleTable> => {
     const session = await openSession(hre, args);
     const [deploymentFile, parameters] = [await loadDeployed(session), await networkParameters(session)];
@@ -40,11 +40,12 @@ withLogParam(
     if (different.length > 0) {
       const list = different.map((row) => line(MARKS[row.verdict], row).trimEnd());
       throw new TaskError(
-        `${different.length} of ${rows.length} lines differ from deploy/roles/roles.ts:\n${list.join("\n")}`,
+        `${different.length} of ${rows.length} role assignments differ from ` +
+          `deploy/roles/roles.ts:\n${list.join("\n")}`,
       );
     }
-    if (!complete) acceptWithoutLogs(session, args, "accounts that deploy/roles/roles.ts does not name");
-    say(`${rows.length} lines, as in deploy/roles/roles.ts`);
+    if (!complete) acceptWithoutLogs(session, args, "role members that are not listed in deploy/roles/roles.ts");
+    say(`All ${rows.length} role assignments match deploy/roles/roles.ts`);
     await session.said();
     return table;
   });

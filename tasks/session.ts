@@ -19,9 +19,10 @@ import { parseAccount } from "./parseValues";
 
 /** Refuses an answer that misses what only logs tell, unless that was accepted. */
 export function acceptWithoutLogs({ network, say }: Session, { withoutLogs }: LogArgs, unseen: string): void {
-  const reason = `the endpoint of ${network} does not serve the logs since the deployment: ${unseen} are not seen`;
+  const reason = `the RPC endpoint of ${network} does not serve logs back to the deployment, so ${unseen} cannot be detected`;
   if (withoutLogs !== true) {
-    throw new TaskError(`incomplete: ${reason}. Name an endpoint that serves them, or accept that by --without-logs`);
+    throw new TaskError(`The check is incomplete: ${reason}. Use an endpoint that serves these logs, or add --without-logs to ` +
+      "accept an incomplete check.");
   }
   say(reason);
 }
@@ -114,11 +115,12 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
 }
 
 async function askToSend(hre: HardhatRuntimeEnvironment, chainId: bigint): Promise<void> {
-  if (!process.stdin.isTTY) throw new TaskError(`this is the live network ${hre.network.name}: add --yes to go on`);
+  if (!process.stdin.isTTY) throw new TaskError(`${hre.network.name} is a live network, and there is no terminal to ask for confirmation. To continue, ` +
+    "add --yes.");
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
   const response = await terminal.question(`Send this to ${hre.network.name} (chain ${chainId})? [y/N] `);
   terminal.close();
-  if (!/^y(es)?$/i.test(response.trim())) throw new TaskError("nothing was sent");
+  if (!/^y(es)?$/i.test(response.trim())) throw new TaskError("You did not confirm, so nothing was sent.");
 }
 
 /**
@@ -132,9 +134,10 @@ export async function openBuildSession(hre: HardhatRuntimeEnvironment, args: Bui
 
 function otherNonce(account: string, expected: number, next: number): string {
   return next > expected
-    ? `--nonce ${expected}: ${account} has used it: what was sent before counts, and nothing was sent now. Where that was only ` +
-        "a step, such as an approval, run this again without --nonce"
-    : `--nonce ${expected}: the next one of ${account} is ${next}`;
+    ? `--nonce ${expected}: ${account} has already used this nonce, so the earlier transaction stands and ` +
+      "nothing was sent now. If that transaction was only a preliminary step, such as an approval, run this " +
+      "command again without --nonce."
+    : `--nonce ${expected}: the next nonce of ${account} is ${next}, so nothing was sent. Check --nonce and --from.`;
 }
 
 /** `GAS_PRICE`, in gwei. */
@@ -165,17 +168,18 @@ function chooseSigner(
   from: string | undefined,
 ): TaskSigner {
   const first = signers[0];
-  if (first === undefined) throw new TaskError(`the network ${hre.network.name} has no account`);
+  if (first === undefined) throw new TaskError(`The network ${hre.network.name} has no account to send from. Configure one as described in .env.example.`);
   if (from === undefined) return first;
   if (/^\d+$/.test(from)) {
     const found = signers[Number(from)];
     if (found === undefined)
-      throw new TaskError(`--from ${from}: the network has ${signers.length} accounts, from 0 on`);
+      throw new TaskError(`--from ${from}: there is no account with this index. The network has ${signers.length} accounts, ` +
+        "numbered from 0.");
     return found;
   }
   const wanted = parseAccount("from", from);
   const found = signers.find((signer) => signer.address === wanted);
-  if (found === undefined) throw new TaskError(`--from ${wanted}: the network has no key of this account`);
+  if (found === undefined) throw new TaskError(`--from ${wanted}: no key is configured for this account on this network.`);
   return found;
 }
 
@@ -188,9 +192,10 @@ async function reaching<Result>(hre: HardhatRuntimeEnvironment, action: () => Pr
     if (lost === undefined) throw error;
     const remedy =
       hre.network.name === "localhost"
-        ? "start `npx hardhat node`; or run `npm start`, and `. .data/local/environment.sh` in this terminal"
-        : "check it, or name another one (.env.example)";
-    throw new TaskError(`the endpoint of ${hre.network.name} does not answer (${lost}): ${remedy}`, error);
+        ? "Start a node with `npx hardhat node`. Alternatively, run `npm start`, and then `. " +
+          ".data/local/environment.sh` in this terminal."
+        : "Check the RPC URL, or configure another one (see .env.example).";
+    throw new TaskError(`Cannot reach the RPC endpoint of ${hre.network.name} (${lost}). ${remedy}`, error);
   }
 }
 
@@ -203,14 +208,16 @@ export async function withExplainedErrors<Result>(session: Session, action: () =
     if (error instanceof DeploymentError) throw new TaskError(error.message, error);
     if (error instanceof NoWalletResponseError) {
       throw new TaskError(
-        `a transaction may be sent all the same (${error.message}): look at the account, then run this again`,
+        `The wallet did not respond (${error.message}), but the transaction may still be sent. Check the ` +
+          "account's transactions before you run this command again.",
         error,
       );
     }
     const lost = lostEndpoint(error);
     if (lost !== undefined) {
       throw new TaskError(
-        `the endpoint of ${session.network} went away (${lost}): run this again once it answers`,
+        `Lost the connection to the RPC endpoint of ${session.network} (${lost}). Run this command again when ` +
+          "the endpoint is available.",
         error,
       );
     }

@@ -16,6 +16,6 @@ export class TaskError extends HardhatPluginError {
 
   /** Hardhat has said the message, and on machines without a display, as on those of hosted CI, shows the error besides. */
   [inspect.custom](): string {
-    return process.argv.includes("--show-stack-traces") ? (this.stack ?? "") : "--show-stack-traces tells where";
+    return process.argv.includes("--show-stack-traces") ? (this.stack ?? "") : "Add --show-stack-traces to see the stack trace.";
   }
 }

@@ -25,7 +25,8 @@ export interface LogArgs extends BuildArgs {
 export function withCommonParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return withSessionParams(definition).addOptionalParam(
     "nonce",
-    "Send only if this is the account's next nonce: repeats a run of whose transaction nobody said what became of it",
+    "Send only if this is the account's next nonce. Use it to retry safely when the outcome of an earlier " +
+      "transaction is unknown",
     undefined,
     types.int,
   );
@@ -36,19 +37,20 @@ export function withSessionParams(definition: ConfigurableTaskDefinition): Confi
   return definition
     .addOptionalParam(
       "deployment",
-      "File of the deployment's record; default: that of .env.example, or deploy/deployments/<network>.json",
+      "Path of the deployment file (default: the path set in the environment, see .env.example, or " +
+        "deploy/deployments/<network>.json)",
     )
     .addOptionalParam(
       "from",
-      "Account that sends, by address, name or index; default: the first one",
+      "Sending account, as an address, a name or an index (default: the first account)",
       undefined,
       types.string,
     )
-    .addFlag("yes", "Do not ask before sending on a live network")
-    .addFlag("quiet", "Print nothing but errors");
+    .addFlag("yes", "Skip the confirmation prompt on a live network")
+    .addFlag("quiet", "Print only errors");
 }
 
 /** Adds the parameter of {@link LogArgs} to a task. */
 export function withLogParam(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
-  return definition.addFlag("withoutLogs", "Accept that the endpoint serves no logs: unexpected accounts are not seen");
+  return definition.addFlag("withoutLogs", "Continue if the RPC endpoint does not serve logs. Unexpected accounts are then not detected");
 }

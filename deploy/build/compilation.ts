@@ -68,7 +68,7 @@ export function buildCompilations(root = resolve(__dirname, "../../artifacts")):
     const { input, output } = await infoAt(resolve(dirname(pointer), buildInfo));
     const compiled = output.contracts[source]?.[contract];
     if (compiled === undefined)
-      throw new DeploymentError(`${pointer} names a build without ${contract}: compile again`);
+      throw new DeploymentError(`${pointer} refers to a build that does not contain ${contract}. Compile again.`);
     const { compiler, sources } = JSON.parse(compiled.metadata) as {
       readonly compiler: { readonly version: string };
       readonly sources: Readonly<Record<string, unknown>>;
@@ -108,6 +108,6 @@ async function read<Content>(path: string): Promise<Content> {
   try {
     return JSON.parse(await readFile(path, "utf8")) as Content;
   } catch (cause) {
-    throw new DeploymentError(`${path} cannot be read: run \`npx hardhat compile --force\` first`, { cause });
+    throw new DeploymentError(`${path} cannot be read. Run \`npx hardhat compile --force\` first.`, { cause });
   }
 }

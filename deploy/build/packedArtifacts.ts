@@ -88,7 +88,7 @@ function changedSettings({ solc, contracts }: PackedBuild, settings: typeof sett
   if (solc !== SOLC_VERSION) return "the compiler has changed";
   for (const source of CONTRACT_NAMES.map(sourceOf)) {
     const contract = contracts[source];
-    if (contract === undefined) return `${source} has come`;
+    if (contract === undefined) return `${source} was added`;
     if (!isDeepStrictEqual(contract.settings, settings(source))) return `the settings of ${source} have changed`;
   }
   return undefined;

@@ -84,7 +84,7 @@ export async function connectContracts(
   const address = (name: ContractName): string => {
     const found = deploymentFile.contracts[name]?.address;
     if (found === undefined) {
-      throw new DeploymentError(`${name} is not deployed on ${deploymentFile.network}: run \`npx hardhat deploy\``);
+      throw new DeploymentError(`${name} is not deployed on ${deploymentFile.network}. Run \`npx hardhat deploy\` first.`);
     }
     return found;
   };

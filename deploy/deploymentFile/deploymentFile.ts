@@ -9,7 +9,7 @@ export interface ContractDeployment {
   readonly address: string;
   /** Block that created it, or one not far before: where to start reading its logs. */
   readonly block: number;
-  /** Absent where the contract was found on the chain, created by a run that could not record it. */
+  /** Absent if the contract was deployed by a run that stopped before it could save the transaction hash. */
   readonly transaction?: string;
   /** Constructor arguments; whole numbers as decimal strings. */
   readonly args: readonly unknown[];
@@ -50,7 +50,7 @@ export interface DeployedLane {
   readonly gateway: string;
 }
 
-/** An event by which a contract said that a value holds since. */
+/** An event that a contract emitted when one of its settings changed. */
 export interface AdminEvent {
   readonly contract: ContractName;
   readonly event: string;
@@ -58,34 +58,34 @@ export interface AdminEvent {
   readonly args: Readonly<Record<string, unknown>>;
 }
 
-/** A transaction by which a holder of a role decided something after the hand-over. */
+/** An admin transaction: a change that a role member made after the handover. */
 export interface AdminTx {
   readonly transaction: string;
   readonly block: number;
   readonly events: readonly AdminEvent[];
 }
 
-/** Record of a deployment on one chain: `deploy/deployments/<network>.json`. */
+/** The contents of a deployment file, `deploy/deployments/<network>.json`, which describes one chain. */
 export interface DeploymentFile {
   readonly network: string;
   readonly chainId: number;
   readonly deployer: string;
-  /** A block before the first creation: what was created and not recorded is no older. */
+  /** A block before the first contract was deployed. The search for unrecorded contracts starts here. */
   readonly begun?: number;
   readonly contracts: Readonly<Partial<Record<ContractName, ContractDeployment>>>;
-  /** Standard contracts of others, each with the block in which the deployment began to use it. */
+  /** Third-party contracts, each with the block at which the deployment started using it. */
   readonly external?: Readonly<Partial<Record<ExternalName, Pick<ContractDeployment, "address" | "block">>>>;
   readonly lanes: readonly DeployedLane[];
   readonly lockboxes?: readonly LockboxDeployment[];
-  /** True once the deployer has given everything away. */
+  /** True once the deployer has handed over all of its roles. */
   readonly handedOver: boolean;
   /** Accounts that got their roles at the hand-over. */
   readonly roleMembers?: { readonly multisig: string; readonly guardian: string };
-  /** Since the hand-over, in the order of their blocks. */
+  /** Admin transactions since the handover, in block order. */
   readonly adminTxs?: readonly AdminTx[];
 }
 
-/** Keeps a record between runs. */
+/** Stores a deployment file between runs. */
 export interface DeploymentStore {
   load(): Promise<DeploymentFile | undefined>;
   save(deploymentFile: DeploymentFile): Promise<void>;
@@ -102,7 +102,7 @@ export function memoryDeploymentStore(): DeploymentStore {
   };
 }
 
-/** A file that is replaced whole: a crash leaves the record before or the one after. */
+/** Returns a store that replaces the file atomically, so that a crash leaves either the old or the new version. */
 export function fileDeploymentStore(path: string): DeploymentStore {
   return {
     async load() {
@@ -116,7 +116,7 @@ export function fileDeploymentStore(path: string): DeploymentStore {
       try {
         return JSON.parse(text) as DeploymentFile;
       } catch (cause) {
-        throw new DeploymentError(`${path} is not JSON: restore it from version control`, { cause });
+        throw new DeploymentError(`The deployment file ${path} is not valid JSON. Restore it from version control.`, { cause });
       }
     },
     async save(deploymentFile) {
@@ -134,12 +134,12 @@ export function fileDeploymentStore(path: string): DeploymentStore {
   };
 }
 
-/** Path of a network's record, in this checkout by default. */
+/** Returns the path of a network's deployment file, by default in this checkout. */
 export function deploymentFilePath(network: string, directory = resolve(__dirname, "../deployments")): string {
   return resolve(directory, `${network}.json`);
 }
 
-/** The record's form of constructor arguments. */
+/** Converts constructor arguments to the format of the deployment file. */
 export function serializeArgs(args: readonly unknown[]): readonly unknown[] {
   return JSON.parse(
     JSON.stringify(args, (_key, value: unknown) => (typeof value === "bigint" ? value.toString() : value)),

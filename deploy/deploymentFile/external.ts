@@ -9,7 +9,7 @@ import type { DeploymentFile } from "./deploymentFile";
 /** Each external contract in words, with calls of its views that return the address of another contract. */
 const KINDS: Readonly<Record<ExternalName, { readonly description: string; readonly views: readonly string[] }>> = {
   SwapRouter: {
-    description: "router of PancakeSwap v2 or Uniswap v2",
+    description: "PancakeSwap v2 or Uniswap v2 router",
     views: [SWAP_ROUTER.encodeFunctionData("factory"), SWAP_ROUTER.encodeFunctionData("WETH")],
   },
   EAS: { description: "attestation service (EAS or BAS)", views: [EAS.encodeFunctionData("getSchemaRegistry")] },
@@ -41,7 +41,7 @@ export async function checkExternal(
     const address = commerce[name];
     if (address === undefined) continue;
     if (!(await isOfKind(provider, name, address))) {
-      const description = `${address} is no ${KINDS[name].description} on this chain: correct it, or leave it empty`;
+      const description = `${address} is not a valid ${KINDS[name].description} on this chain. Correct the address, or leave it empty.`;
       throw new DeploymentError(description, { key: EXTERNAL_KEYS[name] });
     }
     const known = recorded[name];

@@ -1,116 +1,135 @@
-# What a deployment on BSC's testnet (chain 97) is made of: reviewed and committed before it, never changed after it.
-# A value in the environment goes before one here, and the task says so. Keys, endpoints and passwords have no place here.
-# An empty value counts as absent: one that is required is then refused by its name, before anything is sent.
+# Deployment parameters for BSC testnet (chain 97). Review and commit this file before you deploy, and do not change
+# it afterwards.
+# Environment variables override these values, and the deploy task reports each override. Never put private keys, RPC
+# URLs or passwords here.
+# An empty value counts as unset. If a required value is unset, the task stops before it sends any transaction.
 
-# --- Who holds the roles afterwards ---
-# Multisig that holds ADMIN, LANE_ADMIN, PARAMETERS, RECOVERY, TREASURER, ROLLUP_ADMIN and ARBITER, each with its delay.
+# --- Roles after the deployment ---
+# Multisig that receives the administrative roles after the deployment, such as ADMIN and TREASURER. Most roles act
+# only after a delay (see docs/ROLES.md). Required on live networks.
 MULTISIG: ""
-# Whether that may be a plain account, as for a trial on a testnet. Otherwise an address without code on this chain is refused.
+# Set to true to allow MULTISIG to be an externally owned account (EOA), for example on a testnet. Otherwise the
+# address must have code on this chain, which catches a multisig that exists only on another chain.
 ALLOW_EOA_MULTISIG: false
-# Account that may stop lanes, validators and games at once, and cancel what the multisig has scheduled.
+# Emergency account. It can pause lanes, jail a validator and retire a game without a delay. It can also cancel the
+# multisig's scheduled calls, except those of the ADMIN role. Required on live networks.
 GUARDIAN: ""
 
-# --- Crossing ---
-# The validators and their deposits are on this chain.
+# --- Cross-chain messaging ---
+# Whether this is the home chain, which holds the validator registry, staking and the rollup: true or false.
 HOME_CHAIN: true
-# Smallest signer set that the gateway ever accepts; 4 tolerate one that is faulty.
+# Minimum size of a signer set that the gateway accepts. Must be at least 4, which tolerates one faulty signer.
 MIN_SIGNERS: 4
-# Lanes to open before the hand-over, as chainId:gateway. None: the other chain comes second, then qcp:add-lane.
+# Lanes (message paths to other chains) to open during the deployment, each as chainId:gateway. If the other chain is
+# not deployed yet, add the lane later with `npx hardhat qcp:add-lane`.
 LANES: []
-# Price of a message on these lanes, base:perGas:perByte in mwei: a delivery at 0.1 gwei.
+# Message fee on these lanes, as base:perGas:perByte in mwei (10^6 wei). The default covers a delivery at 0.1 gwei.
+# Change it later with `npx hardhat qcp:fees`.
 LANE_FEES: 10000000:100:6400
 
 # --- Validators ---
-# First operators: they need no vote. More than MIN_SIGNERS, else one that leaves stops all epochs.
+# Accounts of the initial validators, which join without a vote. List more than MIN_SIGNERS. With exactly that many,
+# no new epoch can be published if one leaves, is jailed or is slashed, and nobody can replace it until core nodes
+# open to everyone (CORE_OPENS_AT). Spare accounts can register at any time.
 GENESIS_OPERATORS: []
-# Wei of a cellular node; a core node costs 100 times as much: here 0.001 and 0.1 tBNB, so that a faucet suffices.
+# Stake required for a cellular node, in wei. Nodes are BNB stakes, not software. A core node, which every validator
+# needs, costs 100 times as much. The prices here are 0.001 and 0.1 tBNB, so that a faucet can cover them.
 CELLULAR_PRICE: 1000000000000000
-# Places of cellular nodes.
+# Maximum number of cellular nodes.
 CELLULAR_CAP: 10000
-# Places of core nodes: a validator stands with one.
+# Maximum number of core nodes. Each validator needs one.
 CORE_CAP: 1000
-# Cellular pledges in all, by any accounts, from which anyone can open a core node.
+# Total number of cellular nodes that must have been staked before anyone can open a core node.
 CORE_OPENS_AT: 100
-# Share of the validators that an admission must exceed, in parts of 10,000: more than half.
+# A new validator is admitted when more than this share of the validators votes for it, in basis points.
 ADMISSION_BPS: 5000
-# Receives what is slashed. Empty: the multisig.
+# Account that receives slashed funds. Defaults to MULTISIG.
 TREASURY: ""
-# Receives the community's part of the validators' rewards. Empty: the multisig.
+# Account that receives the community's share of validator rewards. Defaults to MULTISIG.
 COMMUNITY: ""
 
 # --- COS ---
-# Receives what vests for the contributors, 15 %; for good, so an account that outlives a key.
+# Account that receives the contributors' vested COS (15% of the supply). The three beneficiaries cannot be changed
+# later, so use accounts whose keys can be replaced, such as multisigs.
 CONTRIBUTORS: ""
-# Receives what vests for the advisors, 5 %; for good.
+# Account that receives the advisors' vested COS (5% of the supply).
 ADVISORS: ""
-# Receives what vests for the investors, 10 %; for good.
+# Account that receives the investors' vested COS (10% of the supply).
 INVESTORS: ""
-# Unix seconds from which vesting counts.
+# Time at which vesting starts, as a Unix timestamp in seconds.
 COS_START: ""
-# Days of the cliff and of the whole, from COS_START.
+# Contributors' vesting schedule as cliff:duration, both in days from COS_START.
 CONTRIBUTORS_VESTING: 365:1460
-# Days of the cliff and of the whole.
+# Advisors' vesting schedule as cliff:duration, both in days from COS_START.
 ADVISORS_VESTING: 180:730
-# Days of the cliff and of the whole.
+# Investors' vesting schedule as cliff:duration, both in days from COS_START.
 INVESTORS_VESTING: 180:730
-# Whole COS that the ecosystem's vault gives to the validators over seven phases.
+# Total validator rewards, in whole COS. The ecosystem vault releases them over seven phases.
 RELEASE_BUDGET: 250000000
-# Unix seconds from which the phases count: when the validators stand. Empty: COS_START.
+# Time at which validator rewards start, as a Unix timestamp in seconds. Choose a time when the validators will be
+# running, because rewards due before then return to the vault. Defaults to COS_START.
 RELEASE_START: ""
-# Most that pledges and bonds earn in a year, in basis points of the COS that is locked in their pool.
+# Maximum yearly reward for COS stakes and delegations, in basis points of the COS locked in the pool.
 MAX_YEARLY_BPS: 5000
-# A node earns as if at least this part of all places were taken, in basis points of their price.
+# Limits node rewards while few nodes exist. Rewards are divided as if at least this share of the total node capacity,
+# measured by price, were staked. In basis points.
 MIN_TAKEN_BPS: 1000
 
 # --- Revenue and games ---
-# Of what revenue leaves to the stakers, basis points for the nodes.
+# Share of the stakers' revenue that goes to cellular and core nodes, in basis points.
 NODE_SHARE_BPS: 6000
-# Revenue of a game: basis points of developer:stakers:treasury.
+# How game revenue is split, as developer:stakers:treasury in basis points. Must add up to 10000.
 GAME_SHARES: 7000:2000:1000
-# Part of a sale of items that is the revenue of the item's game, basis points.
+# Marketplace fee on item sales, in basis points (at most 1000). It counts as revenue of the item's game.
 MARKET_FEE_BPS: 250
-# Tokens beside BNB and COS in which revenue may come.
+# Tokens that are accepted as revenue in addition to BNB and COS.
 REVENUE_TOKENS: []
 
 # --- The world ---
-# Whole COS for a parcel of land; for good.
+# Price of a land parcel, in whole COS. Cannot be changed later.
 LAND_PRICE: 100
-# Whole COS for a complaint, which return unless it is dismissed; for good.
+# Fee for filing a complaint, in whole COS. It is refunded unless the complaint is dismissed. Cannot be changed later.
 COMPLAINT_FEE: 100
 
-# --- People ---
-# Whole COS for a name of three characters, of four, and of more; for good.
+# --- Names and polls ---
+# Prices of names with three, four, and five or more characters, in whole COS. Cannot be changed later.
 NAME_PRICES: "5000:1000:50"
-# Seconds of a secret poll's registration, and of its voting; for good.
+# Length of a secret poll's two stages as registration:voting, in seconds. Cannot be changed later.
 POLL_SECONDS: "86400:518400"
 
 # --- Governance ---
-# Permanent voting rules: proposal threshold and quorum in COS, then voting delay, voting period and execution delay in days.
+# Governance rules as threshold:quorum:votingDelay:votingPeriod:executionDelay. The proposal threshold and quorum are
+# in whole COS, and the rest are in days. Cannot be changed later.
 GOVERNOR_RULES: "1000000:10000000:1:5:2"
 
 # --- Commerce (docs/commerce.md) ---
-# Optional contracts. Remove those that you do not want.
+# Optional contracts to deploy: any of mining (payment rewards), cover, items and tokens.
 COMMERCE: [mining, cover, items, tokens]
-# Commission of a payment that mines, in basis points; for good.
+# Commission on payments that earn rewards (ConsumptionMining), in basis points. Cannot be changed later.
 MINING_COMMISSION_BPS: 100
-# Router of PancakeSwap v2, here 0xD99D1c33F9fC3444f8101754aBC46c52416550D1: compare it with PancakeSwap's documents. Empty: no /swap.
+# Address of the PancakeSwap v2 router. Leave it empty to disable the web app's /swap page. On this chain, the router
+# is at 0xD99D1c33F9fC3444f8101754aBC46c52416550D1. Check that against the official documentation before you use it.
 SWAP_ROUTER: ""
-# Attestation service, here BAS at 0x6c2270298b1e6046898a322acB3Cbad6F99f7CBD: compare it with BAS's documents. Empty: no /attestations.
+# Address of the attestation service (EAS or BAS). Leave it empty to disable the web app's /attestations page. On this
+# chain, BAS is at 0x6c2270298b1e6046898a322acB3Cbad6F99f7CBD. Check that against the official documentation before
+# you use it.
 EAS: ""
 
 # --- Layer 2 ---
-# May post batches at any time, once it has paid its bond. Empty: any bonded account, a day after the last batch.
+# Account that can post layer 2 batches at any time once it has paid the sequencer bond. If this is empty, any bonded
+# account can post once a day has passed since the last batch.
 SEQUENCER: ""
-# Whole BNB behind whoever posts. Empty: the price of a core node.
+# Bond required to post batches, in whole BNB. Defaults to the price of a core node.
 SEQUENCER_BOND: ""
-# Days in which a batch may be proven false.
+# Challenge period in days, during which a batch can be proven invalid.
 CHALLENGE_DAYS: 7
-# Wei per unit of gas that the proof of a deposit or a forced transaction may cost, while the queue is short.
+# Gas price in wei (at most 1 gwei) that a deposit or forced transaction pays for the gas that its proof may cost.
+# This price applies while the L1 queue is short.
 L1_QUEUE_GAS_PRICE: 100000000
-# Basis points of games' fees in BNB that repay posting, up to its cost.
+# Share of BNB game fees that repays the cost of posting batches, in basis points (at most 2000).
 POSTING_REPAYMENT_BPS: 500
-# Receives that. Empty: the sequencer, or the multisig.
+# Account that receives the posting repayment. Defaults to SEQUENCER, or to MULTISIG if that is empty.
 POSTING_RECEIVER: ""
 
-# Any text: another one makes a second, independent deployment by the same deployer.
+# Any text. Changing it lets the same deployer create a second, independent deployment.
 DEPLOYMENT_SALT: ""

@@ -25,20 +25,20 @@ export class AccountRules {
 
   /** Refuses an account that would hold or receive something. */
   require(key: string, account: string): void {
-    if (account === ZeroAddress) throwInvalid(key, "is the zero address: name a real account");
+    if (account === ZeroAddress) throwInvalid(key, "must not be the zero address.");
     if (account === this.deployer)
-      throwInvalid(key, `is the deployer ${account}, which is to hold nothing: name another account`);
+      throwInvalid(key, `must not be the deployer ${account}, which keeps no roles or funds from the deployment. Use another account.`);
     this.requireSecret(key, account);
   }
 
   /** Refuses an account whose key everybody knows. */
   requireSecret(key: string, account: string): void {
-    if (this.known.has(account)) throw new DeploymentError(`names ${account}, whose key everybody knows`, { key });
+    if (this.known.has(account)) throw new DeploymentError(`${account} is a development account whose private key is public. Use another account.`, { key });
   }
 
   requireSecretDeployer(): void {
     if (!this.known.has(this.deployer)) return;
-    throw new DeploymentError("is a key that everybody knows: create one of your own", { key: "DEPLOYER_KEY" });
+    throw new DeploymentError("is a publicly known development key. Generate your own key.", { key: "DEPLOYER_KEY" });
   }
 }
 

@@ -32,7 +32,7 @@ function readItemLockbox(read: EnvironmentReader): NonNullable<CommerceParameter
   const key = "ITEM_LOCKBOX";
   const [chainId, address, rest] = read.optional(key)?.split(":") ?? [];
   if (chainId === undefined || address === undefined || rest !== undefined) {
-    throw new DeploymentError("name the home chain's ItemLockbox as chainId:address, or leave items out of COMMERCE", {
+    throw new DeploymentError("must be the home chain's ItemLockbox as chainId:address. Set it, or remove items from COMMERCE.", {
       key,
     });
   }
@@ -42,7 +42,7 @@ function readItemLockbox(read: EnvironmentReader): NonNullable<CommerceParameter
 function parsePart(text: string): CommercePart {
   const part = COMMERCE_PARTS.find((each) => each === text.trim());
   if (part !== undefined) return part;
-  throw new DeploymentError(`"${text}" is no part: choose from ${COMMERCE_PARTS.join(", ")}`, { key: "COMMERCE" });
+  throw new DeploymentError(`"${text}" is not a valid option. Choose from ${COMMERCE_PARTS.join(", ")}.`, { key: "COMMERCE" });
 }
 
 /** The white papers name no figure. */
@@ -51,6 +51,6 @@ export const MINING_COMMISSION_BPS = 100n;
 export function readMiningCommission(read: EnvironmentReader): bigint {
   const key = "MINING_COMMISSION_BPS";
   const bps = read.integer(key, MINING_COMMISSION_BPS);
-  if (bps === 0n || bps > 1_000n) throw new DeploymentError(`${bps} is not from 1 to 1000 basis points`, { key });
+  if (bps === 0n || bps > 1_000n) throw new DeploymentError(`must be from 1 to 1000 basis points, but is ${bps}.`, { key });
   return bps;
 }

@@ -70,7 +70,7 @@ export class EnvironmentReader {
     const value = this.optional(key);
     if (value === undefined) return fallback;
     if (value !== "true" && value !== "false") {
-      throw new DeploymentError(`is "${value}": set it to true or false`, { key });
+      throw new DeploymentError(`must be true or false, but is "${value}".`, { key });
     }
     return value === "true";
   }
@@ -82,9 +82,9 @@ function missingValueMessage(purpose: string): string {
 
 export function parseAddress(key: string, value: string): string {
   if (!isAddress(value))
-    throw new DeploymentError(`"${value}" is not an address: check its 40 digits and their case`, { key });
+    throw new DeploymentError(`"${value}" is not an address. Check that it has 40 hex digits and a valid checksum.`, { key });
   const address = getAddress(value);
-  if (address === ZeroAddress) throw new DeploymentError("is the zero address: name a real account", { key });
+  if (address === ZeroAddress) throw new DeploymentError("must not be the zero address.", { key });
   return address;
 }
 

@@ -38,15 +38,16 @@ export function requireFollowable(
 ): void {
   const shares = followerShares(rates, results);
   if (shares === undefined) {
-    throw new DeploymentError("cannot be checked: record a follower's costs with npm run bench -- layer2", {
+    throw new DeploymentError("cannot be checked without follower benchmarks. Run npm run bench -- layer2 first.", {
       key: "rates",
     });
   }
   for (const [part, share] of Object.entries(shares)) {
     if (share <= MAX_SHARE) continue;
     throw new DeploymentError(
-      `takes ${share.toPrecision(3)} of a follower's time by tools/bench/results/layer2.json, more than ${MAX_SHARE}: ` +
-        "charge more in deploy/parameters/layer2.ts",
+      `would let batches use ${share.toPrecision(3)} of a follower's time, according to ` +
+        `tools/bench/results/layer2.json. The limit is ${MAX_SHARE}. ` +
+        "Raise this rate in deploy/parameters/layer2.ts.",
       { key: `rates.${part}` },
     );
   }

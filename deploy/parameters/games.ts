@@ -40,14 +40,14 @@ export function readGames(read: EnvironmentReader): GameParameters {
 export function validateGames(games: GameParameters, live: boolean): void {
   const whole = games.developerBps + games.stakersBps + games.treasuryBps;
   if (whole !== 10_000n) {
-    throw new DeploymentError(`sum to ${whole} basis points: make them 10000`, { key: "GAME_SHARES" });
+    throw new DeploymentError(`must add up to 10000 basis points, but add up to ${whole}.`, { key: "GAME_SHARES" });
   }
   if (games.marketFeeBps > MAX_MARKET_FEE_BPS) {
-    throw new DeploymentError(`is ${games.marketFeeBps}: at most ${MAX_MARKET_FEE_BPS}, a tenth of a sale`, {
+    throw new DeploymentError(`must be at most ${MAX_MARKET_FEE_BPS} basis points (10%), but is ${games.marketFeeBps}.`, {
       key: "MARKET_FEE_BPS",
     });
   }
   if (live && games.samples.length > 0) {
-    throw new DeploymentError("a live network has no sample games", { key: "games.samples" });
+    throw new DeploymentError("sample games cannot be deployed on a live network.", { key: "games.samples" });
   }
 }

@@ -46,7 +46,8 @@ export function readGovernance(read: EnvironmentReader): GovernorRules {
   if (!areDays || threshold === 0n || threshold > quorum || quorum * COS > MAX_QUORUM) {
     throwInvalid(
       "GOVERNOR_RULES",
-      "give 0 < threshold <= quorum <= 300000000 COS, and 1 to 30 days for wait, vote and delay",
+      "must satisfy 0 < threshold <= quorum <= 300000000 COS. The voting delay, voting period and execution " +
+        "delay must each be 1 to 30 days.",
     );
   }
   return {

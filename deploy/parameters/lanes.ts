@@ -72,7 +72,7 @@ function readFees(read: EnvironmentReader, defaults: LaneFees): LaneFees {
     [perGas, 32n],
     [perByte, 32n],
   ] as const) {
-    if (amount >> bits !== 0n) throw new DeploymentError(`${amount} mwei exceeds ${bits} bits`, { key: "LANE_FEES" });
+    if (amount >> bits !== 0n) throw new DeploymentError(`${amount} mwei is too large. It must fit in ${bits} bits.`, { key: "LANE_FEES" });
   }
   return { base, perGas, perByte };
 }

@@ -72,21 +72,21 @@ export function readRollup(read: EnvironmentReader, multisig: string): RollupPar
 /** Refuses a rollup behind which nothing stands, or that the contracts would refuse. */
 export function validateRollup(rollup: RollupParameters, accounts: AccountRules): void {
   const { bond, challengeSeconds, l1QueueGasPrice, sequencer, repaid, repaymentBps } = rollup;
-  if (bond === 0n) throwInvalid("SEQUENCER_BOND", "is 0: a false batch would cost nothing");
+  if (bond === 0n) throwInvalid("SEQUENCER_BOND", "must be above 0, or posting an invalid batch would carry no penalty.");
   if (bond > MAX_BOND) {
     throwInvalid(
       "SEQUENCER_BOND",
-      `is ${bond / parseEther("1")}: give whole BNB, at most ${MAX_BOND / parseEther("1")}`,
+      `must be at most ${MAX_BOND / parseEther("1")} (in whole BNB, not wei), but is ${bond / parseEther("1")}.`,
     );
   }
   if (challengeSeconds > MAX_CHALLENGE_SECONDS) {
-    throwInvalid("CHALLENGE_DAYS", `is ${challengeSeconds / DAY}: give days, at most ${MAX_CHALLENGE_SECONDS / DAY}`);
+    throwInvalid("CHALLENGE_DAYS", `must be at most ${MAX_CHALLENGE_SECONDS / DAY} days, but is ${challengeSeconds / DAY}.`);
   }
-  if (challengeSeconds === 0n) throwInvalid("CHALLENGE_DAYS", "is 0: nobody could prove a batch false");
+  if (challengeSeconds === 0n) throwInvalid("CHALLENGE_DAYS", "must be above 0, or nobody could challenge an invalid batch.");
   if (l1QueueGasPrice > MAX_L1_QUEUE_GAS_PRICE)
-    throwInvalid("L1_QUEUE_GAS_PRICE", `is ${l1QueueGasPrice} wei: at most ${MAX_L1_QUEUE_GAS_PRICE}`);
+    throwInvalid("L1_QUEUE_GAS_PRICE", `must be at most ${MAX_L1_QUEUE_GAS_PRICE} wei, but is ${l1QueueGasPrice}.`);
   if (repaymentBps > MAX_REPAYMENT_BPS) {
-    throwInvalid("POSTING_REPAYMENT_BPS", `is ${repaymentBps}: give basis points, at most ${MAX_REPAYMENT_BPS}`);
+    throwInvalid("POSTING_REPAYMENT_BPS", `must be at most ${MAX_REPAYMENT_BPS} basis points, but is ${repaymentBps}.`);
   }
   if (sequencer !== undefined) accounts.require("SEQUENCER", sequencer);
   accounts.require("POSTING_RECEIVER", repaid);

@@ -4,7 +4,7 @@ import { parse } from "yaml";
 import { DeploymentError } from "../deploymentError";
 import type { Environment } from "./environment";
 
-/** Settings that a network's file may contain. Keys, endpoints and passwords have no place in it. */
+/** Settings that a network's file may contain. Private keys, RPC URLs and passwords are not allowed. */
 export const NETWORK_KEYS: readonly string[] = [
   "MULTISIG",
   "ALLOW_EOA_MULTISIG",
@@ -58,7 +58,7 @@ export const NETWORK_KEYS: readonly string[] = [
   "DEPLOYMENT_SALT",
 ];
 
-/** A value that the environment sets otherwise than the network's file. */
+/** A setting for which an environment variable overrides the network file. */
 export interface Override {
   readonly key: string;
   readonly value: string;
@@ -73,7 +73,7 @@ export interface NetworkSettings {
   readonly overridden: readonly Override[];
 }
 
-/** The values of a network: those of its file, and over them those of the environment. */
+/** Loads a network's settings from its YAML file. Non-empty environment variables override the file. */
 export function networkSettings(
   network: string,
   environment: Environment,
@@ -96,19 +96,19 @@ function readValues(file: string): Readonly<Record<string, string>> {
   };
   let content: unknown;
   try {
-    // As text: 0x… must stay an address, and 1e3 no number.
+    // Read every value as a string, so that YAML does not convert 0x… or 1e3 to a number.
     content = parse(readFileSync(file, "utf8"), { schema: "failsafe" });
   } catch (cause) {
-    return reject(`is not YAML: ${(cause as Error).message.trim()}`, cause);
+    return reject(`is not valid YAML: ${(cause as Error).message.trim()}`, cause);
   }
   if (typeof content !== "object" || content === null || Array.isArray(content))
-    return reject("is not a list of KEY: value");
+    return reject("must consist of KEY: value pairs.");
   const values: Record<string, string> = {};
   for (const [key, value] of Object.entries(content)) {
-    if (!NETWORK_KEYS.includes(key)) reject(`${key} is nothing that a network's file sets: check its spelling`);
+    if (!NETWORK_KEYS.includes(key)) reject(`${key} is not a setting that a network file can contain. Check its spelling.`);
     if (typeof value === "string") values[key] = value.trim();
     else if (Array.isArray(value) && value.every((entry) => typeof entry === "string")) values[key] = value.join(",");
-    else reject(`${key} is neither a value nor a list of values`);
+    else reject(`${key} must be a single value or a list of values.`);
   }
   return values;
 }

@@ -26,13 +26,13 @@ export const readPeople = (read: EnvironmentReader): PeopleParameters => ({
 function readNamePrices(read: EnvironmentReader): readonly bigint[] {
   const given = read.integers("NAME_PRICES", "three", "four", "more");
   const prices = given === undefined ? PEOPLE.namePrices : Object.values(given).map((whole) => whole * COS);
-  return prices.includes(0n) ? throwInvalid("NAME_PRICES", "has a price of 0: give whole COS above that") : prices;
+  return prices.includes(0n) ? throwInvalid("NAME_PRICES", "each price must be at least 1 COS.") : prices;
 }
 
 /** Reads `POLL_SECONDS=registration:voting`. */
 function readPollSeconds(read: EnvironmentReader): readonly bigint[] {
   const seconds = Object.values(read.integers("POLL_SECONDS", "registration", "voting") ?? PEOPLE.pollSeconds);
   if (seconds.some((each) => each < HOUR || each > 30n * DAY))
-    throwInvalid("POLL_SECONDS", "give an hour to 30 days each");
+    throwInvalid("POLL_SECONDS", "each period must be from 3600 seconds (1 hour) to 2592000 seconds (30 days).");
   return seconds;
 }

@@ -56,7 +56,7 @@ export function readPledges(read: EnvironmentReader): PledgeParameters {
 export function readYearlyBps(read: EnvironmentReader): bigint {
   const bps = read.integer("MAX_YEARLY_BPS", MAX_YEARLY_BPS);
   if (bps > 0n && bps <= 10_000n) return bps;
-  throw new DeploymentError(`is ${bps}: 1 to 10000, which doubles what is locked in a year`, { key: "MAX_YEARLY_BPS" });
+  throw new DeploymentError(`must be from 1 to 10000 basis points (100% a year), but is ${bps}.`, { key: "MAX_YEARLY_BPS" });
 }
 
 /** Nodes lock BNB for two years, pledges COS for as long as they like. The environment may say otherwise. */
@@ -77,5 +77,5 @@ export function readRevenue(read: EnvironmentReader, multisig: string): RevenueP
 
 export function validateRevenue({ nodeShareBps }: RevenueParameters): void {
   if (nodeShareBps <= 10_000n) return;
-  throw new DeploymentError(`is ${nodeShareBps}: the nodes get at most 10000, which is all`, { key: "NODE_SHARE_BPS" });
+  throw new DeploymentError(`must be at most 10000 basis points (100%), but is ${nodeShareBps}.`, { key: "NODE_SHARE_BPS" });
 }

@@ -95,12 +95,13 @@ export function validateToken({ vesting, release }: TokenParameters, accounts: A
     const { beneficiary, start, cliff, duration } = vesting[group];
     const key = group.toUpperCase();
     accounts.require(key, beneficiary);
-    if (!isStart(start)) throwInvalid("COS_START", `is ${start}: give Unix seconds`);
+    if (!isStart(start)) throwInvalid("COS_START", `must be a Unix timestamp in seconds, but is ${start}.`);
     if (duration > MAX_DURATION) {
-      throwInvalid(`${key}_VESTING`, `lasts ${duration / DAY} days: give days, at most ${MAX_DURATION / DAY}`);
+      throwInvalid(`${key}_VESTING`, `must last at most ${MAX_DURATION / DAY} days, but lasts ${duration / DAY} days.`);
     }
     if (duration === 0n || cliff > duration) {
-      throwInvalid(`${key}_VESTING`, `has a cliff of ${cliff} s within ${duration} s: the cliff ends first`);
+      throwInvalid(`${key}_VESTING`, `has a cliff of ${cliff} s and a duration of ${duration} s. The duration must be above 0 and at least ` +
+        `as long as the cliff.`);
     }
   }
   const { budget, start } = release;
@@ -108,20 +109,21 @@ export function validateToken({ vesting, release }: TokenParameters, accounts: A
   if (budget > max) {
     throwInvalid(
       "RELEASE_BUDGET",
-      `is ${budget / COS}: give whole COS, of which the ecosystem's vault has ${max / COS}`,
+      `is ${budget / COS}, which is out of range. Enter whole COS, up to the ${max / COS} that the ecosystem ` +
+        `vault holds.`,
     );
   }
-  if (!isStart(start)) throwInvalid("RELEASE_START", `is ${start}: give Unix seconds`);
+  if (!isStart(start)) throwInvalid("RELEASE_START", `must be a Unix timestamp in seconds, but is ${start}.`);
 }
 
 function readStart(read: EnvironmentReader): bigint {
-  return read.integer("COS_START", "the Unix seconds from which vesting counts");
+  return read.integer("COS_START", "the Unix timestamp, in seconds, at which vesting starts");
 }
 
 /** `CONTRIBUTORS=0xAccount`, `CONTRIBUTORS_VESTING=365:1460` (days of the cliff and of the whole) */
 function readVesting(read: EnvironmentReader, group: VestingGroup, usual: Schedule): VestingParameters {
   const key = group.toUpperCase();
-  const beneficiary = read.address(key, `the account that receives what vests for the ${group}`);
+  const beneficiary = read.address(key, `the account that receives the vested COS of the ${group}`);
   const start = readStart(read);
   const days = read.integers(`${key}_VESTING`, "cliffDays", "durationDays");
   if (days === undefined) return { beneficiary, start, ...usual };

@@ -120,7 +120,7 @@ export function readRegistry(read: EnvironmentReader, multisig: string): Registr
     },
     treasury: readAccount(read, "TREASURY", multisig),
     admissionBps: read.integer("ADMISSION_BPS", admissionBps),
-    genesisOperators: read.addresses("GENESIS_OPERATORS", "the operators that need no vote"),
+    genesisOperators: read.addresses("GENESIS_OPERATORS", "the accounts of the initial validators"),
   };
 }
 
@@ -140,27 +140,27 @@ export function validateRegistry(registry: RegistryParameters, minSigners: bigin
   if (count < minSigners) {
     throwInvalid(
       "GENESIS_OPERATORS",
-      `names ${count} accounts, MIN_SIGNERS asks for ${minSigners}: name more operators`,
+      `lists ${count} accounts, but MIN_SIGNERS requires ${minSigners}. Add more operators.`,
     );
   }
   if (new Set(genesisOperators).size !== genesisOperators.length) {
-    throwInvalid("GENESIS_OPERATORS", "names an account twice");
+    throwInvalid("GENESIS_OPERATORS", "lists the same account twice. Remove the duplicate.");
   }
   for (const operator of genesisOperators) accounts.requireSecret("GENESIS_OPERATORS", operator);
   for (const [key, cap] of [
     ["CELLULAR_CAP", nodes.cellularCap],
     ["CORE_CAP", nodes.coreCap],
   ] as const) {
-    if (cap > MAX_NODE_CAP) throwInvalid(key, `is ${cap}: at most ${MAX_NODE_CAP} places`);
+    if (cap > MAX_NODE_CAP) throwInvalid(key, `must be at most ${MAX_NODE_CAP}, but is ${cap}.`);
   }
-  if (nodes.cellularCap === 0n) throwInvalid("CELLULAR_CAP", "is 0: at least one place");
+  if (nodes.cellularCap === 0n) throwInvalid("CELLULAR_CAP", "must be at least 1.");
   if (nodes.coreOpensAt > nodes.cellularCap) {
-    throwInvalid("CORE_OPENS_AT", `is ${nodes.coreOpensAt}: at most CELLULAR_CAP, ${nodes.cellularCap}`);
+    throwInvalid("CORE_OPENS_AT", `must not exceed CELLULAR_CAP (${nodes.cellularCap}), but is ${nodes.coreOpensAt}.`);
   }
   if (nodes.coreCap < count)
-    throwInvalid("CORE_CAP", `is ${nodes.coreCap}: each of ${count} genesis operators has a place`);
+    throwInvalid("CORE_CAP", `must be at least ${count}, the number of genesis operators, but is ${nodes.coreCap}.`);
   if (admissionBps < MIN_ADMISSION_BPS || admissionBps > MAX_ADMISSION_BPS) {
-    throwInvalid("ADMISSION_BPS", `is ${admissionBps}: ${MIN_ADMISSION_BPS} (half) to ${MAX_ADMISSION_BPS} (all)`);
+    throwInvalid("ADMISSION_BPS", `must be from ${MIN_ADMISSION_BPS} to ${MAX_ADMISSION_BPS} basis points, but is ${admissionBps}.`);
   }
 }
 
@@ -170,10 +170,10 @@ export function validateNodeTerms({ cellularPrice, minTakenBps }: NodeParameters
   const min = chainId === BSC_CHAIN_ID ? max : MIN_PRICE;
   if (cellularPrice < min || cellularPrice > max) {
     const range = min === max ? `${max}` : `${min} to ${max}`;
-    throw new DeploymentError(`is ${cellularPrice}: give wei, on chain ${chainId} ${range}`, { key: "CELLULAR_PRICE" });
+    throw new DeploymentError(`must be ${range} wei on chain ${chainId}, but is ${cellularPrice}.`, { key: "CELLULAR_PRICE" });
   }
   if (minTakenBps > 10_000n) {
-    throw new DeploymentError(`is ${minTakenBps}: at most 10000, which is all places`, { key: "MIN_TAKEN_BPS" });
+    throw new DeploymentError(`must be at most 10000 basis points (100%), but is ${minTakenBps}.`, { key: "MIN_TAKEN_BPS" });
   }
 }
 

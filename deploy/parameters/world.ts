@@ -17,7 +17,7 @@ export const LAND_URI = `data:application/json,${encodeURIComponent(JSON.stringi
 export function readWorld(read: EnvironmentReader): WorldParameters {
   const amount = (key: string, usual: bigint): bigint => {
     const whole = read.integer(key, usual / COS);
-    if (whole === 0n) throw new DeploymentError("is 0, which a script would abuse: give whole COS", { key });
+    if (whole === 0n) throw new DeploymentError("must be at least 1 COS, to discourage spam.", { key });
     return whole * COS;
   };
   return {

@@ -38,7 +38,7 @@ export async function tokenCreationsIn(
   transaction: string,
 ): Promise<readonly TokenCreation[]> {
   const receipt = await provider.getTransactionReceipt(transaction);
-  if (receipt === null) throw new DeploymentError(`the endpoint does not know the transaction ${transaction}`);
+  if (receipt === null) throw new DeploymentError(`The RPC endpoint has no receipt for transaction ${transaction}.`);
   const address = await factory.getAddress();
   return receipt.logs.flatMap((log) => {
     const event = log.address === address ? QSC_FACTORY.parseLog(log) : null;

@@ -137,7 +137,7 @@ async function responseIn(response: Response): Promise<ExplorerResponse> {
 /** Error that ends the whole run: requests for the next contract would wait as long, in vain. */
 function unreached({ origin }: URL, error: Error): DeploymentError {
   const reason = error.cause instanceof Error ? error.cause.message : error.message;
-  return new DeploymentError(`${origin} is not reached (${reason}): check the network, then run this again`, {
+  return new DeploymentError(`Cannot reach ${origin} (${reason}). Check your network connection, then run the command again.`, {
     key: "ETHERSCAN_API_URL",
   });
 }
@@ -149,6 +149,6 @@ function unavailable(reason: string): ExplorerResponse {
 function rejected(result: unknown): DeploymentError {
   const reason = String(result);
   return /api key/i.test(reason)
-    ? new DeploymentError(`is refused by the explorer: ${reason}`, { key: "ETHERSCAN_API_KEY" })
-    : new DeploymentError(`the explorer refuses: ${reason}`);
+    ? new DeploymentError(`was rejected by the block explorer: ${reason}`, { key: "ETHERSCAN_API_KEY" })
+    : new DeploymentError(`The block explorer rejected the request: ${reason}`);
 }

@@ -114,13 +114,14 @@ async function submissionOf(
 ): Promise<Submission> {
   if (args === undefined) {
     throw new DeploymentError(
-      `the transaction ${createdBy} does not hold the arguments of ${address}: verify it by hand`,
+      `Transaction ${createdBy} does not contain the constructor arguments of ${address}. Verify this ` +
+        `contract manually.`,
     );
   }
   const compilation: Compilation = await compilations(contract);
   if (!isCodeOf(await provider.getCode(address), compilation)) {
     const from = commit === undefined ? "the commit that was deployed" : `commit ${commit}`;
-    throw new DeploymentError(`the code at ${address} is not that of this build: check out ${from} and run this there`);
+    throw new DeploymentError(`The code at ${address} does not match this build. Check out ${from}, then run the command again.`);
   }
   const { abi, qualifiedName, compiler, input } = compilation;
   return { address, qualifiedName, compiler, input, constructorArgs: interfaceOf(abi).encodeDeploy([...args]) };

@@ -24,7 +24,7 @@ export async function handoverCalls(
   handover: Handover,
   from: string,
 ): Promise<readonly HandoverCall[]> {
-  if (governor === undefined) throw new DeploymentError("the governor exists only on the home chain");
+  if (governor === undefined) throw new DeploymentError("This chain has no governor. The governor exists only on the home chain.");
   const role = HANDOVERS[handover];
   const [to, { delaySeconds }] = [await governor.getAddress(), await governor.rules()];
   return [

@@ -49,7 +49,7 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: ADMIN_ROLE,
     name: "ADMIN",
-    purpose: "changes roles, delays and members; connects the contracts in the deployment, once",
+    purpose: "manages roles, their members and their delays, and links the contracts once during deployment",
     functions: {
       Rollup: ["setVault"],
       Gateway: ["setRegistry"],
@@ -62,7 +62,7 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: LANE_ADMIN_ROLE,
     name: "LANE_ADMIN",
-    purpose: "opens lanes and sets their limits and fees; links a chain for items and raises their limits",
+    purpose: "opens lanes, sets their limits and fees, links chains to the item bridge and raises its limits",
     functions: {
       Gateway: ["addLane", "setLimits", "setFees"],
       ItemLockbox: ["link", "raiseLimit"],
@@ -74,14 +74,14 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: GUARDIAN_ROLE,
     name: "GUARDIAN",
-    purpose: "stops a lane, a validator or a game at once; cancels what others have scheduled",
+    purpose: "pauses a lane, jails a validator or retires a game without a delay, and cancels scheduled calls",
     functions: { Gateway: ["pauseLane"], ValidatorRegistry: ["jail"], GameRegistry: ["retireUnsafe"] },
     members: [{ member: "guardian", delay: "none" }],
   },
   {
     id: 3n,
     name: "PAUSER",
-    purpose: "stops all lanes at once",
+    purpose: "pauses all lanes without a delay",
     functions: { Gateway: ["pauseAll"] },
     members: [
       { member: "guardian", delay: "none" },
@@ -91,7 +91,7 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: PARAMETERS_ROLE,
     name: "PARAMETERS",
-    purpose: "sets the marketplace fee, revenue shares and future issuance within its budget; cannot name a recipient",
+    purpose: "sets the marketplace fee, revenue shares and future issuance within its budget, but not recipients",
     functions: {
       RevenueSplitter: ["setTokenAllowed", "setNodeShare"],
       GameRegistry: ["setShares"],
@@ -104,7 +104,7 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: 5n,
     name: "RECOVERY",
-    purpose: "resumes a lane, voids old epochs, restores an expired one",
+    purpose: "resumes paused lanes, invalidates old epochs and restores an expired epoch",
     functions: { Gateway: ["unpauseLane", "raiseFloor", "restoreEpoch"] },
     members: [{ member: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
@@ -112,7 +112,7 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: 6n,
     name: "CERTIFIER",
-    purpose: "certifies issuers of tokens",
+    purpose: "certifies token issuers",
     functions: { QSCFactory: ["certify", "revoke"] },
     members: [{ member: "multisig", delay: "none" }],
     cancelledBy: GUARDIAN_ROLE,
@@ -120,7 +120,7 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: TREASURER_ROLE,
     name: "TREASURER",
-    purpose: "spends from the vaults, opens airdrop rounds, and names the receivers of the platform's income",
+    purpose: "spends from the vaults, opens airdrop rounds, and sets the recipients of platform revenue",
     functions: {
       EcosystemVault: ["approve", "fund", "transfer"],
       AirdropVault: ["approve", "fund", "transfer"],
@@ -136,14 +136,14 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: 10n,
     name: "CREDITOR",
-    purpose: "credits revenue by the shares of its game",
+    purpose: "credits revenue according to the game's revenue shares",
     functions: { RevenueSplitter: ["credit"] },
     members: [{ member: "gameRevenue", delay: "none" }],
   },
   {
     id: 11n,
     name: "GAME_CREDITOR",
-    purpose: "passes on what any game has earned: a venue, a marketplace, a rollup",
+    purpose: "forwards revenue for any game (held by contracts such as the marketplace and the rollup)",
     functions: { GameRevenue: ["credit"] },
     members: [
       { member: "gameEngine", delay: "none" },
@@ -155,7 +155,7 @@ export const ROLES: readonly RoleDefinition[] = [
     id: 12n,
     name: "ROLLUP_ADMIN",
     purpose:
-      "admits sequencers, prices entries and takes what they paid, lists assets, caps what posting is repaid, halts moves",
+      "admits sequencers, sets and collects L1 queue fees, lists assets, caps posting repayments and halts moves",
     functions: {
       Rollup: ["setSequencer", "setL1QueueGasPrice", "withdrawL1QueueFees", "setMovesHalt"],
       RollupVault: ["listAsset", "setPostingRepayment"],
@@ -166,7 +166,7 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: ARBITER_ROLE,
     name: "ARBITER",
-    purpose: "rules on complaints about files, parcels and works",
+    purpose: "rules on complaints about files, parcels and creations",
     functions: { Files: ["rule"] },
     // The contract itself waits seven days for answers.
     members: [{ member: "multisig", delay: "none" }],

@@ -82,7 +82,7 @@ class BalancedProvider extends JsonRpcApiProvider {
   }
 
   override _send(): Promise<(JsonRpcResult | JsonRpcError)[]> {
-    return Promise.reject(new Error("each request is sent by itself"));
+    return Promise.reject(new Error("This provider does not support batched requests."));
   }
 
   private async newest(): Promise<number> {
@@ -112,7 +112,7 @@ export class BalancedSigner extends AbstractSigner<BalancedProvider> {
     if (signer instanceof BalancedSigner) return signer;
     const { provider } = signer;
     if (provider === null || !hasRequests(provider)) {
-      throw new DeploymentError("the deployer's signer is not connected to a chain by JSON-RPC");
+      throw new DeploymentError("The deployer's signer is not connected to a JSON-RPC provider.");
     }
     return new BalancedSigner(signer, new BalancedProvider(provider, pollMs));
   }

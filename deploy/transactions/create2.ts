@@ -12,7 +12,7 @@ import { CREATE2_PROXY } from "../../protocol/chains";
 import { hexToBytes } from "../../protocol/hex";
 import { DeploymentError } from "../deploymentError";
 
-/** The only transaction of its creator, whose key nobody has. */
+/** The presigned transaction that deploys the proxy. Nobody has the private key of its sender. */
 const PROXY_CREATION =
   "0xf8a58085174876e800830186a08080b853604580600e600039806000f350fe7fffffffffffffffffffffffffffffffffffffffffffffff" +
   "ffffffffffffffffe03601600081602082378035828234f58015156039578182fd5b8082525050506014600cf31ba0222222222222222222" +
@@ -37,14 +37,14 @@ export function create2Call(salt: string, initCode: string): { readonly to: stri
   return { to: CREATE2_PROXY, data: joinHex(salt, initCode) };
 }
 
-/** Makes sure that the chain has the proxy; a local one gets it. */
+/** Checks that the CREATE2 proxy exists. On a local chain, deploys it if it is missing. */
 export async function ensureCreate2Proxy(signer: Signer, provider: Provider, live: boolean): Promise<void> {
   if ((await provider.getCode(CREATE2_PROXY)) !== "0x") return;
   const creator = Transaction.from(PROXY_CREATION).from;
   if (live) {
     throw new DeploymentError(
-      `this chain has no deterministic deployment proxy at ${CREATE2_PROXY}: create it with the transaction published ` +
-        `for it (its creator ${creator} needs 0.01 native coin), then run again`,
+      `This chain has no deterministic deployment proxy at ${CREATE2_PROXY}. Fund its creator ${creator} ` +
+        `with 0.01 native tokens, broadcast the proxy's published deployment transaction, then run the command again.`,
     );
   }
   const funding = await signer.sendTransaction({ to: creator, value: parseEther("0.01") });

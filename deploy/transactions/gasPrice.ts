@@ -12,7 +12,7 @@ export async function feesOf(provider: Provider, chainId: bigint, chosen?: bigin
   const min = defaultMinGasPrice(chainId);
   if (chosen !== undefined && chosen < min) {
     const [offered, taken] = [formatUnits(chosen, "gwei"), formatUnits(min, "gwei")];
-    throw new DeploymentError(`is ${offered} gwei: chain ${chainId} takes nothing below ${taken} gwei`, {
+    throw new DeploymentError(`is ${offered} gwei, but chain ${chainId} requires at least ${taken} gwei.`, {
       key: "GAS_PRICE",
     });
   }
@@ -25,26 +25,26 @@ export async function feesOf(provider: Provider, chainId: bigint, chosen?: bigin
   return { maxFeePerGas: maxFeePerGas - maxPriorityFeePerGas + tip, maxPriorityFeePerGas: tip };
 }
 
-/** The most that a unit of gas may cost. */
+/** Returns the maximum price per unit of gas. */
 export function priceOf(fees: Fees): bigint {
   return "gasPrice" in fees ? fees.gasPrice : fees.maxFeePerGas;
 }
 
-/** The same up to `max`, the wei per gas that somebody has agreed to; refuses where the chain asks for more by now. */
+/** Caps the fees at `max`, the price in wei that the user agreed to. Throws if the chain now requires more. */
 export function noMoreThan(max: bigint, fees: () => Promise<Fees>): () => Promise<Fees> {
   return async () => {
     const offered = await fees();
     if (priceOf(offered) <= max) return offered;
     if ("maxFeePerGas" in offered) {
       const { maxFeePerGas, maxPriorityFeePerGas } = offered;
-      // What is suggested has room for twice the base fee: less room still pays for the next blocks.
+      // The suggested fee allows for twice the base fee, so a lower cap can still cover the next few blocks.
       const present = (maxFeePerGas - maxPriorityFeePerGas) / 2n + maxPriorityFeePerGas;
       if (present <= max) return { maxFeePerGas: max, maxPriorityFeePerGas };
     }
     const [asked, agreed] = [formatUnits(priceOf(offered), "gwei"), formatUnits(max, "gwei")];
     throw new DeploymentError(
-      `the endpoint suggests ${asked} gwei by now, more than the ${agreed} gwei that were announced: run again to go on at ` +
-        "the new price, or set this to the gwei that each transaction offers",
+      `the RPC endpoint now suggests ${asked} gwei, more than the ${agreed} gwei shown at the start. ` +
+        "Run the command again to continue at the new price, or set GAS_PRICE to a fixed price in gwei.",
       { key: "GAS_PRICE" },
     );
   };

@@ -5,7 +5,7 @@ import type { Fees } from "./gasPrice";
 export interface Sending {
   readonly signer: Signer;
   readonly provider: Provider;
-  /** Blocks that a transaction must be deep to count. */
+  /** Number of confirmations to wait for. */
   readonly confirmations: number;
   /** Milliseconds between two polls. */
   readonly pollMs: number;
@@ -15,7 +15,7 @@ export interface Sending {
 
 const TIMEOUT_MS = 10 * 60_000;
 
-/** Sends, waits until it is deep enough, and refuses in words what the endpoint refuses or the chain reverts. */
+/** Sends a transaction and waits for its confirmations. Throws if it is rejected or reverts. */
 export async function sendAndWait(
   { signer, provider, confirmations, pollMs, fees }: Sending,
   step: string,
@@ -25,7 +25,7 @@ export async function sendAndWait(
   const { hash } = await signer.sendTransaction({ ...transaction, ...offered }).catch((error: unknown) => {
     throw rejectionOf(step, error) ?? error;
   });
-  // Looks itself: ethers looks only once per 4 s.
+  // Poll directly, because ethers only polls every 4 seconds.
   const receipt = await until(
     pollMs,
     async () => {
@@ -33,13 +33,13 @@ export async function sendAndWait(
       if (found === null || confirmations === 1) return found ?? undefined;
       return (await provider.getBlockNumber()) - found.blockNumber + 1 >= confirmations ? found : undefined;
     },
-    `${step}: the transaction ${hash} is not mined after 10 minutes: run again once it is`,
+    `${step}: the transaction ${hash} was not mined within 10 minutes. Run the command again once it is mined.`,
   );
   if (receipt.status !== 1) throw new DeploymentError(`${step}: the transaction ${hash} reverted`);
   return receipt;
 }
 
-/** Waits for what an earlier run has sent and did not see mined: sent again it would be paid twice. */
+/** Waits for transactions that an earlier run left pending, so that they are not sent and paid for twice. */
 export async function awaitPending({ signer, provider, pollMs }: Sending): Promise<void> {
   const account = await signer.getAddress();
   await until(
@@ -51,7 +51,8 @@ export async function awaitPending({ signer, provider, pollMs }: Sending): Promi
       ];
       return sent <= mined ? true : undefined;
     },
-    `${account} has transactions that are not mined after 10 minutes: run again once they are, or have been replaced`,
+    `${account} still has pending transactions after 10 minutes. Run the command again once they are mined ` +
+        `or replaced.`,
   );
 }
 
@@ -65,18 +66,19 @@ async function until<Result>(pollMs: number, look: () => Promise<Result | undefi
   }
 }
 
-/** Errors of nodes that reject a transaction, with the remedy; every client has its own words. */
+/** Known transaction rejections and their remedies. The wording varies between node clients. */
 const REJECTIONS: readonly { readonly said: RegExp; readonly key?: string; readonly advice: string }[] = [
   {
     said: /nonce too low|nonce has already been used|already known|replacement/i,
-    advice: "another transaction of this account came first: let no other deployment run, then run again",
+    advice: "Another transaction from this account used the same nonce. Make sure that no other deployment is " +
+        "running, then try again.",
   },
   {
     said: /underpriced|gas price too low|below (the )?minimum/i,
     key: "GAS_PRICE",
-    advice: "set it to what the endpoint asks for, in gwei",
+    advice: "Set GAS_PRICE to the price that the RPC endpoint requires, in gwei.",
   },
-  { said: /insufficient funds/i, advice: "send the deployer more, then run again" },
+  { said: /insufficient funds/i, advice: "Fund the deployer account, then try again." },
 ];
 
 function rejectionOf(step: string, error: unknown): DeploymentError | undefined {
@@ -84,10 +86,10 @@ function rejectionOf(step: string, error: unknown): DeploymentError | undefined 
   const known = REJECTIONS.find(({ said }) => said.test(reason));
   if (known === undefined) return undefined;
   const options = { cause: error, ...(known.key === undefined ? {} : { key: known.key }) };
-  return new DeploymentError(`${step}: the endpoint refuses (${reason}): ${known.advice}`, options);
+  return new DeploymentError(`${step}: the RPC endpoint rejected the transaction (${reason}). ${known.advice}`, options);
 }
 
-/** The node's own words: libraries wrap them. */
+/** Extracts the node's original error message, which libraries wrap in their own errors. */
 export function innermost(error: unknown): string {
   const {
     error: cause,

@@ -6,7 +6,7 @@ import { address, amount, count, time } from "./indexerApi";
 const allocationSchema = z.object({
   label: z.string().describe("Chosen by the issuer."),
   beneficiary: address,
-  holder: address.describe("The vesting wallet; the beneficiary if nothing was locked."),
+  holder: address.describe("The vesting wallet, or the beneficiary if nothing was locked."),
   amount,
   start: time,
   duration: count.describe("Seconds from the start over which the amount vests evenly."),

@@ -10,17 +10,18 @@ export const attestationSchema = z.object({
   writer: address,
   isCertified: z.boolean().describe("True while the writer has a certificate of QSCFactory."),
   time,
-  subject: address.optional().describe("The next writer of a trace, or the account that a record is about."),
+  subject: address.optional().describe("The next writer of a trace, or the account that the attestation is about."),
   refersTo: hash
     .optional()
-    .describe("The previous step, or the record of a consent. Two steps with the same, or with none, are a fork."),
+    .describe("The previous step, or the attestation that a consent refers to. Two steps with the same value, or " +
+        "with none, form a fork."),
   origin: address
     .optional()
     .describe("The first writer of a trace. Anybody can use a lot's name, so both name a trace."),
   lot: z.string().optional(),
   text: z.string().optional(),
   document: hash.optional().describe("SHA-256 of a file."),
-  validFrom: time.optional().describe("The writer's word. A notice never applies before its `time`."),
+  validFrom: time.optional().describe("Stated by the writer and not verified. A notice never applies before its `time`."),
   expires: time.optional(),
   revoked: time.optional(),
 });
@@ -31,6 +32,6 @@ export const attestationPageSchema = pageOf(attestationSchema).extend({
   withheld: z
     .array(hash)
     .optional()
-    .describe("In a search by `document`: the first records that lack their subject's consent."),
+    .describe("In a search by `document`, the first attestations that lack their subject's consent."),
 });
 export type EasAttestationPage = z.infer<typeof attestationPageSchema>;

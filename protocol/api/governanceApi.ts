@@ -18,7 +18,7 @@ export type IndexedProposal = z.infer<typeof proposalSchema>;
 
 export const wholeProposalSchema = proposalSchema.extend({
   calls: z.array(z.object({ to: address, value: amount, data: z.string() })),
-  description: z.string().describe("Bytes that are no UTF-8 are replaced."),
+  description: z.string().describe("Invalid UTF-8 bytes are replaced."),
   descriptionHash: z.string(),
 });
 export type WholeProposal = z.infer<typeof wholeProposalSchema>;

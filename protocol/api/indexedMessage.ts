@@ -30,7 +30,7 @@ export function packMessage({
       .padStart(2 * bytes, "0");
   const head = [hex(seq, 8), sender.slice(2), recipient.slice(2), hex(gasLimit, 4), hex(deadline, 5)];
   if (head.map(({ length }) => length).join() !== "16,40,40,8,10")
-    throw new RangeError("a field of a message does not fit");
+    throw new RangeError("a message field is out of range");
   return `0x${head.join("")}${reclaimable ? "01" : "00"}${payload.slice(2)}`;
 }
 

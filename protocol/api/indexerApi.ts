@@ -26,7 +26,7 @@ export interface Page<Row> {
 
 export const eventSchema = place
   .extend({
-    key: z.string().describe("Orders events by time. Every index of the same chains gives the same key."),
+    key: z.string().describe("Sort key that orders events by time. It is the same on every indexer of the same chains."),
     chainId,
     contract: z.string(),
     emitter: address,
@@ -55,7 +55,7 @@ export const messageSchema = z.object({
   fee: amount,
   transfer: transfer.optional().describe("Tokens that the message moves; `sender` is their contract."),
   sent: place,
-  finalAt: time.optional().describe("Time at which this index saw the block final, unless it read it later."),
+  finalAt: time.optional().describe("When this indexer saw the block become final. Absent if it read the block later."),
   delivered: deliverySchema.optional(),
   acknowledged: deliverySchema.optional(),
   retried: place.optional(),
@@ -100,7 +100,7 @@ export const diagnosisSchema = z.object({
     })
     .optional(),
   isExpired: z.boolean().describe("True if the deadline has passed on the target before the message executed."),
-  revert: z.string().optional().describe("Reason for which the recipient refuses the message now, by a simulation."),
+  revert: z.string().optional().describe("Why the recipient currently reverts on this message, according to a simulation."),
   signed: signedHeader.optional(),
 });
 export type Diagnosis = z.infer<typeof diagnosisSchema>;
@@ -119,7 +119,7 @@ const anchor = z.object({
   chainId,
   name: z.string(),
   gateway: address,
-  block: count.describe("A final block whose state endpoints still have."),
+  block: count.describe("A finalized block whose state RPC endpoints still serve."),
   hasRegistry: z.boolean(),
   votes: z.object({ epochLength: count, number: count, hash }).optional().describe("Header that announces validators."),
 });
@@ -165,7 +165,7 @@ export const laneSchema = z.object({
   acknowledged: count,
   fee: amount.describe("Price of an empty message with the default gas."),
   pausedSince: time.optional(),
-  waitingSince: time.optional().describe("Time of the oldest message without a result at home."),
+  waitingSince: time.optional().describe("Time of the oldest message that has not been acknowledged on its source chain."),
   lastDelivery: place.optional(),
   lastMinute: count,
   hours: z.array(count).describe("Messages in each of the last 24 hours, the present one last."),
@@ -188,7 +188,7 @@ export const batchSchema = z.object({
   posted: place,
   finalAt: time.optional(),
   certified: place.extend({ epoch: count }).optional(),
-  execution: execution.optional().describe("Result of this index's own re-execution."),
+  execution: execution.optional().describe("Result of this indexer's own re-execution."),
 });
 export type IndexedBatch = z.infer<typeof batchSchema>;
 export const certifiersSchema = z.object({ members: z.array(address), signers: z.array(address) });
@@ -236,7 +236,7 @@ export type IndexedLeaf = z.infer<typeof leafSchema>;
 export const positionSchema = z.object({
   contract: z.enum(["NodeStaking", "COSStaking", "Delegation"]),
   id: z.string().describe("Number of the position, or the validator."),
-  amount: amount.optional().describe("Pledged COS, or shares of a delegation."),
+  amount: amount.optional().describe("Staked COS, or shares of a delegation."),
   isCore: z.boolean().optional(),
   end: time.optional(),
   isClosed: z.boolean(),
@@ -248,7 +248,7 @@ export type IndexedBalance = z.infer<typeof balanceSchema>;
 
 export const revenueSchema = z
   .object({ token: address, amount })
-  .describe("The games' revenue for nodes and pledges so far; the zero address is the coin.");
+  .describe("Total game revenue paid to node and COS stakers. The zero address means the native token.");
 export type Revenue = z.infer<typeof revenueSchema>;
 
 const token = z.object({
@@ -266,7 +266,7 @@ export const supplySchema = z.object({
   contracts: z.array(token),
   backing: amount,
   onTheWay: amount,
-  early: amount.describe("Arrived from blocks that the index has not read yet."),
+  early: amount.describe("Arrived from blocks that the indexer has not read yet."),
   excess: amount.describe("Supplies + onTheWay − early − backing."),
   unbalancedSince: time.optional().describe("Time of the first arrival without a departure."),
   verdict: z
@@ -311,7 +311,7 @@ export type IndexedSlashing = z.infer<typeof slashingSchema>;
 export const statementsSchema = z
   .array(z.object({ content: values, signature: hex }))
   .describe(
-    "One false statement, or two that contradict each other; `content` also names the contract that it is for.",
+    "One invalid statement, or two conflicting ones. `content` also identifies the contract that it is for.",
   );
 export type Statements = z.infer<typeof statementsSchema>;
 
@@ -333,7 +333,7 @@ export const conditionSchema = z.object({
   code: z.string(),
   what: z.string(),
   since: time.optional(),
-  meaning: z.string().describe("Consequence for people's money."),
+  meaning: z.string().describe("The impact on users' funds."),
 });
 export type Condition = z.infer<typeof conditionSchema>;
 
@@ -393,7 +393,7 @@ export const orderSchema = z
     }),
     signature: hex,
   })
-  .describe("A signed ask for coins, as `Marketplace.fill` takes it.");
+  .describe("A signed sell order priced in the native token, in the form that `Marketplace.fill` takes.");
 export type IndexedOrder = z.infer<typeof orderSchema>;
 
 const questSchema = z
@@ -406,7 +406,7 @@ export type IndexedQuest = z.infer<typeof questSchema>;
 
 export const questsSchema = z.object({
   quests: z.array(questSchema),
-  claimed: z.array(count).describe("Those of them that the player has claimed."),
-  achievements: amount.describe("The player's bits in this game."),
+  claimed: z.array(count).describe("The quests that the player has claimed."),
+  achievements: amount.describe("Bitmask of the player's achievements in this game."),
 });
 export type GameQuests = z.infer<typeof questsSchema>;

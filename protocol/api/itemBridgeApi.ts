@@ -9,10 +9,10 @@ export type SentItem = z.infer<typeof sentItemSchema>;
 export const bridgedItemsSchema = z.object({
   held: z
     .array(z.object({ chainId: z.number(), id: amount, amount }))
-    .describe("Pieces on other chains than home, those of the oldest games first."),
+    .describe("Items held on remote chains, oldest games first."),
   sent: z
     .array(sentItemSchema)
     .describe("The account's last 100 transfers, newest first. `sendId` is the message's id."),
-  isComplete: z.boolean().describe("False if `held` was cut."),
+  isComplete: z.boolean().describe("False if `held` was truncated."),
 });
 export type BridgedItems = z.infer<typeof bridgedItemsSchema>;

@@ -4,7 +4,7 @@ import { address, hash } from "./indexerApi";
 /* The index's answers about secret polls. Pages import their types only. */
 
 export const pollListSchema = z
-  .enum(["own", "known", "strangers"], "give own, known or strangers")
+  .enum(["own", "known", "strangers"], "must be own, known or strangers")
   .describe(
     "`own`: the account has created them, or has a key in them. The others still take its key; `known`: their creator has one of its `own` polls.",
   );

@@ -23,7 +23,7 @@ export const scheduledTxSchema = z
       .optional()
       .describe("Absent if its data is longer than 1,024 bytes."),
   })
-  .describe("A call that a Safe's key has scheduled, and that is not done, void or lapsed.");
+  .describe("A call that a Safe's key has scheduled and that is not completed, voided or expired.");
 export type IndexedScheduledTx = z.infer<typeof scheduledTxSchema>;
 
 export const openScheduledTxsSchema = z.object({ scheduledTxs: z.array(scheduledTxSchema), hasMore: z.boolean() });

@@ -14,7 +14,7 @@ export const parcelSchema = z
     holder: address.optional().describe("The vault while the parcel is on layer 2. Absent if it was burned."),
     scene: file.optional().describe("Absent if it is empty, burned or blocked."),
     isBlocked: z.boolean().describe("True while a ruling blocks the parcel, or the file of its scene."),
-    isForSale: z.boolean().describe("True if this index has an ask of its holder that is not expired or cancelled."),
+    isForSale: z.boolean().describe("True if this indexer has a sell order from its owner that is not expired or canceled."),
   })
   .describe("A claimed parcel of land.");
 export type IndexedParcel = z.infer<typeof parcelSchema>;
@@ -26,15 +26,15 @@ export const indexedCreationSchema = z
     uri: z.string().describe(`Empty if it has more than ${MAX_URI_CHARACTERS} characters.`),
     price: amount.describe("Wei of COS; 0 if it is not for sale."),
     ...{ cap: amount, sold: amount, bound: z.boolean() },
-    isBlocked: z.boolean().describe("True while a ruling blocks the work, or the file of its metadata."),
+    isBlocked: z.boolean().describe("True while a ruling blocks the creation or its metadata file."),
   })
   .describe("A model, a wearable or a ticket that anybody has published.");
 export type IndexedCreation = z.infer<typeof indexedCreationSchema>;
 
-export const listedFileSchema = file.extend({ account: address }).describe("A file that an account wants kept.");
+export const listedFileSchema = file.extend({ account: address }).describe("A file that an account has pinned.");
 export type ListedFile = z.infer<typeof listedFileSchema>;
 
-const subject = hash.describe("A file's SHA-256 digest, or the id of a parcel or a work.");
+const subject = hash.describe("A file's SHA-256 digest, or the ID of a parcel or a creation.");
 
 export const blockedSchema = z.object({ subject, until: time });
 

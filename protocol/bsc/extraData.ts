@@ -47,13 +47,13 @@ export function parseExtraData(
 ): { readonly announcement: Announcement | undefined; readonly votes: Votes | undefined } {
   try {
     const extra = getBytes(String(header.extraData));
-    if (extra.length < VANITY_BYTES + SEAL_BYTES) throw new RangeError("too short");
+    if (extra.length < VANITY_BYTES + SEAL_BYTES) throw new RangeError("the extra data is too short");
     const content = extra.subarray(VANITY_BYTES, extra.length - SEAL_BYTES);
     if (!isEpoch) return { announcement: undefined, votes: parseVotes(content) };
     const { announcement, rest } = parseAnnouncement(content);
     return { announcement, votes: parseVotes(rest) };
   } catch (cause) {
-    throw new FinalityError("MALFORMED", `the extra data of block ${Number(header.number)} is not BSC's`, { cause });
+    throw new FinalityError("MALFORMED", `the extra data of block ${Number(header.number)} is not in BSC's format`, { cause });
   }
 }
 
@@ -61,7 +61,7 @@ function parseAnnouncement(content: Uint8Array): { readonly announcement: Announ
   const [count = 0] = content;
   const end = 1 + count * (ADDRESS_BYTES + KEY_BYTES);
   const turnLength = content[end];
-  if (count === 0 || turnLength === undefined) throw new RangeError("no validators");
+  if (count === 0 || turnLength === undefined) throw new RangeError("the validator set is empty or truncated");
   const validators = Array.from({ length: count }, (_, index) => {
     const at = 1 + index * (ADDRESS_BYTES + KEY_BYTES);
     const key = at + ADDRESS_BYTES;
@@ -88,12 +88,12 @@ function parseVotes(rlp: Uint8Array): Votes | undefined {
 type Rlp = ReturnType<typeof decodeRlp>;
 
 function list(value: Rlp | undefined): readonly Rlp[] {
-  if (value === undefined || typeof value === "string") throw new TypeError("a list is missing");
+  if (value === undefined || typeof value === "string") throw new TypeError("expected an RLP list");
   return value;
 }
 
 function text(value: Rlp | undefined): string {
-  if (typeof value !== "string") throw new TypeError("a text is missing");
+  if (typeof value !== "string") throw new TypeError("expected an RLP string");
   return value;
 }
 

@@ -106,7 +106,7 @@ export class BscFinality {
   prove(header: RpcHeader, carrier: RpcHeader, descendants: readonly RpcHeader[] = []): string {
     const final = this.finalBy(carrier);
     if (final.number < numberOf(header)) {
-      throw new FinalityError("EARLIER_BLOCK", `the votes in block ${numberOf(carrier)} end at block ${final.number}`);
+      throw new FinalityError("EARLIER_BLOCK", `the votes in block ${numberOf(carrier)} only finalize blocks up to ${final.number}`);
     }
     const chain = [header, ...descendants.filter((descendant) => numberOf(descendant) <= final.number)];
     // Each header must be the parent that the next one names; the last one is named by the votes.
@@ -115,7 +115,7 @@ export class BscFinality {
     if (chain.some((link, index) => numberOf(link) !== first + index || !hashesTo(link, hashes[index] as string))) {
       throw new FinalityError(
         "BLOCK_HASH_MISMATCH",
-        `the votes make block ${final.hash} final, which does not lead to this one`,
+        `the headers do not link this block to the finalized block ${final.hash}`,
       );
     }
     return hashes[0];
@@ -146,10 +146,10 @@ export class BscFinality {
   private votesIn(carrier: RpcHeader): Votes {
     const number = numberOf(carrier);
     const { votes } = parseExtraData(carrier, this.isEpoch(number));
-    if (votes === undefined) throw new FinalityError("NO_VOTES", `block ${number} carries no votes`);
+    if (votes === undefined) throw new FinalityError("NO_VOTES", `block ${number} contains no votes`);
     const { source, target } = votes;
     if (target.number !== source.number + this.rules.voteInterval) {
-      throw new FinalityError("NOT_ADJACENT", `votes from ${source.number} to ${target.number} make no block final`);
+      throw new FinalityError("NOT_ADJACENT", `the votes finalize no block, because blocks ${source.number} and ${target.number} are not adjacent`);
     }
     return votes;
   }
@@ -171,21 +171,21 @@ export class BscFinality {
     const { size, turnLength } = this.newest;
     const set = this.sets.findLast(({ from }) => from <= target);
     if (set !== undefined && target < firstTarget(this.nextEpoch, size, turnLength)) return set;
-    throw new FinalityError("SET_UNKNOWN", `the validators that vote for block ${target} have not been followed`);
+    throw new FinalityError("SET_UNKNOWN", `the validator set for block ${target} is not known`);
   }
 
   private verify({ bits, signature, target, digest }: Votes): void {
     const { keys, size } = this.setFor(target.number);
-    if (bits >> BigInt(size) !== 0n) throw new FinalityError("MALFORMED", "a vote of a validator that does not exist");
+    if (bits >> BigInt(size) !== 0n) throw new FinalityError("MALFORMED", "the votes include a validator that is not in the set");
     const voters = keys.usable.flatMap((usable, member) =>
       usable && ((bits >> BigInt(member)) & 1n) === 1n ? [member] : [],
     );
     const needed = Math.ceil((2 * size) / 3);
     if (voters.length < needed) {
-      throw new FinalityError("TOO_FEW_VOTES", `${voters.length} of ${size} validators voted; ${needed} are needed`);
+      throw new FinalityError("TOO_FEW_VOTES", `only ${voters.length} of ${size} validators voted, but ${needed} are required`);
     }
     if (!keys.verify(voters, getBytes(digest), signature)) {
-      throw new FinalityError("SIGNATURE_INVALID", `the votes for block ${target.number} are not of these validators`);
+      throw new FinalityError("SIGNATURE_INVALID", `the aggregate vote signature for block ${target.number} is invalid`);
     }
   }
 }
@@ -193,4 +193,4 @@ export class BscFinality {
 const numberOf = (header: RpcHeader): number => Number(header.number);
 
 const notAnEpoch = (number: number): FinalityError =>
-  new FinalityError("NOT_AN_EPOCH", `block ${number} is not the epoch header that is expected`);
+  new FinalityError("NOT_AN_EPOCH", `block ${number} is not the expected BSC epoch header`);

@@ -16,7 +16,7 @@ import { VALIDATOR_ERRORS } from "./validators";
 import { WORLD_ERRORS } from "./world";
 import type { ErrorCatalogue } from "./explanation";
 
-/** Every error that has words. A browser imports the part that it needs instead. */
+/** Explanations of all contract errors. To keep bundles small, browser code can import just the part that it needs. */
 export const CONTRACT_ERRORS: ErrorCatalogue = {
   ...ASSET_ERRORS,
   ...CHANNEL_ERRORS,

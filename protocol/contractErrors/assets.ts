@@ -2,19 +2,25 @@ import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of `GameAssets` and `Marketplace`. */
 export const ASSET_ERRORS: ErrorCatalogue = {
-  AssetBound: ["the asset never changes hands", "it can only be burned"],
-  AssetWorn: ["a character wears the asset", "its holder can take it off"],
-  CharacterDressed: ["the character wears something", "take off what it wears first"],
-  ConsentMissing: ["the holder has not let the game use its assets", "the holder can sign its consent"],
-  ItemCapExceeded: ["the item's cap is reached", "no more of it will ever be minted"],
-  CounterMismatch: ["the order's maker has voided it", "choose another order"],
-  DepositTooSmall: ["the bid is not covered", "its maker has to deposit more"],
-  FeeAboveSigned: ["the market's fee is above the one that was signed", "the order's maker can sign it anew"],
+  AssetBound: ["the asset is soulbound and cannot be transferred", "it can only be burned"],
+  AssetWorn: ["the asset is equipped on a character", "its owner must unequip it first"],
+  CharacterDressed: ["the character has items equipped", "unequip them first"],
+  ConsentMissing: ["the owner has not allowed the game to use their assets", "ask the owner to sign a consent"],
+  ItemCapExceeded: ["the amount would exceed the item's supply cap", "the cap cannot be raised"],
+  CounterMismatch: ["the order's maker has cancelled it", "choose another order"],
+  DepositTooSmall: ["the bidder's deposit does not cover the bid", "the bidder must deposit more"],
+  FeeAboveSigned: [
+    "the marketplace fee is higher than the fee in the signed order",
+    "the order's maker must sign a new order",
+  ],
   NotTheMaker: ["only the order's maker can cancel it", "send from the account that signed it"],
-  OrderExhausted: ["somebody else was faster: the order is filled", "choose another one"],
-  OrderNotSigned: ["the signature is not the maker's", "the order was changed since, or is of another market"],
+  OrderExhausted: ["the order has already been filled", "choose another order"],
+  OrderNotSigned: [
+    "the signature does not match the order's maker",
+    "check that the order is unchanged and was signed for this marketplace",
+  ],
   PaymentTokenNotAllowed: [
-    "the market takes no such token",
-    "sales are paid in BNB, COS or another token that the revenue splitter allows",
+    "the marketplace does not accept this token",
+    "pay in BNB, COS or another token that the revenue splitter allows",
   ],
 };

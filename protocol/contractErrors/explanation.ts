@@ -1,9 +1,9 @@
 import type { KnownErrorName } from "../abi/all";
 
-/** Meaning of a contract's error, and its remedy, in words for the sender of the transaction. */
+/** What a contract error means and how to fix it. Both are lowercase clauses, which callers embed in a sentence. */
 export type ErrorExplanation = readonly [means: string, remedy: string];
 
-/** Words by the error's name. */
+/** Explanations, keyed by error name. */
 export type ErrorCatalogue = Readonly<Partial<Record<KnownErrorName, ErrorExplanation>>>;
 
 /** Looks up an error by a name that is known only at run time. */

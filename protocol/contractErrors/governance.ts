@@ -2,31 +2,52 @@ import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of `StakeGovernor`. */
 export const GOVERNANCE_ERRORS: ErrorCatalogue = {
-  InvalidValidator: ["the validators are not ascending, or include the voter", "sort them, and leave the voter out"],
-  NoVotes: ["the account had no votes at the snapshot", "name its validators, or lock COS for later proposals"],
-  ProposalTooLarge: ["a proposal has at most 32 calls and 16,384 bytes", "shorten it, or split it"],
-  RulesFixed: ["a governor's rules never change", "deploy another governor, and propose to give it the roles"],
+  InvalidValidator: [
+    "the validator list is not in ascending order, or includes the voter",
+    "sort the list, and leave the voter out",
+  ],
+  NoVotes: [
+    "the account had no votes at the proposal's snapshot",
+    "list the validators that it delegated to, or stake COS to vote on later proposals",
+  ],
+  ProposalTooLarge: ["the proposal exceeds the limit of 32 calls or 16,384 bytes", "shorten it, or split it"],
+  RulesFixed: [
+    "a governor's voting rules cannot be changed",
+    "deploy a new governor, and propose transferring the roles to it",
+  ],
   InvalidRules: ["a governor needs a voting period and an execution delay above 0", "correct its rules"],
-  GovernorAlreadyCastVote: ["the account has voted on this proposal", "a vote cannot be changed"],
-  GovernorAlreadyQueuedProposal: ["the proposal is queued already", "execute it after its delay"],
-  GovernorDisabledDeposit: ["this governor takes no deposits", "send to another account"],
-  GovernorInsufficientProposerVotes: ["the proposer has too few votes", "pledge COS, or have pledges delegated"],
-  GovernorInvalidProposalLength: ["a proposal needs at least one call", "give each a target, a value and data"],
+  GovernorAlreadyCastVote: ["the account has already voted on this proposal", "a vote cannot be changed"],
+  GovernorAlreadyQueuedProposal: ["the proposal is already queued", "execute it after its delay"],
+  GovernorDisabledDeposit: ["this governor does not accept deposits", "send to another account"],
+  GovernorInsufficientProposerVotes: [
+    "the proposer has too few votes",
+    "stake COS, or ask other stakers to delegate their votes to you",
+  ],
+  GovernorInvalidProposalLength: [
+    "a proposal needs at least one call",
+    "provide a target, a value and calldata for each call",
+  ],
   GovernorInvalidSignature: ["the voter has not signed this ballot", "ask for a new signature"],
-  GovernorInvalidVoteParams: ["the vote's parameters cannot be read", "encode the validators as address[]"],
-  GovernorInvalidVoteType: ["this is no choice", "vote 0 against, 1 for, or 2 to abstain"],
-  GovernorInvalidVotingPeriod: ["a vote needs a length", "correct the governor's rules"],
+  GovernorInvalidVoteParams: ["the vote's parameters cannot be decoded", "encode the validators as address[]"],
+  GovernorInvalidVoteType: ["the vote type is invalid", "use 0 for against, 1 for in favor, or 2 to abstain"],
+  GovernorInvalidVotingPeriod: ["the voting period must be above 0", "correct the governor's rules"],
   GovernorLockedIgnore: ["the governor always calls this function directly", "leave it out"],
   GovernorMismatchedNonce: ["a call of this proposal was cancelled in the access manager", "propose it again"],
   GovernorNonexistentProposal: ["this governor has no such proposal", "check its id, calls and description"],
-  GovernorOnlyExecutor: ["only an executed proposal makes this call", "propose it"],
-  GovernorProposalQueueingFailed: ["the proposal got no time for its execution", "propose it again"],
-  GovernorProposalQueueingNotRequired: ["the proposal needs no queue", "execute it"],
-  GovernorRestrictedProposer: ["the description names another proposer", "send from that account"],
-  GovernorUnableToCancel: [
-    "a proposer cancels before the vote, and the guardian until the execution",
-    "vote against it",
+  GovernorOnlyExecutor: ["only a governance proposal can make this call", "submit the call as a proposal"],
+  GovernorProposalQueueingFailed: ["the proposal could not be queued", "propose it again"],
+  GovernorProposalQueueingNotRequired: ["the proposal does not need to be queued", "execute it directly"],
+  GovernorRestrictedProposer: [
+    "the description restricts the proposal to a different proposer",
+    "send from that account",
   ],
-  GovernorUnexpectedProposalState: ["the proposal exists already, or is not at this step", "look at its state"],
-  GovernorUnmetDelay: ["the proposal still waits", "execute it after its delay"],
+  GovernorUnableToCancel: [
+    "only the proposer (before voting starts) or the guardian (before execution) can cancel a proposal",
+    "vote against it instead",
+  ],
+  GovernorUnexpectedProposalState: [
+    "the proposal already exists, or its state does not allow this action",
+    "check the proposal's state",
+  ],
+  GovernorUnmetDelay: ["the proposal's execution delay has not passed yet", "execute it after the delay"],
 };

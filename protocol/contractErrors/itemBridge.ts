@@ -2,15 +2,27 @@ import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of `ItemLockbox` and `BridgedItems`. */
 export const ITEM_BRIDGE_ERRORS: ErrorCatalogue = {
-  ItemChainAlreadyLinked: ["this chain has its counterpart for items", "use that one: a link never changes"],
-  ItemChainNotLinked: ["items do not cross to this chain", "name the home chain, or one that asset:link has linked"],
-  InvalidItemRecipient: ["the receiver is the zero address", "name an account"],
-  ItemAmountOutOfRange: ["no piece is sent, or more than the item's daily limit", "send from 1 to that limit at once"],
-  ItemLimitExceeded: [
-    "more pieces arrive than the item's limit admits now",
-    "send fewer, or wait: it refills in a day",
+  ItemChainAlreadyLinked: [
+    "the item bridge is already linked to this chain",
+    "use the existing link, which cannot be changed",
   ],
-  ItemLimitNotHigher: ["an item's limit can only rise", "name a higher one"],
-  NotItemSender: ["only their sender reclaims pieces for another account", "reclaim them for the sender"],
-  ERC1155InvalidReceiver: ["the receiver does not accept items", "name an account, or a contract that takes ERC-1155"],
+  ItemChainNotLinked: [
+    "the item bridge is not linked to this chain",
+    "choose the home chain, or a chain that was linked with asset:link",
+  ],
+  InvalidItemRecipient: ["the receiver is the zero address", "specify a receiver"],
+  ItemAmountOutOfRange: ["the amount is zero or above the item's daily limit", "send an amount from 1 to that limit"],
+  ItemLimitExceeded: [
+    "the amount exceeds what remains of the item's inbound limit",
+    "send fewer, or wait for the limit to refill, which takes a day",
+  ],
+  ItemLimitNotHigher: ["an item's limit can only be raised", "specify a higher limit"],
+  NotItemSender: [
+    "only the original sender can reclaim items to a different account",
+    "reclaim them to the sender's account",
+  ],
+  ERC1155InvalidReceiver: [
+    "the receiver does not accept items",
+    "use an externally owned account, or a contract that accepts ERC-1155 tokens",
+  ],
 };

@@ -2,21 +2,45 @@ import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of `Polls`. */
 export const POLL_ERRORS: ErrorCatalogue = {
-  PollExists: ["the account has created this poll before", "choose another salt"],
+  PollExists: ["the account has already created this poll", "choose another salt"],
   LengthOutOfRange: [
-    "a text or a list of the poll is too short or too long",
-    "give a question of up to 400 bytes, 2 to 8 choices of up to 100, and 5 to 128 members",
+    "the poll's question, choices or member list is too short or too long",
+    "use a question of up to 400 bytes, 2 to 8 choices of up to 100 bytes each, and 5 to 128 members",
   ],
-  MembersNotAscending: ["a member is repeated, out of order, or zero", "sort the addresses, and list each once"],
-  WrongPrepayment: ["the value is not the poll's prepayment", "send both pays for each member"],
-  WrongPollStage: ["the poll is at another stage", "see stageOf: registration, voting, and then the end"],
-  SeatNotOpen: ["the poll has no such seat, or the seat has a key", "name the member's place in the list, once"],
-  NoMemberConsent: ["the member has not signed for this key and payee", "send from the member, or ask it to sign"],
-  InvalidCurvePoint: ["a key or tag is no point of the curve", "give both coordinates of a point of BN254, reduced"],
-  RingKeyNotProven: ["the proof of the key is false", "make it with the key's secret, for this poll and member"],
-  RingKeyRepeated: ["the ring has this key already", "derive a key from the member's own secret"],
-  UnknownChoice: ["the poll has no such choice", "count the choices from 0"],
-  TagUsed: ["this key has voted already", "wait for the result: a vote cannot be changed"],
-  InvalidRingSignature: ["no key of the ring has signed this ballot", "sign again, for the poll's whole ring"],
-  NotPollCreator: ["only its creator takes what is left of a poll's prepayment", "send from that account"],
+  MembersNotAscending: [
+    "the member list is out of order, or contains a duplicate or the zero address",
+    "sort the addresses, and list each once",
+  ],
+  WrongPrepayment: [
+    "the value sent does not match the poll's prepayment",
+    "send the registration and voting payments for every member",
+  ],
+  WrongPollStage: [
+    "this action is not allowed in the poll's current stage",
+    "call stageOf to see whether the poll is in registration, in voting or over",
+  ],
+  SeatNotOpen: [
+    "the member index does not exist, or already has a key",
+    "use the member's index in the list, and register only once",
+  ],
+  NoMemberConsent: [
+    "the member has not signed for this key and payee",
+    "send from the member's account, or ask the member to sign",
+  ],
+  InvalidCurvePoint: [
+    "a key or tag is not a point on the curve",
+    "provide both coordinates of a BN254 point, reduced modulo the field prime",
+  ],
+  RingKeyNotProven: [
+    "the proof of key ownership is invalid",
+    "create it with the key's secret, for this poll and member",
+  ],
+  RingKeyRepeated: ["this key is already registered in the poll", "derive a key from the member's own secret"],
+  UnknownChoice: ["the poll has no such choice", "choice indexes start at 0"],
+  TagUsed: ["this key has already voted", "a vote cannot be changed"],
+  InvalidRingSignature: [
+    "the ballot's ring signature is invalid",
+    "sign again using all of the poll's registered keys",
+  ],
+  NotPollCreator: ["only the poll's creator can withdraw the remaining prepayment", "send from that account"],
 };

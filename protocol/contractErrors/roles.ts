@@ -2,11 +2,11 @@ import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of OpenZeppelin's `AccessManager` and `AccessControl`. */
 export const ROLE_ERRORS: ErrorCatalogue = {
-  AccessManagedUnauthorized: [
-    "the account has no role for this function",
-    "see the table of roles in deploy/DESIGN.md",
+  AccessManagedUnauthorized: ["the account does not have the role that this function requires", "see the table of roles in deploy/DESIGN.md"],
+  AccessControlUnauthorizedAccount: [
+    "the account does not have the required role on this token",
+    "the token's admin can grant the role",
   ],
-  AccessControlUnauthorizedAccount: ["the account has not the token's role", "the token's admin can grant the role"],
   AccessControlEnforcedDefaultAdminDelay: ["the delay is not over", "wait until it has passed"],
   AccessManagerNotReady: ["the delay of the scheduled call is not over", "wait until it has passed"],
   AccessManagerNotScheduled: ["the call is not scheduled", "schedule the call first"],

@@ -1,20 +1,38 @@
 import type { ErrorCatalogue } from "./explanation";
 
-/** Errors of pledges, revenue, vesting and airdrops. */
+/** Errors of staking, revenue, vesting and airdrops. */
 export const STAKING_ERRORS: ErrorCatalogue = {
-  CoreNotOpen: ["core nodes are not open to all yet", "they open once that many cellular nodes were pledged in all"],
-  NodeCapReached: ["every place is taken", "wait until a node gives its place up: ended and withdrawn, or idle"],
-  WrongNodeState: ["the node is in another state", "its place was given up, or it was renewed, withdrawn or slashed"],
-  PokeFirst: ["too many positions have ended since the last call", "send poke(100) to the pool, then try again"],
-  EmissionEndsTooEarly: ["the rewards are funded until then only", "ask for less, or wait for the next funding"],
-  EpochsOpen: ["earlier weeks are not settled", "settle them first: revenue:close-epoch"],
-  NothingToClaim: ["there is nothing to claim", "it was paid already, or nothing was funded while it ran"],
-  TokenNeverAllowed: ["no revenue ever came in this token", "check the token's address"],
-  AlreadyClaimed: ["this entry is paid already", "every entry is paid once"],
-  ClaimNotSigned: ["the signature is not the account's for this claim", "run without --signature to see what it signs"],
-  ProofMismatch: ["the proof does not lead to the round's root", "use the tree of this round"],
+  CoreNotOpen: [
+    "core nodes are not open to everyone yet",
+    "they open once that many cellular nodes have been staked in total",
+  ],
+  NodeCapReached: [
+    "the maximum number of nodes has been reached",
+    "wait until a node ends and is withdrawn, or is removed for being idle",
+  ],
+  WrongNodeState: [
+    "the node's state does not allow this action",
+    "it no longer counts toward the cap, or it was renewed, withdrawn or slashed",
+  ],
+  PokeFirst: [
+    "too many expired staking positions are waiting to be settled",
+    "call poke(100) on the pool, then try again",
+  ],
+  EmissionEndsTooEarly: [
+    "the rewards are not funded for long enough",
+    "ask for less, or wait until the pool is funded again",
+  ],
+  EpochsOpen: ["earlier revenue periods have not been settled", "settle them first with revenue:close-epoch"],
+  NothingToClaim: ["there is nothing to claim", "it was paid already, or no rewards were funded during the period"],
+  TokenNeverAllowed: ["this token has never been accepted as revenue", "check the token's address"],
+  AlreadyClaimed: ["this allocation has already been claimed", "each allocation can be claimed only once"],
+  ClaimNotSigned: [
+    "the signature does not match this account and claim",
+    "run without --signature to see what to sign",
+  ],
+  ProofMismatch: ["the proof does not match the round's Merkle root", "use the Merkle tree of this round"],
   RoundExhausted: [
-    "the round has too little left",
-    "it was funded with less than its list sums to: TREASURER can add to it (topUp)",
+    "the airdrop round does not have enough funds left",
+    "it was funded with less than its total, so an account with the TREASURER role must call topUp",
   ],
 };

@@ -39,7 +39,7 @@ export function encodeMessage(message: Message): string {
 /** Inverse of {@link encodeMessage}; throws a RangeError on invalid bytes. */
 export function decodeMessage(packed: string): Message {
   if (dataLength(packed) < MESSAGE_OVERHEAD_BYTES) {
-    throw new RangeError(`a message has at least ${MESSAGE_OVERHEAD_BYTES} bytes, this one ${dataLength(packed)}`);
+    throw new RangeError(`a message must have at least ${MESSAGE_OVERHEAD_BYTES} bytes, got ${dataLength(packed)}`);
   }
   const flags = BigInt(dataSlice(packed, 57, 58));
   if (flags > 1n) throw new RangeError(`unknown message flags ${flags}`);

@@ -7,7 +7,7 @@ export const MAX_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000,
 /** No sign that turns the direction of what follows: a name stands before a price, or before its game's number. */
 const ONE_WAY = /^[^\u202a-\u202e\u2066-\u2069]*$/;
 
-const text = (max: number) => z.string().trim().min(1).max(max).regex(ONE_WAY, "remove the directional formatting");
+const text = (max: number) => z.string().trim().min(1).max(max).regex(ONE_WAY, "must not contain bidirectional control characters");
 const file = (max: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(max) });
 
 /** A URL without a fragment, with TLS or on the visitor's own machine. */
@@ -16,7 +16,7 @@ export const secureUrl = z
   .max(200)
   .regex(
     /^(https:\/\/[^/#@\s]+|http:\/\/(localhost|127\.0\.0\.1)(:\d+)?)(\/[^#\s]*)?$/,
-    "give an https URL without a fragment",
+    "must be an https URL without a fragment",
   );
 
 const itemTexts = z.object({ name: text(40), line: text(120) });

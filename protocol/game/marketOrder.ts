@@ -118,7 +118,7 @@ export function readOrderFile(text: string): SignedOrder | undefined {
 
 function parseNumber(value: unknown): bigint {
   if (typeof value !== "string" || !/^\d+$/.test(value) || BigInt(value) > MAX_NUMBER) {
-    throw new RangeError("not a decimal number of 256 bits");
+    throw new RangeError("expected a uint256 as a decimal string");
   }
   return BigInt(value);
 }

@@ -11,19 +11,19 @@ export function metadataOffset(code: Uint8Array): number | undefined {
   return first >= 0xa1 && first <= 0xa4 && text.includes("solc") ? start : undefined;
 }
 
-const OF_CALLS = "a call: rules call nobody, which also rules out sha256, ecrecover and public functions of libraries";
-const OF_STORAGE = "storage: all that a game remembers is in its state";
-const OF_TIME = "time: deadlines are the venue's, which asks `expire` when one has passed";
-const OF_ACCOUNTS = "an account: rules know players by their number, and nothing of the chain";
-const OF_CHANCE = "the chain's randomness: players make their own by committing and opening, as in LiarsDice";
-const OF_GAS = "gas: its price and its amount differ between machines";
+const OF_CALLS = "an external call or contract creation. This includes sha256, ecrecover and public library functions";
+const OF_STORAGE = "storage access. Keep all game data in the state that is passed to the rules";
+const OF_TIME = "reading the block time or number. Deadlines are enforced outside the rules, by a call to `expire`";
+const OF_ACCOUNTS = "reading account or chain data. Rules identify players only by their index";
+const OF_CHANCE = "on-chain randomness. Have the players use commit-reveal instead, as LiarsDice does";
+const OF_GAS = "reading the remaining gas, the gas limit or a gas price, which differ between environments";
 
 const CAUSES: Readonly<Record<string, string>> = {
-  ADDRESS: "`address(this)`, or a library with public functions: make them internal",
+  ADDRESS: "`address(this)`, or a library with public functions. Make library functions internal",
   BALANCE: OF_ACCOUNTS,
   SELFBALANCE: OF_ACCOUNTS,
   ORIGIN: OF_ACCOUNTS,
-  CALLER: "`msg.sender`: rules know players by their number, which comes with the move",
+  CALLER: "`msg.sender`. Use the player index that is passed with the move instead",
   EXTCODESIZE: OF_ACCOUNTS,
   EXTCODECOPY: OF_ACCOUNTS,
   EXTCODEHASH: OF_ACCOUNTS,
@@ -43,7 +43,7 @@ const CAUSES: Readonly<Record<string, string>> = {
   SSTORE: OF_STORAGE,
   TLOAD: OF_STORAGE,
   TSTORE: OF_STORAGE,
-  RETURNDATASIZE: `${OF_CALLS}; or a compiler that was told of an EVM before Shanghai`,
+  RETURNDATASIZE: `${OF_CALLS}. Compiling for an EVM version before Shanghai also causes this`,
   RETURNDATACOPY: OF_CALLS,
   CREATE: OF_CALLS,
   CREATE2: OF_CALLS,
@@ -51,21 +51,21 @@ const CAUSES: Readonly<Record<string, string>> = {
   CALLCODE: OF_CALLS,
   DELEGATECALL: OF_CALLS,
   STATICCALL: OF_CALLS,
-  SELFDESTRUCT: "the end of the contract: rules stay",
-  PC: "hand-written assembly",
-  MSIZE: "hand-written assembly",
-  CLZ: "an instruction that not every chain has yet",
+  SELFDESTRUCT: "`selfdestruct`. A rules contract must be permanent",
+  PC: "inline assembly",
+  MSIZE: "inline assembly",
+  CLZ: "an opcode that some chains do not support yet",
 };
 
-/** Explains why the code may hold a refused instruction. */
+/** Returns the most likely reason why the code contains a forbidden opcode, and how to avoid it. */
 export function likelyCause(code: Uint8Array, offset: number, opcode: number): string {
   const metadata = metadataOffset(code);
   if (metadata !== undefined && offset >= metadata) {
-    return "the compiler's metadata: set `metadata: { appendCBOR: false }`, or `cbor_metadata = false` in Foundry";
+    return "compiler metadata. Set `metadata: { appendCBOR: false }`, or `cbor_metadata = false` in Foundry";
   }
-  if (offset === 0 && opcode === 0xef) return "an account that delegates (EIP-7702), or code in another format";
+  if (offset === 0 && opcode === 0xef) return "a delegated account (EIP-7702), or code that is not legacy EVM bytecode";
   const name = opcodeName(opcode);
-  if (name === undefined) return "data behind the code, or a compiler for another EVM: set `evmVersion` to cancun";
-  if (name.startsWith("LOG")) return "an event: rules have no log";
-  return CAUSES[name] ?? "an instruction that rules do not need";
+  if (name === undefined) return "data appended to the code, or an unsupported EVM version. Set `evmVersion` to cancun";
+  if (name.startsWith("LOG")) return "an event. Rules cannot emit events";
+  return CAUSES[name] ?? "an opcode that rules are not allowed to use";
 }

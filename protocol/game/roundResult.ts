@@ -8,7 +8,7 @@ const BPS = 10_000n;
  */
 export function roundResult(balances: readonly bigint[], stake: bigint, shareBps: readonly bigint[]): bigint[] {
   if (shareBps.length !== balances.length || shareBps.reduce((sum, share) => sum + share, 0n) !== BPS) {
-    throw new RangeError(`${shareBps.length} shares do not divide a pot among ${balances.length}`);
+    throw new RangeError(`the ${shareBps.length} shares are not a valid split of the pot among ${balances.length} players`);
   }
   const pot = stake * BigInt(balances.length);
   const parts = shareBps.map((share) => (pot * share) / BPS);

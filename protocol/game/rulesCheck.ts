@@ -21,7 +21,7 @@ export function missingFunctions(abi: InterfaceAbi): readonly string[] {
   return FUNCTIONS.filter((signature) => contract.getFunction(signature) === null);
 }
 
-/** Explains why the registry refuses the code of rules; undefined if it admits them. */
+/** Explains why the registry would reject a rules contract's bytecode. Returns undefined if it would accept it. */
 export function rejectionReason(code: Uint8Array): string | undefined {
   const purity = inspectCode(code);
   if (purity.kind === "pure") return undefined;
@@ -29,13 +29,14 @@ export function rejectionReason(code: Uint8Array): string | undefined {
   const { offset, opcode } = purity;
   const byte = `0x${opcode.toString(16).padStart(2, "0")}`;
   return [
-    `${opcodeName(opcode) ?? "no instruction"} (${byte}) at offset ${offset} of ${code.length} bytes`,
+    `it contains the forbidden opcode ${opcodeName(opcode) ?? "UNKNOWN"} (${byte}) ` +
+      `at offset ${offset} of ${code.length} bytes`,
     `likely cause: ${likelyCause(code, offset, opcode)}`,
   ].join("\n");
 }
 
-/** Says what a game's `callGas` costs on layer 2, at the default rates. */
+/** Describes the layer 2 throughput that a game's `callGas` allows at the default rate limits. */
 export function describeCallGas(callGas: number): string {
   const perSecond = (WORK_RATES.gasPerMicro * MICROS) / BigInt(callGas);
-  return `each call gets ${callGas} gas: layer 2 has time for at most ${perSecond} such calls a second`;
+  return `each call gets ${callGas} gas, so layer 2 can execute at most ${perSecond} such calls per second`;
 }

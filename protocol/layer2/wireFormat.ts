@@ -126,14 +126,14 @@ export class WireWriter {
   write(wire: Wire, value: number | bigint | Uint8Array): this {
     if (value instanceof Uint8Array) {
       if (wire === "bytes8" || wire === "bytes16") this.integer(value.length, wire === "bytes8" ? 1 : 2);
-      else if (wire !== "address" || value.length !== 20) throw new RangeError(`${value.length} bytes are no ${wire}`);
+      else if (wire !== "address" || value.length !== 20) throw new RangeError(`cannot encode ${value.length} bytes as ${wire}`);
       // Reserve first: it may replace the buffer.
       const start = this.reserve(value.length);
       this.buffer.set(value, start);
       return this;
     }
     if (wire === "f40") return this.amount(BigInt(value));
-    if (wire === "bytes8" || wire === "bytes16" || wire === "address") throw new RangeError(`${value} is no ${wire}`);
+    if (wire === "bytes8" || wire === "bytes16" || wire === "address") throw new RangeError(`cannot encode ${value} as ${wire}`);
     return this.integer(value, BYTES[wire]);
   }
 
@@ -191,7 +191,7 @@ export class WireWriter {
 }
 
 function reject(value: number | bigint, size: number): never {
-  throw new RangeError(`${value} has more than ${size} bytes`);
+  throw new RangeError(`${value} does not fit in ${size} bytes`);
 }
 
 /** Encodes an amount in 40 bits; throws a RangeError if its digits do not fit into 35 bits. */

@@ -41,7 +41,7 @@ function accountItems(encoded: string): readonly [string, string, string, string
   if (typeof nonce === "string" && typeof balance === "string" && isHash(storageRoot) && isHash(codeHash)) {
     return [nonce, balance, storageRoot, codeHash];
   }
-  throw new InvalidProof("the proven account is not one");
+  throw new InvalidProof("the proven value is not a valid account");
 }
 
 const isHash = (item: unknown): item is string => typeof item === "string" && item.length === 66;
@@ -50,7 +50,7 @@ const integer = (hex: string): bigint => (hex === "0x" ? 0n : BigInt(hex));
 function storageValue(encoded: string): bigint {
   const value = decodeRlp(encoded);
   if (typeof value !== "string" || value.length > 66) {
-    throw new InvalidProof("the proven slot is not a word");
+    throw new InvalidProof("the proven storage value is not a 32-byte word");
   }
   // Anvil keeps slots that were set to zero; other nodes delete them.
   return integer(value);

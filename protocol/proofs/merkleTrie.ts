@@ -15,15 +15,15 @@ function decode(node: Uint8Array): RlpStructuredData {
   try {
     return decodeRlp(node);
   } catch {
-    throw invalid("a node is not RLP");
+    throw invalid("a node is not valid RLP");
   }
 }
 
 /** Decodes the compact path of a leaf or extension node. */
 function decodePath(encoded: RlpStructuredData): { readonly nibbles: string; readonly leaf: boolean } {
-  if (typeof encoded !== "string" || encoded.length < 4) throw invalid("a short node without a path");
+  if (typeof encoded !== "string" || encoded.length < 4) throw invalid("a leaf or extension node has no path");
   const flag = Number.parseInt(encoded.charAt(2), 16);
-  if (flag > 3 || (flag % 2 === 0 && encoded.charAt(3) !== "0")) throw invalid("a malformed compact path");
+  if (flag > 3 || (flag % 2 === 0 && encoded.charAt(3) !== "0")) throw invalid("a compact path is malformed");
   return { nibbles: encoded.slice(flag % 2 === 0 ? 4 : 3), leaf: flag >= 2 };
 }
 
@@ -49,12 +49,12 @@ export function proveTrieValue(root: string, key: string, proof: readonly string
       if (encoded === undefined) throw invalid(`no node hashes to ${reference}`);
       node = decode(encoded);
     }
-    if (typeof node === "string") throw invalid("a node that is not a list");
+    if (typeof node === "string") throw invalid("a node is not a list");
 
     if (node.length === 17) {
       const next: RlpStructuredData | undefined =
         node[at === nibbles.length ? 16 : Number.parseInt(nibbles.charAt(at), 16)];
-      if (next === undefined) throw invalid("a key that is not hexadecimal");
+      if (next === undefined) throw invalid("the key is not hexadecimal");
       if (at === nibbles.length) return leafValue(next);
       at += 1;
       reference = next;
@@ -66,17 +66,17 @@ export function proveTrieValue(root: string, key: string, proof: readonly string
         return matches && at + path.nibbles.length === nibbles.length ? leafValue(child) : undefined;
       }
       if (!matches) return undefined;
-      if (path.nibbles.length === 0 || child === EMPTY) throw invalid("an extension that leads nowhere");
+      if (path.nibbles.length === 0 || child === EMPTY) throw invalid("an extension node has an empty path or child");
       at += path.nibbles.length;
       reference = child;
     } else {
-      throw invalid(`a node of ${node.length} items`);
+      throw invalid(`a node has ${node.length} items, expected 2 or 17`);
     }
   }
-  throw invalid("a path longer than its key");
+  throw invalid("the path is longer than the key");
 }
 
 function leafValue(value: RlpStructuredData): string | undefined {
-  if (typeof value !== "string") throw invalid("a value that is a list");
+  if (typeof value !== "string") throw invalid("the value is a list, expected bytes");
   return value === EMPTY ? undefined : value;
 }

@@ -38,7 +38,7 @@ export function airdropTree(entries: readonly AirdropEntry[]): AirdropTree {
     });
   }
   const [root] = level;
-  if (root === undefined) throw new RangeError("an airdrop has at least one entry");
+  if (root === undefined) throw new RangeError("an airdrop must have at least one entry");
   return { root, total: entries.reduce((sum, { amount }) => sum + amount, 0n), proofs };
 }
 

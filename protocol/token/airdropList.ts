@@ -35,14 +35,14 @@ export function parseAirdropList(text: string): ParsedList {
       continue;
     }
     const first = lineOf.get(read.account);
-    if (first !== undefined) bad.push({ line, reason: `${read.account} is on line ${first} already` });
+    if (first !== undefined) bad.push({ line, reason: `${read.account} is already listed on line ${first}` });
     else lineOf.set(read.account, line);
     total += read.amount;
     entries.push(read);
   }
   if (bad.length > 0) return { bad };
   if (entries.length === 0) return { bad: [{ line: 1, reason: "the list has no entries" }] };
-  if (total > MAX_TOTAL) return { bad: [{ line: lines.length, reason: `the amounts sum to ${formatUnits(total)}` }] };
+  if (total > MAX_TOTAL) return { bad: [{ line: lines.length, reason: `the amounts sum to ${formatUnits(total)}, which exceeds the maximum total` }] };
   return { entries };
 }
 
@@ -52,19 +52,19 @@ function parseLine(text: string): AirdropEntry | { readonly reason: string } {
   if (address === undefined || amount === undefined || fields.length !== 2) {
     return { reason: `"${text}" is not of the form account,amount` };
   }
-  if (!/^0x[0-9a-fA-F]{40}$/.test(address)) return { reason: `"${address}" is not an address of 40 digits` };
+  if (!/^0x[0-9a-fA-F]{40}$/.test(address)) return { reason: `"${address}" is not an address (0x and 40 hex digits)` };
   let account: string;
   try {
     account = getAddress(address);
   } catch {
     return { reason: `"${address}" does not match its checksum: check its digits and their case` };
   }
-  if (account === ZeroAddress) return { reason: "the zero address receives nothing" };
+  if (account === ZeroAddress) return { reason: "the zero address cannot be a recipient" };
   if (!/^\d+(\.\d{1,18})?$/.test(amount)) {
-    return { reason: `"${amount}" is not an amount such as 12.5 with at most 18 decimals` };
+    return { reason: `"${amount}" is not a valid amount: use a number such as 12.5, with at most 18 decimals` };
   }
   const wei = parseUnits(amount, DECIMALS);
-  return wei === 0n ? { reason: "the amount is 0" } : { account, amount: wei };
+  return wei === 0n ? { reason: "the amount must be greater than 0" } : { account, amount: wei };
 }
 
 /** One entry of a tree file. */

@@ -10,7 +10,7 @@ export interface Holding {
 /** Returns the holdings with which `createQSC` fills a distribution, from the logs of the transaction that declared it. */
 export function declaredHoldings(logs: readonly Log[]): Holding[] {
   const declared = logs.map((log) => DISTRIBUTIONS.parseLog(log)).find((event) => event !== null);
-  if (declared === undefined) throw new Error("the transaction has declared no distribution");
+  if (declared === undefined) throw new Error("the transaction did not declare a token distribution");
   const { allocations, holders } = declared.args;
   return allocations.map(({ amount }, at) => ({ account: holders[at] as string, amount }));
 }

@@ -25,9 +25,11 @@ export const renewedBeforeSeconds = (chainId: bigint): bigint => (isLocalChain(c
 
 /** Problem and remedy of a gateway at epoch 0. */
 export const FIRST_EPOCH =
-  "no epoch yet: once the genesis operators are registered, anyone runs npx hardhat qcp:rotate";
+  "no epoch yet. Once the genesis operators have registered, anyone can run npx hardhat qcp:rotate";
 
-/** Reads one chain through the first endpoint that answers. For display to the operator only, never for signing. */
+/**
+ * Reads one chain through the first RPC endpoint that responds. For display to the operator only, never for signing.
+ */
 export class ChainAccess {
   private readonly endpoints: readonly RpcClient[];
 
@@ -90,7 +92,7 @@ export class ChainAccess {
     return await this.view(VALIDATOR_REGISTRY, registry, "publishableFrom", [], signal);
   }
 
-  /** Final block according to the first endpoint that answers. */
+  /** Final block according to the first RPC endpoint that responds. */
   async finalBlock(signal: AbortSignal): Promise<{ readonly number: bigint; readonly timestamp: bigint }> {
     const block = await this.request("eth_getBlockByNumber", [this.config.finality, false], signal);
     const { number, timestamp } = fields(block, "final block");

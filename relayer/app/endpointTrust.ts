@@ -8,6 +8,6 @@ import type { ChainConfig } from "../config/config";
 export function endpointTrust({ chainId, endpoints, quorum, votes }: ChainConfig): string | undefined {
   if (votes !== undefined || isBsc(chainId) || isLocalChain(chainId)) return undefined;
   const operators = [...new Set(endpoints.map(({ operator }) => operator))].join(", ");
-  if (endpoints.every(({ own }) => own)) return `own nodes alone (${operators})`;
-  return `endpoints, ${quorum} operators of which must agree (${operators})`;
+  if (endpoints.every(({ own }) => own)) return `only your own nodes (${operators})`;
+  return `RPC providers, of which ${quorum} must agree (${operators})`;
 }

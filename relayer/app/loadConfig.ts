@@ -35,7 +35,10 @@ export function loadConfig(path: string, environment: ConfigEnvironment): Relaye
   return parseConfig(text, dirname(resolve(path)), environment);
 }
 
-/** Parses a configuration file and reads its records; relative paths start at `directory`. Throws CONFIG_INVALID. */
+/**
+ * Parses a configuration file and reads its deployment files. Relative paths start at `directory`. Throws
+ * CONFIG_INVALID.
+ */
 export function parseConfig(text: string, directory: string, environment: ConfigEnvironment = {}): RelayerConfig {
   return resolveConfig(parseSettings(documentSchema, text), directory, environment);
 }
@@ -64,7 +67,7 @@ export function resolveConfig(file: ConfigFile, directory: string, environment: 
   });
 }
 
-/** Completes a chain by its record and by the defaults of its id. */
+/** Builds a chain's configuration from its deployment file and the defaults for its chain ID. */
 export function chainFrom(given: ConfigDocument["chains"][number]): ChainConfig {
   const { minGasPriceGwei, maxGasPriceGwei, maxBlobGasPriceGwei, finalWithinSeconds, contracts, rpcUrls, ...rest } =
     given;
@@ -158,7 +161,7 @@ function storeOf(given: ConfigDocument["store"], databaseUrl: string | undefined
 /** Returns the URL of a database. Throws CONFIG_INVALID for the setting `name` if it is none. */
 export function postgresUrl(name: string, value: string): string {
   if (/^postgres(ql)?:\/\//.test(value) && URL.canParse(value)) return value;
-  throw configError([`${name}: give a URL such as postgres://user:password@host:5432/database`]);
+  throw configError([`${name}: Expected a URL such as postgres://user:password@host:5432/database`]);
 }
 
 function freeze<T>(value: T): T {

@@ -74,7 +74,8 @@ function requireTrustedBlocks({ roles, chains }: RelayerConfig): void {
     if (votes !== undefined || !isBsc(chainId)) continue;
     throw new RelayerError(
       "CONFIG_INVALID",
-      `chains[${name}].votes.trustedBlock is missing: relayer doctor suggests a block of BSC whose hash you verify and set there`,
+      `chains[${name}].votes.trustedBlock is missing. Run \`relayer doctor\` to get a recent BSC block hash, ` +
+      `verify it independently, and set it there.`,
     );
   }
 }

@@ -4,8 +4,8 @@ import { operatorView } from "../cassini/operatorStatus";
 import { respondsOk, peerRequest, type PeerSettings } from "../role/peerRequest";
 import type { ChainAccess } from "./chainAccess";
 
-/** Remedy for a quorum without reserve. */
-export const RESTORE_RESERVE = "tell the operators that are not ready (validator:status names them), or admit more";
+/** Remedy for a quorum that cannot tolerate another signer going offline. */
+export const RESTORE_RESERVE = "Contact the validators that are not ready (validator:status lists them), or admit more validators.";
 
 export interface QuorumReserve {
   /** True if the quorum survives the failure of one more signer. */

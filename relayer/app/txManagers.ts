@@ -75,7 +75,7 @@ function senderOf(
       if (event.kind === "sending") metrics.sending.set(labels, 1);
       if (event.kind === "replaced") metrics.sending.set(labels, 0);
       if ("alert" in event)
-        return log.error(fields, "sender lease held by a process with other roles: give this process its own sender");
+        return log.error(fields, "sender lease held by a process with different roles, configure a separate sender key");
       if ("reason" in event) return log.warn(fields, "sender lease not acquired or renewed");
       return log.info(fields, "sender lease changed");
     },

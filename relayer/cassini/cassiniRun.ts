@@ -88,7 +88,7 @@ export class CassiniRun {
 
   chain(chainId: bigint): CassiniChain {
     const chain = this.deps.chains.get(chainId);
-    if (chain === undefined) throw new RangeError(`a lane names chain ${chainId}, which is not configured`);
+    if (chain === undefined) throw new RangeError(`A lane refers to chain ${chainId}, which is not configured.`);
     return chain;
   }
 

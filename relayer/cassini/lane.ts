@@ -24,7 +24,8 @@ export function requireLaneTo(other: Target, own: Target, { remoteTag }: ProvenL
   if (remoteTag === expected || remoteTag === NO_LANE) return;
   throw new RelayerError(
     "LANE_MISMATCH",
-    "the gateway's lane leads to another gateway than configured: correct chains[].deployment; `relayer doctor` shows both",
+    "The lane points to a different gateway than the configured one. Run `relayer doctor` to see both " +
+      "addresses, and correct chains[].deployment.",
     {
       retriable: true,
       alert: true,

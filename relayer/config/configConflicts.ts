@@ -12,7 +12,7 @@ export type ConfigRule = (document: ConfigDocument, addIssue: AddIssue) => void;
 export type Needs = Partial<Record<"rollup" | "send" | "signer" | "sender", string>>;
 
 /** Remedy for a role of layer 2 without a rollup. */
-export const NEEDS_ROLLUP = "add the home chain to chains, whose record has the rollup";
+export const NEEDS_ROLLUP = "Add the home chain, whose deployment file contains the rollup, to chains.";
 
 /** Creates a rule that reports what a role requires and lacks. */
 export const requires =
@@ -20,7 +20,7 @@ export const requires =
   (document, addIssue) => {
     if (!document.roles[role]) return;
     for (const [key, remedy] of Object.entries(needs)) {
-      if (!document[key as keyof Needs]) addIssue([key], `roles.${role} is on: ${remedy}`);
+      if (!document[key as keyof Needs]) addIssue([key], `roles.${role} is enabled and requires this setting. ${remedy}`);
     }
   };
 
@@ -29,7 +29,8 @@ export function validateConflicts(value: ConfigDocument, addIssue: AddIssue): vo
   validateChains(value, addIssue);
   validateLanes(value, addIssue);
   if (value.peers.fromRegistry && !value.hasRegistry) {
-    addIssue(["peers", "fromRegistry"], "no record has a registry: add the home chain, or list peers.static");
+    addIssue(["peers", "fromRegistry"], "No deployment file contains a validator registry. Add the home chain, or list the peers in peers.static " +
+      "instead.");
   }
   rejectRawKeys(value, addIssue);
 }
@@ -38,14 +39,14 @@ function validateChains({ chains }: ConfigDocument, addIssue: AddIssue): void {
   chains.forEach((chain, index) => {
     const earlier = chains.slice(0, index);
     const inChain: AddIssue = (path, message) => addIssue(["chains", index, ...path], message);
-    if (isNamed(earlier, chain.name)) inChain(["name"], `${chain.name} is used already: every chain needs its own`);
+    if (isNamed(earlier, chain.name)) inChain(["name"], `The name ${chain.name} is already in use. Give each chain a unique name.`);
     if (earlier.some(({ chainId }) => chainId === chain.chainId)) {
-      inChain(["deployment"], `chain ${chain.chainId} is listed already: name the record of another chain`);
+      inChain(["deployment"], `Chain ${chain.chainId} is already listed. Use another chain's deployment file.`);
     }
     validateChain(chain, inChain);
   });
   if (chains.filter(({ contracts }) => contracts.ValidatorRegistry !== undefined).length > 1) {
-    addIssue(["chains"], "several records have a validator registry: name the records of one network");
+    addIssue(["chains"], "More than one deployment file contains a validator registry. Use files from the same network.");
   }
 }
 
@@ -53,11 +54,12 @@ function validateChain(chain: Chains[number], addIssue: AddIssue): void {
   const min = chain.minGasPriceGwei ?? defaultMinGasPrice(chain.chainId);
   // Leave headroom for replacements: two bumps of an eighth each.
   if (64n * chain.maxGasPriceGwei < 81n * min) {
-    const message = `is too low: this chain takes nothing below ${formatUnits(min, "gwei")} gwei, and replacements cost more`;
+    const message = `The value is too low. The minimum gas price on this chain is ${formatUnits(min, "gwei")} gwei. Set at ` +
+      `least 27% more, so that stuck transactions can be replaced.`;
     addIssue(["maxGasPriceGwei"], message);
   }
   if (chain.finality === "latest" && !isLocalChain(chain.chainId)) {
-    addIssue(["finality"], "latest is for local chains only: use finalized");
+    addIssue(["finality"], "The latest tag is only allowed on local chains. Use finalized.");
   }
   validateEndpoints(chain, addIssue);
 }
@@ -68,9 +70,9 @@ function validateLanes({ chains, lanes }: ConfigDocument, addIssue: AddIssue): v
     pair.forEach((name, side) => {
       if (!isNamed(chains, name)) addIssue(["lanes", index, side], unknown(chains, name));
     });
-    if (pair[0] === pair[1]) addIssue(["lanes", index], "a lane joins two different chains");
+    if (pair[0] === pair[1]) addIssue(["lanes", index], "A lane must connect two different chains.");
     const sorted = [...pair].sort().join(" ");
-    if (pairs.has(sorted)) addIssue(["lanes", index], "this pair is listed twice: one entry covers both directions");
+    if (pairs.has(sorted)) addIssue(["lanes", index], "This pair of chains is listed twice. One entry covers both directions, so remove the other.");
     pairs.add(sorted);
   });
 }
@@ -82,7 +84,8 @@ function rejectRawKeys(value: ConfigDocument, addIssue: AddIssue): void {
     if (given === undefined || !("privateKey" in given)) continue;
     addIssue(
       [name, "privateKey"],
-      "a raw key is for local chains only (1337, 31337 to 31399): make a keystore with `relayer keys import`",
+      "Raw private keys are only allowed on local chains (1337, 31337 to 31399). Create a keystore with " +
+      "`relayer keys import`.",
     );
   }
 }
@@ -92,4 +95,4 @@ type Chains = ConfigDocument["chains"];
 const isNamed = (chains: Chains, name: string): boolean => chains.some((chain) => chain.name === name);
 
 const unknown = (chains: Chains, name: string): string =>
-  `no chain is named ${name}: name one of ${[...new Set(chains.map((chain) => chain.name))].join(", ")}`;
+  `No chain is named ${name}. Use one of: ${[...new Set(chains.map((chain) => chain.name))].join(", ")}`;

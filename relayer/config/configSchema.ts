@@ -3,15 +3,15 @@ import * as z from "zod";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import { address } from "../../runtime/json";
 
-const chainName = z.string().regex(/^[a-z0-9-]{1,32}$/, "give 1 to 32 of a-z, 0-9 and -");
+const chainName = z.string().regex(/^[a-z0-9-]{1,32}$/, "Expected 1 to 32 characters from a-z, 0-9 and -");
 
 export const httpUrl = z
   .string()
   .refine((value) => /^https?:\/\//.test(value) && URL.canParse(value), "give an http:// or https:// URL");
 
 const operatorName = z
-  .string("name its operator, such as your provider")
-  .regex(/^[a-z0-9.-]{1,64}$/, "give 1 to 64 of a-z, 0-9, . and -");
+  .string("Expected the name of the RPC provider")
+  .regex(/^[a-z0-9.-]{1,64}$/, "Expected 1 to 64 characters from a-z, 0-9, . and -");
 
 const endpoint = z.union(
   [
@@ -19,75 +19,75 @@ const endpoint = z.union(
     z.strictObject({
       url: httpUrl,
       operator: operatorName,
-      own: z.boolean("give true or false").default(false),
+      own: z.boolean("Expected true or false").default(false),
     }),
   ],
-  "give { url: <http:// or https:// URL>, operator: <who runs it> }",
+  "Expected { url: <http:// or https:// URL>, operator: <RPC provider> }",
 );
 
 const port = z
-  .int("give a port number")
-  .min(0, "give a port from 0 to 65535")
-  .max(65_535, "give a port from 0 to 65535");
+  .int("Expected a port number")
+  .min(0, "Expected a port from 0 to 65535")
+  .max(65_535, "Expected a port from 0 to 65535");
 
 const milliseconds = (min: number, max: number): z.ZodInt =>
-  z.int("give whole milliseconds").min(min, `give at least ${min} ms`).max(max, `give at most ${max} ms`);
+  z.int("Expected a whole number of milliseconds").min(min, `Expected at least ${min} ms`).max(max, `Expected at most ${max} ms`);
 
 /** Parses gwei, as a number or decimal string, into wei. */
-const gwei = z.union([z.number(), z.string()], "give gwei, such as 0.05").transform((value, context) => {
+const gwei = z.union([z.number(), z.string()], "Expected an amount in gwei, such as 0.05").transform((value, context) => {
   try {
     const wei = parseUnits(`${value}`, "gwei");
     if (wei > 0n) return wei;
   } catch {
     // Reported below.
   }
-  context.addIssue({ code: "custom", message: "give more than 0 gwei with at most 9 decimals" });
+  context.addIssue({ code: "custom", message: "Expected more than 0 gwei with at most 9 decimals" });
   return z.NEVER;
 });
 
 const keystore = z.strictObject({
-  keystore: z.string("give the path of an encrypted JSON keystore (relayer keys new)").min(1),
+  keystore: z.string("Expected the path of an encrypted JSON keystore (relayer keys new)").min(1),
   passwordFile: z.string().min(1).optional(),
 });
 
 const rawKey = z.strictObject({
-  privateKey: z.string().refine((value) => isHexString(value, 32), "give 32 bytes of hex, 0x-prefixed"),
+  privateKey: z.string().refine((value) => isHexString(value, 32), "Expected 32 bytes of hex, 0x-prefixed"),
 });
 
-const key = z.union([keystore, rawKey], "give either keystore (with passwordFile, else it is asked for) or privateKey");
+const key = z.union([keystore, rawKey], "Expected either keystore (with an optional passwordFile) or privateKey");
 
 const chain = z.strictObject({
   name: chainName,
-  deployment: z.string("give the record that the deployment wrote, such as deploy/deployments/bsc.json").min(1),
-  rpcUrls: z.array(endpoint).min(1, "give at least one RPC endpoint"),
-  quorum: z.int("give how many operators must agree").positive("give how many operators must agree").optional(),
-  finality: z.enum(["finalized", "safe", "latest"], "give finalized, safe or latest").default("finalized"),
+  deployment: z.string("Expected the path of a deployment file, such as deploy/deployments/bsc.json").min(1),
+  rpcUrls: z.array(endpoint).min(1, "Expected at least one RPC endpoint"),
+  quorum: z.int("Expected the number of RPC providers that must agree").positive("Expected the number of RPC providers that must agree").optional(),
+  finality: z.enum(["finalized", "safe", "latest"], "Expected finalized, safe or latest").default("finalized"),
   votes: z
     .strictObject({
       trustedBlock: z
         .string()
-        .regex(/^0x[0-9a-f]{64}$/, "give the hash of an epoch block that you compared at two independent places"),
-      epochLength: z.int("give a number of blocks").min(2, "give at least 2 blocks").optional(),
+        .regex(/^0x[0-9a-f]{64}$/, "Expected the hash of a BSC epoch block (lowercase hex), verified with two independent sources"),
+      epochLength: z.int("Expected a number of blocks").min(2, "Expected at least 2 blocks").optional(),
     })
     .optional(),
   pollMs: milliseconds(10, 60_000).default(450),
   requestTimeoutMs: milliseconds(100, 60_000).default(5_000),
-  logRange: z.int("give a number of blocks").positive("give a number of blocks").default(1_000),
+  logRange: z.int("Expected a number of blocks").positive("Expected a number of blocks").default(1_000),
   minGasPriceGwei: gwei.optional(),
   maxGasPriceGwei: gwei.default(parseUnits("5", "gwei")),
   maxBlobGasPriceGwei: gwei.default(parseUnits("5", "gwei")),
   payout: address.optional(),
-  finalWithinSeconds: z.int("give whole seconds").positive("give whole seconds").optional(),
+  finalWithinSeconds: z.int("Expected a positive whole number of seconds").positive("Expected a positive whole number of seconds").optional(),
 });
 
 const whole = (min: number, max: number): z.ZodInt =>
-  z.int("give a whole number").min(min, `give at least ${min}`).max(max, `give at most ${max}`);
+  z.int("Expected a whole number").min(min, `Expected at least ${min}`).max(max, `Expected at most ${max}`);
 
-const percent = z.number("give a percentage of the work clock").positive("give more than 0");
+const percent = z.number("Expected a percentage of the batch rate limit").positive("Expected more than 0");
 
 export const sequencerSchema = z.strictObject({
   directory: z.string().min(1).default("data/sequencer"),
-  mode: z.enum(["calldata", "blobs", "cheapest"], "give calldata, blobs or cheapest").default("calldata"),
+  mode: z.enum(["calldata", "blobs", "cheapest"], "Expected calldata, blobs or cheapest").default("calldata"),
   batch: z
     .strictObject({
       transactions: whole(1, 1_000_000).default(4_096),
@@ -107,7 +107,7 @@ export const sequencerSchema = z.strictObject({
     .strictObject({
       signerPercent: percent.default(2),
       ipPercent: percent.default(25),
-      burstSeconds: z.number("give seconds").min(1, "give at least 1").default(10),
+      burstSeconds: z.number("Expected a number of seconds").min(1, "Expected at least 1").default(10),
       dailyGas: whole(1, Number.MAX_SAFE_INTEGER).default(10_000_000_000),
       sponsored: z.array(whole(1, Number.MAX_SAFE_INTEGER)).default([]),
     })
@@ -116,7 +116,7 @@ export const sequencerSchema = z.strictObject({
     .array(
       z.strictObject({
         asset: whole(0, 2 ** 32 - 1),
-        stake: z.number("give whole tokens").nonnegative("give at least 0").max(1e15),
+        stake: z.number("Expected an amount in tokens, such as 0.01").nonnegative("Expected at least 0").max(1e15),
       }),
     )
     .default([{ asset: 0, stake: 0.01 }]),
@@ -126,7 +126,7 @@ export const sequencerSchema = z.strictObject({
   receipts: whole(1_000, 10_000_000).default(200_000),
   maxUnposted: whole(1, 10_000).default(64),
   checkpointBytes: whole(1_000_000, 2 ** 40).default(256_000_000),
-  takeOver: z.boolean("give true or false").default(false),
+  takeOver: z.boolean("Expected true or false").default(false),
 });
 
 const rollup = z.strictObject({
@@ -134,16 +134,16 @@ const rollup = z.strictObject({
   directory: z.string().min(1).default("data/rollup"),
   cacheMegabytes: whole(16, 1_048_576).default(512),
   snapshots: z.string().min(1).optional(),
-  snapshotHours: z.int("give whole hours").min(1, "give at least 1 hour").max(8_760, "give at most 8760").default(24),
+  snapshotHours: z.int("Expected a whole number of hours").min(1, "Expected at least 1 hour").max(8_760, "Expected at most 8760").default(24),
   peers: z.array(httpUrl).default([]),
   payout: address.optional(),
-  freeze: z.boolean("give true or false").default(true),
+  freeze: z.boolean("Expected true or false").default(true),
   sequencer: sequencerSchema.optional(),
 });
 
 /** Schema of the configuration file, value by value. */
 export const documentSchema = z.strictObject({
-  operator: z.string("give a name for logs and metrics").min(1, "give a name for logs and metrics"),
+  operator: z.string("Expected a name for logs and metrics").min(1, "Expected a name for logs and metrics"),
   roles: z
     .strictObject({
       attestor: z.boolean().default(false),
@@ -154,16 +154,16 @@ export const documentSchema = z.strictObject({
       sequencer: z.boolean().default(false),
     })
     .prefault({}),
-  send: z.boolean("give true or false").default(false),
-  chains: z.array(chain).min(1, "give at least one chain"),
-  lanes: z.array(z.tuple([chainName, chainName], "give two names of chains, such as [bsc, games]")).optional(),
+  send: z.boolean("Expected true or false").default(false),
+  chains: z.array(chain).min(1, "Expected at least one chain"),
+  lanes: z.array(z.tuple([chainName, chainName], "Expected two chain names, such as [bsc, games]")).optional(),
   rollup: rollup.prefault({}),
   signer: key.optional(),
   sender: key.optional(),
   store: z
     .union(
       [z.strictObject({ sqlite: z.string().min(1) }), z.strictObject({ postgres: z.string().min(1) })],
-      "give either sqlite: <path> or postgres: <url>",
+      "Expected either sqlite: <path> or postgres: <url>",
     )
     .default({ sqlite: "relayer.sqlite" }),
   api: z
@@ -171,7 +171,7 @@ export const documentSchema = z.strictObject({
       host: z.string().min(1).default("127.0.0.1"),
       port: port.default(7_400),
       publicUrl: httpUrl.optional(),
-      channels: z.boolean("give true or false").default(false),
+      channels: z.boolean("Expected true or false").default(false),
       proxies: trustedProxies,
     })
     .prefault({}),
@@ -179,7 +179,7 @@ export const documentSchema = z.strictObject({
     .strictObject({ static: z.array(httpUrl).default([]), fromRegistry: z.boolean().default(false) })
     .prefault({}),
   logLevel: z
-    .enum(["trace", "debug", "info", "warn", "error"], "give trace, debug, info, warn or error")
+    .enum(["trace", "debug", "info", "warn", "error"], "Expected trace, debug, info, warn or error")
     .default("info"),
 });
 

@@ -16,11 +16,11 @@ const deploymentFileSchema = z.object({
   handedOver: z.boolean().default(true),
 });
 
-/** The part of a deployment's record that programs read: contracts by name, with lowercase address and first block. */
+/** The part of a deployment file that programs read: contracts by name, with lowercase address and first block. */
 export type Deployed = z.output<typeof deploymentFileSchema>;
 
 /**
- * Reads the record of a finished deployment. Throws CONFIG_INVALID with the remedy.
+ * Reads the deployment file of a finished deployment. Throws CONFIG_INVALID with the remedy.
  * @param key The setting that names the file.
  */
 export function readDeploymentFile(path: string, key: string): Deployed {
@@ -29,11 +29,11 @@ export function readDeploymentFile(path: string, key: string): Deployed {
   try {
     deploymentFile = deploymentFileSchema.parse(JSON.parse(readFileSync(path, "utf8")));
   } catch (error) {
-    const problem = error instanceof z.ZodError || error instanceof SyntaxError ? "is no record" : "cannot be read";
-    throw rejected(`${problem}: name the file that the deployment wrote, deploy/deployments/<network>.json`, error);
+    const problem = error instanceof z.ZodError || error instanceof SyntaxError ? "is not a valid deployment file" : "cannot be read";
+    throw rejected(`${problem}. Use the file that the deploy task wrote: deploy/deployments/<network>.json`, error);
   }
   // Contracts may be missing, and with them the roles that are on by default.
   if (!deploymentFile.handedOver)
-    throw rejected("is of an unfinished deployment: its deployer runs `npx hardhat deploy` again");
+    throw rejected("describes an unfinished deployment. The deployer must run `npx hardhat deploy` again to finish it.");
   return deploymentFile;
 }

@@ -1,11 +1,11 @@
 import { NEEDS_ROLLUP, requires, type ConfigRule } from "../config/configConflicts";
 
-const requiresForCertifier = requires("certifier", { rollup: NEEDS_ROLLUP, signer: "give its signing key" });
+const requiresForCertifier = requires("certifier", { rollup: NEEDS_ROLLUP, signer: "Configure the validator's signing key." });
 
 const requiresForChallenger = requires("challenger", {
   rollup: NEEDS_ROLLUP,
-  send: "set send to true, since it proves by transactions",
-  sender: "give the key that pays for proofs",
+  send: "Set send to true so that it can submit fraud proofs.",
+  sender: "Configure the key that pays for fraud proofs.",
 });
 
 /** Reports what the roles certifier and challenger lack. */

@@ -47,7 +47,8 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
   const thread = new Layer2Thread(settings, calls, context, () => sockets?.disconnect());
   await within(START_MS, NEVER, (signal) => thread.open(signal)).catch((error: unknown) => {
     if (!(error instanceof TimedOut)) throw error;
-    const message = `chain ${settings.chain.name} has not answered for ten minutes: relayer doctor checks its endpoints`;
+    const message = `Chain ${settings.chain.name} has not responded for ten minutes. Run \`relayer doctor\` to check its RPC ` +
+      `endpoints.`;
     throw new RelayerError("ENDPOINT_UNAVAILABLE", message, { cause: error });
   });
   const progress = progressOf(thread);
@@ -71,7 +72,7 @@ function progressOf(thread: Layer2Thread): () => Promise<RollupProgress | undefi
       () => (asked = undefined),
     ));
     return response.catch(() => {
-      throw new HttpError(503, "BUSY", "layer 2's thread does not answer: ask again in a few seconds");
+      throw new HttpError(503, "BUSY", "The layer 2 thread is not responding. Try again in a few seconds.");
     });
   };
 }

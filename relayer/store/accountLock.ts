@@ -26,7 +26,7 @@ export async function lockAccount(
 export async function lockUnder(tx: Transaction<Schema>, lease: SenderLease): Promise<void> {
   const { holder, term } = await lockAccount(tx, lease);
   if (holder === lease.holder && term === lease.term) return;
-  throw new RelayerError("SENDING_ELSEWHERE", "another process holds this account's lease by now", {
+  throw new RelayerError("SENDING_ELSEWHERE", "Another process has taken over this account's lease.", {
     retriable: true,
     context: { chainId: lease.chainId, sender: lease.sender, term: lease.term, now: term },
   });

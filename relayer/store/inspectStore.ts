@@ -16,7 +16,7 @@ export async function inspectStore(location: StoreLocation): Promise<string> {
   if ("sqlite" in location) {
     const { sqlite } = location;
     for (const file of [...sqliteFiles(sqlite), `${sqlite}.lock`, dirname(sqlite)]) requireUsable("write", file);
-    if (!existsSync(sqlite)) return "made by the relayer when it starts";
+    if (!existsSync(sqlite)) return "will be created when the relayer starts";
   }
   const engine: StoreEngine =
     "sqlite" in location ? readSqlite(location.sqlite) : openPostgres(location.postgres, () => undefined);
@@ -35,7 +35,7 @@ export async function inspectStore(location: StoreLocation): Promise<string> {
     if (version > MIGRATIONS.length) await requireVersion(engine);
     return version === MIGRATIONS.length
       ? `version ${version}`
-      : `version ${version}, brought to ${MIGRATIONS.length} by the relayer when it starts`;
+      : `version ${version}, will be migrated to version ${MIGRATIONS.length} when the relayer starts`;
   } finally {
     await engine.close();
   }

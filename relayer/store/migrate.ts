@@ -28,7 +28,7 @@ export async function migrate(
     await sql`create table if not exists schema_version (version bigint primary key, name text not null)`.execute(tx);
     const from = await appliedVersion(tx);
     if (from > migrations.length) {
-      throw new RelayerError("STORE_INCOMPATIBLE", "the store was written by a newer version of this program", {
+      throw new RelayerError("STORE_INCOMPATIBLE", "The database was written by a newer version of this program. Upgrade to that version.", {
         context: { storeVersion: from, programVersion: migrations.length },
       });
     }
@@ -53,8 +53,8 @@ export async function requireVersion(engine: StoreEngine): Promise<void> {
   if (version === MIGRATIONS.length) return;
   const remedy =
     version < MIGRATIONS.length
-      ? "the store is older than this program: its relayer brings it up to date when it starts"
-      : "the store was written by a newer version of this program: use that one";
+      ? "The database schema is older than this program. Start the relayer to migrate it."
+      : "The database was written by a newer version of this program. Upgrade to that version.";
   throw new RelayerError("STORE_INCOMPATIBLE", remedy, {
     context: { storeVersion: version, programVersion: MIGRATIONS.length },
   });

@@ -9,7 +9,7 @@ import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 export function lockStore(location: StoreLocation): FileLock | undefined {
   if ("postgres" in location) return undefined;
   const { sqlite } = location;
-  const message = "another relayer uses this SQLite file: stop it, or share a PostgreSQL database";
+  const message = "Another relayer is using this SQLite file. Stop it, or use PostgreSQL to share a database.";
   return FileLock.take(
     `${sqlite}.lock`,
     (cause) => new RelayerError("STORE_LOCKED", message, { context: { sqlite }, cause }),

@@ -34,7 +34,7 @@ export function watchtowerObserver(deps: {
         return;
       case "response_rejected":
         metrics.rejections.inc({ part: PART, code: event.reason });
-        log.error(event, "answer to a challenge rejected");
+        log.error(event, "challenge response rejected");
         return;
       case "response_missed":
         metrics.challengesMissed.inc({ chain: `${event.chainId}` });

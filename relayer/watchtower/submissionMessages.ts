@@ -14,20 +14,20 @@ const MAX_DIGITS = 78;
 function uint(bits: number) {
   return z
     .string()
-    .regex(/^(0|[1-9][0-9]*)$/, "give a decimal integer")
-    .max(MAX_DIGITS, `give less than 2^${bits}`)
+    .regex(/^(0|[1-9][0-9]*)$/, "Expected a decimal integer")
+    .max(MAX_DIGITS, `Expected less than 2^${bits}`)
     .transform((value) => BigInt(value))
-    .refine((value) => value < 1n << BigInt(bits), `give less than 2^${bits}`);
+    .refine((value) => value < 1n << BigInt(bits), `Expected less than 2^${bits}`);
 }
 
 const bytesHex = z
   .string()
-  .refine(isHexBytes, "give bytes of hex, 0x-prefixed")
+  .refine(isHexBytes, "Expected bytes of hex, 0x-prefixed")
   .transform((value) => value.toLowerCase());
 
 const signature = z
   .string()
-  .regex(/^0x[0-9a-fA-F]{128}$/, "give 64 bytes of hex, 0x-prefixed")
+  .regex(/^0x[0-9a-fA-F]{128}$/, "Expected 64 bytes of hex, 0x-prefixed")
   .transform((value) => value.toLowerCase());
 
 export const submissionCodec = z.strictObject({
@@ -39,7 +39,7 @@ export const submissionCodec = z.strictObject({
     token: account,
     participants: z
       .array(z.strictObject({ account, signer: account, deposit: uint(256) }))
-      .max(MAX_PARTICIPANTS, `give at most ${MAX_PARTICIPANTS}`),
+      .max(MAX_PARTICIPANTS, `Expected at most ${MAX_PARTICIPANTS}`),
     challengeSeconds: uint(32),
     lifeSeconds: uint(32),
     nonce: uint(256),
@@ -47,10 +47,10 @@ export const submissionCodec = z.strictObject({
   state: z.strictObject({
     version: uint(64),
     stake: uint(256),
-    balances: z.array(uint(256)).max(MAX_PARTICIPANTS, `give at most ${MAX_PARTICIPANTS}`),
+    balances: z.array(uint(256)).max(MAX_PARTICIPANTS, `Expected at most ${MAX_PARTICIPANTS}`),
     gameState: bytesHex,
   }),
-  signatures: z.array(signature).max(MAX_PARTICIPANTS, `give at most ${MAX_PARTICIPANTS}`),
+  signatures: z.array(signature).max(MAX_PARTICIPANTS, `Expected at most ${MAX_PARTICIPANTS}`),
 });
 
 /** A submitted channel state. */
@@ -60,6 +60,6 @@ export const storedStateQuery = z.strictObject({
   chainId: uint(63),
   channelId: z
     .string()
-    .regex(/^0x[0-9a-fA-F]{64}$/, "give 32 bytes of hex, 0x-prefixed")
+    .regex(/^0x[0-9a-fA-F]{64}$/, "Expected 32 bytes of hex, 0x-prefixed")
     .transform((value) => value.toLowerCase()),
 });

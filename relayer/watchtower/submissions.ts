@@ -22,8 +22,8 @@ const BURST = 40;
 /** Most watched channels per contract. */
 const MAX_CHANNELS = 10_000;
 /**
- * Most answers per channel. An honest player needs two, if its newest state arrives after the first answer. Without a
- * limit, colluding participants could have any number of states answered at this operator's cost.
+ * Maximum responses per channel. An honest player needs two, if its newest state arrives after the first response.
+ * Without a limit, colluding participants could have any number of states answered at this operator's cost.
  */
 export const MAX_CACHE_ENTRIES = 3;
 
@@ -50,8 +50,8 @@ export async function viewChannel(
 }
 
 /**
- * Accepts the newest state of a channel from any client. It must be signed by all participants, its channel must be funded
- * on chain, and it must be newer than the stored one.
+ * Accepts the newest state of a channel from any client. It must be signed by all participants, its channel must be
+ * funded on chain, and it must be newer than the stored one.
  */
 export class Submissions {
   private readonly rate: RateLimit;
@@ -74,7 +74,7 @@ export class Submissions {
   async submit(body: unknown, from: string, signal: AbortSignal): Promise<StoredVersion> {
     try {
       if (!this.rate.allows(from)) {
-        throw new HttpError(429, "TOO_MANY_REQUESTS", `at most ${PER_SECOND} states a second from one address`);
+        throw new HttpError(429, "TOO_MANY_REQUESTS", `Each IP address can submit at most ${PER_SECOND} states per second.`);
       }
       return await this.accept(parseRequest(submissionCodec, body), signal);
     } catch (error) {
@@ -89,7 +89,7 @@ export class Submissions {
   async storedState(query: unknown): Promise<StoredVersion> {
     const { chainId, channelId: id } = parseRequest(storedStateQuery, query);
     const found = await this.deps.store.channels.find(this.chainOf(chainId), id);
-    if (found === undefined) throw notFound("STATE_NOT_FOUND", "no state of this channel is kept here");
+    if (found === undefined) throw notFound("STATE_NOT_FOUND", "This watchtower has no state for this channel.");
     return { channelId: found.channelId, version: found.version };
   }
 
@@ -102,24 +102,25 @@ export class Submissions {
     const id = channelId(channel, chain);
     const state: ChannelState = { channelId: id, ...given };
     const { version } = state;
-    if (version === 0n) throw new HttpError(422, "NOTHING_TO_KEEP", "version 0 needs no signature and no keeper");
+    if (version === 0n) throw new HttpError(422, "NOTHING_TO_KEEP", "Version 0 is the initial state. It needs no signatures, so the watchtower does not store it.");
     throwIfFault(channelFault(channel) ?? stateFault(channel, chain, state));
 
     const known = await store.channels.find(chain, id);
     if (known !== undefined && known.version > version) {
-      throw new HttpError(409, "STATE_NOT_NEWER", `version ${known.version} of this channel is kept already`);
+      throw new HttpError(409, "STATE_NOT_NEWER", `The watchtower already has version ${known.version} of this channel.`);
     }
     if (known !== undefined && known.responses >= MAX_CACHE_ENTRIES) {
-      const message = `this channel was answered for ${known.responses} times: answer yourself`;
+      const message = `The watchtower has already responded ${known.responses} times for this channel. Respond to further ` +
+      `challenges yourself.`;
       throw new HttpError(409, "RESPONSE_LIMIT_REACHED", message);
     }
     const max = this.deps.maxChannels ?? MAX_CHANNELS;
     if (known === undefined && (await store.channels.count(chain)) >= max) {
-      throw new HttpError(503, "WATCHTOWER_FULL", `${max} channels are watched already: ask another watchtower`);
+      throw new HttpError(503, "WATCHTOWER_FULL", `This watchtower has reached its limit of ${max} channels. Use another watchtower.`);
     }
     throwIfFault(signaturesFault(channel, stateDigest(state, channelDomain(chain)), signatures));
     await this.requireGuard(chainId);
-    // The same state was submitted before: the answer may have been lost.
+    // The same state was submitted before: the response may have been lost.
     if (known?.version === version) return { channelId: id, version };
     if (known === undefined || known.endedAt !== undefined) await this.requireOpen(chain, id, version, signal);
 
@@ -130,7 +131,7 @@ export class Submissions {
       { channelId: id, version, challengeSeconds, response },
       clock.now(),
     );
-    if (!wasStored) throw new HttpError(409, "STATE_NOT_NEWER", "a newer state of this channel came at the same time");
+    if (!wasStored) throw new HttpError(409, "STATE_NOT_NEWER", "A newer state of this channel was submitted at the same time.");
     emit({ kind: "state_stored", chainId, channelId: id, version });
     return { channelId: id, version };
   }
@@ -139,7 +140,7 @@ export class Submissions {
   private async requireGuard(chainId: bigint): Promise<void> {
     const { isGuarded } = this.deps;
     if (isGuarded === undefined || (await isGuarded(chainId))) return;
-    throw new HttpError(503, "NO_WATCHTOWER", "no watchtower is running for this chain at the moment: ask another one");
+    throw new HttpError(503, "NO_WATCHTOWER", "No watchtower is currently running for this chain on this server. Use another watchtower.");
   }
 
   /** Requires a funded channel for which a newer state still counts. */
@@ -151,22 +152,22 @@ export class Submissions {
     throw new HttpError(
       409,
       "CHANNEL_NOT_OPEN",
-      `the channel is ${phaseName(view)} on chain: a state has no effect any more`,
+      `The channel is ${phaseName(view)} on chain, so a new state would have no effect.`,
     );
   }
 
   private chainOf(chainId: bigint): WatchedChain {
     const chain = this.chains.get(chainId);
-    if (chain === undefined) throw notFound("UNKNOWN_CHAIN", `no channels of chain ${chainId} are watched here`);
+    if (chain === undefined) throw notFound("UNKNOWN_CHAIN", `This watchtower does not watch channels on chain ${chainId}.`);
     return chain;
   }
 }
 
 function throwIfFault(fault: string | undefined): void {
-  if (fault !== undefined) throw new HttpError(422, "STATE_REJECTED", `the contract would refuse this state: ${fault}`);
+  if (fault !== undefined) throw new HttpError(422, "STATE_REJECTED", `The contract would reject this state: ${fault}`);
 }
 
-/** Encodes the call that answers a stale challenge. */
+/** Encodes the call that responds to a stale challenge. */
 export function encodeResponse(channel: Channel, state: ChannelState, signatures: readonly string[]): string {
   return STATE_CHANNELS.encodeFunctionData("respond", [channel, state, packSignatures(signatures)]);
 }

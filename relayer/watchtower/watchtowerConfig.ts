@@ -1,9 +1,9 @@
 import { requires, type ConfigRule } from "../config/configConflicts";
 
-// Players rely on an accepted state being answered for: a watchtower that cannot send must not accept any.
+// Players rely on the watchtower to respond to challenges, so it must not accept states unless it can send.
 const requiresSender = requires("watchtower", {
-  send: "set send to true, since it answers by transactions",
-  sender: "give the key that pays for answers",
+  send: "Set send to true so that it can respond to channel challenges.",
+  sender: "Configure the key that pays for responses to challenges.",
 });
 
 /** Reports what the role watchtower lacks, or a process that accepts states for another one's watchtower. */
@@ -12,13 +12,13 @@ export const validateWatchtower: ConfigRule = (document, addIssue) => {
   const hasChannels = chains.some(({ contracts }) => contracts.StateChannels !== undefined);
   requiresSender(document, addIssue);
   if (roles.watchtower && !hasChannels) {
-    addIssue(["chains"], "roles.watchtower is on: add a chain whose record has StateChannels");
+    addIssue(["chains"], "roles.watchtower is enabled. Add a chain whose deployment file contains StateChannels.");
   }
   if (!api.channels) return;
   if (Object.values(roles).some(Boolean)) {
-    addIssue(["api", "channels"], "only for a process without roles: roles.watchtower accepts states anyway");
+    addIssue(["api", "channels"], "This setting is only for a process without roles. Remove it: roles.watchtower already accepts channel states.");
   }
   if (!hasChannels) {
-    addIssue(["chains"], "api.channels is on: add a chain whose record has StateChannels");
+    addIssue(["chains"], "api.channels is enabled. Add a chain whose deployment file contains StateChannels.");
   }
 };

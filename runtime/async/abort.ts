@@ -14,7 +14,7 @@ export function linkAbort(signal: AbortSignal): { readonly controller: AbortCont
 /** Reason of a signal that was aborted by a timeout. */
 export class TimedOut extends Error {
   constructor(milliseconds: number) {
-    super(`no answer in ${milliseconds} ms`);
+    super(`timed out after ${milliseconds} ms without a response`);
     this.name = "TimedOut";
   }
 }

@@ -10,7 +10,7 @@ export function decodeCallResult<Abi extends AbiTypes, Name extends FunctionName
   try {
     return contract.decodeReturned(name, returnData);
   } catch (cause) {
-    throw new RelayerError("ENDPOINT_UNAVAILABLE", `an endpoint returned a malformed answer to ${name}`, {
+    throw new RelayerError("ENDPOINT_UNAVAILABLE", `An RPC endpoint returned a malformed response to ${name}.`, {
       retriable: true,
       cause,
     });

@@ -90,7 +90,8 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     this.pool = new EndpointPool(options);
     const operators = countOperators(this.pool.endpoints);
     if (!Number.isInteger(quorum) || quorum < 1 || quorum > operators) {
-      throw new RelayerError("CONFIG_INVALID", `a quorum of ${quorum} of ${operators} operators of endpoints`);
+      throw new RelayerError("CONFIG_INVALID", `Invalid RPC quorum ${quorum}. It must be an integer from 1 to the number of RPC providers ` +
+        `(${operators}).`);
     }
     this.agreement = new Agreement(chainId, this.pool, quorum);
     this.data = new BlockData(chainId, this.pool);
@@ -170,7 +171,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     try {
       return await this.logReader.page(query, signal);
     } catch (error) {
-      throw endpointsFailed(error, this.chainId, "LOGS_INCOMPLETE", `no logs of blocks ${query.from} to ${query.to}`);
+      throw endpointsFailed(error, this.chainId, "LOGS_INCOMPLETE", `Could not fetch the logs of blocks ${query.from} to ${query.to}`);
     }
   }
 
@@ -194,7 +195,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
         turn,
       );
     } catch (error) {
-      throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `no answer to a call of ${to}`);
+      throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `Could not call contract ${to}`);
     }
   }
 
@@ -207,7 +208,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
       const own = new AbortController().signal;
       response =
         calls === undefined
-          ? this.agreedAt("eth_call", [{ to, data }], `a call of ${to}`, block, own)
+          ? this.agreedAt("eth_call", [{ to, data }], `a call to ${to}`, block, own)
           : this.provenAt(block, (at) => calls.call(to, data, at, own), own);
       responses.set(key, response);
       response.catch(() => responses.delete(key));
@@ -309,7 +310,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
       if (2 * reverts.length > estimates.length) throw reverts[0] as ContractRevert;
       return median(estimates.filter((response) => typeof response === "bigint"));
     } catch (error) {
-      throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `no gas estimate of a call of ${to}`);
+      throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `Could not estimate gas for a call to ${to}`);
     }
   }
 }

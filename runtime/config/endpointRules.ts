@@ -40,15 +40,16 @@ export function validateEndpoints(chain: GivenChain, addIssue: AddIssue): void {
   if (endpoints.length === 0) return;
   const [operators, quorum] = [countOperators(endpoints), chain.quorum ?? majorityOf(endpoints)];
   if (new Set(endpoints.map(({ url }) => url)).size !== endpoints.length) {
-    addIssue(["rpcUrls"], "an endpoint is listed twice: remove one");
+    addIssue(["rpcUrls"], "an RPC URL is listed twice. Remove the duplicate.");
   }
   if (quorum > operators) {
-    addIssue(["quorum"], `${quorum} of ${operators} operators can never agree: lower it or add endpoints of others`);
+    addIssue(["quorum"], `a quorum of ${quorum} cannot be reached with ${operators} RPC providers. ` +
+      "Lower the quorum, or add endpoints from other providers.");
   }
   if (isLocalChain(chain.chainId)) return;
   endpoints.forEach(({ url }, index) => {
     if (!PLACEHOLDER.test(url)) return;
-    addIssue(["rpcUrls", index], "this is a placeholder: name an endpoint that serves eth_getProof and eth_getLogs");
+    addIssue(["rpcUrls", index], "this URL is a placeholder. Replace it with an RPC endpoint that supports eth_getProof and eth_getLogs.");
   });
   if (chain.votes === undefined) requireIndependentEndpoints(chain, quorum, addIssue);
 }
@@ -63,14 +64,14 @@ function requireIndependentEndpoints({ chainId, rpcUrls }: GivenChain, quorum: n
     if (typeof given === "string") {
       addIssue(
         ["rpcUrls", index],
-        "name its operator: { url: <URL>, operator: <name> }, with own: true for your own node",
+        "specify the RPC provider as { url: <URL>, operator: <name> }, and add own: true for your own node.",
       );
       return;
     }
     const { host } = new URL(given.url);
     const known = byHost.get(host) ?? given.operator;
     if (known !== given.operator)
-      addIssue(["rpcUrls", index], `${host} is listed under ${known} too: one host has one operator`);
+      addIssue(["rpcUrls", index], `${host} is also listed under ${known}. All URLs of one host must have the same operator.`);
     byHost.set(host, known);
   });
   const named = rpcUrls.filter((given) => typeof given !== "string");
@@ -78,11 +79,12 @@ function requireIndependentEndpoints({ chainId, rpcUrls }: GivenChain, quorum: n
   if (countOperators(named) > 1) {
     addIssue(
       ["quorum"],
-      "one operator alone could forge what is signed: require 2 to agree, or use only your own nodes",
+      "a single RPC provider could forge the data that this relayer signs. " +
+        "Set the quorum to at least 2, or use only your own nodes.",
     );
     return;
   }
-  const remedy = "add an endpoint of another operator, or your own node with own: true";
-  const orVotes = isBsc(chainId) ? "; or give votes.trustedBlock, with which no endpoint is trusted" : "";
-  addIssue(["rpcUrls"], `${named[0]?.operator} alone could forge what is signed: ${remedy}${orVotes}`);
+  const remedy = "Add an endpoint from another provider, or add your own node with own: true.";
+  const orVotes = isBsc(chainId) ? " Alternatively, set votes.trustedBlock so that no endpoint has to be trusted." : "";
+  addIssue(["rpcUrls"], `${named[0]?.operator} alone could forge the data that this relayer signs. ${remedy}${orVotes}`);
 }

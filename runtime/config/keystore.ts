@@ -51,7 +51,7 @@ async function warnIfShared(path: string, options: KeyOptions): Promise<void> {
   // Windows uses access control lists instead of modes, and Node reports every file there as readable by everyone.
   if (process.platform === "win32") return;
   const { mode } = await stat(path);
-  if ((mode & 0o077) !== 0) options.warn("other users may read this file: chmod 600", { path });
+  if ((mode & 0o077) !== 0) options.warn("other users can read this file, restrict it with chmod 600", { path });
 }
 
 /** Loads a private key; decrypting a keystore takes about a second. */
@@ -64,10 +64,11 @@ export async function loadPrivateKey(source: KeySource, options: KeyOptions): Pr
     password = (await readText(source.passwordFile, "the password file")).replace(/\r?\n$/, "");
     await warnIfShared(source.passwordFile, options);
   } else if (options.prompt !== undefined) {
-    password = await options.prompt(`Password of ${source.keystore}: `);
+    password = await options.prompt(`Password for ${source.keystore}: `);
   } else {
     throw configError(
-      "name the file of its password (passwordFile, --password-file or KEYSTORE_PASSWORD_FILE): there is no terminal to ask at",
+      "Cannot ask for the keystore password because there is no terminal. " +
+        "Provide a password file with passwordFile, --password-file or KEYSTORE_PASSWORD_FILE.",
       source.keystore,
     );
   }
@@ -77,7 +78,7 @@ export async function loadPrivateKey(source: KeySource, options: KeyOptions): Pr
   } catch (error) {
     const wrongPassword = error instanceof Error && error.message.includes("incorrect password");
     throw configError(
-      wrongPassword ? "the password does not open the keystore" : "the file is no encrypted JSON keystore",
+      wrongPassword ? "the password does not open the keystore" : "the file is not an encrypted JSON keystore",
       source.keystore,
       error,
     );
@@ -91,7 +92,7 @@ export async function writeKeystore(
   password: string,
   options: { readonly light: boolean },
 ): Promise<string> {
-  if (password.length === 0) throw configError("an empty password protects nothing", path);
+  if (password.length === 0) throw configError("The keystore password must not be empty.", path);
   useNativeScrypt();
   const address = computeAddress(privateKey);
   const json = await encryptKeystoreJson({ address, privateKey }, password, {
@@ -112,9 +113,9 @@ export async function keystoreAddress(path: string): Promise<string> {
     const { address } = JSON.parse(json) as { readonly address?: unknown };
     if (typeof address === "string") return getAddress(address.startsWith("0x") ? address : `0x${address}`);
   } catch (error) {
-    throw configError("the file is no encrypted JSON keystore", path, error);
+    throw configError("the file is not an encrypted JSON keystore", path, error);
   }
-  throw configError("the keystore names no address", path);
+  throw configError("the keystore does not contain an address", path);
 }
 
 /** Signs headers, rotations and certificates; the key is never exposed. */

@@ -6,7 +6,7 @@ import { RelayerError, describeError } from "../errors";
 /** CONFIG_INVALID error that lists every problem. */
 export function configError(problems: readonly string[], cause?: unknown): RelayerError {
   const lines = problems.map((each) => `  ${each}`).join("\n");
-  return new RelayerError("CONFIG_INVALID", `the configuration is refused\n${lines}`, { context: { problems }, cause });
+  return new RelayerError("CONFIG_INVALID", `The configuration is invalid:\n${lines}`, { context: { problems }, cause });
 }
 
 /** Reads a settings file. Throws CONFIG_INVALID and points to `example` if there is none. */
@@ -14,7 +14,7 @@ export function readSettings(path: string, example: string): string {
   try {
     return readFileSync(path, "utf8");
   } catch (error) {
-    throw configError([`(file): ${path} cannot be read: copy ${example}, or name another with --config`], error);
+    throw configError([`(file): ${path} cannot be read. Copy ${example}, or select another file with --config.`], error);
   }
 }
 
@@ -34,7 +34,7 @@ export function parseSettings<Schema extends z.ZodType>(schema: Schema, text: st
 function describe(issue: z.core.$ZodIssue): readonly string[] {
   const at = (path: readonly PropertyKey[]): string => (path.length === 0 ? "(top)" : path.map(String).join("."));
   if (issue.code === "unrecognized_keys") {
-    return issue.keys.map((name) => `${at([...issue.path, name])}: no such key: remove it or correct its name`);
+    return issue.keys.map((name) => `${at([...issue.path, name])}: no such key. Remove it or correct its spelling.`);
   }
   // The matching branch of a union explains the problem better than the union.
   if (issue.code === "invalid_union") {

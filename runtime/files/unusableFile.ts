@@ -14,21 +14,22 @@ export function existingFolder(path: string): string {
 /** Explains why this process cannot read or write a path, with the remedy; undefined if it can. */
 export function whyNot(what: "read" | "write", path: string): string | undefined {
   const there = existsSync(path) ? path : existingFolder(path);
-  if (there !== path && !statSync(there).isDirectory()) return `${there} is a file, not a folder: choose another path`;
+  if (there !== path && !statSync(there).isDirectory()) return `${there} is a file, not a folder. Choose another path.`;
   try {
     accessSync(there, what === "read" ? constants.R_OK : constants.W_OK);
     return undefined;
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "EROFS") return `${there} is on a read-only disk: mount it writable`;
+    if ((error as NodeJS.ErrnoException).code === "EROFS") return `${there} is on a read-only disk. Mount the disk as writable.`;
     const { uid } = statSync(there);
     const own = process.getuid?.();
     // Windows has no numeric users, and no chmod or chown.
     if (own === undefined)
-      return `this process may not ${what} ${there}: check its permissions and read-only attribute`;
+      return `This process is not allowed to ${what} ${there}. Check its permissions and read-only attribute.`;
     if (uid === own)
-      return `${there} may not be ${what === "read" ? "read" : "written"} by its own user: chmod u+rw ${there}`;
+      return `${there} may not be ${what === "read" ? "read" : "written"} by its owner. Run: chmod u+rw ${there}`;
     const remedy = what === "read" ? "" : `, or change its owner (chown ${own} ${there})`;
-    return `${there} belongs to user ${uid}, and this process, of user ${own}, may not ${what} it: run as user ${uid}${remedy}`;
+    return `${there} belongs to user ${uid}, and this process runs as user ${own}, who may not ${what} it. ` +
+      `Run as user ${uid}${remedy}.`;
   }
 }
 
@@ -40,8 +41,9 @@ export function unusableFile(files: readonly [string, ...string[]], cause: unkno
   const reason =
     files.map((file) => whyNot("write", file)).find((each) => each !== undefined) ??
     (isFull
-      ? `${path} cannot be written: the disk is full. Free disk space`
-      : `${path} cannot be used (${describeError(cause)}): check the disk; restore a damaged file from its backup`);
+      ? `${path} cannot be written: the disk is full. Free up disk space.`
+      : `${path} cannot be used (${describeError(cause)}). Check the disk. ` +
+        "If the file is damaged, restore it from a backup.");
   return new RelayerError("FILE_UNUSABLE", reason, { context: { path }, cause });
 }
 

@@ -18,7 +18,7 @@ export function createHttpApi(proxies: readonly string[], log: ErrorLog): Fastif
   });
   keepAllHeaders(api.server);
   api.setNotFoundHandler((request, reply) =>
-    sendHttpError(reply, notFound("NOT_FOUND", `nothing is served at ${request.method} ${request.url}`)),
+    sendHttpError(reply, notFound("NOT_FOUND", `No route matches ${request.method} ${request.url}`)),
   );
   registerErrorHandlers(api, log);
   return api;

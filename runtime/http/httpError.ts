@@ -15,7 +15,7 @@ export class HttpError extends Error {
 export const notFound = (code: string, message: string): HttpError => new HttpError(404, code, message);
 
 export const rateLimited = (): HttpError =>
-  new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+  new HttpError(429, "RATE_LIMITED", "There are too many requests from your IP address. Try again later.");
 
 /** Parses a part of a request; throws an HttpError that names the invalid parameter. */
 export function parseRequest<T extends z.ZodType>(schema: T, given: unknown): z.output<T> {
@@ -23,7 +23,7 @@ export function parseRequest<T extends z.ZodType>(schema: T, given: unknown): z.
   if (parsed.success) return parsed.data;
   const problems = parsed.error.issues.map((issue) =>
     issue.code === "unrecognized_keys"
-      ? `${issue.keys.join(", ")}: no such parameter`
+      ? `${issue.keys.join(", ")}: unknown parameter`
       : `${issue.path.join(".")}: ${issue.code === "invalid_type" ? "is missing" : issue.message}`,
   );
   throw new HttpError(400, "BAD_REQUEST", problems.join("; "));
@@ -51,6 +51,6 @@ export function registerErrorHandlers(app: FastifyInstance, log: ErrorLog): void
     }
     // A caller that leaves ends the stream of its answer, which is no fault of this process.
     if (!reply.raw.destroyed || (error as Error).name !== "AbortError") log.error({ error }, "request failed");
-    return sendHttpError(reply, new HttpError(500, "INTERNAL", "the request failed; see this process's log"));
+    return sendHttpError(reply, new HttpError(500, "INTERNAL", "Internal server error. See the server's log for details."));
   });
 }

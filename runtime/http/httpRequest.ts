@@ -9,7 +9,7 @@ import { PrivateIpError, isPublicIp, publicLookup } from "./publicIp";
 /** An answer exceeds the caller's size limit. */
 export class ResponseTooLargeError extends Error {
   constructor(maxBytes: number) {
-    super(`the answer has more than ${maxBytes} bytes`);
+    super(`the response is larger than ${maxBytes} bytes`);
     this.name = "ResponseTooLargeError";
   }
 }
@@ -76,7 +76,7 @@ function send({ plain, secure }: typeof ANYWHERE, url: URL, signal: AbortSignal,
     });
     sent.on("error", reject);
     // An answer that switches protocols ends the request without an error.
-    const closed = (): void => reject(new Error("the connection was closed without an answer"));
+    const closed = (): void => reject(new Error("the connection was closed without a response"));
     sent.once("close", closed).once("response", () => sent.off("close", closed));
     sent.end(json);
   });

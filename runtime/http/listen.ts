@@ -12,7 +12,7 @@ export async function listen(app: FastifyInstance, { host, port }: Listening, ke
     return await app.listen({ host, port });
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== "EADDRINUSE") throw cause;
-    const taken = `${host}:${port} is in use: change ${key}, or stop what listens there`;
+    const taken = `${host}:${port} is in use. Change ${key}, or stop the process that listens on that port.`;
     throw new RelayerError("CONFIG_INVALID", taken, { cause });
   }
 }

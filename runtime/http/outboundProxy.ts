@@ -63,11 +63,11 @@ function openTunnel({ proxy, signal }: NonNullable<Tunnelled["tunnel"]>, target:
   return new Promise((resolve, reject) => {
     (protocol === "https:" ? https : http)
       .request(options)
-      .on("error", (cause) => reject(new Error(`the proxy ${proxy.host} does not answer: ${cause.message}`)))
+      .on("error", (cause) => reject(new Error(`the proxy ${proxy.host} is unreachable: ${cause.message}`)))
       .on("connect", ({ statusCode }, socket) => {
         if (statusCode === 200) return resolve(socket);
         socket.destroy();
-        reject(new Error(`the proxy ${proxy.host} refuses the connection with HTTP status ${statusCode}`));
+        reject(new Error(`the proxy ${proxy.host} rejected the connection with HTTP status ${statusCode}`));
       })
       .end();
   });

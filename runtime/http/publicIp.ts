@@ -5,7 +5,7 @@ import { fromByteArray, isValid, parse } from "ipaddr.js";
 /** A URL that a stranger has chosen leads to this machine, or into a private network. */
 export class PrivateIpError extends Error {
   constructor(host: string) {
-    super(`${host} has no public address, and the configuration does not name it`);
+    super(`${host} has no public IP address and is not listed in the configuration`);
     this.name = "PrivateIpError";
   }
 }

@@ -1,5 +1,5 @@
 const reject = (): never => {
-  throw new Error("requests are checked by zod: routes have no JSON schemas");
+  throw new Error("Routes must not declare JSON schemas. Validate requests with zod instead.");
 };
 
 /** Keeps Fastify from loading its compilers for JSON schemas, which takes a quarter of a process's start. */

@@ -59,8 +59,8 @@ export function standardOutput(): LogOutput {
       isClosed = true;
       destination.destroy();
       if (isWaiting || dropped > 0) {
-        const end = isWaiting ? "; its end was not read either" : "";
-        process.stderr.write(`${dropped} lines of the log were dropped, since nothing read them${end}\n`);
+        const end = isWaiting ? "; the last lines were not read either" : "";
+        process.stderr.write(`${dropped} lines of the log were dropped, because the output was not being read${end}\n`);
       }
     },
   };

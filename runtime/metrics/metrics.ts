@@ -19,49 +19,49 @@ export class Metrics {
   readonly epochsPublished = this.counter("epochs_published_total", "Epochs published by this operator", ["chain"]);
   readonly activeSetPromotions = this.counter(
     "active_set_promotions_total",
-    "Seats given to standby operators by this operator",
+    "Standby validators moved into the active set by this operator",
     ["chain"],
   );
-  readonly livenessCalls = this.counter("liveness_calls_total", "Own liveness transactions", ["chain", "call"]);
+  readonly livenessCalls = this.counter("liveness_calls_total", "Liveness transactions sent by this operator", ["chain", "call"]);
   readonly statesStored = this.counter("channel_states_stored_total", "Channel states accepted by the watchtower", [
     "chain",
   ]);
   readonly staleChallenges = this.counter(
     "stale_challenges_total",
-    "Challenges with an older state than the kept one",
+    "Channel challenges that used an older state than the stored one",
     ["chain"],
   );
-  readonly challengeResponses = this.counter("challenge_responses_total", "Own answers to challenges", ["chain"]);
+  readonly challengeResponses = this.counter("challenge_responses_total", "Challenge responses sent by this operator", ["chain"]);
   readonly challengesMissed = this.counter(
     "challenges_missed_total",
     "Stale challenges that were not answered in time",
     ["chain"],
   );
   readonly channelsWatched = this.gauge("channels_watched", "Watched channels", ["chain"]);
-  readonly batchesApplied = this.counter("rollup_batches_total", "Batches re-executed and found true", ["chain"]);
-  readonly invalidBatches = this.counter("rollup_invalid_batches_total", "Batches found false", ["chain"]);
-  readonly invalidFinal = this.counter("rollup_invalid_final_total", "False batches that became final", ["chain"]);
-  readonly fraudsProven = this.counter("rollup_frauds_proven_total", "Own proofs of fraud", ["chain"]);
+  readonly batchesApplied = this.counter("rollup_batches_total", "Batches re-executed and found valid", ["chain"]);
+  readonly invalidBatches = this.counter("rollup_invalid_batches_total", "Batches found invalid", ["chain"]);
+  readonly invalidFinal = this.counter("rollup_invalid_final_total", "Invalid batches that became final", ["chain"]);
+  readonly fraudsProven = this.counter("rollup_frauds_proven_total", "Fraud proofs sent by this operator", ["chain"]);
   readonly rollbacks = this.counter("rollup_rollbacks_total", "Rollbacks by layer 1", ["chain"]);
-  readonly certificatesSigned = this.counter("rollup_certificates_signed_total", "Own certificates", ["chain"]);
+  readonly certificatesSigned = this.counter("rollup_certificates_signed_total", "Batch certificates signed", ["chain"]);
   readonly certificatesSent = this.counter("rollup_certificates_sent_total", "Certificates sent to the contract", [
     "chain",
   ]);
   readonly rollupBatch = this.gauge("rollup_batch", "Latest batch by state", ["chain", "state"]);
-  readonly rollupQueue = this.gauge("rollup_queue_length", "Entries queued so far", ["chain"]);
+  readonly rollupQueue = this.gauge("rollup_queue_length", "Total entries added to the L1 queue", ["chain"]);
   readonly rollupWaiting = this.gauge("rollup_queue_waiting", "Queue entries not yet consumed by a batch", ["chain"]);
   readonly rollupFrozen = this.gauge("rollup_frozen", "1 if the rollup is frozen", ["chain"]);
   readonly rollupTransactions = this.counter("rollup_transactions_total", "Transactions re-executed", ["chain"]);
   readonly l2Transactions = this.counter("l2_transactions_total", "Layer 2 transactions acknowledged", []);
   readonly l2Refusals = this.counter("l2_rejections_total", "Layer 2 transactions rejected", ["code"]);
   readonly l2Waiting = this.gauge("l2_waiting", "Layer 2 transactions waiting for execution", []);
-  readonly l2Batch = this.gauge("l2_batch", "Latest own batch by stage", ["stage"]);
-  readonly l2PostingGas = this.counter("l2_posting_gas_total", "Gas of own batches", []);
-  readonly l2PostingBlobs = this.counter("l2_posting_blobs_total", "Blobs of own batches", []);
+  readonly l2Batch = this.gauge("l2_batch", "Latest batch of this sequencer by stage", ["stage"]);
+  readonly l2PostingGas = this.counter("l2_posting_gas_total", "Gas used to post batches", []);
+  readonly l2PostingBlobs = this.counter("l2_posting_blobs_total", "Blobs used to post batches", []);
   readonly l2BlobProving = this.gauge("l2_blob_proving_seconds", "Time to prove the blobs of the latest batch", []);
   readonly l2Rebases = this.counter("l2_rebases_total", "Times that batches were executed again on another parent", []);
-  readonly sponsorLeft = this.gauge("sponsor_budget_left_ratio", "Part of today's budget that is left", ["purpose"]);
-  readonly sponsorExits = this.gauge("sponsor_exits", "Exits that wait for an advance or a claim", ["state"]);
+  readonly sponsorLeft = this.gauge("sponsor_budget_left_ratio", "Fraction of today's budget that remains", ["purpose"]);
+  readonly sponsorExits = this.gauge("sponsor_exits", "Withdrawals waiting to be filled or claimed", ["state"]);
   readonly epoch = this.gauge("epoch", "Current epoch of a gateway", ["chain"]);
   readonly epochEnd = this.gauge("epoch_valid_until_timestamp_seconds", "End of the current epoch, Unix seconds", [
     "chain",
@@ -78,8 +78,8 @@ export class Metrics {
     ["lane"],
   );
   readonly deliveries = this.counter("deliveries_total", "Deliveries by outcome", ["lane", "outcome"]);
-  readonly messagesDelivered = this.counter("messages_delivered_total", "Messages in own deliveries", ["lane"]);
-  readonly deliveryGas = this.counter("delivery_gas_total", "Gas of own deliveries", ["lane"]);
+  readonly messagesDelivered = this.counter("messages_delivered_total", "Messages delivered by this operator", ["lane"]);
+  readonly deliveryGas = this.counter("delivery_gas_total", "Gas used by this operator's deliveries", ["lane"]);
   readonly endpointErrors = this.counter("endpoint_errors_total", "Failures of RPC endpoints", ["chain", "code"]);
   readonly feeBumps = this.counter("fee_bumps_total", "Transactions replaced at a higher price", ["chain"]);
   readonly backlog = this.gauge("lane_backlog", "Messages of a lane not yet executed on the target", ["lane"]);
@@ -105,17 +105,17 @@ export class Metrics {
     "account",
   ]);
   readonly minBalance = this.gauge("sender_balance_min_wei", "Minimum balance that the sender should have", ["chain"]);
-  readonly openTransactions = this.gauge("open_transactions", "Own transactions not yet mined", ["chain"]);
+  readonly openTransactions = this.gauge("open_transactions", "Transactions sent but not yet mined", ["chain"]);
   readonly oldestTransaction = this.gauge(
     "oldest_open_transaction_timestamp_seconds",
-    "Creation time of the oldest open transaction, Unix seconds; 0: none",
+    "Creation time of the oldest pending transaction in Unix seconds, or 0 if there is none",
     ["chain"],
   );
   readonly role = this.gauge("role", "1 for each enabled role", ["role"]);
   readonly logDropped = this.counter("log_lines_dropped_total", "Log lines dropped because nothing read them", []);
   readonly ready = this.gauge("ready", "1 if this process is ready, as reported by /ready", []);
   readonly storeUp = this.gauge("store_up", "1 if the store was writable at the last poll", []);
-  readonly storeSeconds = this.gauge("store_check_seconds", "Duration of that poll", []);
+  readonly storeSeconds = this.gauge("store_check_seconds", "Duration of the last store health check", []);
   readonly lastProgress = this.gauge("last_progress_timestamp_seconds", "Time of a part's last success, Unix seconds", [
     "part",
     "scope",

@@ -107,7 +107,7 @@ function bounded(client: PoolClient): PostgresPoolClient {
   let isTimedOut = false;
   return {
     query: async (text: string, parameters: readonly unknown[]) => {
-      if (isTimedOut) throw new Error("the connection is given up");
+      if (isTimedOut) throw new Error("the database connection was abandoned after a timeout");
       try {
         return await client.query(text, [...parameters]);
       } catch (error) {

@@ -5,8 +5,8 @@ import type { SqlNotifier } from "./sqlEngine";
 
 const CHANNEL = "relayer_events";
 const UNHEARD =
-  "PostgreSQL's notifications do not arrive: connect to the server directly, or through a pooler in session mode. " +
-  "Until then this process sees other processes' signatures two seconds late";
+  "PostgreSQL notifications are not arriving. Connect to the server directly, or through a pooler in session mode. " +
+  "Until then, this process sees signatures from other processes two seconds late.";
 /** Time after which notifications count as lost. */
 const HEARD_MS = 5_000;
 /** Pause before reconnecting. */

@@ -15,7 +15,7 @@ export type Outcome = { readonly response: unknown } | { readonly error: Error }
  * nor other jobs.
  */
 export function serveJobs(jobs: Jobs): void {
-  if (parentPort === null) throw new Error("this is a thread's program: a JobThread starts it");
+  if (parentPort === null) throw new Error("This module must run in a worker thread. Start it with JobThread.");
   const port = parentPort;
   port.on("message", (question: Question) => port.postMessage(outcomeOf(jobs, question)));
 }

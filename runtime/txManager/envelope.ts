@@ -66,6 +66,6 @@ export function broadcastForm(row: TransactionRow, { raw, kind, maxFeePerBlobGas
 /** Pools replace a blob transaction only by another one with blobs, so a no-op carries one empty blob. */
 function carriedBy({ key, blobs }: Call, kind: TransactionAttempt["kind"]): readonly SidecarBlob[] {
   if (kind === "noop") return [EMPTY_BLOB];
-  if (blobs === undefined) throw new TypeError(`the blobs of ${key} are forgotten`);
+  if (blobs === undefined) throw new TypeError(`The blobs of transaction ${key} are no longer stored.`);
   return blobs;
 }

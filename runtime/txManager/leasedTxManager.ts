@@ -136,7 +136,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
       try {
         if (!(await leases.renew(lease, LEASE_MS))) lost.abort(new Error("another process took the lease"));
         // The store may have applied writes whose answers were lost: a new term starts from its state.
-        if (wasAway) lost.abort(new Error("the store was away"));
+        if (wasAway) lost.abort(new Error("the store was unavailable"));
       } catch (error) {
         // The store decides whether the lease is still held; until it answers, nothing can be written.
         wasAway = true;

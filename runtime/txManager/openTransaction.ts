@@ -153,7 +153,7 @@ export class OpenTransaction {
     const { clock, limits, market, fees: policy } = this.deps;
     if (clock.monotonic() - (rejected?.since ?? this.takenAt) < limits.stuckMs) return;
     // No pool ever had it, so its nonce is free without a no-op.
-    if (rejected !== undefined && !this.wasTaken) return this.abandon(`is rejected by every pool: ${rejected.reason}`);
+    if (rejected !== undefined && !this.wasTaken) return this.abandon(`was rejected by every transaction pool: ${rejected.reason}`);
 
     const fees = await (latest.maxFeePerBlobGas === undefined ? market.fees(signal) : market.blobFees(signal));
     // A later transaction may be waiting for an earlier one: its own price is the reason only if it is below the
@@ -170,7 +170,7 @@ export class OpenTransaction {
     const offered = formatUnits(latest.maxFeePerGas, "gwei");
     this.alert({
       kind: "stuck",
-      reason: `is not mined at ${offered} gwei per gas, the most that maxGasPriceGwei allows`,
+      reason: `is not mined at ${offered} gwei per gas, the highest price that maxGasPriceGwei allows`,
     });
   }
 
@@ -274,7 +274,8 @@ export class OpenTransaction {
     const needed = roundUp(((minPrice ?? 2n * offered) * policy.maxGasPrice) / cap);
     const [max, allowed, raised] = [policy.maxGasPrice, offered, needed].map((price) => formatUnits(price, "gwei"));
     const asked = minPrice === undefined ? "more than that" : `at least ${formatUnits(minPrice, "gwei")} gwei per gas`;
-    const reason = `maxGasPriceGwei ${max} allows ${allowed} gwei per gas, and pools ask for ${asked}: set it to ${raised}`;
+    const reason = `maxGasPriceGwei ${max} allows ${allowed} gwei per gas, but transaction pools ask for ${asked}. ` +
+      `Set maxGasPriceGwei to ${raised}.`;
     this.alert({ kind: "underpriced", asked: minPrice, offered, reason });
   }
 
@@ -311,7 +312,7 @@ export class OpenTransaction {
     const { chainId, sender, key, gasLimit, blobs, value = 0n } = this.current;
     const blobGas = GAS_PER_BLOB * BigInt(blobs?.length ?? 0);
     const needed = value + gasLimit * attempt.maxFeePerGas + blobGas * (attempt.maxFeePerBlobGas ?? 0n);
-    return new RelayerError("INSUFFICIENT_BALANCE", `${sender} cannot pay up to ${needed} wei for ${key}`, {
+    return new RelayerError("INSUFFICIENT_BALANCE", `The balance of ${sender} is too low for transaction ${key}, which costs up to ${needed} wei.`, {
       retriable: true,
       alert: true,
       context: { chainId, sender, key, needed },

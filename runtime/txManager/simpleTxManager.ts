@@ -205,7 +205,8 @@ export class SimpleTxManager implements TxManager, GasMarket {
 
     const { key, nonce } = row;
     if (!(await this.hasUsed(row, signal))) {
-      const reason = `nonce ${nonce} was used by a transaction that this relayer did not send: use ${this.address} for nothing else`;
+      const reason = `Nonce ${nonce} was used by a transaction that this relayer did not send. ` +
+        `Do not use ${this.address} for anything else.`;
       observe({ kind: "displaced", alert: true, key, nonce, reason });
     }
     await this.assigning.runExclusive(async () => {

@@ -102,7 +102,7 @@ export function boardClient(
         .error;
   const hash: BoardTable["hash"] = async (data) => {
     const response = await ask({ type: "hash", data: bytesToHex(data) });
-    if (response.hash === undefined) throw new RangeError(`the host gives no hash: ${response.error}`);
+    if (response.hash === undefined) throw new RangeError(`the host page did not return a hash: ${response.error}`);
     return hexToBytes(response.hash);
   };
   return (message) => {

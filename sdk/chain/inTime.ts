@@ -5,7 +5,7 @@ import { pause } from "./pause";
 export async function inTime<Result>(work: Promise<Result>, milliseconds: number): Promise<Result> {
   const done = new AbortController();
   const timeout = pause(milliseconds, done.signal).then(() => {
-    throw new SdkError("CHAIN_FAILED", { context: { message: `no answer within ${milliseconds} ms` } });
+    throw new SdkError("CHAIN_FAILED", { context: { message: `timed out after ${milliseconds} ms` } });
   });
   try {
     return await Promise.race([work, timeout]);

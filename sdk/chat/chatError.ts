@@ -1,18 +1,18 @@
 const MESSAGES = {
-  UNAVAILABLE: "the relay does not answer: try again",
-  LIMITED: "that was a lot at once: wait a minute",
-  FULL: "this player keeps no more messages of strangers: ask them to add you",
-  NO_CHAT: "this account has not turned chat on: ask its holder to",
-  OWN_ACCOUNT: "that is your own account: give another",
-  LIST_FULL: "a list has at most 100 entries: remove one",
-  BAD_TEXT: "the text is empty or too long: write at most 1,000 characters",
-  BAD_TEAM: "a team has a name of at most 40 characters, and one to nine friends besides you",
-  TOO_MANY_TEAMS: "you have founded ten teams: end one",
-  NOT_A_MEMBER: "you are not in this team any more",
-  REJECTED: "the relay refuses this: check this device's clock, and turn chat on again",
+  UNAVAILABLE: "the Nostr relay is not responding: try again",
+  LIMITED: "too many requests: wait a minute",
+  FULL: "this player's inbox for non-friends is full: ask them to add you",
+  NO_CHAT: "this account has not enabled chat: ask its owner to enable it",
+  OWN_ACCOUNT: "this is your own account: choose another",
+  LIST_FULL: "the list is full (100 entries): remove one first",
+  BAD_TEXT: "the message must have 1 to 1,000 characters",
+  BAD_TEAM: "a team needs a name of up to 40 characters and 1 to 9 other members",
+  TOO_MANY_TEAMS: "you have reached the limit of 10 teams: delete one first",
+  NOT_A_MEMBER: "you are no longer a member of this team",
+  REJECTED: "the Nostr relay rejected the request: check this device's clock and enable chat again",
 } as const;
 
-/** An error of friends and chat. Its cause is the relay's reason, if there is one. */
+/** An error from a friends or chat operation. `cause` holds the Nostr relay's reason, if it gave one. */
 export class ChatError extends Error {
   constructor(
     readonly code: keyof typeof MESSAGES,

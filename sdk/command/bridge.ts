@@ -16,21 +16,25 @@ const MAX_BYTES = 8_192;
 
 export interface BridgeOptions {
   readonly site: string;
-  /** The game's path or number. */
+  /** The game's ID, or its path on the site. */
   readonly game: string;
-  /** Folder of the bridge's key and of the seats' notes. */
+  /** Folder that stores the bridge's session key and the player's private notes for each table. */
   readonly data: string;
   readonly port: number;
   readonly say: (line: string) => void;
   readonly signal: AbortSignal;
 }
 
-/** Has the player grant a key, then serves one seat to an engine on this machine until `signal`. Returns its URL. */
+/**
+ * Asks the player to authorize a session key, then lets a local game engine play as that player over a WebSocket until
+ * `signal` aborts. Returns the WebSocket URL.
+ */
 export async function bridge({ site, game: path, data, port, say, signal }: BridgeOptions): Promise<string> {
   const server = serverAt(site);
   const network = await networkOf(server);
   const game = await ask<GameWithRules>(server, `/games/${path}`).catch((cause: unknown): never => {
-    throw new CommandError(`${site} has no game ${path}: publish it there`, { cause });
+    throw new CommandError(`Could not load game ${path} from ${site}. Check the game's ID or path, and that it is published on ` +
+        "that site.", { cause });
   });
   const files = await FileStore.open(data);
   const store: KeyStore = {
@@ -47,13 +51,13 @@ export async function bridge({ site, game: path, data, port, say, signal }: Brid
       .filter((leaf) => leaf.kind === "Account")
       .find(({ keys }) => keys.some((each) => each.address === address && each.expiry > chainSeconds(network)));
   if ((await granted()) === undefined)
-    say(`Allow it to play at ${server.origin}/account/grant?key=${address}&game=${game.id}`);
-  const { owner, index } = await waitFor("the player's grant", granted);
+    say(`To authorize the bridge to play for you, open ${server.origin}/account/grant?key=${address}&game=${game.id}`);
+  const { owner, index } = await waitFor("the player to authorize the bridge", granted);
   await store.put(keyName(network, owner), key.privateKey);
   const player = await returning(server, network, owner, store, { account: index });
   if (player === undefined)
-    throw new CommandError(`the account of ${owner} has no coins: add some at ${server.origin}/wallet`);
-  say(`Playing for ${owner}. If that is not you, stop, and delete ${data}`);
+    throw new CommandError(`The account of ${owner} has no funds on layer 2. Make a deposit at ${server.origin}/wallet`);
+  say(`Playing as ${owner}. If this is not your address, stop the bridge and delete the folder ${data}.`);
   const seat = new EngineSeat({ server, network, game, player, store, signal });
   await seat.resume();
   const url = await serve(seat, port, signal);
@@ -61,7 +65,7 @@ export async function bridge({ site, game: path, data, port, say, signal }: Brid
   return url;
 }
 
-/** Listens on loopback under a secret path. Browsers name their page's origin, and are refused. */
+/** Listens on loopback at a secret path. Rejects connections with an Origin header, so web pages cannot connect. */
 async function serve(seat: EngineSeat, port: number, signal: AbortSignal): Promise<string> {
   const path = `/${randomBytes(16).toString("hex")}`;
   const sockets = new WebSocketServer({
@@ -78,13 +82,13 @@ async function serve(seat: EngineSeat, port: number, signal: AbortSignal): Promi
       try {
         await receive(JSON.parse(String(text)));
       } catch {
-        socket.close(1_007, "send JSON");
+        socket.close(1_007, "messages must be valid JSON");
       }
     });
   });
   signal.addEventListener("abort", () => [() => engine?.terminate(), () => sockets.close()].forEach((end) => end()));
   await once(sockets, "listening").catch((cause: unknown) => {
-    throw new CommandError(`port ${port} is taken: give another by --port`, { cause });
+    throw new CommandError(`Cannot listen on port ${port}, which may be in use. Choose another port with --port.`, { cause });
   });
   return `ws://127.0.0.1:${(sockets.address() as AddressInfo).port}${path}`;
 }

@@ -6,7 +6,7 @@ import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameC
 import { rulesOfCode } from "../rules/ruleBook";
 import { playTrials } from "../rules/trialGames";
 
-/** A compiler's artifact: Hardhat has the code as text, Foundry in `object`. */
+/** A compiler artifact. Hardhat stores the bytecode as a string, and Foundry stores it in `object`. */
 interface Artifact {
   readonly abi?: InterfaceAbi;
   /** Added by the template's `compile.ts`. */
@@ -15,27 +15,29 @@ interface Artifact {
 }
 
 /**
- * Returns the size of the admitted rules, and the gas of their calls. Throws with the reason if the registry refuses
- * them, or if they accept a move after the end of a trial game.
+ * Checks compiled rules and returns a report of their size and gas use. Throws CommandError if the game registry would
+ * reject them, or if they accept a move after a trial game has ended.
  */
 export async function checkRules(path: string): Promise<string> {
   const { abi, code, callGas } = readRules(path);
   const missing = abi === undefined ? [] : missingFunctions(abi);
-  if (missing.length > 0) throw new CommandError(`${path} is no game: it has no ${missing.join(", ")}`);
+  if (missing.length > 0) throw new CommandError(`${path} does not implement IGame. Missing functions: ${missing.join(", ")}`);
   if (!isHexString(code)) {
     throw new CommandError(
-      `${path} has no whole bytecode: if it links a library, make the library's functions internal`,
+      `${path} does not contain valid, fully linked bytecode. If the contract uses a library, make the ` +
+          "library's functions internal.",
     );
   }
   const bytes = getBytes(code);
   const reason = rejectionReason(bytes);
-  if (reason !== undefined) throw new CommandError(`${path} is refused: ${reason}`);
+  if (reason !== undefined) throw new CommandError(`The game registry would reject ${path}: ${reason}`);
   const { fault, summary } = await playTrials(await rulesOfCode(code));
   if (fault !== undefined) throw new CommandError(`${path} ${fault}`);
-  const admitted = `${path} is admitted: ${bytes.length} bytes of pure code\n${summary}`;
+  const admitted = `${path} passed the rules check: ${bytes.length} bytes of pure code\n${summary}`;
   if (callGas === undefined) return admitted;
   if (!isCallGas(callGas))
-    throw new CommandError(`${path} is refused: callGas is ${callGas}, not ${MIN_CALL_GAS} to ${MAX_CALL_GAS}`);
+    throw new CommandError(`The game registry would reject ${path}: callGas is ${callGas}, but must be between ${MIN_CALL_GAS} ` +
+        `and ${MAX_CALL_GAS}.`);
   return `${admitted}\n${describeCallGas(callGas)}`;
 }
 
@@ -52,7 +54,7 @@ function read(path: string): string {
   try {
     return readFileSync(path, "utf8");
   } catch (cause) {
-    throw new CommandError(`${path} cannot be read: compile the rules first`, { cause });
+    throw new CommandError(`Cannot read ${path}. Check the path, and compile the rules first.`, { cause });
   }
 }
 
@@ -60,7 +62,7 @@ function parse(path: string, text: string): Artifact {
   try {
     return JSON.parse(text) as Artifact;
   } catch (cause) {
-    throw new CommandError(`${path} is no JSON: name the compiler's artifact`, { cause });
+    throw new CommandError(`${path} is not valid JSON. Pass a Hardhat or Foundry artifact, or a file with hex bytecode.`, { cause });
   }
 }
 

@@ -1,2 +1,2 @@
-/** Failure of a command that its user can repair; the message says how. */
+/** An error that the user can fix. The CLI prints its message without a stack trace. */
 export class CommandError extends Error {}

@@ -10,9 +10,10 @@ import { TEMPLATE_CONTRACT, TEMPLATE_NAME } from "./gameTemplate";
 export function createGame(installed: string, folder: string): string {
   const name = basename(resolve(folder));
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) {
-    throw new CommandError(`${name}: use small letters, digits and hyphens, such as my-game`);
+    throw new CommandError(`Invalid game name "${name}". Start with a letter and use only lowercase letters, digits and hyphens, ` +
+        "such as my-game.");
   }
-  if (existsSync(folder)) throw new CommandError(`${folder} exists: nothing was written`);
+  if (existsSync(folder)) throw new CommandError(`${folder} already exists, so nothing was written. Choose another folder name.`);
   const contract = name.replace(/(?:^|-)(.)/g, (_, first: string) => first.toUpperCase());
   const rename = (text: string): string => text.replaceAll(TEMPLATE_NAME, name).replaceAll(TEMPLATE_CONTRACT, contract);
 
@@ -26,7 +27,7 @@ export function createGame(installed: string, folder: string): string {
     writeFileSync(target, file.endsWith(".png") ? content : rename(content.toString()));
   }
   takeFrom(tarballOf(installed), join(folder, "package.json"));
-  return `${folder} is there. Next:\n\n  cd ${folder}\n  npm install\n  npm start`;
+  return `Created ${folder}. Next steps:\n\n  cd ${folder}\n  npm install\n  npm start`;
 }
 
 /** Returns the tarball that this package was installed from; undefined if it came from the registry. */
@@ -41,7 +42,7 @@ function tarballOf(installed: string): string | undefined {
   return resolved.startsWith("file:") ? resolve(modules, "..", resolved.slice("file:".length)) : undefined;
 }
 
-/** Names the tarball as the new game's dependency. */
+/** Points the new game's `cos-gamenet` dependency at the tarball, if there is one. */
 function takeFrom(tarball: string | undefined, manifest: string): void {
   if (tarball === undefined) return;
   const content = JSON.parse(readFileSync(manifest, "utf8")) as { dependencies: Record<string, string> };

@@ -17,7 +17,7 @@ const nameOf = ({
 }: Record<Exclude<keyof IndexedQuest, "id" | "amount" | "left">, Integer | string>): string =>
   [item, until, played, won, achievements].join();
 
-/** Defines those of a game's quests that have not ended, and that the site does not show. */
+/** Creates a game's quests on chain, skipping those that have ended or that the site already lists. */
 export async function defineQuests(studio: Studio, gameId: number, quests: GameSource["quests"]): Promise<void> {
   const { server, provider, wallet, registry, assets, contracts, say } = studio;
   const contract = new ContractClient(contracts.GameQuests, GAME_QUESTS, provider);
@@ -33,12 +33,13 @@ export async function defineQuests(studio: Studio, gameId: number, quests: GameS
     const { cap, minted } = await assets.read("itemOf", [terms.item]);
     if (cap - minted < claims)
       throw new CommandError(
-        `${GAME_FILE}: item ${item} has only ${cap - minted} pieces left for rewards: take a new one`,
+        `${GAME_FILE}: a quest needs ${claims} of item ${item} as rewards, but only ${cap - minted} more ` +
+            "can be minted. Lower the quest's claims, or use a new item as the reward.",
       );
     if (!(await registry.read("isDeveloperOrOperator", [gameId, contract.address])))
       await registry.write(wallet, "setOperator", [gameId, contract.address, true]);
     await contract.write(wallet, "defineQuest", [terms]);
-    await waitFor("the quest", isShown);
-    say(`a quest for item ${item} is open until ${quest.until}`);
+    await waitFor("the quest to appear on the site", isShown);
+    say(`Created a quest that rewards item ${item}. It is open until ${quest.until}.`);
   }
 }

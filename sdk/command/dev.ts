@@ -12,7 +12,7 @@ import { CommandError } from "./commandError";
 import type { DevGame } from "./devGame";
 import { bundle, packGame } from "./packGame";
 
-/** Time in which an editor's writes are collected. */
+/** Debounce delay between a file change and the rebuild. */
 const SETTLE_MS = 100;
 const IGNORED = /^(node_modules|\.)|^published\.json$/;
 
@@ -56,7 +56,7 @@ export async function dev(
     timer = setTimeout(() => void mutex.runExclusive(rebuild), SETTLE_MS);
   });
   const server = createServer(({ url = "", headers }, response) => {
-    // Another site could give its own name this machine's address.
+    // Check the Host header to prevent DNS rebinding attacks.
     if (!/^(localhost|127\.0\.0\.1):/.test(headers.host ?? "")) return response.writeHead(403).end();
     if (url === "/board") return response.writeHead(200, BOARD_HEADERS).end(board);
     if (url === "/game")
@@ -66,7 +66,7 @@ export async function dev(
     return response.writeHead(200, { "content-type": "text/event-stream" }).flushHeaders();
   });
   await once(server.listen(port, "127.0.0.1"), "listening").catch((cause: unknown) => {
-    throw new CommandError(`port ${port} is taken: give another by --port`, { cause });
+    throw new CommandError(`Cannot listen on port ${port}, which may be in use. Choose another port with --port.`, { cause });
   });
   return `http://localhost:${(server.address() as AddressInfo).port}`;
 }

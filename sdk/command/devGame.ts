@@ -1,6 +1,6 @@
 import type { Manifest } from "../../protocol/game/manifest";
 
-/** The answer of `cos-gamenet dev` to its page: the game, or the reason why it cannot be built. */
+/** The response that `cos-gamenet dev` sends to its preview page: the game, or the build error. */
 export type DevGame =
   | { readonly manifest: Manifest; readonly code: string; readonly callGas: number | undefined }
   | { readonly problem: string };

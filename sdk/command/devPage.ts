@@ -1,4 +1,4 @@
-/* The page of `cos-gamenet dev`. Its query has the choices, so that they survive a reload. */
+/* The preview page of `cos-gamenet dev`. Menu choices are stored in the query string, so they survive a reload. */
 import { equipmentId } from "../../protocol/game/assetId";
 import { withGameId } from "../../protocol/game/ownItems";
 import { frameBoard, type Frame } from "../board/frame";
@@ -69,7 +69,7 @@ async function show(): Promise<void> {
       ...{ url: "/board", isBot, language },
       async play(move) {
         const error = seat < seats ? await table?.play(seat, move) : "BUSY";
-        if (error !== undefined) status.textContent = `${name}: ${move.move} is refused: ${error}`;
+        if (error !== undefined) status.textContent = `${name}: move ${move.move} was rejected (${error})`;
         return error;
       },
     });
@@ -78,13 +78,13 @@ async function show(): Promise<void> {
   });
   const table = await LocalTable.start(await rulesOfCode(withGameId(code, GAME_ID), callGas), items, (positions) => {
     const [first] = positions as [(typeof positions)[number]];
-    status.textContent = `State ${first.state}${first.shares ? `; over, with the shares ${first.shares.join(" : ")}` : ""}`;
+    status.textContent = `State ${first.state}${first.shares ? `. Game over, with shares ${first.shares.join(" : ")}` : ""}`;
     boards.forEach((board, seat) =>
       board.show(positions[seat] ?? { ...first, seat: null, note: null, canPlay: false }),
     );
   });
   if (table === undefined)
-    status.textContent = "The rules do not start this table: check start, startWithItems and the gas of a call.";
+    status.textContent = "The rules could not start a game for this table. Check start, startWithItems and callGas.";
 }
 
 add(document.head, "style", STYLE);

@@ -9,7 +9,7 @@ import { CommandError } from "./commandError";
 
 export const GAME_FILE = "game.json";
 
-/** The keys of `game.json` that are not the manifest's, or name a path in the place of a file. */
+/** The fields of `game.json` that are not in the manifest, or that hold a path where the manifest has a file ID. */
 const sourceSchema = z.looseObject({
   /** Path of the compiled rules. */
   contract: z.string(),
@@ -25,9 +25,9 @@ const sourceSchema = z.looseObject({
         picture: z.string(),
         /** Path of a GLB file that visitors of the world can wear. */
         model: z.string().optional(),
-        /** Price of a piece in the shop, in coins. */
-        price: z.string().regex(/^\d+(\.\d{1,9})?$/, 'give coins as a text, such as "0.01"'),
-        /** Pieces that the shop gets. */
+        /** Unit price in the shop, in the native token. */
+        price: z.string().regex(/^\d+(\.\d{1,9})?$/, 'must be an amount of the native token as a string, such as "0.01"'),
+        /** Quantity to mint for the shop. */
         stock: z.int().min(1),
       }),
     )
@@ -35,16 +35,16 @@ const sourceSchema = z.looseObject({
   quests: z
     .array(
       z.strictObject({
-        /** Number of the item, of which each player gets a piece. */
+        /** Number of the reward item. Each player who completes the quest gets one. */
         item: z.int().min(1),
         played: z.int().min(0).default(0),
         won: z.int().min(0).default(0),
-        /** Places in the list of achievements. */
+        /** Required achievements, as indexes into the game's list of achievements. */
         achievements: z.array(z.int().min(0).max(255)).default([]),
-        /** Players who can get the reward. */
+        /** Maximum number of players who can claim the reward. */
         claims: z.int().min(1),
-        /** It ends when this day of UTC begins. */
-        until: z.iso.date("give a day, such as 2030-12-31"),
+        /** The quest ends at 00:00 UTC on this date. */
+        until: z.iso.date("must be a date, such as 2030-12-31"),
       }),
     )
     .max(20)
@@ -75,7 +75,7 @@ export async function packGame(folder: string): Promise<PackedGame> {
   };
   const picture = (path: string): FileId => {
     const bytes = read(join(folder, path));
-    if (!isPicture(bytes)) throw new CommandError(`${path} is no PNG or WebP file`);
+    if (!isPicture(bytes)) throw new CommandError(`${path} must be a PNG or WebP image.`);
     return add(bytes);
   };
   const board = source.board.endsWith(".html") ? read(join(folder, source.board)) : await bundle(folder, source.board);
@@ -87,7 +87,7 @@ export async function packGame(folder: string): Promise<PackedGame> {
   const manifest = checked(manifestSchema, { ...source, picture: picture(source.picture), board: add(board), items });
   const text = new TextEncoder().encode(JSON.stringify(manifest));
   if (text.length > MAX_BYTES.manifest)
-    throw new CommandError(`${GAME_FILE} gives more than ${MAX_BYTES.manifest} bytes: shorten its texts`);
+    throw new CommandError(`The manifest built from ${GAME_FILE} exceeds ${MAX_BYTES.manifest} bytes. Shorten the text in that file.`);
   const { cid } = fileIdOf(text);
   return { source, manifest, cid, files: new Map([[cid, text], ...files]) };
 }
@@ -101,7 +101,7 @@ export async function bundle(folder: string, entry: string): Promise<Uint8Array>
     ...{ absWorkingDir: resolve(folder), entryPoints: [entry], outdir: "board", loader: Object.fromEntries(inlined) },
     ...{ bundle: true, minify: true, write: false, target: "es2022", logLevel: "silent", charset: "utf8" },
   }).catch((cause: Error): never => {
-    throw new CommandError(`${entry} cannot be built. ${cause.message}`, { cause });
+    throw new CommandError(`Could not bundle ${entry}. ${cause.message}`, { cause });
   });
   const [script, style] = [".js", ".css"].map(
     (type) => outputFiles.find(({ path }) => path.endsWith(type))?.text ?? "",
@@ -125,7 +125,7 @@ function read(path: string): Buffer {
   try {
     return readFileSync(path);
   } catch (cause) {
-    throw new CommandError(`${path} cannot be read: run this in a game's folder, as \`cos-gamenet create\` makes it`, {
+    throw new CommandError(`Cannot read ${path}. Check that it exists, and run this command in a game folder made by cos-gamenet create.`, {
       cause,
     });
   }
@@ -136,6 +136,6 @@ function readJson(path: string): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new CommandError(`${path} is no JSON: ${(cause as Error).message}`, { cause });
+    throw new CommandError(`${path} is not valid JSON: ${(cause as Error).message}`, { cause });
   }
 }

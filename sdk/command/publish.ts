@@ -11,7 +11,7 @@ import { CommandError } from "./commandError";
 import { GAME_FILE, packGame, type PackedGame } from "./packGame";
 import { notePublished, publishedIn, waitFor, type Studio } from "./studio";
 
-/** A game as the registry is to have it. */
+/** The values that the game should have in the registry. */
 interface Rules {
   readonly code: string;
   readonly callGas: number;
@@ -19,8 +19,8 @@ interface Rules {
 }
 
 /**
- * Deploys and registers a folder's game, lists it on layer 2, and uploads its files; each only if that is missing. Rules
- * never change, so other rules are a new game. Returns its number.
+ * Deploys and registers the game in `folder`, lists it on layer 2 and uploads its files, skipping steps that are already
+ * done. Registered rules are immutable, so changed rules are published as a new game. Returns the game ID.
  */
 export async function publish(studio: Studio, folder: string): Promise<number> {
   const { server, network, provider, wallet, registry, contracts, say } = studio;
@@ -32,13 +32,14 @@ export async function publish(studio: Studio, folder: string): Promise<number> {
     const deployed = await (await wallet.sendTransaction({ data: creationOf(withGameId(rules.code, id)) })).wait();
     if (!deployed?.contractAddress)
       throw new CommandError("The transaction that deploys the rules created no contract. Run the command again.");
-    // Before the registration, whose answer may be lost.
+    // Save the ID first, in case the registration succeeds but its response is lost.
     notePublished(folder, network, id);
     await registry.write(wallet, "registerGame", [deployed.contractAddress, rules.rakeBps, rules.callGas, uri, id]);
-    say(`registered as game ${id}`);
+    say(`Registered the game with ID ${id}.`);
   } else if ((await registry.read("metadataOf", [id])) !== uri) {
     await registry.write(wallet, "setMetadata", [id, uri]);
-    say(`game ${id} has a new manifest; a site that listed the old one offers no stakes until it lists this`);
+    say(`Updated the manifest of game ${id}. Sites that listed the previous manifest will not offer wagers ` +
+        "until they list the new one.");
   }
   const [gameId, vault] = [BigInt(id), new ContractClient(contracts.RollupVault, ROLLUP_VAULT, provider)];
   if (!(await vault.read("isListed", [id, ASSET.BNB])))
@@ -48,22 +49,23 @@ export async function publish(studio: Studio, folder: string): Promise<number> {
       ASSET.BNB,
     );
   await uploadFiles(server.origin, [...game.files.values()], { game: id }).catch((cause: Error) => {
-    throw new CommandError(`the files were not stored (${cause.message}): ${cause.cause}. Run this again`, { cause });
+    throw new CommandError(`Could not upload the game's files (${cause.message}): ${cause.cause}. Run the command again.`, { cause });
   });
-  say("files uploaded; waiting for layer 2");
-  await waitFor("the game on layer 2", async () =>
+  say("Uploaded the game's files. Waiting for the game to appear on layer 2...");
+  await waitFor("the game to appear on layer 2", async () =>
     (await apiOf(server).games()).some((each) => each.gameId === gameId),
   );
-  say(`Play it at ${server.origin}/play/${id}\nFor stakes, the operator adds to files.listed: ${id}: ${game.cid}`);
+  say(`Play it at ${server.origin}/play/${id}`);
+  say(`To enable wagers, ask the site's operator to add this entry to files.listed: ${id}: ${game.cid}`);
   return id;
 }
 
-/** Reads the compiled rules. Throws CommandError unless they are admitted, and start each table of the manifest. */
+/** Reads the compiled rules. Throws CommandError unless they pass the check and can start every table size. */
 async function rulesOf(folder: string, { source, manifest }: PackedGame): Promise<Rules> {
   const path = join(folder, source.contract);
   await checkRules(path);
   const { code, callGas } = readRules(path);
-  if (callGas === undefined) throw new CommandError(`${path} has no callGas: add the gas of each call of the rules`);
+  if (callGas === undefined) throw new CommandError(`${path} has no callGas field. Set it to the gas limit for each call to the rules.`);
   const rules = await rulesOfCode(code, callGas);
   for (const { seats } of manifest.tables) {
     const [setup, hasItems] = [new Uint8Array(), manifest.items.length > 0];
@@ -72,7 +74,8 @@ async function rulesOf(folder: string, { source, manifest }: PackedGame): Promis
       : rules.start(setup, BigInt(seats)));
     if (state === undefined)
       throw new CommandError(
-        `${GAME_FILE} has a table of ${seats}, which ${hasItems ? "startWithItems" : "start"} refuses`,
+        `${GAME_FILE} lists a table with ${seats} seats, but the rules' ${hasItems ? "startWithItems" : "start"} ` +
+          "function rejects it. Remove the table, or change the rules.",
       );
   }
   return { code, callGas, rakeBps: source.rakeBps };
@@ -92,6 +95,7 @@ async function isRegistered(
     return false;
   if (developer === wallet.address) return true;
   throw new CommandError(
-    `game ${id} belongs to ${developer}: use that key, or delete published.json to publish a game of your own`,
+    `Game ${id} belongs to ${developer}. Use that account's key, or delete published.json to publish it as ` +
+        "a new game.",
   );
 }

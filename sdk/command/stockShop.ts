@@ -9,23 +9,24 @@ import { defineQuests } from "./defineQuests";
 import { GAME_FILE, type GameSource } from "./packGame";
 import { waitFor, type Studio } from "./studio";
 
-/** The studio's part of each later sale, in basis points. */
+/** The studio's royalty on resales, in basis points. */
 const ROYALTY_BPS = 500;
 const OFFER_SECONDS = 365 * 86_400;
 const DEPOSIT_MS = 300_000;
-/** Wei that open an account on layer 2. */
+/** Amount in wei to deposit in order to create the layer 2 account. */
 const FIRST_DEPOSIT = 10n ** 9n;
 
 type Item = GameSource["items"][number];
 
 /**
- * Defines a game's items, mints their stock, brings it to layer 2, and offers it at their prices; each only if that is
- * missing. The wallet is the game's developer or operator. Stock and rewards are an item's cap for ever. Then it defines the quests.
+ * Defines a game's items, mints their stock, deposits it to layer 2, offers it for sale and creates the quests, skipping
+ * steps that are already done. The wallet must be the game's developer or operator. An item's supply cap is permanently
+ * set to its stock plus its quest rewards.
  */
 export async function stockShop(studio: Studio, gameId: number, { items, quests }: GameSource): Promise<void> {
   const { server, network, provider, wallet, assets, contracts, say } = studio;
   if (items.length === 0 || items.some(({ number }, at) => number !== at + 1))
-    throw new CommandError(`${GAME_FILE}: give items, and number them 1, 2, 3 in their order`);
+    throw new CommandError(`${GAME_FILE} must list at least one item, and the items must be numbered 1, 2, 3... in order.`);
   const layer2 = await Layer2.connect(network.rollup, server.origin, provider, fetch);
   const account =
     (await layer2.account(wallet)) ??
@@ -41,11 +42,11 @@ export async function stockShop(studio: Studio, gameId: number, { items, quests 
     if (held > 0n) entry = await layer2.contracts.depositItems(wallet, id, held, wallet.address, account.index);
     if ((await marketOf(id)) === undefined) entry = await layer2.contracts.listItem(wallet, id, ASSET.BNB);
   }
-  await waitFor("the stock on layer 2", async () => (await layer2.sequencer.info()).pending.queue > entry);
+  await waitFor("the items to be deposited to layer 2", async () => (await layer2.sequencer.info()).pending.queue > entry);
   for (const { number, price } of items) {
     const id = equipmentId(gameId, number);
     const [market, stock, receive] = [
-      await waitFor("the market", () => marketOf(id)),
+      await waitFor("the item's market to open on layer 2", () => marketOf(id)),
       await stockOf(account, id),
       await account.balance(ASSET.BNB),
     ];
@@ -55,13 +56,14 @@ export async function stockShop(studio: Studio, gameId: number, { items, quests 
         price: parseEther(price),
         until: await layer2.after(OFFER_SECONDS),
       });
-    say(`item ${number}: ${stock === undefined ? "sold out" : `${stock.amount} offered at ${price}, for a year`}`);
+    const status = stock === undefined ? "sold out" : `${stock.amount} offered at ${price} each, for one year`;
+    say(`item ${number}: ${status}`);
   }
   await defineQuests(studio, gameId, quests);
   say(`The shop is at ${server.origin}/market/${gameId}`);
 }
 
-/** Returns the pieces of an item that the wallet has on layer 1, once all are minted. */
+/** Defines an item and mints its stock if necessary. Returns the wallet's balance of the item on layer 1. */
 async function mint(
   { assets, wallet, registry }: Studio,
   gameId: number,
@@ -85,7 +87,7 @@ async function mint(
   return await assets.read("balanceOf", [wallet.address, id]);
 }
 
-/** Finds the account's leaf with most pieces: strangers can give it others. */
+/** Finds the account's largest holding of an item. There can be several, because anyone can send it more. */
 export async function stockOf(account: Pick<L2Account, "items">, id: bigint) {
   const { rows: items } = await firstItems((after) => account.items(after));
   return items.filter((item) => item.id === id && item.amount > 0n).sort((a, b) => Number(b.amount - a.amount))[0];

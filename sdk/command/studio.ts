@@ -52,7 +52,9 @@ export async function networkOf(server: Server): Promise<ReadyNetwork> {
   const network = await ask<Network>(server, "/network").catch(() => undefined);
   if (network?.state === "ready") return network;
   throw new CommandError(
-    `${server.origin} ${network ? "is still starting: wait for it" : "does not answer as a site: check --site"}`,
+    network
+      ? `The site at ${server.origin} is still starting. Try again in a moment.`
+      : `Cannot reach a COS GameNet site at ${server.origin}. Check --site, and that the site is running.`,
   );
 }
 
@@ -62,7 +64,7 @@ export async function waitFor<Value>(what: string, read: () => Promise<Value | u
     const value = await read();
     if (value !== undefined && value !== false) return value;
   }
-  throw new CommandError(`${what} has not arrived: run the command again, which goes on where it was`);
+  throw new CommandError(`Timed out waiting for ${what}. Run the command again to continue where it stopped.`);
 }
 
 /** Returns the studio's private key: that of the variable `STUDIO_KEY`, or else the folder's own, which is made once. */
@@ -70,26 +72,27 @@ export function keyOf(folder: string, say: Studio["say"]): string {
   const file = join(folder, KEY_FILE);
   if (!process.env.STUDIO_KEY && !existsSync(file)) {
     writeFileSync(file, Wallet.createRandom().privateKey, { mode: 0o600, flag: "wx" });
-    say(`${KEY_FILE} is new. It owns the game and its revenue: keep a copy, and never commit it`);
+    say(`Created a new private key in ${KEY_FILE}. This key owns the game and its revenue, so back it up and ` +
+        "never commit it.");
   }
   const key = process.env.STUDIO_KEY || readFileSync(file, "utf8").trim();
   if (!isHexString(key, 32))
-    throw new CommandError(`STUDIO_KEY or ${KEY_FILE} is no private key: give 0x and 64 hex digits`);
+    throw new CommandError(`STUDIO_KEY or ${KEY_FILE} does not contain a valid private key. Expected 0x followed by 64 hex digits.`);
   return key;
 }
 
 interface StudioOptions extends Pick<Studio, "say"> {
   readonly site: string;
   readonly key: string;
-  /** Default: the endpoint that the site names for wallets. */
+  /** RPC URL. Defaults to the one that the site provides for wallets. */
   readonly rpc?: string | undefined;
-  /** Most coins that the run may pay, unless the chain is local. */
+  /** Maximum amount of the native token that the run may spend. Ignored on local chains. */
   readonly spend?: string;
   /** The game's folder. */
   readonly folder?: string;
 }
 
-/** A key that signs for a limited sum of value and gas: the site chooses chain, endpoint, receivers and prices. */
+/** A wallet with a cap on total value plus gas, because the site controls the chain, RPC URL, recipients and prices. */
 class LimitedWallet extends Wallet {
   constructor(
     key: string,
@@ -104,20 +107,25 @@ class LimitedWallet extends Wallet {
     const wei = BigInt(value ?? 0) + BigInt(gasLimit ?? 0) * BigInt(maxFeePerGas ?? gasPrice ?? 0);
     if ((this.leftWei -= wei) >= 0n) return super.signTransaction(request);
     throw new CommandError(
-      `the next step costs ${formatEther(wei)}, more than is left of --spend: raise it if you trust the site`,
+      `The next transaction costs up to ${formatEther(wei)} in the native token, which would exceed the ` +
+          "--spend limit for this run. Raise --spend only if you trust the site.",
     );
   }
 }
 
-/** Keeps a chain's contracts at their first use, and refuses others: they get rights over the studio's game and items. */
+/**
+ * Saves a chain's contract addresses on first use, and throws if the site later reports different ones. These contracts
+ * get permissions over the studio's game and items.
+ */
 function pinContracts(folder: string, { chainId, rollup }: ReadyNetwork, contracts: Studio["contracts"]): void {
-  // A signature for chain 0 counts on every chain.
-  if (BigInt(chainId) <= 0n) throw new CommandError("this site names no chain: check --site");
+  // A transaction signed with chain ID 0 can be replayed on any chain.
+  if (BigInt(chainId) <= 0n) throw new CommandError("The site reported an invalid chain ID. Check --site.");
   const [file, { GameAssets, GameQuests, RollupVault }] = [join(folder, `chain-${BigInt(chainId)}.json`), contracts];
   const named = { rollup, GameAssets, GameQuests, RollupVault };
   if (!existsSync(file)) writeFileSync(file, `${JSON.stringify(named, null, 2)}\n`);
   if (!isDeepStrictEqual(JSON.parse(readFileSync(file, "utf8")), named))
-    throw new CommandError(`this site names other contracts than ${file}: delete that only if you trust the site`);
+    throw new CommandError(`The site reported contract addresses that differ from those saved in ${file}. These contracts get ` +
+        "permissions over your game and items, so delete that file only if you trust the site.");
 }
 
 /** Connects to a site's home chain, runs `work`, and disconnects. A local network's faucet pays for a new key. */
@@ -148,21 +156,22 @@ export async function withStudio<Result>(
     if (!(await isFunded())) {
       if (!isLocal)
         throw new CommandError(
-          `send about 0.01 ${home?.nativeSymbol} on ${home?.name} to ${wallet.address} for gas, and run this again`,
+          `The studio account has no funds for gas. Send about 0.01 ${home?.nativeSymbol} on ${home?.name} ` +
+              `to ${wallet.address}, then run the command again.`,
         );
       await ask(server, "/local/faucet", { address: wallet.address });
-      await waitFor("the faucet's gift", isFunded);
+      await waitFor("funds from the faucet", isFunded);
     }
     return await work({ server, network, provider, wallet, registry, assets, contracts, say });
   } catch (error) {
-    // A contract's client wraps the wallet's refusal.
+    // ContractClient wraps the spending limit error in an SdkError, so unwrap it.
     throw error instanceof SdkError && error.cause instanceof CommandError ? error.cause : error;
   } finally {
     provider.destroy();
   }
 }
 
-/** Reads the numbers that a folder's game has got, by the ids of networks. */
+/** Reads the IDs under which the game in `folder` is published, keyed by network ID. */
 export function publishedIn(folder: string): Record<string, number> {
   const file = join(folder, PUBLISHED_FILE);
   return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Record<string, number>) : {};

@@ -26,7 +26,7 @@ export const PASSKEY_INPUT: Uint8Array = new TextEncoder().encode(LABEL);
  * @throws `RangeError` if `prfOutput` is not 32 bytes long.
  */
 export async function wordsOfPasskey(prfOutput: Uint8Array): Promise<string> {
-  if (prfOutput.length !== PRF_BYTES) throw new RangeError(`a PRF answers ${PRF_BYTES} bytes, not ${prfOutput.length}`);
+  if (prfOutput.length !== PRF_BYTES) throw new RangeError(`the PRF output must be ${PRF_BYTES} bytes, got ${prfOutput.length}`);
   return wordsOfEntropy(await hkdf(prfOutput, LABEL, ENTROPY_BYTES));
 }
 

@@ -1,14 +1,14 @@
 const MESSAGES = {
-  NOSTR_RELAY_UNAVAILABLE: "the relay does not answer: try again, or choose another host",
-  KEY_SERVER_UNAVAILABLE: "the key host does not answer on this relay: try again later",
-  RPC_UNAVAILABLE: "the key host cannot read who holds the ticket: try again",
-  NOT_VOUCHED: "no account vouches for this visit on the key host's chain: sign again, and check this device's clock",
-  NOT_HELD: "the account does not hold the ticket: get one, then try again",
-  BAD_LOCK: "the file is damaged, or locked for another key host: its maker must lock it again",
-  BAD_TEXT: "the line is empty or too long: write at most 280 characters",
+  NOSTR_RELAY_UNAVAILABLE: "the Nostr relay is not responding: try again, or choose another one",
+  KEY_SERVER_UNAVAILABLE: "the key server is not responding on this Nostr relay: try again later",
+  RPC_UNAVAILABLE: "the key server could not check who owns the ticket: try again",
+  NOT_VOUCHED: "this visit has no valid signature for the key server's chain: check your clock and sign again",
+  NOT_HELD: "the account does not own the ticket: get one and try again",
+  BAD_LOCK: "the file is corrupt or was locked for another key server: its creator must lock it again",
+  BAD_TEXT: "the message must have 1 to 280 characters",
 } as const;
 
-/** An error of a visit or a lock. */
+/** An error from visiting the world or unlocking a token-gated file. */
 export class RelayError extends Error {
   constructor(
     readonly code: keyof typeof MESSAGES,

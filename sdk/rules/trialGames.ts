@@ -2,7 +2,7 @@ import { MAX_PLAYERS } from "../../protocol/game/gameCall";
 import { bytesToHex } from "../../protocol/hex";
 import type { GasMeter, Rules } from "./rules";
 
-/** Most moves of a trial game. */
+/** Maximum number of moves in a trial game. */
 const TRIAL_MOVES = 128;
 /** Moves that are tried, in this order: each single byte, a commitment, no bytes. */
 const MOVES = [
@@ -11,13 +11,13 @@ const MOVES = [
   new Uint8Array(),
 ];
 
-/** Result of trial games. They find faults, and prove no absence of them. */
+/** Result of the trial games. They can find bugs, but cannot prove that there are none. */
 export interface Trials {
   /** Gas of the heaviest call that succeeded: a lower bound for the game's `callGas`; 0 if no game starts. */
   readonly gas: number;
-  /** A move that the rules accept after the end, in words that follow their name; undefined if none was found. */
+  /** Describes a move accepted after the game ended, if one was found. Print it after the name of the rules. */
   readonly fault: string | undefined;
-  /** The gas, and the ends after which moves were tried, in words. */
+  /** A printable summary of the gas used and of the game endings that were tested. */
   readonly summary: string;
 }
 
@@ -29,16 +29,16 @@ export async function playTrials(rules: Rules): Promise<Trials> {
   const games = new TrialGames(rules);
   for (let players = 1n; players <= MAX_PLAYERS; players++) await games.play(players);
   const { gas, fault, ends } = games;
-  if (gas === 0) return { gas, fault, summary: "no trial game starts: test yourself that no move follows the end" };
-  const lines = (["a last move", "a missed deadline"] as const).map((end) =>
+  if (gas === 0) return { gas, fault, summary: "no trial game could be started: add your own test that moves after the end are rejected" };
+  const lines = (["a final move", "a missed deadline"] as const).map((end) =>
     ends.has(end)
-      ? `moves after ${end} are refused`
-      : `no trial game ends by ${end}: test yourself that no move follows it`,
+      ? `moves after ${end} are rejected`
+      : `no trial game ended with ${end}: add your own test that later moves are rejected`,
   );
-  return { gas, fault, summary: [`calls in trial games use up to ${gas} gas`, ...lines].join("\n") };
+  return { gas, fault, summary: [`the most expensive call in the trial games used ${gas} gas`, ...lines].join("\n") };
 }
 
-type End = "a last move" | "a missed deadline";
+type End = "a final move" | "a missed deadline";
 
 interface Move {
   readonly player: bigint;
@@ -59,7 +59,7 @@ class TrialGames {
     let next = await this.measure((meter) => rules.start(new Uint8Array(), players, meter));
     for (let moves = 0; next !== undefined && moves <= TRIAL_MOVES; moves++) {
       const state = next;
-      if (await this.tryAfter("a last move", state, players)) break;
+      if (await this.tryAfter("a final move", state, players)) break;
       expired.push(await this.measure((meter) => rules.expire(state, meter)));
       next = (await this.anyMove(state, players))?.next;
     }
@@ -76,8 +76,10 @@ class TrialGames {
     const late = await this.anyMove(state, players);
     if (late !== undefined) {
       this.fault ??= [
-        `accepts a move after the end: move ${bytesToHex(late.move)} of player ${late.player} in the state ${bytesToHex(state)}`,
-        "`play` must revert once `outcome` says over, or on layer 2 the loser moves again and may be paid",
+        `accepts a move after the game is over: move ${bytesToHex(late.move)} of player ${late.player} in ` +
+            `the state ${bytesToHex(state)}`,
+        "`play` must revert once `outcome` reports that the game is over. Otherwise, on layer 2, the loser " +
+            "can move again and may be paid.",
       ].join("\n");
     }
     return true;

@@ -118,7 +118,7 @@ async function redeem(server: Server, client: object, response: URLSearchParams,
   if (response.get("error") === "access_denied") throw new ServerError("LOGIN_DECLINED");
   try {
     if (code === null || response.get("iss") !== issuer)
-      throw new Error(response.get("error_description") ?? "no code");
+      throw new Error(response.get("error_description") ?? "the login response has no authorization code");
     const form = new URLSearchParams({ ...client, grant_type: "authorization_code", code, code_verifier: verifier });
     const { status, text } = await request(server.fetcher, `${issuer}/token`, "POST", form);
     if (status !== 200) throw new Error(text);

@@ -33,7 +33,7 @@ export async function request(
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   const response = await fetcher(url, { method, headers, signal, ...(body !== undefined && { body: `${body}` }) });
   const text = await response.text();
-  if (GATEWAY_ERRORS.includes(response.status)) throw new Error(`a proxy answers ${response.status}: ${text}`);
+  if (GATEWAY_ERRORS.includes(response.status)) throw new Error(`a proxy returned HTTP ${response.status}: ${text}`);
   return { status: response.status, text };
 }
 

@@ -56,7 +56,7 @@ export async function servePeers(
   });
   await once(server, "listening");
   const address = server.address();
-  if (address === null || typeof address === "string") throw new Error("the server listens on no port");
+  if (address === null || typeof address === "string") throw new Error("the server is not listening on a TCP port");
   return {
     port: address.port,
     async close() {

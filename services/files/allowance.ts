@@ -41,7 +41,7 @@ export class Allowance {
     const earlier = all.filter((each) => each.client === client);
     const max = size >= UPLOADS.largeFrom || earlier.length > 0 ? UPLOADS.large : UPLOADS.all;
     if (sum(all) > max || sum(earlier) > UPLOADS.ofClient)
-      throw new HttpError(503, "BUSY", "too many uploads are on their way: try again");
+      throw new HttpError(503, "BUSY", "Too many uploads are in progress. Try again later.");
     this.charge(client, size);
     this.uploads.add(own);
     await upload().finally(() => this.uploads.delete(own));

@@ -193,9 +193,9 @@ export class FileServer {
     };
     const { peers, seeding } = this.settings;
     return [
-      loop("index not read", this.notifiers.hint, follow),
-      ...(peers.length > 0 ? [loop("files not copied", this.notifiers.named, (signal) => this.exchange(signal))] : []),
-      ...(seeding ? [loop("torrents not computed", this.notifiers.stored, seed)] : []),
+      loop("failed to read from indexer", this.notifiers.hint, follow),
+      ...(peers.length > 0 ? [loop("failed to copy files from peers", this.notifiers.named, (signal) => this.exchange(signal))] : []),
+      ...(seeding ? [loop("failed to compute torrents", this.notifiers.stored, seed)] : []),
     ];
   }
 
@@ -219,7 +219,8 @@ export class FileServer {
 
   private async findNamer(file: FileId): Promise<NamedBy> {
     const { present, missing } = await this.space.plan();
-    const remedy = "this host knows of nothing that names the file: add ?parcel=x,y, ?creation=, ?account= or ?game=";
+    const remedy = "This file server knows of no reference to the file. Add ?parcel=x,y, ?creation=, ?account= or " +
+      "?game= to the URL.";
     return wantOf([...missing, ...present], file, remedy).namedBy;
   }
 
@@ -240,7 +241,7 @@ export class FileServer {
 
   private storedGrid({ x, y, radius }: Square): readonly GridParcel[] {
     if (!this.catalog.isKnown)
-      throw new HttpError(503, "INDEXER_UNAVAILABLE", "this host has not reached its index yet: try again");
+      throw new HttpError(503, "INDEXER_UNAVAILABLE", "This file server has not connected to its indexer yet. Try again later.");
     const steps = Array.from({ length: 2 * radius + 1 }, (_, at) => at - radius);
     const found = steps.flatMap((south) => steps.map((east) => this.catalog.parcels.get(`${x + east},${y + south}`)));
     return found.filter((parcel): parcel is GridParcel => parcel !== undefined && parcel.id !== "");

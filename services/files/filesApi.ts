@@ -24,7 +24,7 @@ const PROBE = "bafkqaaa";
 const whole = (min: number, max: number) =>
   z
     .string()
-    .regex(/^-?\d{1,10}$/, "give a whole number")
+    .regex(/^-?\d{1,10}$/, "expected a whole number")
     .transform(Number)
     .pipe(z.number().min(min).max(max));
 const [gameId, coordinate] = [whole(0, 2 ** 32), whole(-EDGE, EDGE)];
@@ -34,16 +34,16 @@ const namer = z
     parcel: z
       .string()
       .transform((text) => text.split(","))
-      .pipe(z.tuple([coordinate, coordinate], "give x,y")),
-    creation: z.string().regex(/^[1-9]\d{0,76}$/, "give the work's id, decimal"),
+      .pipe(z.tuple([coordinate, coordinate], "expected x,y")),
+    creation: z.string().regex(/^[1-9]\d{0,76}$/, "expected a creation ID in decimal digits"),
     account: z
       .string()
-      .regex(/^0x[0-9a-fA-F]{40}$/, "give an address")
+      .regex(/^0x[0-9a-fA-F]{40}$/, "expected an address")
       .toLowerCase(),
   })
   .partial()
-  .refine((given) => Object.keys(given).length <= 1, "give one of game, parcel, creation and account");
-const named = z.object({ cid: z.string().regex(CID, "give a file's CID") });
+  .refine((given) => Object.keys(given).length <= 1, "specify only one of game, parcel, creation and account");
+const named = z.object({ cid: z.string().regex(CID, "expected a file's CID") });
 
 /** Schema of the query of `GET /grid`. The square may lie beyond the world's edge. */
 export const squareQuery = z.object({
@@ -86,7 +86,7 @@ export function buildFiles(fileServer: FileServer): FastifyInstance {
     const [{ cid }, given] = [parseRequest(named, request.params), parseRequest(namer, request.query)];
     const size = Number(request.headers["content-length"]);
     if (!(size > 0 && size <= MAX_FILE_BYTES))
-      throw new HttpError(size > 0 ? 413 : 400, "BAD_REQUEST", "give the header content-length, from 1 byte to 64 MiB");
+      throw new HttpError(size > 0 ? 413 : 400, "BAD_REQUEST", "The content-length header is required and must be between 1 byte and 64 MiB.");
     const accept = await fileServer.admit(
       { cid, size },
       Object.keys(given).length === 0 ? undefined : (given as NamedBy),
@@ -106,7 +106,7 @@ async function bodyOf(request: IncomingMessage, size: number): Promise<Buffer> {
     for await (const chunk of request as AsyncIterable<Buffer>) length += chunk.copy(bytes, length);
     return bytes.subarray(0, length);
   } catch {
-    throw new HttpError(400, "BAD_REQUEST", "the upload broke off, or was slower than 100 kB a second");
+    throw new HttpError(400, "BAD_REQUEST", "The upload was interrupted or was slower than 100 kB per second.");
   } finally {
     clearTimeout(timer);
   }
@@ -127,7 +127,7 @@ function addDownloads(app: FastifyInstance, { store, bans, allowance }: FileServ
   });
   app.get<Named>("/ipfs/:cid", async (request, reply) => {
     const [{ cid }, { format = "raw" }] = [request.params, request.query];
-    if (format !== "raw") throw new HttpError(400, "BAD_REQUEST", "format: this gateway serves raw alone");
+    if (format !== "raw") throw new HttpError(400, "BAD_REQUEST", "format: this gateway supports only the raw format");
     bans.require(cid);
     const size = CID.test(cid) ? await store.sizeOf(cid) : undefined;
     allowance.require(clientOf(request), 0, size);
@@ -172,7 +172,7 @@ function rangeOf({ headers }: FastifyRequest, reply: FastifyReply, size: number)
   const [from, to] = first
     ? [Number(first), last ? Math.min(Number(last) + 1, size) : size]
     : [Math.max(0, size - Number(last)), size];
-  if (from >= to) throw new HttpError(416, "BAD_RANGE", `the file has ${size} bytes`);
+  if (from >= to) throw new HttpError(416, "BAD_RANGE", `The requested range is invalid. The file has ${size} bytes.`);
   reply.status(206).header("content-range", `bytes ${from}-${to - 1}/${size}`);
   return [from, to];
 }

@@ -4,8 +4,8 @@ import { httpUrl } from "../../relayer/config/configSchema";
 import type { Listening } from "../../runtime/http/listen";
 import { address } from "../../runtime/json";
 
-const ORIGIN = "give an origin without path or password, such as https://play.example";
-const DENIED = 'give a CID, a parcel as "3,-2", or the id of a work, in quotes';
+const ORIGIN = "expected an origin without path or password, such as https://play.example";
+const DENIED = 'expected a quoted CID, creation ID or parcel such as "3,-2"';
 
 /** Schema of a host's origin. It is published, so it has no password. */
 export const serverOrigin = z
@@ -19,20 +19,20 @@ export const filesSettings = z.strictObject({
   listed: z
     .record(
       z.string().regex(/^[1-9]\d{0,9}$/),
-      z.string().regex(CID, "give the manifest's CID, as `cos-gamenet publish` prints it"),
+      z.string().regex(CID, "expected the manifest's CID, as `cos-gamenet publish` prints it"),
     )
     .default({}),
   listsAll: z.boolean().default(false),
-  maxBytes: z.int("give a whole number").min(0).default(2_000_000_000),
+  maxBytes: z.int("expected a whole number").min(0).default(2_000_000_000),
   owner: address.transform((value) => value.toLowerCase()).optional(),
   peers: z.array(serverOrigin).max(16).default([]),
   denylist: z
     .array(z.string(DENIED).regex(new RegExp(`${CID.source}|^(0|-?[1-9]\\d*),(0|-?[1-9]\\d*)$|^[1-9]\\d*$`), DENIED))
     .default([]),
-  requestsPerSecond: z.int("give a whole number").min(20).default(50),
+  requestsPerSecond: z.int("expected a whole number").min(20).default(50),
   seeding: z
     .strictObject({
-      address: z.ipv4("give the IPv4 address at which others reach this machine"),
+      address: z.ipv4("expected the public IPv4 address of this machine"),
       port: z.int().min(1).max(65_535),
       host: z.string().min(1).default("0.0.0.0"),
     })

@@ -54,7 +54,7 @@ export class GameFiles {
   /** Returns a game with its rules. Throws UNKNOWN unless its files are all here. */
   async game(id: number): Promise<GameWithRules> {
     const game = await this.hosted(id);
-    if (game === undefined) throw notFound("UNKNOWN", `game ${id} has no files here: publish it`);
+    if (game === undefined) throw notFound("UNKNOWN", `Game ${id} has no files on this server. Publish the game first.`);
     const listedBoard = game.isListed ? undefined : (await this.whole(this.config.listed[id]))?.board.cid;
     return { ...game, ...(await this.rules.forceFetch(id)), listedBoard };
   }
@@ -71,7 +71,8 @@ export class GameFiles {
   /** Decides on an upload before its bytes are read. Throws NOT_NAMED and WRONG_BYTES. */
   async admit(id: number, file: FileId): Promise<GameUpload> {
     const named = cidIn(await this.uris.forceFetch(id, { forceRefresh: true })) ?? "";
-    const remedy = `game ${id} does not name this file: register first, and upload the manifest before its files`;
+    const remedy = `Game ${id} does not reference this file. Register the game first, and upload the manifest before ` +
+      "its files.";
     const [want, manifest] = [wantOf(await this.wantsOf(id, named), file, remedy), await this.manifest(named)];
     if (this.arriving.get(id) !== named) {
       this.arriving.set(id, named);
@@ -81,9 +82,9 @@ export class GameFiles {
       want,
       check(bytes) {
         if (file.cid === named && parse(bytes) === undefined)
-          throw wrongBytes("this is no manifest: cos-gamenet publish makes one");
+          throw wrongBytes("The file is not a valid game manifest. Create one with cos-gamenet publish.");
         if (manifest && picturesOf(manifest).some(({ cid }) => cid === file.cid) && !isPicture(bytes))
-          throw wrongBytes("a picture is a PNG or WebP file");
+          throw wrongBytes("Images must be PNG or WebP files.");
       },
       stored: async () => {
         const current = await this.current(id);

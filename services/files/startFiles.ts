@@ -42,7 +42,7 @@ async function startSeeder(fileServer: FileServer): Promise<readonly Closable[]>
   if (seeding === undefined) return [];
   const { server, close } = createSeeder(fileServer);
   await once(server.listen(seeding.port, seeding.host), "listening").catch((cause: unknown): never => {
-    throw configError([`files.seeding: ${seeding.host}:${seeding.port} cannot be opened: choose another port`], cause);
+    throw configError([`files.seeding: ${seeding.host}:${seeding.port} cannot be opened. Choose another port.`], cause);
   });
   return [{ name: "seeder", close }];
 }
@@ -51,7 +51,7 @@ async function bucketOf({ directory, s3 }: FilesConfig, log: Log): Promise<Bucke
   if (s3 === undefined) return diskBucket(directory);
   const { secretFile, ...settings } = s3;
   const secret = await readFile(secretFile, "utf8").catch((): never => {
-    throw configError([`files.s3.secretFile: ${secretFile} cannot be read: write the secret access key into it`]);
+    throw configError([`files.s3.secretFile: ${secretFile} cannot be read. It must contain the S3 secret access key.`]);
   });
   return s3Bucket({ ...settings, secretAccessKey: secret.trim() }, log);
 }

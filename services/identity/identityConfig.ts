@@ -3,7 +3,7 @@ import { secureUrl } from "../../protocol/game/manifest";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
 const text = z.string().min(1);
-const ORIGIN = "give the pages' origin, such as https://play.example";
+const ORIGIN = "expected the web app's origin, such as https://play.example";
 
 /** Schema of the service's own settings, documented in `../config.example.yaml`. */
 export const identitySettings = z.strictObject({

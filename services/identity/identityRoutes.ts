@@ -18,7 +18,7 @@ const query = z.string().max(2_048);
 const provider = z.enum(PROVIDERS);
 const proof = z.object({ address: z.string(), signature: z.string(), nonce: z.string(), issuedAt: z.int() });
 const response = z.object({ provider, flow: z.string().length(64), response: z.string() });
-const loginBody = z.union([z.object({ query, proof }), z.object({ query, bound: response })], "give query and a proof");
+const loginBody = z.union([z.object({ query, proof }), z.object({ query, bound: response })], "expected query and a proof");
 const accountBody = z.object({
   proof,
   end: z.string().optional(),

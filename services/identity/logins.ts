@@ -73,9 +73,9 @@ export class Logins {
   /** Logs a player in by a bound account. Returns the game's redirect. Throws `KEY_NEEDED` and `NOT_BOUND`. */
   async byProvider(visitor: string, query: string, response: ProviderResponse): Promise<string> {
     const { records, upstreams } = this.deps;
-    if (demandsKey(query)) throw new HttpError(400, "KEY_NEEDED", "this game asks for the account's key");
+    if (demandsKey(query)) throw new HttpError(400, "KEY_NEEDED", "This game requires you to sign in with the account's key.");
     const [binding] = await records.find<Binding>("Binding", "id", this.mac(await upstreams.finish(response)));
-    if (binding === undefined) throw new HttpError(400, "NOT_BOUND", "bind this account on the account's page first");
+    if (binding === undefined) throw new HttpError(400, "NOT_BOUND", "This login is not linked to an account. Link it on the account page first.");
     await records.renew("Binding", binding.id, BINDING_SECONDS);
     return this.logIn(visitor, query, binding.owner, response.provider);
   }
@@ -98,7 +98,7 @@ export class Logins {
       const hasOne = (await bindings()).some(({ payload }) => payload.provider === provider);
       const terms = { seconds: BINDING_SECONDS, owner, isNew: true };
       if (hasOne || !(await records.put("Binding", subject, { provider }, terms)))
-        throw new HttpError(409, "ALREADY_BOUND", "one of the two accounts is bound already: unbind it first");
+        throw new HttpError(409, "ALREADY_BOUND", "One of the two accounts is already linked. Unlink it first.");
       await this.note(visitor, owner, { event: "bound", provider });
     }
     return {
@@ -111,7 +111,7 @@ export class Logins {
   private async logIn(visitor: string, query: string, accountId: string, provider?: ProviderName): Promise<string> {
     const acr = provider === undefined ? ACR.key : ACR.bound;
     const redirect = await this.deps.provider.authorize(visitor, query, { accountId, acr });
-    if (redirect === undefined) throw new HttpError(503, "IDENTITY_UNAVAILABLE", "the login failed: try again");
+    if (redirect === undefined) throw new HttpError(503, "IDENTITY_UNAVAILABLE", "The login failed. Try again.");
     const [{ origin, searchParams }, game] = [new URL(redirect), Number(new URLSearchParams(query).get("client_id"))];
     if (searchParams.has("code")) await this.note(visitor, accountId, { event: "login", game, origin, provider });
     return redirect;
@@ -153,4 +153,4 @@ export class Logins {
 }
 
 const badProof = (): HttpError =>
-  new HttpError(400, "BAD_PROOF", "the signature is another's, used or expired: sign a new challenge");
+  new HttpError(400, "BAD_PROOF", "The signature is from another account, was already used, or has expired. Sign a new challenge.");

@@ -64,7 +64,7 @@ export async function openIdProvider(origin: string, deps: ProviderDeps): Promis
     const end = locationOf(await call(visitor, { url: `${PORTAL_PATH}/${interaction.uid}`, headers: { cookie } }));
     if (!end.startsWith(INTERACTION)) return end;
     await grant.destroy();
-    throw rejected("the game asks for another account");
+    throw rejected("The game requested a different account.");
   };
   return { call, authorize };
 }
@@ -73,7 +73,7 @@ const rejected = (reason: string): HttpError => new HttpError(400, "REQUEST_REJE
 
 function locationOf(response: LightMyRequestResponse): string {
   if (response.headers.location !== undefined) return response.headers.location;
-  if (response.statusCode >= 500) throw new HttpError(503, "IDENTITY_UNAVAILABLE", "the login failed: try again");
+  if (response.statusCode >= 500) throw new HttpError(503, "IDENTITY_UNAVAILABLE", "The login failed. Try again.");
   throw rejected(response.json<{ readonly error_description: string }>().error_description);
 }
 

@@ -72,7 +72,7 @@ export async function startIdentity(
 function originOf({ host, protocol }: FastifyRequest): string {
   const isPlain = protocol === "http" && /^(localhost|127\.0\.0\.1)(:|$)/.test(host);
   const url = /^[\w.:-]{1,200}$/.test(host) ? URL.parse(`${isPlain ? "http" : "https"}://${host}`) : null;
-  if (url === null) throw new HttpError(400, "BAD_REQUEST", "the header Host has no host name");
+  if (url === null) throw new HttpError(400, "BAD_REQUEST", "The Host header does not contain a valid host name.");
   return url.origin;
 }
 

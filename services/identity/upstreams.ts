@@ -31,7 +31,8 @@ export class Upstreams {
         const secret = readFileSync(config[name]?.secretFile ?? "", "utf8").trim();
         this.secrets.set(name, name === "apple" ? this.appleSecrets(secret) : () => secret);
       } catch (error) {
-        throw configError([`identity.${name}.secretFile: give the file of its secret (${(error as Error).message})`]);
+        throw configError([`identity.${name}.secretFile: expected the path of a readable file with the provider's secret ` +
+          `(${(error as Error).message})`]);
       }
     }
   }
@@ -69,7 +70,7 @@ export class Upstreams {
   ): Promise<Value> {
     const [settings, secret] = [this.config[name], this.secrets.get(name)];
     if (settings === undefined || secret === undefined)
-      throw new HttpError(400, "PROVIDER_REJECTED", `this site has no login by ${name}`);
+      throw new HttpError(400, "PROVIDER_REJECTED", `This site does not support login with ${name}.`);
     const client = await import("openid-client");
     try {
       const issuer = new URL(settings.issuer);
@@ -84,8 +85,8 @@ export class Upstreams {
       return await work(client, found);
     } catch (error) {
       const { message, error: code } = error as Error & { readonly error?: string };
-      this.log.warn({ provider: name, reason: `${message} ${code ?? ""}`.slice(0, 200) }, "provider's login failed");
-      throw new HttpError(400, "PROVIDER_REJECTED", `${name} has not confirmed the login: begin again`);
+      this.log.warn({ provider: name, reason: `${message} ${code ?? ""}`.slice(0, 200) }, "login with identity provider failed");
+      throw new HttpError(400, "PROVIDER_REJECTED", `${name} did not confirm the login. Start the login again.`);
     }
   }
 

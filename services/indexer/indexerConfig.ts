@@ -9,7 +9,7 @@ import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 /** Schema of the index's own settings, documented in `../config.example.yaml`. */
 export const indexerSettings = z.strictObject({
   requestsPerSecond: z.number().min(1).default(20),
-  follow: z.boolean("give true or false").default(true),
+  follow: z.boolean("expected true or false").default(true),
   pollMs: z.int().min(10).max(10_000).default(1_000),
   replayDays: z.int().min(1).default(8),
   layer2Days: z.int().min(1).default(30),

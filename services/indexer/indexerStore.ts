@@ -220,7 +220,8 @@ export class IndexerStore {
     if (known?.body === identity) return;
     if (known !== undefined) {
       const message =
-        "the store is of other chains, contracts or another version: name an empty one, which is filled from the chains";
+        "The indexer's database was created for other chains, other contracts or another version. " +
+          "Configure an empty database, and the indexer will rebuild it from the chains.";
       throw new RelayerError("STORE_INCOMPATIBLE", message);
     }
     // Ranges of ids need the order of bytes, whatever the server's language.

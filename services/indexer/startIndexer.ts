@@ -52,14 +52,14 @@ export async function startIndexer(config: IndexerConfig, log: Log, clock: Clock
     const gateways = new Map(chains.map((chain) => [chain.config.chainId, chain.gateway]));
     const followers = config.follow ? chains.map((chain) => new ChainFollower(chain, { store, gateways, clock })) : [];
     const parts: Work[] = followers.flatMap((follower) => [
-      loop("chain not read", pollMs, (signal) => follower.step(signal)),
-      loop("newest blocks not read", pollMs, (signal) => follower.pollSeen(signal)),
+      loop("failed to read chain", pollMs, (signal) => follower.step(signal)),
+      loop("failed to read latest blocks", pollMs, (signal) => follower.pollSeen(signal)),
     ]);
     if (config.follow && home !== undefined) {
       const state = new HomeState(home, store);
-      parts.push(loop("validators not read", POLLS_PER_STATE * pollMs, (signal) => state.read(signal)));
-      parts.push(loop("owners of Safes not read", pollMs, (signal) => readSafeOwners(home, store, signal)));
-      parts.push(loop("records not read", pollMs, (signal) => readAttestations(home, { store, clock, log }, signal)));
+      parts.push(loop("failed to read validators", POLLS_PER_STATE * pollMs, (signal) => state.read(signal)));
+      parts.push(loop("failed to read Safe owners", pollMs, (signal) => readSafeOwners(home, store, signal)));
+      parts.push(loop("failed to read attestations", pollMs, (signal) => readAttestations(home, { store, clock, log }, signal)));
       parts.push(...(await followLayer2(home, { config, store, clock, log }, closables)));
     }
     const seen = () => followers.flatMap((follower) => follower.seen);

@@ -46,8 +46,8 @@ export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: 
       const { hash, succeeded } = await sending.run(client, () => send(deps, call, signal));
       if (succeeded) return { hash };
       rates.charge(client, CLIENT.burst + CLIENT.lossSeconds * CLIENT.perSecond);
-      deps.log.warn({ hash }, "transaction of a poll failed: another sender was faster, or the poll has ended");
-      throw new HttpError(409, "OVERTAKEN", "the transaction has failed: look at the poll");
+      deps.log.warn({ hash }, "poll transaction reverted, another sender was first or the poll has ended");
+      throw new HttpError(409, "OVERTAKEN", "The transaction reverted. Check the current state of the poll.");
     } finally {
       const left = (waiting.get(client) as number) - 1;
       if (left === 0) waiting.delete(client);
@@ -60,14 +60,14 @@ export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: 
 function callOf({ polls: to, txManager }: BallotDeps, given: string): TransactionCall {
   const reject = (remedy: string) => new HttpError(400, "BAD_REQUEST", `data: ${remedy}`);
   const call = decoded(given);
-  if (call === undefined) throw reject("give a call of register or vote");
+  if (call === undefined) throw reject("expected a call to register or vote");
   const { name, pollId, signed, data } = call;
-  if (signed.payee !== txManager.address) throw reject(`sign for the payee ${txManager.address}`);
+  if (signed.payee !== txManager.address) throw reject(`the call must be signed for the payee ${txManager.address}`);
   if (name === "register") {
-    if (signed.consent.length !== CONSENT_CHARACTERS) throw reject("give a consent of 65 bytes");
+    if (signed.consent.length !== CONSENT_CHARACTERS) throw reject("the consent signature must be 65 bytes long");
     return { key: `register ${pollId} ${signed.seat}`, to, data, gasLimit: REGISTRATION_GAS };
   }
-  if (signed.responses.length > POLL_LIMITS.maxMembers) throw reject("give one response for each key");
+  if (signed.responses.length > POLL_LIMITS.maxMembers) throw reject("expected one response for each key");
   return { key: `vote ${pollId} ${signed.tag.x}`, to, data, gasLimit: voteGas(signed.responses.length) };
 }
 
@@ -92,8 +92,8 @@ async function payOf({ request }: BallotDeps, { to, data, gasLimit }: Transactio
   const paid = await request("eth_call", [simulated, "latest"], signal).catch((error: unknown) => {
     const name = POLLS.errorName(revertData(error) ?? "0x");
     throw name === undefined
-      ? new HttpError(503, "RPC_UNAVAILABLE", "the call could not be simulated: check it, and try again")
-      : new HttpError(422, name, "the contract refuses this call");
+      ? new HttpError(503, "RPC_UNAVAILABLE", "The call could not be simulated. Check the call and try again.")
+      : new HttpError(422, name, "The contract reverts this call.");
   });
   return BigInt(`${paid}`);
 }
@@ -108,11 +108,11 @@ async function send(deps: BallotDeps, call: TransactionCall, signal: AbortSignal
     request("eth_getBalance", [txManager.address, "latest"], signal),
   ]);
   const cost = call.gasLimit * prices.gas;
-  if (paid < cost) throw new HttpError(422, "PAY_TOO_LOW", "the poll's pay does not cover the gas now: try later");
+  if (paid < cost) throw new HttpError(422, "PAY_TOO_LOW", "The poll's payment does not cover the current gas cost. Try again later.");
   // A transaction that cannot be paid would block all later nonces.
   if (BigInt(`${balance}`) < 2n * cost) {
-    log.warn({ remedy: `send ${txManager.address} ${formatEther(10n * cost)} BNB` }, "keeper is empty");
-    throw new HttpError(503, "KEEPER_BALANCE_LOW", "the keeper has no coins for gas: tell the site's operator");
+    log.warn({ remedy: `send ${txManager.address} ${formatEther(10n * cost)} BNB` }, "keeper balance too low to pay for gas");
+    throw new HttpError(503, "KEEPER_BALANCE_LOW", "The keeper's balance is too low to pay for gas. Contact the site's operator.");
   }
   return txManager.submit(call, signal);
 }

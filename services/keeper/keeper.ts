@@ -47,7 +47,7 @@ export async function requireGasBalance(
 ) {
   const { address } = deps.txManager;
   if (BigInt(`${await deps.request("eth_getBalance", [address, "latest"], signal)}`) >= 2n * cost) return;
-  throw new RelayerError("CONFIG_INVALID", `the keeper is empty: send ${address} ${formatEther(10n * cost)} BNB`);
+  throw new RelayerError("CONFIG_INVALID", `The keeper's balance is too low to pay for gas. Send ${formatEther(10n * cost)} BNB to ${address}.`);
 }
 
 /** Runs the due plans of all savings, one at a time, for their tips. */
@@ -79,7 +79,7 @@ export class Keeper {
         // Also kept if the round ends early, so that the next one gets further.
         for (const each of [pauses, this.pauses]) each.set(name, { ms, until: clock.monotonic() + ms });
         const reason = await this.attempt(scheduledTx, signal);
-        if (reason !== undefined) log.debug({ safe, txId, reason }, "plan passed over");
+        if (reason !== undefined) log.debug({ safe, txId, reason }, "scheduled transaction skipped");
       }
     } while (before !== undefined);
     this.pauses = pauses;
@@ -89,8 +89,8 @@ export class Keeper {
   private async attempt(scheduledTx: IndexedScheduledTx, signal: AbortSignal): Promise<string | undefined> {
     const { module: to, request, txManager, log } = this.deps;
     const { safe, txId, call } = scheduledTx;
-    if (call === undefined) return "the call is not known";
-    if (scheduledTx.administers) return "only its key can run it";
+    if (call === undefined) return "the call data is unknown";
+    if (scheduledTx.administers) return "only the Safe's key can execute it";
     const data = SAVINGS_MODULE.encodeFunctionData("run", [
       safe,
       txId,
@@ -99,18 +99,18 @@ export class Keeper {
     const simulated = { from: txManager.address, to, data, gas: toQuantity(MAX_GAS) };
     const gas = await request("eth_estimateGas", [simulated], signal).then((hex) => BigInt(`${hex}`), String);
     if (typeof gas === "string") return gas;
-    if (gas > MAX_GAS) return "it takes too much gas";
+    if (gas > MAX_GAS) return "it needs too much gas";
     const gasLimit = gasLimitFor(gas);
     const cost = gasLimit * (await txManager.prices(signal)).gas;
     if (BigInt(call.tip) < cost) return "the tip does not cover the gas";
     const dueAt = await this.dueAt(scheduledTx, signal);
-    if (dueAt === 0n) return "it is no open plan of a Safe";
+    if (dueAt === 0n) return "it is not an open scheduled transaction of a Safe";
     await requireGasBalance(this.deps, cost, signal);
     const outcome = await txManager.submit({ key: `run ${safe} ${txId} ${dueAt}`, to, data, gasLimit }, signal);
-    log.info({ safe, txId, hash: outcome.hash, succeeded: outcome.succeeded }, "plan sent");
+    log.info({ safe, txId, hash: outcome.hash, succeeded: outcome.succeeded }, "scheduled transaction sent");
     if (await this.hasCheated(scheduledTx, dueAt, outcome, signal)) {
       await this.deps.barred.add(safe);
-      log.warn({ safe, txId, hash: outcome.hash }, "Safe barred: its run has cost more than it paid");
+      log.warn({ safe, txId, hash: outcome.hash }, "Safe blocked because its transaction cost more than it paid");
     }
     return undefined;
   }

@@ -37,7 +37,7 @@ export class ProposalKeeper {
       if (now > Math.max(deadline, eta) && clock.monotonic() >= until) {
         const result = await this.attempt(name, step, proposal, signal);
         until = result === "over" ? Infinity : clock.monotonic() + PAUSE_MS;
-        if (result === "fails") log.warn({ id, step }, "proposal passed over: its step would fail");
+        if (result === "fails") log.warn({ id, step }, "proposal skipped because its next step would revert");
       }
       for (const each of [pauses, this.pauses]) each.set(name, until);
     }
@@ -66,7 +66,7 @@ export class ProposalKeeper {
     const gasLimit = gasLimitFor(gas);
     await requireGasBalance(this.deps, gasLimit * (await txManager.prices(signal)).gas, signal);
     const { hash, succeeded } = await txManager.submit({ key, to, data, gasLimit }, signal);
-    log.info({ id, step, hash, succeeded }, "proposal sent");
+    log.info({ id, step, hash, succeeded }, "proposal transaction sent");
     return "sent";
   }
 }

@@ -37,7 +37,7 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
     const closing = new AbortController();
     addBallotRoutes(api, { ...deps, polls: config.polls }, closing.signal);
     closables.unshift({ name: "api", close: () => (closing.abort(), api.close()) });
-    const onError = (error: unknown): void => log.warn({ error }, "round of the keeper failed");
+    const onError = (error: unknown): void => log.warn({ error }, "keeper round failed");
     const step = async (signal: AbortSignal): Promise<void> => {
       await clock.sleep(ROUND_MS, signal);
       const ready = await deps.txManager.recover(signal);
@@ -77,7 +77,7 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
     const url = new URL(`/api${path}`, config.indexer);
     const response = await httpRequest(url, AbortSignal.any([signal, AbortSignal.timeout(INDEXER.timeoutMs)]));
     const text = await readResponseText(response, INDEXER.maxBytes);
-    if (response.status !== 200) throw new Error(`the index answers ${response.status}: ${text}`);
+    if (response.status !== 200) throw new Error(`The indexer returned HTTP status ${response.status}: ${text}`);
     return JSON.parse(text) as Result;
   };
   const dueScheduledTxs: KeeperDeps["dueScheduledTxs"] = async (before, signal) => {

@@ -41,7 +41,7 @@ export function holdingsAt(config: Pick<NostrConfig, "assets" | "rpcUrl" | "sequ
       const balance = await view("balanceOf", account, item).catch(() => undefined);
       if ((balance ?? 0n) > 0n || (await onLayer2(account, item))) return true;
       // Without the cause: it may quote the endpoint's URL, which may contain an API key.
-      if (balance === undefined) throw new Error("layer 1 does not answer");
+      if (balance === undefined) throw new Error("Could not read the balance from layer 1.");
       return false;
     },
     uriOf: (item) => view("uri", item),

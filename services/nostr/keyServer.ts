@@ -35,7 +35,7 @@ export class KeyServer {
   join(origin: string, connect: LinkHandlers["connect"]): RelayLink {
     const link: RelayLink = new RelayLink(origin, this.secret, {
       connect,
-      onState: (isUp) => this.deps.log.info({ relay: origin }, isUp ? "key host joined" : "key host disconnected"),
+      onState: (isUp) => this.deps.log.info({ relay: origin }, isUp ? "key server connected" : "key server disconnected"),
       wants: ({ kind, id }) => kind === KINDS.question && !this.responded.has(id),
       onEvent: async ({ id, pubkey }, text) => {
         this.responded.set(id, true);
@@ -59,7 +59,7 @@ export class KeyServer {
     const holds = this.holders.get(claim) ?? this.deps.holdings.holds(voucher.account, lock.item);
     if (!this.holders.has(claim)) this.holders.set(claim, holds);
     const isHeld = await holds.catch((error: unknown) => {
-      if (this.warnings.allows("")) this.deps.log.warn({ error }, "ticket not checked");
+      if (this.warnings.allows("")) this.deps.log.warn({ error }, "failed to check ticket");
       return undefined;
     });
     if (isHeld === true) return { key: lock.key };
@@ -76,10 +76,11 @@ export function loadKeyServerKey(path: string): Uint8Array {
     if (!existsSync(path)) makeKeyServerKey(path);
     text = readFileSync(path, "utf8").trim();
   } catch (cause) {
-    throw configError([`nostr.keyFile: ${path} cannot be read or made: check its folder's permissions`], cause);
+    throw configError([`nostr.keyFile: ${path} cannot be read or created. Check the permissions of its folder.`], cause);
   }
   if (/^[0-9a-f]{64}$/.test(text)) return Buffer.from(text, "hex");
-  throw configError([`nostr.keyFile: ${path} must hold 64 hex digits: restore it, since locked files need this key`]);
+  throw configError([`nostr.keyFile: ${path} must contain 64 hex digits. Restore it from a backup, because locked files ` +
+    "need this key."]);
 }
 
 /** The file appears whole, and never replaces the one that another process has made meanwhile. */

@@ -3,15 +3,15 @@ import type { ChatRealm } from "../../protocol/people/chat";
 import { httpUrl } from "../../relayer/config/configSchema";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
-const count = z.int("give a whole number").min(1).max(1_000);
+const count = z.int("expected a whole number").min(1).max(1_000);
 
 /** Schema of the service's own settings, documented in `../config.example.yaml`. */
 export const nostrSettings = z.strictObject({
-  connections: z.int("give a whole number").min(1).max(10_000).default(2_000),
+  connections: z.int("expected a whole number").min(1).max(10_000).default(2_000),
   visitors: count.default(250),
   connectionsPerIp: count.default(8),
-  messageMegabytes: z.int("give a whole number").min(1).default(2_000),
-  names: z.array(z.string().regex(/^[a-z0-9.-]+$/, "give a host name in lower case, such as play.example")).default([]),
+  messageMegabytes: z.int("expected a whole number").min(1).default(2_000),
+  names: z.array(z.string().regex(/^[a-z0-9.-]+$/, "expected a host name in lower case, such as play.example")).default([]),
   joins: z.array(httpUrl).max(16).default([]),
   keyFile: z.string().min(1).optional(),
 });

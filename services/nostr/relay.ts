@@ -118,7 +118,7 @@ export class NostrRelay {
     const mayBeLong = isStored || frame?.[0] === "REQ" || frame?.[0] === "FRIENDS";
     if (!mayBeLong && Buffer.byteLength(text) > MAX_FRAME_BYTES) return drop(client);
     if (!isReply && !this.limits.frames.allows(`${client.number}`)) return drop(client);
-    if (frame === undefined) return tell(client, "NOTICE", "invalid: this is no frame of NIP-01, NIP-42 or presence");
+    if (frame === undefined) return tell(client, "NOTICE", "invalid: not a NIP-01, NIP-42 or presence message");
     const [{ storage }, { reader }] = [this, client];
     if (isStored && storage && reader)
       return storage
@@ -146,10 +146,11 @@ export class NostrRelay {
     const { challenge } = client;
     client.challenge = undefined;
     if (challenge === undefined || event.kind !== KINDS.auth || tagOf(event, "challenge") !== challenge)
-      return "invalid: answer this connection's challenge, once";
+      return "invalid: the event must answer this connection's challenge, which can be used only once";
     if (!client.names.includes(hostNameOf(tagOf(event, "relay") ?? "")))
-      return "invalid: the event names another relay; an operator lists this one's names in nostr.names";
-    if (!this.limits.proofs.allows(client.source)) return "rate-limited: too many connections from one address: wait";
+      return "invalid: the event is addressed to another relay. The operator lists this relay's host names in " +
+        "nostr.names";
+    if (!this.limits.proofs.allows(client.source)) return "rate-limited: too many connections from your IP address, try again later";
     if (!verifyEvent(event)) return "invalid: the signature is wrong";
     client.figure = new Figure(client.number, event.pubkey, client.send);
     this.clientsOf.set(event.pubkey, (this.clientsOf.get(event.pubkey) ?? new Set<Client>()).add(client));
@@ -166,16 +167,16 @@ export class NostrRelay {
   /** Returns the reason for a refusal, if any. The connection has proved the author's key; the recipient checks the signature. */
   private deliver(client: Client, event: NostrEvent, isReply: boolean): string | undefined {
     if (client.figure === undefined) return UNPROVED;
-    if (event.pubkey !== client.figure.key) return "restricted: publish under the key of this connection";
+    if (event.pubkey !== client.figure.key) return "restricted: events must be signed by this connection's authenticated key";
     if (event.kind < 20_000 || event.kind >= 30_000 || event.kind === KINDS.auth)
-      return "restricted: this relay does not take events of this kind";
+      return "restricted: this relay does not accept events of this kind";
     const to = tagOf(event, "p");
     if (to === undefined || event.tags.filter(([tag]) => tag === "p").length > 1)
-      return "invalid: name one recipient in a p tag";
+      return "invalid: the event must have exactly one recipient in a p tag";
     const [recipients, { events, pairs }] = [this.clientsOf.get(to), this.limits];
     if (recipients === undefined) return UNHEARD;
     if (!isReply && !(events.allows(`${client.number}`) && pairs.allows(`${client.source} ${to}`)))
-      return "rate-limited: too many events: wait";
+      return "rate-limited: too many events, try again later";
     let isHeard = false;
     for (const recipient of recipients) {
       const matching = [...recipient.subscriptions].filter(([, filters]) => matchFilters(filters, event));
@@ -187,8 +188,8 @@ export class NostrRelay {
   }
 }
 
-const UNPROVED = "auth-required: prove a key first (NIP-42)";
-const UNHEARD = "mute: the recipient does not listen here";
+const UNPROVED = "auth-required: authenticate first (NIP-42)";
+const UNHEARD = "mute: the recipient is not listening on this relay";
 
 const tell = ({ send }: Client, ...frame: readonly unknown[]): void => send(JSON.stringify(frame));
 
@@ -208,7 +209,7 @@ function subscribe(
 ): void | Promise<void> {
   if (client.reader === undefined) return tell(client, "CLOSED", subscription, UNPROVED);
   if (!client.subscriptions.has(subscription) && client.subscriptions.size >= MAX_SUBSCRIPTIONS)
-    return tell(client, "CLOSED", subscription, "restricted: too many subscriptions: close one");
+    return tell(client, "CLOSED", subscription, "restricted: too many subscriptions, close one first");
   client.subscriptions.set(subscription, filters);
   if (storage === undefined) return tell(client, "EOSE", subscription);
   return storage.read(client.reader, subscription, filters).then((rejection) => {

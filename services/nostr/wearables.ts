@@ -14,8 +14,8 @@ const REJECTION_CACHE_MS = 3_000;
 const MAX_URI_LENGTH = 512;
 
 const params = z.strictObject({
-  account: z.string().regex(/^0x[0-9a-fA-F]{40}$/, "give an address"),
-  item: z.string().regex(/^[1-9]\d{0,76}$/, "give an item's id, decimal"),
+  account: z.string().regex(/^0x[0-9a-fA-F]{40}$/, "expected an address"),
+  item: z.string().regex(/^[1-9]\d{0,76}$/, "expected an item ID in decimal digits"),
 });
 
 /** `GET /nostr/wearables/:account/:item`: `{ uri }` of the item's metadata, which is null unless the account holds it. */
@@ -33,12 +33,12 @@ export function addWearables(app: FastifyInstance, holdings: Holdings, perIp: nu
     const claim = `${account.toLowerCase()} ${item}`;
     const known = uris.get(claim);
     if (known === undefined && !(ipLimit.allows(clientIp(request.ip)) && total.allows("")))
-      throw new HttpError(429, "RATE_LIMITED", "too many new wearables: wait");
+      throw new HttpError(429, "RATE_LIMITED", "Too many requests for new wearables. Try again later.");
     const asked = known ?? lookUp(account, BigInt(item));
     if (known === undefined) uris.set(claim, asked);
     const uri = await asked.catch(() => undefined);
     if (known === undefined && typeof uri !== "string") uris.set(claim, asked, { ttl: REJECTION_CACHE_MS });
-    if (uri === undefined) throw new HttpError(503, "RPC_UNAVAILABLE", "the chain does not answer: try again");
+    if (uri === undefined) throw new HttpError(503, "RPC_UNAVAILABLE", "The chain's RPC endpoint is unavailable. Try again later.");
     return { uri };
   });
 }

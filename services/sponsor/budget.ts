@@ -51,10 +51,10 @@ export class Budget {
   /** Like `covers`; throws IP_RATE_LIMITED or BUDGET_SPENT. */
   async demand(purpose: Purpose, client: string, wei: bigint): Promise<void> {
     if ((await this.left(purpose)) < wei) {
-      throw new HttpError(429, "BUDGET_SPENT", `today's budget for ${purpose} is spent: ask again after midnight, UTC`);
+      throw new HttpError(429, "BUDGET_SPENT", `The sponsor's daily budget for ${purpose} is spent. Try again after midnight UTC.`);
     }
     if ((await this.left(purpose, client)) >= wei) return;
-    throw new HttpError(429, "IP_RATE_LIMITED", `this network address has had its ${purpose} for today`);
+    throw new HttpError(429, "IP_RATE_LIMITED", `Your IP address has reached today's limit for ${purpose}.`);
   }
 
   /** Records spending, and deletes that of earlier days. */

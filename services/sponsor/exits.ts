@@ -68,7 +68,7 @@ export class Exits {
       }),
       signal,
     );
-    if (exit === undefined) throw notFound("UNKNOWN_EXIT", `no posted batch has a withdrawal of BNB at leaf ${index}`);
+    if (exit === undefined) throw notFound("UNKNOWN_EXIT", `No posted batch contains a BNB withdrawal at leaf ${index}.`);
     if (this.hasFee(exit) && !isFinal) return;
     if (await db.selectFrom("sponsor_exits").select("leaf").where("leaf", "=", BigInt(index)).executeTakeFirst())
       return;
@@ -181,7 +181,7 @@ export class Exits {
     await this.toClaim(row);
     if (typeof sent === "string" || sent.known) return;
     if (loss > 0n) await budget.spend("exits", EVERYBODY, loss);
-    if (succeeded(sent)) log.info({ leaf: row.leaf, amount, fee, ...sent.outcome }, "exit advanced");
+    if (succeeded(sent)) log.info({ leaf: row.leaf, amount, fee, ...sent.outcome }, "fast withdrawal filled");
   }
 
   /** Claims a final exit. Its row stays until a final block shows it paid, or advanced by somebody else. */
@@ -202,7 +202,7 @@ export class Exits {
     }
     const data = ROLLUP_VAULT.encodeFunctionData("claimExit", [abiBatch(proof.batch), proof]);
     const sent = await account.send(`claim ${keccak256(row.bytes)}`, { to: config.vault, data }, signal);
-    if (typeof sent !== "string" && !sent.known) log.info({ leaf: row.leaf, ...sent.outcome }, "exit claimed");
+    if (typeof sent !== "string" && !sent.known) log.info({ leaf: row.leaf, ...sent.outcome }, "withdrawal claimed");
   }
 
   private async fillOf(bytes: string, block: VerifiedBlock, signal: AbortSignal) {

@@ -32,7 +32,7 @@ function parse(signed: string): SignedTransaction & { readonly subject: string }
     if (transaction.kind === "SessionMove")
       return { ...read, subject: `seat ${transaction.player} of ${transaction.session}` };
   }
-  throw new HttpError(400, "BAD_REQUEST", "signed: give one signed move or withdrawal");
+  throw new HttpError(400, "BAD_REQUEST", "signed: expected one signed move or withdrawal");
 }
 
 /** Queues players' signed moves and withdrawals on layer 1, if the sequencer does not execute them. */
@@ -52,7 +52,8 @@ export class Forces {
     const { subject } = parse(signed);
     const row = await db.selectFrom("sponsor_forces").selectAll().where("subject", "=", subject).executeTakeFirst();
     if (!(await applies(signed))) {
-      const message = "the latest posted state does not allow it: it was executed, or follows one that is not posted";
+      const message = "The transaction is not valid in the latest posted state. " +
+        "It was already executed, or it depends on a transaction that is not posted yet.";
       throw new HttpError(409, "NOT_APPLICABLE", message);
     }
     if (row?.signed === signed) return;
@@ -60,7 +61,7 @@ export class Forces {
       throw new HttpError(
         409,
         "FORCE_ALREADY_PENDING",
-        "another transaction with this nonce is being forced: wait for it",
+        "Another transaction with this nonce is already being forced. Wait for it to finish.",
       );
     }
     if (row !== undefined) await this.forget(row);
@@ -75,7 +76,7 @@ export class Forces {
     const { cost } = await this.priceOf(signed, signal);
     await budget.demand("forces", client, cost);
     if ((await account.spare(signal)) < cost) {
-      throw new HttpError(503, "SPONSOR_BALANCE_LOW", "the sponsor has no coins: force it yourself (layer2:force)");
+      throw new HttpError(503, "SPONSOR_BALANCE_LOW", "The sponsor's balance is too low. Force the transaction yourself with layer2:force.");
     }
     const due = BigInt(clock.now() + 1_000 * config.forceAfterSeconds);
     const { numInsertedOrUpdatedRows } = await db
@@ -122,7 +123,7 @@ export class Forces {
         isQueued = succeeded(await send());
         if (isQueued && rise > 0n) await budget.spend("forces", EVERYBODY, rise);
       }
-      log.warn({ subject }, isQueued ? "transaction forced" : "transaction not forced: check budget and balance");
+      log.warn({ subject }, isQueued ? "transaction forced" : "failed to force transaction, check the sponsor's budget and balance");
     }
     const next = { queued: BigInt(isQueued), due_at: BigInt(clock.now() + AGAIN_MS) };
     const updating = db.updateTable("sponsor_forces").set(next);

@@ -16,8 +16,8 @@ const HELD_MS = 60_000;
 /** Outlines of the labels with which a player could pass for the site's operator. */
 const RESERVED = ["admin", "help", "moderator", "official", "operator", "sponsor", "staff", "support"].map(outlineOf);
 
-const hasName = (): HttpError => new HttpError(409, "HAS_NAME", "this player shows a name, or waits for one");
-const taken = (): HttpError => new HttpError(409, "NAME_TAKEN", "somebody has this name: choose another");
+const hasName = (): HttpError => new HttpError(409, "HAS_NAME", "This player already has a name or a pending name request.");
+const taken = (): HttpError => new HttpError(409, "NAME_TAKEN", "This name is taken. Choose another one.");
 
 /** Gives a name below the site's domain to each player who shows none, and pays its gas. */
 export class FreeNames {
@@ -51,17 +51,17 @@ export class FreeNames {
     const cost = await account.costOf(GAS, signal);
     await budget.demand("names", client, cost);
     const [{ domain }, owner] = [await this.offer(signal), address.toLowerCase()];
-    if (domain === undefined) throw notFound("NO_DOMAIN", "this site gives no names");
+    if (domain === undefined) throw notFound("NO_DOMAIN", "This site does not offer free names.");
     if (RESERVED.includes(outlineOf(label))) throw taken();
     if ((await account.spare(signal)) < cost)
-      throw new HttpError(503, "SPONSOR_BALANCE_LOW", "the sponsor has no coins for gas: tell this site's operator");
+      throw new HttpError(503, "SPONSOR_BALANCE_LOW", "The sponsor's balance is too low to pay for gas. Contact the site's operator.");
     const data = NAMES.encodeFunctionData("give", [nodeOf(`${domain}.cos`), label, owner, deadline, consent]);
     const gas = await account.estimate({ to: config.names, data }, signal).catch((error: unknown) => {
       if (!(error instanceof ContractRevert)) throw error;
       if (error.data.startsWith(NAMES.getError("NameTaken").selector)) throw taken();
     });
     if (gas === undefined || gas > GAS)
-      throw new HttpError(400, "BAD_CONSENT", "give the address's signature of this name, before its deadline");
+      throw new HttpError(400, "BAD_CONSENT", "The consent must be the address's signature for this name, and its deadline must not have passed.");
     // In this order: a promise is deleted when its name is mined.
     const waiting = await this.promisedTo(owner);
     if (waiting === label) return;
@@ -102,7 +102,7 @@ export class FreeNames {
     const sending = rows.map(async ({ owner, label, data }) => {
       const sent = await account.send(`name ${keccak256(data)}`, { to: config.names, data, maxGas: GAS }, signal);
       await db.deleteFrom("sponsor_names").where("owner", "=", owner).execute();
-      log.info({ owner, label }, succeeded(sent) ? "name given" : "name refused by the contract");
+      log.info({ owner, label }, succeeded(sent) ? "name registered" : "name registration rejected by the contract");
     });
     await settleAll(sending);
   }

@@ -58,7 +58,7 @@ export class Onboarding {
     const { address, reserve } = this.deps.account;
     const needed = formatEther(this.terms.purse + reserve);
     throw new Error(
-      `its purse on layer 2 is empty: it is filled once a day, if ${address} has more than ${needed} BNB`,
+      `the sponsor's layer 2 balance is empty. It is refilled once a day if ${address} has more than ${needed} BNB`,
     );
   }
 
@@ -69,17 +69,17 @@ export class Onboarding {
   async welcome(guest: string, client: string): Promise<bigint> {
     const { budget } = this.deps;
     const { gift, charge } = this.terms;
-    if (this.waiting >= MAX_WAITING) throw new HttpError(503, "BUSY", "too many guests wait: ask again");
+    if (this.waiting >= MAX_WAITING) throw new HttpError(503, "BUSY", "Too many players are waiting. Try again later.");
     this.waiting++;
     const given = this.mutex.runExclusive(async () => {
       await budget.demand("gifts", client, charge);
       let rejection: string | undefined = "NONCE_USED";
       for (let attempt = 0; attempt < ATTEMPTS && (rejection === "NONCE_USED" || rejection === "FORGED"); attempt++) {
         rejection = await this.give(guest.toLowerCase(), client).catch((error: unknown) => {
-          throw error instanceof SdkError ? new HttpError(503, "BUSY", "the sequencer does not answer") : error;
+          throw error instanceof SdkError ? new HttpError(503, "BUSY", "The sequencer is unavailable. Try again later.") : error;
         });
       }
-      if (rejection !== undefined) throw new HttpError(503, "BUSY", `the sequencer refuses the gift: ${rejection}`);
+      if (rejection !== undefined) throw new HttpError(503, "BUSY", `The sequencer rejected the gift: ${rejection}`);
       return gift;
     });
     return given.finally(() => this.waiting--);
@@ -112,7 +112,7 @@ export class Onboarding {
     const deposit = [ASSET.BNB, amount, account.address, index] as const;
     if (!(await this.enqueue(`purse ${day}`, "deposit", deposit, amount, signal))) return;
     this.refill = { day, checkAt: this.refill?.day === day ? Infinity : clock.monotonic() + PURSE_MS };
-    log.info({ day }, "purse filled");
+    log.info({ day }, "sponsor's layer 2 balance refilled");
   }
 
   /** Calls the vault with the price of an entry; true if that has succeeded. */
@@ -127,7 +127,7 @@ export class Onboarding {
     const value = wei + PRICE_MARGIN * (await account.view(ROLLUP, rollup, "depositPrice", [], signal));
     const data = ROLLUP_VAULT.encodeFunctionData(name, args);
     const sent = await account.send(key, { to: config.vault, data, value }, signal);
-    if (typeof sent === "string" && sent !== UNAFFORDABLE) log.warn({ key, reason: sent }, "the vault refuses a call");
+    if (typeof sent === "string" && sent !== UNAFFORDABLE) log.warn({ key, reason: sent }, "vault call rejected");
     return succeeded(sent);
   }
 
@@ -138,7 +138,7 @@ export class Onboarding {
     const held = await this.needy(guest);
     const purse = await this.readPurse();
     if (purse === undefined || purse.amount < amount) {
-      throw new HttpError(503, "SPONSOR_BALANCE_LOW", "the sponsor has no coins on layer 2: tell this site's operator");
+      throw new HttpError(503, "SPONSOR_BALANCE_LOW", "The sponsor's layer 2 balance is too low. Contact the site's operator.");
     }
     const own = new L2Account(sequencer, purse.account, this.signer);
     const [from, to] = [purse.index, getBytes(guest)];
@@ -156,7 +156,7 @@ export class Onboarding {
     const [{ day }, { charge }] = [budget, this.terms];
     await budget.spend("gifts", client, charge);
     const rejection = await sequencer.submit([signed]).then(
-      ([result]) => (result !== undefined && "status" in result ? undefined : (result?.error ?? "no answer")),
+      ([result]) => (result !== undefined && "status" in result ? undefined : (result?.error ?? "no response")),
       (error: SdkError) =>
         error.code === "SEQUENCER_REJECTED" && Number(error.context?.status) < 500 ? error.code : Promise.reject(error),
     );
@@ -168,7 +168,7 @@ export class Onboarding {
   private async needy(guest: string): Promise<Balance | undefined> {
     const held = await this.richest(guest);
     if (held === undefined || (this.hasGifts && held.amount < this.deps.config.stake)) return held;
-    throw new HttpError(409, "ALREADY_FUNDED", "this player has an account, and gets no more coins");
+    throw new HttpError(409, "ALREADY_FUNDED", "This player already has an account and is not eligible for more funds.");
   }
 
   private async readPurse(): Promise<Balance | undefined> {

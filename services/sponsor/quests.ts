@@ -50,14 +50,14 @@ export class Quests {
     const { sequencer, config, account, clock } = this.deps;
     const session = await sequencer.session(leaf).catch(() => undefined);
     const owner = session?.phase === "running" ? session.players[seat]?.owner : undefined;
-    if (session === undefined || owner === undefined) throw notFound("UNKNOWN_TABLE", "no running table has this seat");
+    if (session === undefined || owner === undefined) throw notFound("UNKNOWN_TABLE", "No running table has this seat.");
     const player = { quest, owner };
     const terms = config.games.includes(Number(session.game.gameId)) ? await this.open(player, signal) : undefined;
     if (terms?.gameId !== session.game.gameId || lacking(terms, []) > MAX_STEPS)
       throw new HttpError(
         409,
         "NOT_SPONSORED",
-        "give a short quest of a listed game, which this player can still claim",
+        "The quest must be a short quest of a listed game that this player can still claim.",
       );
     const until = BigInt(clock.now() + 1_000 * session.lifeSeconds + HOUR_MS);
     const row = { ...player, opening: `${session.opening}`, leaf: BigInt(leaf), seat: BigInt(seat), until };

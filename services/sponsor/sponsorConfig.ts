@@ -3,22 +3,22 @@ import { labelFault } from "../../protocol/people/names";
 import type { RelayerConfig } from "../../relayer/config/config";
 import { nativeAmount } from "../../runtime/config/nativeAmount";
 
-const PERCENT = "give more than 0, and at most 100";
+const PERCENT = "must be greater than 0 and at most 100";
 
 export const nameLabel = z
   .string()
-  .refine((label) => !labelFault(label), "give 3 to 32 of a-z, 0-9 and single inner hyphens");
+  .refine((label) => !labelFault(label), "expected 3 to 32 characters: a-z, 0-9 and single hyphens that are not at either end");
 
 /** Schema of the sponsor's limits, documented in `../config.example.yaml`. Amounts parse to wei. */
 export const sponsorSettings = z.strictObject({
-  gift: nativeAmount.refine((wei) => wei > 0n, "give more than 0").prefault(0.005),
+  gift: nativeAmount.refine((wei) => wei > 0n, "must be greater than 0").prefault(0.005),
   dailyGifts: nativeAmount.prefault(0.2),
   dailyGas: nativeAmount.prefault(0.02),
   ipPercent: z.number(PERCENT).positive(PERCENT).max(100, PERCENT).default(20),
   exitFee: nativeAmount.prefault(0.00003),
   maxFastWithdrawal: nativeAmount.prefault(0.25),
   domain: nameLabel.optional(),
-  forceAfterSeconds: z.int("give whole seconds").min(1, "give at least 1").max(600, "give at most 600").default(60),
+  forceAfterSeconds: z.int("expected a whole number of seconds").min(1, "must be at least 1").max(600, "must be at most 600").default(60),
 });
 
 export interface SponsorConfig extends Readonly<z.output<typeof sponsorSettings>> {

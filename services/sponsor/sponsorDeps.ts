@@ -41,7 +41,7 @@ export async function readForRequest<Result>(
       signal,
     ),
   ).catch(() => undefined);
-  if (found === undefined) throw new HttpError(503, "BUSY", "the sponsor has not followed layer 2 yet: ask again");
+  if (found === undefined) throw new HttpError(503, "BUSY", "The sponsor has not synced layer 2 yet. Try again later.");
   return found.result;
 }
 

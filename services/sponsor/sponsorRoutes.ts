@@ -25,12 +25,12 @@ const claimBody = z.strictObject({ leaf: z.int().positive().max(0xffff_ffff) });
 const leafParams = z.object({ leaf: z.coerce.number().pipe(claimBody.shape.leaf) });
 const questBody = claimBody.extend({ quest: z.int().positive(), seat: z.int().min(0).max(15) });
 /** At most `Rollup.MAX_FORCED_BYTES`. */
-const forceBody = z.strictObject({ signed: z.string().regex(/^0x([0-9a-f]{2}){1,512}$/, "give lowercase hex") });
+const forceBody = z.strictObject({ signed: z.string().regex(/^0x([0-9a-f]{2}){1,512}$/, "expected lowercase hex") });
 /** Without a consent the contract would give the name to an address that has not asked for it. */
 const nameBody = onboardingBody.extend({
   label: nameLabel,
   deadline: z.int().positive(),
-  consent: z.string().regex(/^0x([0-9a-fA-F]{2}){1,900}$/, "give a signature in hex"),
+  consent: z.string().regex(/^0x([0-9a-fA-F]{2}){1,900}$/, "expected a signature in hex"),
 });
 
 export interface Duties {

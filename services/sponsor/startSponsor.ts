@@ -132,11 +132,11 @@ async function openFollower(context: Context, reader: Reader, txManager: LeasedT
 
 /** Throws the first reason why the sponsor cannot serve. */
 async function check({ account }: SponsorDeps, { node }: RollupRunner, onboarding: Onboarding, signal: AbortSignal) {
-  if (node?.at === undefined) throw new Error("its follower has not read layer 2 yet");
+  if (node?.at === undefined) throw new Error("the sponsor has not synced layer 2 yet");
   if (node.at.head.frozen) throw new Error("the rollup is frozen (docs/OPERATING.md, RollupFrozen)");
-  if (node.fraud !== undefined) throw new Error("a batch is false (docs/OPERATING.md, InvalidBatch)");
+  if (node.fraud !== undefined) throw new Error("a batch is invalid (docs/OPERATING.md, InvalidBatch)");
   const spare = await account.spare(signal);
-  if (spare < 0n) throw new Error(`it is empty: send ${account.address} more than ${formatEther(-spare)} BNB`);
+  if (spare < 0n) throw new Error(`the sponsor's balance is too low: send ${account.address} more than ${formatEther(-spare)} BNB`);
   onboarding.check();
 }
 

@@ -30,7 +30,7 @@ export function listedChains({ chains }: SiteConfig): OnchainConfig["chains"] {
     const known = KNOWN.get(chain.chainId);
     const { title = known?.title, nativeSymbol = known?.nativeSymbol, walletRpc = known?.walletRpc } = chain;
     if (title === undefined || nativeSymbol === undefined || walletRpc === undefined) {
-      throw configError([`chains.${at}: give title, nativeSymbol and walletRpc, which wallets get`]);
+      throw configError([`chains.${at}: set title, nativeSymbol and walletRpc. Wallets need them to add the chain.`]);
     }
     const [gateway, optional] = [getAddress(chain.gateway), optionalContracts(chain.deploymentFile)];
     return { chainId: Number(chain.chainId), name: title, nativeSymbol, walletRpc, gateway, optional };

@@ -22,11 +22,13 @@ export function initSite(options: InitOptions, signal: AbortSignal): Promise<rea
       },
       funds: [
         { key: sequencer, wei: bond + gasMoney(access), use: `its bond of ${formatEther(bond)}, and gas` },
-        { key: sponsor, wei: gifts + maxFastWithdrawal + gasMoney(access), use: "guests, advances and gas" },
+        { key: sponsor, wei: gifts + maxFastWithdrawal + gasMoney(access), use: "new players, fast withdrawals and gas" },
       ],
       steps: [
-        ...(isAdmitted ? [] : [`Let ROLLUP_ADMIN admit ${sequencer.address} (setSequencer): it is no sequencer yet.`]),
-        `Start it within four days, behind a proxy with TLS (docs/launch.md):\nnpm run site -- run --config ${options.config}`,
+        ...(isAdmitted ? [] : [`${sequencer.address} is not a sequencer yet. Ask a member of ROLLUP_ADMIN to admit it with ` +
+          "setSequencer."]),
+        "Start the site within four days, behind a reverse proxy with TLS (docs/launch.md):\nnpm run " +
+          `site -- run --config ${options.config}`,
       ],
     };
   };

@@ -56,7 +56,7 @@ export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise
   const bond = head.number === 0n && head.queueLength === 0n ? required - poster.bond : 0n;
   const lacking = bond + RESERVE_GAS * access.config.maxGasPrice - (await access.balance(sequencer, signal));
   if (bond > 0n && lacking > 0n) {
-    throw configError([`sequencer.sender: send ${sequencer} ${formatEther(lacking)} BNB more, for its bond and gas`]);
+    throw configError([`sequencer.sender: send ${sequencer} ${formatEther(lacking)} BNB more to cover the sequencer bond and gas`]);
   }
   const games = GAMES.filter((game) => !(game in found));
   return bond === 0n && games.length === 0 ? undefined : { bond, games };
@@ -68,10 +68,11 @@ export function formatLaunch({ sponsor }: SiteConfig, { bond, games }: Launch): 
   const [gas, fastWithdrawal] = [gasBudgets * sponsor.dailyGas, sponsor.maxFastWithdrawal].map(formatEther);
   return [
     "This is the site's first start. It will",
-    ...(bond === 0n ? [] : [`- pay the sequencer's bond of ${formatEther(bond)} BNB, which a false batch loses;`]),
+    ...(bond === 0n ? [] : [`- pay the sequencer's bond of ${formatEther(bond)} BNB, which is slashed if it posts an invalid batch;`]),
     ...(games.length === 0 ? [] : [`- register ${games.join(", ")} without a rake, with the sponsor as developer;`]),
-    `- let the sponsor spend up to ${gas} BNB a day on guests' gas, on a test network ${formatEther(sponsor.dailyGifts)} on gifts,`,
-    `  and advance withdrawals of up to ${fastWithdrawal} BNB each.`,
+    `- let the sponsor spend up to ${gas} BNB a day on players' gas (and, on a testnet, ` +
+      `${formatEther(sponsor.dailyGifts)} BNB on gifts),`,
+    `  and fill fast withdrawals of up to ${fastWithdrawal} BNB each.`,
   ].join("\n");
 }
 
@@ -166,7 +167,7 @@ async function sendAs(key: KeySource, site: SiteConfig, store: Store, signal: Ab
       if (typeof sent !== "string" && sent.outcome.succeeded) return;
       if (attempt === ATTEMPTS) {
         const reason = typeof sent === "string" ? sent : sent.outcome.hash;
-        throw new RelayerError("TRANSACTION_REVERTED", `${name} reverts (${reason}): run site doctor`);
+        throw new RelayerError("TRANSACTION_REVERTED", `Transaction "${name}" reverts (${reason}). Run site doctor to find the cause.`);
       }
       await delay(RETRY_MS, undefined, { signal });
     }

@@ -34,14 +34,14 @@ export async function prepareSite(site: SiteConfig, yes: boolean, say: (line: st
   demand(forLaunch);
   say(formatLaunch(site, plan));
   if (!yes && !(await agrees())) {
-    throw new RelayerError("CONFIG_INVALID", "nothing was sent: answer yes at a terminal, or give --yes");
+    throw new RelayerError("CONFIG_INVALID", "The first start was not confirmed, so nothing was sent. Answer yes in a terminal, or pass --yes.");
   }
   await launch(site, say, signal);
 }
 
 function demand(findings: readonly Finding[]): void {
   const failed = findings.filter(({ ok }) => !ok);
-  if (failed.length > 0) throw new RelayerError("CONFIG_INVALID", `the site does not start\n${renderFindings(failed)}`);
+  if (failed.length > 0) throw new RelayerError("CONFIG_INVALID", `The site cannot start because these checks failed:\n${renderFindings(failed)}`);
 }
 
 async function agrees(): Promise<boolean> {

@@ -42,7 +42,7 @@ export async function startPrivateServer(options: object, log: Log): Promise<Sta
     {
       indexer: site,
       endpoint: { request: (...call) => rpc.request(...call), addressOf: async (name) => addresses[name] },
-      extend: async (app) => log.info({ key: addNostrRelay(app, nostr, log) }, "key host started"),
+      extend: async (app) => log.info({ key: addNostrRelay(app, nostr, log) }, "key server started"),
     },
     log,
   );
@@ -56,7 +56,8 @@ async function networkOf(site: string, directory: string): Promise<z.output<type
     .then(async (response) => networkSchema.parse(JSON.parse(await readResponseText(response, 1_000_000))))
     .catch((cause: unknown): never => {
       throw configError(
-        [`site: ${site}/network names no world: give a running site, which the first start needs`],
+        [`site: could not get the world's configuration from ${site}/network. ` +
+          "The first start needs a running site that has a world."],
         cause,
       );
     });

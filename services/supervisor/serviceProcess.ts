@@ -57,7 +57,7 @@ export class ServiceProcess {
       if (line.startsWith('{"level":"fatal"')) said = /"message":"((?:[^"\\]|\\.)*)"/.exec(line)?.[1] ?? "";
     });
     createInterface(child.stderr as NodeJS.ReadableStream).on("line", (line) => {
-      log.warn({ service: this.name, line }, "service wrote to standard error");
+      log.warn({ service: this.name, line }, "service wrote to stderr");
       said = `${said} ${line.trim()}`.trim().slice(0, MAX_CHARACTERS);
     });
     let killing: NodeJS.Timeout | undefined;

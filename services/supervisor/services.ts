@@ -23,18 +23,18 @@ export interface Service {
 /** All services, by the names of their commands and of their parts of the file. */
 export const SERVICES: Readonly<Record<string, Service>> = {
   sequencer: {
-    description: "order, execute and post layer 2's transactions",
+    description: "order, execute and post layer 2 transactions",
     server: ({ sequencer }) => sequencer?.api,
     ...{ ready: "/ready", hasMetrics: true },
     async start(site, log, signal) {
       if (site.sequencer === undefined)
-        throw configError(["sequencer: this file names another site's: give its sender"]);
+        throw configError(["sequencer: this configuration uses another site's sequencer. To run your own, set sequencer.sender."]);
       const { startRelayer } = await import("../../relayer/app/startRelayer");
       return startRelayer(sponsoring(site.sequencer, await listedGames(site, signal)), log, undefined);
     },
   },
   sponsor: {
-    description: "open guests' accounts, advance withdrawals, and force what the sequencer leaves out",
+    description: "open accounts for new players, fill fast withdrawals, and force transactions that the sequencer omits",
     server: ({ sponsor }) => sponsor.relayer.api,
     ...{ ready: "/ready", hasMetrics: true },
     async start(site, log, signal) {
@@ -43,11 +43,11 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     },
   },
   keeper: {
-    description: "run due payments of savings and proposals that have passed, and send the votes of secret polls",
+    description: "execute due savings payments and passed proposals, and submit votes in secret polls",
     server: ({ keeper }) => keeper,
     ...{ ready: "/health", hasMetrics: false },
     async start({ keeper }, log) {
-      if (keeper === undefined) throw configError(["keeper: give its sender"]);
+      if (keeper === undefined) throw configError(["keeper: set keeper.sender to run the keeper."]);
       return (await import("../keeper/startKeeper")).startKeeper(keeper, log);
     },
   },
@@ -58,7 +58,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     start: async (site, log) => (await import("../indexer/startIndexer")).startIndexer(site.indexer, log, systemClock),
   },
   files: {
-    description: "keep and serve the files of games, parcels, works and accounts",
+    description: "store and serve the files of games, parcels, creations and accounts",
     server: ({ files }) => files,
     ...{ ready: "/health", hasMetrics: false },
     async start({ files, indexer, chains: [home] }, log) {
@@ -74,19 +74,19 @@ export const SERVICES: Readonly<Record<string, Service>> = {
   },
   nostr: {
     description:
-      "keep friends' messages, let the world's visitors meet, and give locked files' keys to the holders of tickets",
+      "run the Nostr relay for chat and presence in the world, and give ticket holders the keys to locked files",
     server: ({ nostr }) => nostr,
     ...{ ready: "/health", hasMetrics: false },
     start: async (site, log) => (await import("../nostr/startNostrRelay")).startNostrRelay(site.nostr, log),
   },
   identity: {
-    description: "log players in to games at other origins, as an OpenID provider",
+    description: "sign players in to games on other origins, as an OpenID provider",
     server: ({ identity }) => identity,
     ...{ ready: "/health", hasMetrics: false },
     start: async (site, log) => (await import("../identity/startIdentity")).startIdentity(site.identity, log),
   },
   web: {
-    description: "serve the pages and all their requests",
+    description: "serve the web app and proxy its API requests",
     server: ({ web }) => web,
     ...{ ready: "/health", hasMetrics: false },
     async start(site, log, signal) {

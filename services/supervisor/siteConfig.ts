@@ -23,7 +23,7 @@ import { WEB_APP_DIRECTORY, webSettings, type WebConfig } from "../web/webConfig
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
 
 const LOOPBACK = "127.0.0.1";
-const PORT = "give a port from 1 to 65535";
+const PORT = "expected a port from 1 to 65535";
 const port = z.int(PORT).min(1, PORT).max(65_535, PORT);
 const listening = { host: z.string().min(1).default(LOOPBACK), port: port.optional() };
 const postgres = z.string().min(1).optional();
@@ -39,8 +39,8 @@ const token = z.strictObject({
 
 const tournament = z
   .strictObject({
-    game: z.union([z.int().positive(), z.enum(GAMES)], `give a game's number, or one of ${GAMES.join(", ")}`),
-    from: z.iso.datetime({ offset: true, error: "give a time such as 2027-01-31T18:00:00Z" }),
+    game: z.union([z.int().positive(), z.enum(GAMES)], `expected a game's number, or one of ${GAMES.join(", ")}`),
+    from: z.iso.datetime({ offset: true, error: "expected a time such as 2027-01-31T18:00:00Z" }),
     minutes: z.int().min(1).max(1_440),
   })
   .transform(({ game, from, minutes }) => {
@@ -61,7 +61,7 @@ const ownSequencer = sequencerSchema
 /** Schema of `site.yaml`, documented in `../config.example.yaml`. */
 export const siteSchema = z.strictObject({
   name: label.optional(),
-  chains: z.array(siteChainSchema).min(1, "give at least the home chain").max(255),
+  chains: z.array(siteChainSchema).min(1, "must list at least the home chain").max(255),
   directory: z.string().min(1).default("data/site"),
   postgres,
   stake: nativeAmount.transform(floorAmount).prefault(0.001),
@@ -72,7 +72,7 @@ export const siteSchema = z.strictObject({
   tokens: z.array(token).default([]),
   web: webSettings.extend({ ...listening, port: port.max(65_527).default(7_480) }).prefault({}),
   monitor: z.strictObject(listening).prefault({}),
-  sequencer: z.union([httpUrl, ownSequencer], "give its sender, or the URL of another site's sequencer"),
+  sequencer: z.union([httpUrl, ownSequencer], "expected an object with a sender, or the URL of another site's sequencer"),
   indexer: indexerSettings.extend({ port: listening.port }).prefault({}),
   sponsor: sponsorSettings.extend({ sender: sender.unwrap(), port: listening.port, postgres }),
   keeper: z.strictObject({ sender: sender.unwrap(), port: listening.port }).optional(),
@@ -223,7 +223,7 @@ export function siteChainOf(
 function identityOf({ identity }: SiteFile, folder: string): SiteFile["identity"] {
   const { origin, google, apple } = identity;
   if (origin === undefined && (google ?? apple) !== undefined)
-    throw configError(["identity.origin: give the pages' origin, to which Google and Apple send players back"]);
+    throw configError(["identity.origin: set this to the web app's origin. Google and Apple redirect players there after login."]);
   const found = <Given extends { secretFile: string }>(given?: Given) =>
     given && { ...given, secretFile: resolve(folder, given.secretFile) };
   return { ...identity, google: found(google), apple: found(apple) };
@@ -237,15 +237,15 @@ function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
     (each) => typeof each === "object" && JSON.stringify(each.sender),
   );
   const problems = [
-    otherKeys.includes(JSON.stringify(file.keeper?.sender)) && "keeper.sender: give it a key of its own",
+    otherKeys.includes(JSON.stringify(file.keeper?.sender)) && "keeper.sender: the keeper needs its own key, which no other service uses.",
     home.deploymentFile.contracts.RollupVault === undefined &&
-      "chains.0.deployment: name the home chain's record first",
+      "chains.0.deployment: the first entry must be the home chain's deployment file.",
     new Set(chains.map(({ chainId }) => chainId)).size < chains.length &&
-      "chains: two deployments are of the same chain: remove one",
-    isTestChain(home.chainId) && gift < file.stake && "sponsor.gift: give at least the stake, or no guest can play",
+      "chains: two deployment files are for the same chain. Remove one.",
+    isTestChain(home.chainId) && gift < file.stake && "sponsor.gift: must be at least the value of stake, or new players cannot afford a game.",
     isTestChain(home.chainId) &&
       100 * Number(gift) > Number(dailyGifts) * ipPercent &&
-      "sponsor.dailyGifts: one address's part of it is less than a gift: raise it, or ipPercent",
+      "sponsor.dailyGifts: the share for one IP address is less than one gift. Raise dailyGifts or ipPercent.",
   ].filter((problem) => problem !== false);
   if (problems.length > 0) throw configError(problems);
   return [home, ...chains.slice(1)];

@@ -30,7 +30,7 @@ export function storedFacts(site: SiteConfig): SiteFacts | undefined {
   const stored = JSON.parse(readFileSync(fileOf(site), "utf8")) as SiteFacts;
   if (stored.rollup === site.rollup.address) return { ...stored, games: site.games ?? stored.games };
   throw configError([
-    `directory: ${site.directory} belongs to the rollup ${stored.rollup}: give this deployment a new one`,
+    `directory: ${site.directory} belongs to the rollup ${stored.rollup}. Use a new directory for this deployment.`,
   ]);
 }
 
@@ -40,8 +40,8 @@ export async function siteFacts(site: SiteConfig, signal: AbortSignal): Promise<
   if (stored !== undefined) return stored;
   const games = await findGames(site, signal);
   if (!GAMES.every((game) => game in games)) {
-    const remedy = "`site run` registers them where the sequencer's key is; or name their numbers in games";
-    throw new RelayerError("CONFIG_INVALID", `this sponsor has not registered the sample games: ${remedy}`);
+    const remedy = "Run `site run` on the machine with the sequencer's key to register them, or list their IDs under games.";
+    throw new RelayerError("CONFIG_INVALID", `This sponsor has not registered the sample games. ${remedy}`);
   }
   const { address: rollup, startBlock } = site.rollup;
   const facts = await agreed(site, signal, async (access, limited) => {
@@ -102,6 +102,6 @@ async function agreed<Value>(
   const responses = settled.map((each) =>
     each.status === "fulfilled" ? JSON.stringify(each.value) : `${each.reason}`,
   );
-  const message = `the endpoints of ${home.name} do not agree (${responses.join("; ")}): try again, or replace one`;
+  const message = `The RPC endpoints of ${home.name} do not agree (${responses.join("; ")}). Try again, or replace one of them.`;
   throw new RelayerError("ENDPOINT_UNAVAILABLE", message);
 }

@@ -23,16 +23,16 @@ export function machineFindings(site: SiteConfig): Promise<readonly Finding[]> {
   const isOwn = ({ name, port }: (typeof servers)[number]) => servers.find((each) => each.port === port)?.name === name;
   return Promise.all([
     ...servers.map((server) =>
-      find(server.name, "has a free port", `change ${server.name}.port, or stop what listens there`, () =>
+      find(server.name, "has a free port", `change ${server.name}.port, or stop the process that uses the port`, () =>
         isOwn(server) ? tryPort(server) : fail(`another service has port ${server.port}`),
       ),
     ),
-    find("web", "has the pages", "run npm run build, or correct web.appDirectory", async () =>
+    find("web", "has a built web app", "run npm run build, or correct web.appDirectory", async () =>
       existsSync(join(site.web.appDirectory, PAGE_PATHS_FILE))
         ? site.web.appDirectory
-        : fail(`${site.web.appDirectory} has no built pages`),
+        : fail(`${site.web.appDirectory} does not contain a built web app`),
     ),
-    find("web", "can name its chains to wallets", "complete the file", async () =>
+    find("web", "has wallet settings for its chains", "add the missing settings to the configuration file", async () =>
       listedChains(site)
         .map(({ name }) => name)
         .join(", "),
@@ -101,11 +101,11 @@ async function siteReport({ monitor }: SiteConfig): Promise<SiteReport | undefin
 /** Checks that each service works. */
 async function serviceFindings(site: SiteConfig, report: SiteReport | undefined): Promise<readonly Finding[]> {
   if (report === undefined) {
-    const unavailable = () => fail(`nothing answers at ${urlOf(site.monitor)}`);
+    const unavailable = () => fail(`no response from ${urlOf(site.monitor)}`);
     return [await find("site", "runs", "start it: npm run site -- run", unavailable)];
   }
   const findings = Object.entries(report.services).map(([name, { ready, reasons, pid, restarts }]) =>
-    find(name, "works", "remove that cause; the site's log has more", async () =>
+    find(name, "works", "fix the reported cause, and see the site's log for details", async () =>
       ready ? `process ${pid}, ${restarts} restarts` : fail(reasons.join("; ")),
     ),
   );

@@ -4,7 +4,7 @@ import { Counter, Gauge, Registry } from "prom-client";
 export class SiteMetrics {
   readonly registry = new Registry();
   private readonly common = { labelNames: ["service"], registers: [this.registry] };
-  readonly ready = new Gauge({ name: "site_service_ready", help: "1 if the service works", ...this.common });
+  readonly ready = new Gauge({ name: "site_service_ready", help: "1 if the service is ready", ...this.common });
   readonly restarts = new Counter({ name: "site_service_restarts_total", help: "Restarts", ...this.common });
 }
 

@@ -78,9 +78,9 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
 }
 
 function reasonsOf(response: Awaited<ReturnType<typeof ask>>, { pid, lastEnd }: ServiceProcess): readonly string[] {
-  if (pid === undefined) return [`it ${lastEnd ?? "has not begun"}; it is started again`];
+  if (pid === undefined) return [`it ${lastEnd ?? "has not started"} and will be restarted`];
   if (response === undefined)
-    return [`it starts, or does not answer${lastEnd === undefined ? "" : `; it last ${lastEnd}`}`];
+    return [`it is starting or not responding${lastEnd === undefined ? "" : `; it last ${lastEnd}`}`];
   if (response.ok) return [];
   try {
     const { reasons } = JSON.parse(response.text) as ReadinessReport;
@@ -88,5 +88,5 @@ function reasonsOf(response: Awaited<ReturnType<typeof ask>>, { pid, lastEnd }: 
   } catch {
     // Reported below.
   }
-  return ["it fails without a reason: read its log"];
+  return ["it is not ready and reported no reason, check its log"];
 }

@@ -6,7 +6,7 @@ import { readAirdropFile, type AirdropFileEntry } from "../../protocol/token/air
 import { RelayerError } from "../../runtime/errors";
 import { parseRequest } from "../../runtime/http/httpError";
 
-const params = z.strictObject({ account: z.string().regex(/^0x[0-9a-fA-F]{40}$/, "give an address") });
+const params = z.strictObject({ account: z.string().regex(/^0x[0-9a-fA-F]{40}$/, "expected an address") });
 
 /** `GET /airdrops/:account`: an account's entries with their proofs, from a folder of tree files. Throws CONFIG_INVALID. */
 export function addAirdropRoute(app: FastifyInstance, folder: string | undefined): void {

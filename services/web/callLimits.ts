@@ -33,6 +33,6 @@ export class CallLimits {
   countForwarded(visitor: string, calls: number): void {
     if (this.halves.allows("open", calls)) return;
     if (this.modest.allows(visitor, calls) && this.halves.allows("reserve", calls)) return;
-    throw new HttpError(429, "RATE_LIMITED", "too many requests from all visitors together: wait");
+    throw new HttpError(429, "RATE_LIMITED", "The site is receiving too many requests in total. Try again later.");
   }
 }

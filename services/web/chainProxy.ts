@@ -35,11 +35,11 @@ const call = z
   .strictObject({
     jsonrpc: z.literal("2.0"),
     id: z.union([z.int(), z.string().max(64)]),
-    method: z.enum(METHODS, `give one of ${METHODS.join(", ")}`),
+    method: z.enum(METHODS, `expected one of ${METHODS.join(", ")}`),
     params: z.array(z.unknown()).max(3).default([]),
   })
   // A call's third parameter would override state.
-  .refine(({ method, params }) => params.length < 3 || method === "eth_getStorageAt", "give at most two params");
+  .refine(({ method, params }) => params.length < 3 || method === "eth_getStorageAt", "expected at most two params");
 const batch = z.array(call).min(1).max(MAX_BATCH);
 
 type Call = z.output<typeof call>;
@@ -61,8 +61,8 @@ export function addChainProxy(
   const redactor = new EndpointRedactor(rpcUrl);
   const cache = new ResponseCache(clock);
   const fail = (reason: string): never => {
-    log.warn({ path, reason }, "the endpoint of a chain does not answer");
-    throw new HttpError(502, "RPC_UNAVAILABLE", "the endpoint of this chain does not answer: try again");
+    log.warn({ path, reason }, "RPC endpoint unavailable");
+    throw new HttpError(502, "RPC_UNAVAILABLE", "The RPC endpoint for this chain is unavailable. Try again later.");
   };
   const lost = (error: Error): never => fail(redactor.first(`${error.cause ?? error}`));
 
@@ -74,7 +74,7 @@ export function addChainProxy(
     const text = await readResponseText(response, MAX_RESPONSE_BYTES).catch(lost);
     if (response.status !== 200) return fail(`HTTP status ${response.status}: ${redactor.first(text)}`);
     return (
-      outcomesIn(redactor.whole(text), calls.length) ?? fail(`the answer is not JSON-RPC: ${redactor.first(text)}`)
+      outcomesIn(redactor.whole(text), calls.length) ?? fail(`the response is not JSON-RPC: ${redactor.first(text)}`)
     );
   };
 
@@ -94,7 +94,7 @@ export function addChainProxy(
     const texts = calls.map((each) => {
       const text = JSON.stringify({ jsonrpc: "2.0", id: each.id, ...responses.get(each) });
       // A batch may name one long cached answer many times.
-      return (left -= text.length) < 0 ? fail("the answers are too long") : text;
+      return (left -= text.length) < 0 ? fail("the responses are too large") : text;
     });
     return reply.type("application/json").send(isBatch ? `[${texts.join()}]` : texts[0]);
   });

@@ -27,10 +27,10 @@ const BLOCK = { "content-type": "application/vnd.ipld.raw" } as const;
 const CHANGING = { "cache-control": "no-store" } as const;
 const JSON_RESPONSE = { ...CHANGING, "content-type": "application/json" } as const;
 
-const named = z.object({ cid: z.string().regex(new RegExp(`${CID.source}|^bafkqaaa$`), "give a file's CID") });
+const named = z.object({ cid: z.string().regex(new RegExp(`${CID.source}|^bafkqaaa$`), "expected a file's CID") });
 
 export const filesUnavailable = (): HttpError =>
-  new HttpError(502, "FILES_UNAVAILABLE", "the service with the files does not answer: try again");
+  new HttpError(502, "FILES_UNAVAILABLE", "The file server is unavailable. Try again later.");
 
 /**
  * Serves the routes of the service `files`, and the samples' files from the built pages. While that service does not

@@ -58,7 +58,7 @@ export async function forward(
 ): Promise<void> {
   const warnings = new RateLimit(WARNINGS_PER_SECOND, 1, clock);
   const fail = (reply: FastifyReply, fault: string): void => {
-    const message = `the server behind ${prefix} ${fault}: try again`;
+    const message = `The server behind ${prefix} ${fault}. Try again later.`;
     void sendHttpError(reply, new HttpError(502, "UPSTREAM_UNAVAILABLE", message));
   };
   const response = (reply: FastifyReply, { statusCode: status, headers, stream }: UpstreamResponse): void => {
@@ -72,9 +72,9 @@ export async function forward(
     if (built !== undefined) return void reply.headers(built).send();
     if (warnings.allows(prefix)) {
       const fields = { prefix, status, type: `${headers["content-type"]}`.slice(0, 100) };
-      log.warn(fields, "forwarded answer refused: check the URL of this server, and the server itself");
+      log.warn(fields, "upstream response rejected, check the upstream server and its URL");
     }
-    if (status <= LAST_STATUS) fail(reply, "gives an answer that is not allowed here");
+    if (status <= LAST_STATUS) fail(reply, "returned a response that is not allowed");
   };
   await app.register(httpProxy, {
     ...{ upstream, prefix, rewritePrefix: prefix },
@@ -93,7 +93,7 @@ export async function forward(
       retryDelay: () => null,
       rewriteHeaders: () => ({}),
       onResponse: (_request, reply, given) => response(reply as FastifyReply, given as unknown as UpstreamResponse),
-      onError: (reply) => fail(reply as FastifyReply, "does not answer"),
+      onError: (reply) => fail(reply as FastifyReply, "is unavailable"),
     },
   });
 }

@@ -46,7 +46,7 @@ export async function addGameRoutes(
       sample ??
       askFiles(request, `/games/${/^\d{1,10}$/.test(path) ? path : 0}`).catch(({ code }: ServerError) => {
         throw code === "UNKNOWN"
-          ? new HttpError(404, code, "this site has no board for that game")
+          ? new HttpError(404, code, "This site has no board for that game.")
           : filesUnavailable();
       })
     );

@@ -57,5 +57,5 @@ async function askJson(url: string, init: RequestInit): Promise<readonly [status
     .then(async (given) => [given.status, await given.json()] as const)
     .catch(() => undefined);
   if (response !== undefined && STATUSES.includes(response[0])) return response;
-  throw new HttpError(503, "IDENTITY_UNAVAILABLE", "the server of logins does not answer: try again");
+  throw new HttpError(503, "IDENTITY_UNAVAILABLE", "The login server is unavailable. Try again later.");
 }

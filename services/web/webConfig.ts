@@ -11,11 +11,11 @@ export const WEB_APP_DIRECTORY = resolve(__dirname, "../../dist/web");
 export const webSettings = z.strictObject({
   proxies: trustedProxies,
   appDirectory: z.string().min(1).optional(),
-  callsPerSecond: z.int("give a whole number").min(3, "give at least 3").default(20),
-  totalCallsPerSecond: z.int("give a whole number").min(6, "give at least 6").default(100),
+  callsPerSecond: z.int("expected a whole number").min(3, "must be at least 3").default(20),
+  totalCallsPerSecond: z.int("expected a whole number").min(6, "must be at least 6").default(100),
   passkeyDomain: z
     .string()
-    .regex(/^([a-z0-9-]+\.)*[a-z][a-z0-9-]*$/, "give a domain in lower case, such as example.com")
+    .regex(/^([a-z0-9-]+\.)*[a-z][a-z0-9-]*$/, "expected a domain in lower case, such as example.com")
     .optional(),
   airdrops: z.string().min(1).optional(),
 });

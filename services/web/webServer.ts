@@ -78,7 +78,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     if (request.method === "GET" && request.headers.accept?.includes("text/html") === true) {
       return show(reply.status(404), "index.html");
     }
-    const message = `nothing is served at ${request.method} ${request.url}`;
+    const message = `No route matches ${request.method} ${request.url}`;
     return sendHttpError(reply, notFound("NOT_FOUND", message));
   });
   registerErrorHandlers(app, log);

@@ -25,11 +25,12 @@ const CLAIM = {
   ],
 };
 
-withCommonParams(task("airdrop:claim", "Claims what a round holds for an account"))
-  .addParam("tree", "The round's published tree")
-  .addParam("round", "Number of the round")
-  .addOptionalParam("account", "The account that is paid; default: the sender")
-  .addOptionalParam("signature", "Its agreement, where another account sends; without it the data to sign is printed")
+withCommonParams(task("airdrop:claim", "Claims an account's COS from an airdrop round"))
+  .addParam("tree", "Path of the round's published Merkle tree file")
+  .addParam("round", "Round number, starting at 0")
+  .addOptionalParam("account", "Account to claim for (default: the sender)")
+  .addOptionalParam("signature", "The account's EIP-712 signature, required if another account sends the claim. Omit it to print the " +
+    "data to sign")
   .setAction(async (args: ClaimArgs, hre): Promise<{ readonly account: string; readonly amount: bigint }> => {
     const session = await openSession(hre, args);
     const sender = (await session.signer()).address;
@@ -39,18 +40,19 @@ withCommonParams(task("airdrop:claim", "Claims what a round holds for an account
     const { cos, airdrop } = await openCOS(session);
 
     const count = await airdrop.roundCount();
-    if (round >= count) throw new TaskError(`--round ${round}: ${count} rounds were opened, from 0 on`);
+    if (round >= count) throw new TaskError(`--round ${round}: this round does not exist. So far, ${count} rounds were opened, numbered from 0.`);
     const open = await airdrop.roundOf(round);
     if (open.root !== root)
-      throw new TaskError(`--tree ${args.tree}: has root ${root}, round ${round} has ${open.root}`);
+      throw new TaskError(`--tree ${args.tree}: the file has root ${root}, but round ${round} has root ${open.root}. Use the ` +
+        "tree that was published for this round.");
     const entry = entries.find((each) => each.account === account);
-    if (entry === undefined) throw new TaskError(`${account} is not on the list of round ${round}`);
+    if (entry === undefined) throw new TaskError(`${account} is not on the list of round ${round}, so it has nothing to claim.`);
     const { index, proof } = entry;
     const amount = BigInt(entry.amount);
-    if (await airdrop.isClaimed(round, index)) throw new TaskError(`${account} was paid in round ${round} already`);
+    if (await airdrop.isClaimed(round, index)) throw new TaskError(`${account} has already claimed its COS in round ${round}.`);
     const now = await session.time();
-    if (now < open.start) throw new TaskError(`round ${round} opens at ${formatTime(open.start)}`);
-    if (now >= open.end) throw new TaskError(`round ${round} ended at ${formatTime(open.end)}`);
+    if (now < open.start) throw new TaskError(`Cannot claim yet: round ${round} opens at ${formatTime(open.start)}.`);
+    if (now >= open.end) throw new TaskError(`Cannot claim: round ${round} ended at ${formatTime(open.end)}.`);
 
     const to = await airdrop.getAddress();
     let data: string;
@@ -61,10 +63,11 @@ withCommonParams(task("airdrop:claim", "Claims what a round holds for an account
         const domain = { name: "MerkleAirdrop", version: "1", chainId: session.chainId, verifyingContract: to };
         const payload = hre.ethers.TypedDataEncoder.getPayload(domain, CLAIM, { round, index, account, amount });
         throw new TaskError(
-          `${account} has to agree: let it sign this (EIP-712) for --signature\n${JSON.stringify(payload)}`,
+          `${account} must authorize this claim. Have it sign the following EIP-712 data, and pass the result as ` +
+            `--signature:\n${JSON.stringify(payload)}`,
         );
       }
-      if (!isHexString(args.signature)) throw new TaskError(`--signature ${args.signature}: not hexadecimal`);
+      if (!isHexString(args.signature)) throw new TaskError(`--signature ${args.signature}: expected a hex string that starts with 0x.`);
       data = airdrop.interface.encodeFunctionData("claimFor", [
         round,
         index,

@@ -27,15 +27,15 @@ export interface OpenResult {
   readonly opening: RoleOutcome;
 }
 
-withRoleParams(task("airdrop:open", "Opens an airdrop round, funded with what its tree sums to"))
-  .addParam("tree", "File of airdrop:build")
-  .addParam("start", "First second of claims: Unix seconds, or a time such as 2027-01-31T12:00:00Z")
-  .addParam("end", "First second without claims, likewise; from then on the rest goes back to the vault")
+withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with the total of its Merkle tree"))
+  .addParam("tree", "Path of the tree file that airdrop:build wrote")
+  .addParam("start", "Time at which claims open: Unix seconds, or a time such as 2027-01-31T12:00:00Z")
+  .addParam("end", "Time at which claims close, in the same format. Unclaimed COS can then be returned to the vault")
   .setAction(async (args: OpenArgs, hre): Promise<OpenResult> => {
     const session = await openSession(hre, args);
     const [start, end] = [parseTime("start", args.start), parseTime("end", args.end)];
-    if (start >= end) throw new TaskError(`--end ${args.end}: not after the start`);
-    if (end <= (await session.time())) throw new TaskError(`--end ${args.end}: is over`);
+    if (start >= end) throw new TaskError(`--end ${args.end}: the end must be later than --start.`);
+    if (end <= (await session.time())) throw new TaskError(`--end ${args.end}: this time is in the past. Choose a future time.`);
     const { root, total, entries } = await loadTree(args.tree);
     const { cos, airdrop, airdropVault } = await openCOS(session);
     const context = { session, args, deploymentFile: await loadDeployed(session) };
@@ -51,14 +51,15 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round, funded with what it
 
     const held = await cos.balanceOf(airdropVault);
     if (held < BigInt(total)) {
-      throw new TaskError(`the list sums to ${formatEther(total)} COS, the airdrop's vault holds ${formatEther(held)}`);
+      throw new TaskError(`Cannot fund the round: the list totals ${formatEther(total)} COS, but the airdrop vault holds ` +
+        `${formatEther(held)} COS.`);
     }
     if (args.cancel !== true) await requireExecutable(context, what, call);
     let approval: RoleOutcome | undefined;
     if ((await cos.allowance(airdropVault, airdrop)) < BigInt(total)) {
       // An earlier round may have had the same sum.
       const anew = { ...context, args: { ...args, again: true } };
-      approval = await actForRole(anew, `Let the airdrop take ${formatEther(total)} COS from its vault`, {
+      approval = await actForRole(anew, `Approve the airdrop contract to spend ${formatEther(total)} COS from its vault`, {
         to: await airdropVault.getAddress(),
         data: airdropVault.interface.encodeFunctionData("approve", [await cos.getAddress(), call.to, total]),
       });

@@ -6,7 +6,8 @@ import { TaskError } from "../taskError";
 export async function loadTree(path: string): Promise<AirdropFile> {
   const file = readAirdropFile(String(await fileAt("tree", path)));
   if (file === undefined) {
-    throw new TaskError(`--tree ${path}: not a file of airdrop:build, or changed since: build it again from the list`);
+    throw new TaskError(`--tree ${path}: this file was not written by airdrop:build, or it was changed since. Build it again ` +
+      "from the CSV list.");
   }
   return file;
 }

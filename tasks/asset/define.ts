@@ -25,18 +25,18 @@ export interface DefinedItem {
 }
 
 withCommonParams(
-  task("asset:define", "Defines an item, as its game's developer or operator; then asset:mint makes pieces"),
+  task("asset:define", "Defines a new item, which asset:mint can then mint. Requires the game's developer or a game operator"),
 )
-  .addParam("game", "Number of the game")
-  .addParam("kind", "character, item or equipment")
-  .addParam("cap", "Most pieces that are ever minted, for good")
-  .addFlag("unique", "Each piece has an id of its own; a character always does")
-  .addFlag("bound", "Never changes hands")
-  .addOptionalParam("royalty", "Percent of each sale, at most 10; from then on it can only fall", "0")
-  .addOptionalParam("royaltyTo", "Who gets it; default: the account that sends")
-  .addOptionalParam("uri", "Where its metadata are", "")
+  .addParam("game", "Game ID")
+  .addParam("kind", "Kind of item: character, item or equipment")
+  .addParam("cap", "Maximum quantity that can ever be minted. It cannot be changed")
+  .addFlag("unique", "Give each minted token its own ID. Characters are always unique")
+  .addFlag("bound", "Make the item non-transferable")
+  .addOptionalParam("royalty", "Royalty as a percentage of each sale, at most 10. It can only be lowered later", "0")
+  .addOptionalParam("royaltyTo", "Recipient of the royalty (default: the sender)")
+  .addOptionalParam("uri", "URI of the item's metadata", "")
   .setAction(async (args: DefineArgs, hre): Promise<DefinedItem> => {
-    if (!Object.hasOwn(KIND, args.kind)) throw new TaskError(`--kind ${args.kind}: character, item or equipment`);
+    if (!Object.hasOwn(KIND, args.kind)) throw new TaskError(`--kind ${args.kind}: expected character, item or equipment.`);
     const kind = args.kind as KindName;
     const session = await openSession(hre, args);
     const gameId = parseWhole("game", args.game);
@@ -54,7 +54,7 @@ withCommonParams(
     };
 
     const traits = [...(item.unique ? ["unique"] : []), ...(item.bound ? ["bound"] : []), kind].join(" ");
-    const what = `Define in game ${gameId}: ${traits}, at most ${item.cap} pieces, royalty ${args.royalty} %`;
+    const what = `Define an item in game ${gameId}: ${traits}, maximum supply ${item.cap}, royalty ${args.royalty} %`;
     const contract = await assets.getAddress();
     const data = assets.interface.encodeFunctionData("defineItem", [gameId, item]);
     const receipt = await submit(session, what, { to: contract, data });

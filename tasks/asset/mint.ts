@@ -21,17 +21,17 @@ export interface Minted {
   readonly lastId: bigint;
 }
 
-withCommonParams(task("asset:mint", "Mints pieces of an item, as its game's developer or operator"))
-  .addParam("item", "Id of the item")
-  .addOptionalParam("amount", "How many pieces", "1")
-  .addOptionalParam("to", "Who receives them; default: the account that sends")
+withCommonParams(task("asset:mint", "Mints an item. Requires the game's developer or a game operator"))
+  .addParam("item", "Item ID, as printed by asset:define")
+  .addOptionalParam("amount", "Quantity to mint", "1")
+  .addOptionalParam("to", "Recipient (default: the sender)")
   .setAction(async (args: MintArgs, hre): Promise<Minted> => {
     const session = await openSession(hre, args);
     const itemId = parseWhole("item", args.item);
     const amount = parseWhole("amount", args.amount);
     const to = await session.accountOrSender("to", args.to);
     const parts = readAssetId(itemId);
-    if (parts === undefined || parts.serial !== 0n) throw new TaskError(`--item ${args.item}: not the id of an item`);
+    if (parts === undefined || parts.serial !== 0n) throw new TaskError(`--item ${args.item}: not an item ID. Use the ID that asset:define printed.`);
     const { assets } = await openMarket(session);
 
     const data = assets.interface.encodeFunctionData("mint", [to, itemId, amount]);
@@ -47,6 +47,6 @@ withCommonParams(task("asset:mint", "Mints pieces of an item, as its game's deve
       });
     const [firstId, lastId] = [minted[0] ?? itemId, minted[minted.length - 1] ?? itemId];
     session.say(firstId === lastId ? `  id ${firstId}` : `  ids ${firstId} to ${lastId}`);
-    session.say(`  ${await assets.supplyOf(itemId)} are there, of at most ${(await assets.itemOf(itemId)).cap}`);
+    session.say(`  supply is now ${await assets.supplyOf(itemId)}, with a cap of ${(await assets.itemOf(itemId)).cap}`);
     return { firstId, lastId };
   });

@@ -4,9 +4,9 @@ import { openPledges } from "../openDeployment";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 
-withCommonParams(task("cos:claim", "Pays the reward of a pledge that has ended"))
-  .addParam("position", "Number of the position")
-  .addOptionalParam("to", "Who receives it; default: the sender")
+withCommonParams(task("cos:claim", "Claims the reward of a COS staking position that has ended"))
+  .addParam("position", "Staking position ID")
+  .addOptionalParam("to", "Recipient of the reward (default: the sender)")
   .setAction(async (args: CommonArgs & PositionArgs, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
     const { pool, cos } = await openPledges(session);

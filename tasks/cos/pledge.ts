@@ -28,12 +28,12 @@ export interface PledgeResult {
   readonly daily: bigint;
 }
 
-withCommonParams(task("cos:pledge", "Locks COS for a term, in which it earns COS"))
-  .addParam("amount", "COS, such as 250.5")
-  .addParam("term", "90d for 90 days, or open for a pledge that can be left at any time")
+withCommonParams(task("cos:pledge", "Stakes COS for a lock period to earn COS rewards"))
+  .addParam("amount", "Amount of COS to stake, such as 250.5")
+  .addParam("term", `Lock period, such as 90d for 90 days, or "open" for a flexible position that you can leave at any time`)
   .addOptionalParam(
     "rewardsUntil",
-    "Pledge only if rewards are funded until then: Unix seconds or a time with its zone",
+    "Stake only if rewards are funded until this time: Unix seconds, or a time such as 2027-01-31T12:00:00Z",
   )
   .setAction(async (args: PledgeArgs, hre): Promise<PledgeResult> => {
     const session = await openSession(hre, args);
@@ -41,7 +41,7 @@ withCommonParams(task("cos:pledge", "Locks COS for a term, in which it earns COS
     const amount = parseAmount("amount", args.amount, DECIMALS);
     const term = await parseTerm(pool, args.term);
     const minimum = await pool.MINIMUM();
-    if (amount < minimum) throw new TaskError(`--amount ${args.amount}: at least ${formatEther(minimum)} COS`);
+    if (amount < minimum) throw new TaskError(`--amount ${args.amount}: you must stake at least ${formatEther(minimum)} COS.`);
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
     const [length, multiplier] = await pool.termOf(term);
 
@@ -52,12 +52,13 @@ withCommonParams(task("cos:pledge", "Locks COS for a term, in which it earns COS
     const call = await permitPayment(session, payment, plain, (permit) =>
       pool.interface.encodeFunctionData("pledgeWithPermit", [term, amount, rewardsUntil, permit]),
     );
-    const what = `Pledge ${formatEther(amount)} COS, term ${formatLockPeriod(length)}, at ${formatUnits(multiplier, 4)} of its weight`;
+    const what = `Stake ${formatEther(amount)} COS with lock period ${formatLockPeriod(length)} and a reward multiplier ` +
+      `of ${formatUnits(multiplier, 4)}`;
     const receipt = await submit(session, what, call);
     const opened = eventIn(receipt, pool, COS_STAKING, "Pledged");
     const [position, end] = [opened.position as bigint, opened.end as bigint];
-    const until = length === 0n ? "until you leave it (cos:withdraw)" : `until ${formatTime(end)}`;
+    const until = length === 0n ? "until you unstake it with cos:withdraw" : `until ${formatTime(end)}`;
     const daily = await dailyReward(pool, position);
-    session.say(`  position ${position} earns ${until}, now ${showCOS(daily)} a day`);
+    session.say(`  position ${position} earns rewards ${until}, currently ${showCOS(daily)} per day`);
     return { position, end, daily };
   });

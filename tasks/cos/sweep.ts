@@ -6,7 +6,7 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submitAll, type PlannedCall } from "../transactions/submit";
 import { openBonds } from "../validator/bonds";
 
-withCommonParams(task("cos:sweep", "Returns the COS that the pools did not pay to the ecosystem's vault")).setAction(
+withCommonParams(task("cos:sweep", "Returns the staking pools' undistributed COS rewards to the ecosystem vault")).setAction(
   async (args: CommonArgs, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
     const { delegation, cos } = await openBonds(session);
@@ -21,13 +21,13 @@ withCommonParams(task("cos:sweep", "Returns the COS that the pools did not pay t
       const isGrowing = "paidRate" in pool && (await pool.paidRate()) < (await pool.rewardRate());
       if (!isGrowing && (await pool.undistributed()) === 0n) continue;
       const { to, data } = await pool.sweepUndistributed.populateTransaction();
-      calls.push({ what: `Return what the ${name} did not earn`, call: { to, data } });
+      calls.push({ what: `Return the undistributed rewards of the "${name}" pool`, call: { to, data } });
     }
     const vault = await delegation.VAULT();
     const before = await cos.balanceOf(vault);
     await submitAll(session, calls);
     const returned = (await cos.balanceOf(vault)) - before;
-    session.say(`  ${showCOS(returned)} returned to the ecosystem's vault`);
+    session.say(`  ${showCOS(returned)} returned to the ecosystem vault`);
     return returned;
   },
 );

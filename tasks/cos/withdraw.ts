@@ -18,20 +18,22 @@ export type WithdrawResult =
 const OPEN = MaxUint256 >> 192n;
 
 withCommonParams(
-  task("cos:withdraw", "Pays a pledge that has ended; leaves an open-ended one, and pays it when run again"),
+  task("cos:withdraw", "Withdraws a COS staking position that has ended. For a flexible position, the first run starts the " +
+    "cooldown and a second run withdraws"),
 )
-  .addParam("position", "Number of the position")
-  .addOptionalParam("to", "Who receives it; default: the sender")
+  .addParam("position", "Staking position ID")
+  .addOptionalParam("to", "Recipient of the COS (default: the sender)")
   .setAction(async (args: CommonArgs & PositionArgs, hre): Promise<WithdrawResult> => {
     const session = await openSession(hre, args);
     const { pool } = await openPledges(session);
     const position = await ownPosition(session, pool, args.position);
     const amount = await pool.principalOf(position);
-    if (amount === 0n) throw new TaskError(`position ${position} was withdrawn already`);
+    if (amount === 0n) throw new TaskError(`Position ${position} has already been withdrawn.`);
     const withdrawableAt = await pool.withdrawableAt(position);
     if (withdrawableAt === OPEN) return leave(session, pool, position, amount);
     if ((await session.time()) < withdrawableAt) {
-      throw new TaskError(`${formatEther(amount)} COS can be withdrawn from ${formatTime(withdrawableAt)} on`);
+      throw new TaskError(`This position is still locked. Its ${formatEther(amount)} COS can be withdrawn from ` +
+        `${formatTime(withdrawableAt)}.`);
     }
     const receiver = await session.accountOrSender("to", args.to);
     const data = pool.interface.encodeFunctionData("withdraw", [position, receiver]);
@@ -48,9 +50,11 @@ async function leave(
   amount: bigint,
 ): Promise<WithdrawResult> {
   const data = pool.interface.encodeFunctionData("leave", [position]);
-  const what = `Leave position ${position} of ${formatEther(amount)} COS: it earns no more, and can be withdrawn after a cooldown`;
+  const what = `Unstake position ${position} (${formatEther(amount)} COS). It stops earning rewards and can be ` +
+    "withdrawn after a cooldown";
   await submit(session, what, { to: await pool.getAddress(), data });
   const withdrawableAt = await pool.withdrawableAt(position);
-  session.say(`  run this again from ${formatTime(withdrawableAt)} on; its reward can be claimed now: cos:claim`);
+  session.say(`  Run this command again after ${formatTime(withdrawableAt)} to withdraw. You can claim the reward ` +
+    "now with cos:claim.");
   return { outcome: "leaving", withdrawableAt };
 }

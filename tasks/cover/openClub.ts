@@ -15,13 +15,14 @@ export type ClubArgs<Names extends string = never> = CommonArgs & Readonly<Recor
 
 /** Defines a task that acts in the club `--club`. */
 export const clubTask = (name: string, description: string) =>
-  withCommonParams(task(name, description)).addParam("club", "The club's number");
+  withCommonParams(task(name, description)).addParam("club", "Club ID");
 
 /** Opens `Mutual`; `call` encodes a call of it. */
 export async function openMutual(session: Session) {
   const mutual: ContractTypes["Mutual"] | undefined = (await openDeployment(session)).mutual;
   if (mutual === undefined)
-    throw new TaskError(`${session.network} has no clubs: they are on a home chain whose value COMMERCE names cover`);
+    throw new TaskError(`Mutual cover is not deployed on ${session.network}. It requires a home chain that was deployed with ` +
+      `"cover" in COMMERCE.`);
   const to = await mutual.getAddress();
   const call = <Name extends FunctionName<MutualAbi>>(method: Name, ...args: Args<MutualAbi, Name>): Call => ({
     to,
@@ -36,7 +37,8 @@ export async function openClub(session: Session, given: string) {
   if (id === 0n || id > (await mutual.clubCount())) throw new TaskError(`--club ${given}: there is no such club`);
   const { club, members } = await mutual.clubOf(id);
   const unit = await unitOf(await openToken(session, club.token));
-  const risk = `Claims can take ${unit.show(club.cap)} (token ${club.token}) from a member in any 30 days, and at most that after its notice`;
+  const risk = `Claims can cost a member up to ${unit.show(club.cap)} (token ${club.token}) in any 30 days, and at ` +
+    "most that amount after the member gives notice";
   return { mutual, call, id, club, members, unit, risk };
 }
 

@@ -12,7 +12,7 @@ import { openEas, requireAttestation, write } from "./openEas";
 
 type Args<Name extends string> = CommonArgs & Record<Name, string> & { readonly until?: string };
 
-const UNTIL = "Unix seconds, or a time such as 2027-01-31T12:00:00Z; default: until it is revoked";
+const UNTIL = "Expiry, as Unix seconds or a time such as 2027-01-31T12:00:00Z (default: valid until revoked)";
 const expiryOf = ({ until }: Args<never>) => (until === undefined ? undefined : Number(parseTime("until", until)));
 
 /** Returns the path of a file's salted copy, which is saved before its hash is sent: a lost salt cannot be found again. */
@@ -21,7 +21,7 @@ async function saltedCopy(path: string): Promise<string> {
   if (unsalted(content) !== undefined) return path;
   await writeFile(copy, salted(content, hexlify(randomBytes(32))), { flag: "wx", mode: 0o600 }).catch(
     (cause: unknown) => {
-      throw new TaskError(`${copy} cannot be created. If it exists, give it as --file, or move it away`, cause);
+      throw new TaskError(`Cannot create the salted copy ${copy}. If it already exists, pass it as --file or move it away.`, cause);
     },
   );
   return copy;
@@ -31,46 +31,48 @@ for (const [kind, description] of [
   ["credit", "a credit record"],
   ["identity", "an identity check"],
 ] as const) {
-  withCommonParams(task(`eas:${kind}`, `Writes ${description}, which is shown once its subject consents`))
-    .addParam("subject", "The account that it is about")
-    .addParam("file", `The document; a copy with a salt is saved as <file>${SALTED_ENDING}, for the subject`)
+  withCommonParams(task(`eas:${kind}`, `Attests to ${description}, which sites show only after its subject consents`))
+    .addParam("subject", "Account that the attestation is about")
+    .addParam("file", `Path of the document. A salted copy is saved as <file>${SALTED_ENDING}, which you give to the subject`)
     .addOptionalParam("until", UNTIL)
     .setAction(async (args: Args<"subject" | "file">, hre): Promise<string> => {
       const session = await openSession(hre, args);
       const [reader, subject] = [await openEas(session), await session.account("subject", args.subject)];
       const [expires, copy] = [expiryOf(args), await saltedCopy(args.file)];
-      const what = `Write ${description} about ${subject}, who needs ${copy}. Both accounts and the kind are public`;
+      const what = `Attest to ${description} about ${subject}, who will need the file ${copy}. Both accounts and the kind ` +
+        "of attestation are public";
       return write(session, reader, what, { kind, subject, expires, document: sha256(await fileAt("file", copy)) });
     });
 }
 
-withCommonParams(task("eas:consent", "Lets sites show a credit or identity record about the sender"))
-  .addParam("uid", "The record's id")
-  .addParam("file", "Its salted file; `tail -n +2` prints the original")
+withCommonParams(task("eas:consent", "Allows sites to show a credit or identity attestation about the sender"))
+  .addParam("uid", "UID of the attestation")
+  .addParam("file", "Path of the attestation's salted file. `tail -n +2` prints the original document")
   .addOptionalParam("until", UNTIL)
   .setAction(async (args: Args<"uid" | "file">, hre): Promise<string> => {
     const session = await openSession(hre, args);
     const [reader, { address }] = [await openEas(session), await session.signer()];
     const { uid, kind, subject, document, writer } = await requireAttestation(reader, "uid", args.uid);
     if (!needsConsent(kind) || subject !== address.toLowerCase())
-      throw new TaskError(`--uid ${uid}: this is no credit or identity record about ${address}`);
+      throw new TaskError(`--uid ${uid}: this is not a credit or identity attestation about ${address}.`);
     if (sha256(await fileAt("file", args.file)) !== document)
-      throw new TaskError(`--file ${args.file}: not this record's file. Ask ${writer} for the salted one`);
+      throw new TaskError(`--file ${args.file}: the file does not match the attestation's hash. Ask ${writer} for the salted copy.`);
     const content = { kind: "consent", refersTo: uid, document, expires: expiryOf(args) } as const;
-    return write(session, reader, `Let everybody see the ${kind} record of ${writer}`, content);
+    return write(session, reader, `Allow everyone to see the ${kind} attestation by ${writer}`, content);
   });
 
-withCommonParams(task("eas:revoke", "Revokes one's own consent, credit record or identity check"))
-  .addParam("uid", "Its id")
+withCommonParams(task("eas:revoke", "Revokes a consent, credit record or identity check that the sender wrote"))
+  .addParam("uid", "UID of the attestation to revoke")
   .setAction(async (args: Args<"uid">, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const [reader, { address }] = [await openEas(session), await session.signer()];
     const { uid, kind, writer, revoked } = await requireAttestation(reader, "uid", args.uid);
-    if (!SCHEMAS[kind].isRevocable) throw new TaskError(`a ${kind} cannot be revoked: publish a correction`);
+    if (!SCHEMAS[kind].isRevocable) throw new TaskError(`A ${kind} attestation cannot be revoked. Publish a correction instead.`);
     if (writer !== address.toLowerCase())
-      throw new TaskError(`only ${writer} can revoke this. To hide a record about you, give your consent's id`);
-    if (revoked !== undefined) return session.say("It is revoked already");
-    await submit(session, `Revoke the ${kind} record ${uid}`, {
+      throw new TaskError(`Cannot revoke this attestation: only ${writer}, its author, can do that. To hide an ` +
+        "attestation about you, pass the UID of your consent instead.");
+    if (revoked !== undefined) return session.say("This attestation is already revoked.");
+    await submit(session, `Revoke the ${kind} attestation ${uid}`, {
       to: reader.source.eas,
       data: encodeRevoke([{ kind, uid }]),
     });

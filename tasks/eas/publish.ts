@@ -18,7 +18,7 @@ type TraceArgs = CommonArgs & Record<"text", string> & Partial<Record<"lot" | "a
 type NoticeArgs = CommonArgs & Record<"text" | "file", string> & { readonly validFrom?: string };
 
 withCommonParams(
-  task("eas:schemas", "Registers the schemas of records that nobody has registered, and prints all"),
+  task("eas:schemas", "Registers any missing Ethereum Attestation Service (EAS) schemas, and prints all schemas"),
 ).setAction(async (args: CommonArgs, hre): Promise<void> => {
   const session = await openSession(hre, args);
   const reader = await openEas(session);
@@ -28,15 +28,16 @@ withCommonParams(
   }
 });
 
-withCommonParams(task("eas:trace", "Writes a step of a lot, for good"))
-  .addOptionalParam("lot", "The name of a new lot")
-  .addOptionalParam("after", "The id of the previous step, which names the sender; a second step after it is a fork")
-  .addParam("text", "The step in words")
-  .addOptionalParam("next", "The account that writes the next step; default: the trace ends")
-  .addOptionalParam("file", "A document; only its SHA-256 is written")
+withCommonParams(task("eas:trace", "Permanently adds a step to the supply chain trace of a product lot"))
+  .addOptionalParam("lot", "Name of a new lot, to start a trace")
+  .addOptionalParam("after", "UID of the previous step, which must list the sender as the next writer. A second step after the same " +
+    "one forks the trace")
+  .addParam("text", "Description of the step")
+  .addOptionalParam("next", "Account that can write the next step (default: none, which ends the trace)")
+  .addOptionalParam("file", "Path of a supporting document. Only its SHA-256 hash is published")
   .setAction(async (args: TraceArgs, hre): Promise<string> => {
     const { lot, after, next, file } = args;
-    if ((lot === undefined) === (after === undefined)) throw new TaskError("give either --lot or --after");
+    if ((lot === undefined) === (after === undefined)) throw new TaskError("Specify either --lot to start a trace or --after to continue one.");
     const session = await openSession(hre, args);
     const [reader, { address }] = [await openEas(session), await session.signer()];
     const content: AttestationContent = {
@@ -53,18 +54,19 @@ async function placeAfter(reader: EasReader, uid: string, sender: string) {
   const previous = await requireAttestation(reader, "after", uid);
   const line = await reader.lineOf(previous);
   if (previous.kind !== "trace" || line === undefined)
-    throw new TaskError(`--after ${uid}: this is no step of a trace`);
+    throw new TaskError(`--after ${uid}: this attestation is not a valid step of a trace.`);
   if (previous.subject !== sender.toLowerCase())
-    throw new TaskError(`--after ${uid}: it names ${previous.subject ?? "nobody"} as the next writer, not ${sender}`);
+    throw new TaskError(`--after ${uid}: that step names ${previous.subject ?? "nobody"} as the next writer, not ${sender}.`);
   if (line.length === ATTESTATION_LIMITS.stepsInLine)
-    throw new TaskError(`this trace has ${line.length} steps: begin a new lot`);
+    throw new TaskError(`This trace has reached the maximum of ${line.length} steps. Start a new one with --lot.`);
   return { lot: previous.lot, refersTo: previous.uid };
 }
 
-withCommonParams(task("eas:notice", "Publishes a notice, for good"))
-  .addParam("text", "Its title")
-  .addParam("file", "The document; only its SHA-256 is written")
-  .addOptionalParam("validFrom", "Unix seconds, or a time such as 2027-01-31T12:00:00Z; default: at once")
+withCommonParams(task("eas:notice", "Publishes a permanent notice as an attestation"))
+  .addParam("text", "Title of the notice")
+  .addParam("file", "Path of the document. Only its SHA-256 hash is published")
+  .addOptionalParam("validFrom", "Time at which the notice takes effect: Unix seconds, or a time such as 2027-01-31T12:00:00Z (default: " +
+    "immediately)")
   .setAction(async (args: NoticeArgs, hre): Promise<string> => {
     const session = await openSession(hre, args);
     const [text, document] = [tidyText(args.text), sha256(await fileAt("file", args.file))];

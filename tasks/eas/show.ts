@@ -11,32 +11,34 @@ import { openEas, requireAttestation } from "./openEas";
 
 type ShowArgs = CommonArgs & Record<"uid", string> & Partial<Record<"file" | "site", string>>;
 
-withSessionParams(task("eas:show", "Prints a record or its trace from the chain, and checks a file against it"))
-  .addParam("uid", "The id of a record or of a consent")
-  .addOptionalParam("file", "Fail unless a printed record is in force and has this file's hash")
-  .addOptionalParam("site", "URL of a site, whose index finds later steps, forks and consents")
+withSessionParams(task("eas:show", "Prints an attestation or its trace from the chain, and optionally verifies a file against it"))
+  .addParam("uid", "UID of an attestation or a consent")
+  .addOptionalParam("file", "Path of a file to verify. Fails unless a printed attestation is in force and has this file's hash")
+  .addOptionalParam("site", "URL of a site whose indexer is used to find later steps, forks and consents")
   .setAction(async (args: ShowArgs, hre): Promise<Examined> => {
     const session = await openSession(hre, args);
     const reader = await openEas(session, args.site);
     const found = await reader.examine((await requireAttestation(reader, "uid", args.uid)).uid);
     if (typeof found === "string")
       throw new TaskError(
-        "this record does not count: its writer was not named, or it does not fit the record before it",
+        "This attestation is invalid: its author was not authorized to write it, or it does not match the " +
+          "attestation that it refers to.",
       );
-    if (found.isWithheld) throw new TaskError("no consent of its subject was found: give the consent's id, or --site");
+    if (found.isWithheld) throw new TaskError("This attestation is not shown, because no consent from its subject was found. Pass the UID of the " +
+      "consent, or add --site.");
     const shown = found.trace ?? { steps: [found.attestation, ...found.consents], forks: [] };
     for (const line of await linesOf(reader, shown)) session.say(line);
     if (found.trace && found.listing !== "whole")
       session.say(
         `Later steps and forks may be missing: ${args.site ? `the site's list is ${found.listing}` : "add --site"}`,
       );
-    else if (found.trace) session.say("That there are no other steps or forks is the site's word");
+    else if (found.trace) session.say("The site reports no other steps or forks. This was not verified on chain.");
     if (args.file === undefined) return found;
     const hash = sha256(await fileAt("file", args.file));
     const match = stepsOf(shown).find(({ document }) => document === hash);
-    if (match === undefined) throw new TaskError(`--file ${args.file}: none of these records has its hash ${hash}`);
+    if (match === undefined) throw new TaskError(`--file ${args.file}: none of these attestations has the file's hash ${hash}.`);
     if (!isInForce(match, reader.source.now))
-      throw new TaskError(`--file ${args.file}: its record is revoked or expired`);
+      throw new TaskError(`--file ${args.file}: the attestation for this file is revoked or expired.`);
     session.say(`${args.file} is the file of ${match.uid}, by ${match.writer}`);
     return found;
   });

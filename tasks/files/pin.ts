@@ -13,21 +13,21 @@ interface PinArgs extends CommonArgs {
 }
 
 async function fileOf({ file, unpin }: PinArgs): Promise<FileId> {
-  if ((file === undefined) === (unpin === undefined)) throw new TaskError("name --file to list, or --unpin");
+  if ((file === undefined) === (unpin === undefined)) throw new TaskError("Specify either --file to pin a file or --unpin to unpin one.");
   if (file !== undefined) return fileIdOf(await readBytes("file", file, MAX_FILE_BYTES));
-  if (unpin === undefined || !CID.test(unpin)) throw new TaskError(`--unpin ${unpin}: not a CID such as bafkrei…`);
+  if (unpin === undefined || !CID.test(unpin)) throw new TaskError(`--unpin ${unpin}: expected a CID, such as bafkrei…`);
   return { cid: unpin, size: 0 };
 }
 
-withCommonParams(task("files:pin", "Lists a file for hosts to keep, against the account's pledge, or drops one"))
-  .addOptionalParam("file", "The file to list")
-  .addOptionalParam("unpin", "CID of a file to drop")
+withCommonParams(task("files:pin", "Pins a file so that file servers store it, or unpins one. Your stake determines your storage quota"))
+  .addOptionalParam("file", "Path of the file to pin")
+  .addOptionalParam("unpin", "CID of the file to unpin")
   .setAction(async (args: PinArgs, hre): Promise<FileId> => {
     const session = await openSession(hre, args);
     const { files } = await openWorld(session);
     const { cid, size } = await fileOf(args);
     const data = files.interface.encodeFunctionData("pin", [digestOf(cid), size]);
-    const what = size === 0 ? `Drop ${cid}` : `List ${cid}, ${size} bytes`;
+    const what = size === 0 ? `Unpin ${cid}` : `Pin ${cid} (${size} bytes)`;
     await submit(session, what, { to: await files.getAddress(), data });
     if (args.file !== undefined) sayUpload(session, args.file, cid);
     return { cid, size };

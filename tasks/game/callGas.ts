@@ -6,7 +6,7 @@ import { TaskError } from "../taskError";
 export function parseCallGas(text: string): number {
   const callGas = Number(parseWhole("call-gas", text));
   if (!isCallGas(callGas)) {
-    throw new TaskError(`--call-gas ${text}: give ${MIN_CALL_GAS} to ${MAX_CALL_GAS}`);
+    throw new TaskError(`--call-gas ${text}: the value must be between ${MIN_CALL_GAS} and ${MAX_CALL_GAS}.`);
   }
   return callGas;
 }

@@ -22,22 +22,22 @@ async function codeOf(hre: HardhatRuntimeEnvironment, args: CheckArgs): Promise<
     return getBytes(await hre.ethers.provider.getCode(parseAccount("rules", args.rules)));
   if (args.noCompile !== true) await hre.run("compile", { quiet: true });
   if (!(await hre.artifacts.artifactExists(args.rules))) {
-    throw new TaskError(`--rules ${args.rules}: neither an address nor a contract of this build`);
+    throw new TaskError(`--rules ${args.rules}: expected an address or the name of a compiled contract.`);
   }
   const { abi, deployedBytecode } = await hre.artifacts.readArtifact(args.rules);
   const missing = missingFunctions(abi as InterfaceAbi);
-  if (missing.length > 0) throw new TaskError(`${args.rules} is no game: it has no ${missing.join(", ")}`);
+  if (missing.length > 0) throw new TaskError(`${args.rules} does not implement the game interface. It is missing ${missing.join(", ")}.`);
   if (!isHexString(deployedBytecode)) {
-    throw new TaskError(`${args.rules} links a library: make the library's functions internal`);
+    throw new TaskError(`${args.rules} links an external library, which game rules cannot do. Make the library's functions internal.`);
   }
   return getBytes(deployedBytecode);
 }
 
-task("game:check", "Says whether the registry admits a game's rules, and tries them in trial games")
-  .addParam("rules", "A contract of this build by its name, or one on the network by its address")
-  .addOptionalParam("callGas", "Gas that each call is to get; default: twice what trial games need")
-  .addFlag("noCompile", "Do not compile before")
-  .addFlag("quiet", "Print nothing but errors")
+task("game:check", "Checks whether the registry would accept a game's rules contract, and plays trial games with it")
+  .addParam("rules", "Rules contract: the name of a compiled contract, or the address of a deployed one")
+  .addOptionalParam("callGas", "Gas limit for each call to the rules (default: twice what the trial games need)")
+  .addFlag("noCompile", "Skip compilation and use the existing build artifacts")
+  .addFlag("quiet", "Print only errors")
   .setAction(async (args: CheckArgs, hre): Promise<number> => {
     const code = await codeOf(hre, args);
     requireAdmitted(args.rules, code);
@@ -45,12 +45,12 @@ task("game:check", "Says whether the registry admits a game's rules, and tries t
     if (fault !== undefined) throw new TaskError(`${args.rules} ${fault}`);
     const suggested = Math.min(MAX_CALL_GAS, Math.max(MIN_CALL_GAS, 2 * needed));
     const callGas = args.callGas === undefined ? suggested : parseCallGas(args.callGas);
-    if (callGas < needed) throw new TaskError(`--call-gas ${callGas}: a call in a trial game needs ${needed}`);
+    if (callGas < needed) throw new TaskError(`--call-gas ${callGas}: the limit is too low. A call in a trial game needs ${needed} gas.`);
     if (args.quiet !== true) {
       console.log(`${args.rules} is admitted: ${code.length} bytes of pure code`);
       console.log(summary);
       console.log(`with --call-gas ${callGas} ${describeCallGas(callGas)}`);
-      console.log("trials have the default setup and simple moves: test your heaviest states with that gas");
+      console.log("Trial games use the default setup and simple moves. Test your most expensive states with this gas limit.");
     }
     return code.length;
   });

@@ -11,10 +11,11 @@ interface ClaimQuestArgs extends CommonArgs {
   readonly sessions?: string;
 }
 
-withCommonParams(task("game:claim-quest", "Mints a quest's reward to a player who has fulfilled it"))
-  .addParam("quest", "Number of the quest")
-  .addOptionalParam("account", "The player, who needs no BNB; default: the account that sends")
-  .addOptionalParam("sessions", "The player's sessions that count, such as 4,7; one of layer 2 by its recorded opening")
+withCommonParams(task("game:claim-quest", "Mints a quest's reward to a player who has completed the quest"))
+  .addParam("quest", "Quest ID")
+  .addOptionalParam("account", "Player to claim for, who needs no BNB (default: the sender)")
+  .addOptionalParam("sessions", "IDs of the player's qualifying sessions, such as 4,7. For a layer 2 session, use the session ID " +
+    "(`opening`) that was recorded on chain")
   .setAction(async (args: ClaimQuestArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const { quests } = await openGames(session);

@@ -36,7 +36,7 @@ export const terminalLiarsDice: Board = {
         return `  player ${player}${you} has ${dice} ${dice === 1 ? "die" : "dice"}`;
       }),
       ...(bid === undefined ? [] : [`  player ${bid.bidder} bid ${bid.quantity}x${bid.face}`]),
-      ...(isSaved ? [`  your secret is kept in ${secretFile}: without this file you lose`] : []),
+      ...(isSaved ? [`  your secret is saved in ${secretFile}. Keep this file, or you lose the game`] : []),
     ];
   },
   async move(text, position) {
@@ -44,15 +44,15 @@ export const terminalLiarsDice: Board = {
     if (FOLLOW_UPS.includes(word)) return followUp(word, position);
     if (word === "doubt") return moveOf(liarsDice, word, position);
     const bid = /^(\d{1,2})x([1-6])$/.exec(word);
-    if (bid === null) throw new Error(`"${text}" is neither roll, mix, a bid such as 3x5, doubt nor show`);
+    if (bid === null) throw new Error(`"${text}" is not a valid move. Enter roll, mix, a bid such as 3x5, doubt or show.`);
     return moveOf(liarsDice, { quantity: Number(bid[1]), face: Number(bid[2]) }, position);
   },
 };
 
 async function followUp(word: string, position: Position): Promise<string> {
   const hint = terminalLiarsDice.hint(position);
-  if (word !== hint) throw new Error(`"${word}" is not for now, but: ${hint}`);
+  if (word !== hint) throw new Error(`"${word}" is not allowed in this phase. Expected move: ${hint}.`);
   const move = await followUpOf(liarsDice, position);
-  if (move === undefined) throw new Error("you have done so, or are out: wait for the others");
+  if (move === undefined) throw new Error("You have already made this move, or you are out of the game. Wait for the other players.");
   return move;
 }

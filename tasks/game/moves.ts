@@ -25,11 +25,11 @@ export async function followUpOf<View, Choice>(
     return move && hexlify(move);
   } catch (error) {
     if (!(error instanceof SdkError) || error.code !== "SECRET_MISSING") throw error;
-    throw new Error(`${secretFile} does not hold your secret: look on the machine you made it on`, { cause: error });
+    throw new Error(`Your secret is not in ${secretFile}. Continue on the machine where you made the commitment.`, { cause: error });
   }
 }
 
 function seatOf({ seat }: Position): number {
-  if (seat === undefined) throw new Error("Not seated: use the account that joined");
+  if (seat === undefined) throw new Error("Not seated in this session. Use the account that joined it.");
   return seat;
 }

@@ -21,23 +21,23 @@ const exists = (path: string): Promise<boolean> =>
     () => false,
   );
 
-task("game:new", "Writes a small game with its test, to be changed into another")
-  .addParam("name", "The contract's name, such as ConnectFour")
-  .addFlag("quiet", "Print nothing but errors")
+task("game:new", "Generates a small sample game and its test, as a starting point for your own game")
+  .addParam("name", "Name of the contract, such as ConnectFour")
+  .addFlag("quiet", "Print only errors")
   .setAction(async (args: NewArgs, hre): Promise<NewGame> => {
     if (!/^[A-Z][A-Za-z0-9]{1,63}$/.test(args.name)) {
-      throw new TaskError(`--name ${args.name}: a contract's name is letters and digits, a capital first`);
+      throw new TaskError(`--name ${args.name}: the name must have 2 to 64 letters and digits, and start with a capital letter.`);
     }
     const game = { contract: `contracts/games/${args.name}.sol`, test: `test/games/${args.name}.test.ts` };
     const root = hre.config.paths.root;
     for (const path of Object.values(game)) {
-      if (await exists(join(root, path))) throw new TaskError(`${path} exists: nothing was written`);
+      if (await exists(join(root, path))) throw new TaskError(`${path} already exists, so nothing was written. Choose another --name.`);
     }
     // The sources, too: without a build only they tell.
     const sources = await readdir(hre.config.paths.sources, { recursive: true });
     const isTaken = sources.some((source) => basename(source) === `${args.name}.sol`);
     if (isTaken || (await hre.artifacts.artifactExists(args.name))) {
-      throw new TaskError(`--name ${args.name}: there is a contract of that name`);
+      throw new TaskError(`--name ${args.name}: a contract with this name already exists. Choose another name.`);
     }
     const write = async (path: string, text: string): Promise<void> => {
       await mkdir(dirname(join(root, path)), { recursive: true });
@@ -47,10 +47,10 @@ task("game:new", "Writes a small game with its test, to be changed into another"
     await write(game.contract, rulesFor(await template("contracts/MyGame.sol"), args.name));
     await write(game.test, testFor(await template("test/MyGame.test.ts"), args.name));
     if (args.quiet !== true) {
-      console.log(`${game.contract}: the rules of a small game, to be changed into yours`);
-      console.log(`${game.test}: npx hardhat test ${game.test}`);
+      console.log(`Created ${game.contract}. Edit these sample rules to make your game.`);
+      console.log(`Created ${game.test}. Run it with: npx hardhat test ${game.test}`);
       console.log(
-        `how to go on: contracts/game/WRITING.md; what the registry says: npx hardhat game:check --rules ${args.name}`,
+        `Next, read contracts/game/WRITING.md. To check your rules, run: npx hardhat game:check --rules ${args.name}`,
       );
     }
     return game;

@@ -9,20 +9,21 @@ import type { Session } from "../session";
 /** Opens the games' contracts; refuses on a chain that has none. */
 export async function openGames(session: Session): Promise<GameContracts> {
   const { games } = await openDeployment(session);
-  if (games === undefined) throw new TaskError(`games are on the home chain, not on ${session.network}`);
+  if (games === undefined) throw new TaskError(`Games are on the home chain, not on ${session.network}. Set --network to the home chain.`);
   return games;
 }
 
 /** A game's rules in this build. */
 export async function compiledRules(hre: HardhatRuntimeEnvironment, name: string): Promise<Artifact> {
   const artifact = await hre.artifacts.readArtifact(name).catch((cause: unknown) => {
-    throw new TaskError(`--contract ${name}: there is no compiled contract of this name`, cause);
+    throw new TaskError(`--contract ${name}: there is no compiled contract with this name.`, cause);
   });
   if (!isHexString(artifact.bytecode)) {
-    throw new TaskError(`--contract ${name}: links a library: make the library's functions internal`);
+    throw new TaskError(`--contract ${name}: game rules cannot link an external library. Make the library's functions internal.`);
   }
   if (new Interface(artifact.abi).deploy.inputs.length > 0) {
-    throw new TaskError(`--contract ${name}: its constructor takes arguments: deploy it, and name it by --rules`);
+    throw new TaskError(`--contract ${name}: this task cannot pass constructor arguments. Deploy the contract yourself, and ` +
+      "pass its address as --rules.");
   }
   return artifact;
 }

@@ -45,26 +45,26 @@ export interface Table extends SeatView {
   readonly shareBps: readonly bigint[] | undefined;
 }
 
-withCommonParams(task("game:play", "Plays a session: opens or joins it, shows it, makes moves, pays out"))
-  .addOptionalParam("game", "Number of the game, to open a session of it")
-  .addOptionalParam("session", "Number of the session, to join it or go on with it")
-  .addOptionalParam("stake", "Stake of each player, where a session is opened", "0")
-  .addOptionalParam("token", "What is staked: BNB, COS, the symbol of a QSC, or an address", "BNB")
-  .addOptionalParam("players", "How many play", "2")
-  .addOptionalParam("moveTime", "Seconds for a move", "300")
-  .addOptionalParam("life", "Seconds after which the session ends, whatever happens; default: a thousand moves' time")
-  .addOptionalParam("setup", "The game's own options, in hex", "0x")
-  .addOptionalParam("invite", "Who may join, separated by commas; default: anyone")
-  .addOptionalParam("move", "Make this move, and no other")
-  .addFlag("leave", "Give the seat back before the start")
-  .addFlag("expire", "Have a missed deadline decided")
-  .addFlag("withdraw", "Pay out what is owed in the session's token")
-  .addFlag("show", "Only show the session")
+withCommonParams(task("game:play", "Plays a game on layer 1: opens or joins a session, shows it, makes moves and withdraws winnings"))
+  .addOptionalParam("game", "ID of the game to open a new session of")
+  .addOptionalParam("session", "ID of the session to join or continue")
+  .addOptionalParam("stake", "Wager per player in a new session, such as 0.5", "0")
+  .addOptionalParam("token", "Token to wager: BNB, COS, the symbol of a bridgeable token (QSC), or a token address", "BNB")
+  .addOptionalParam("players", "Number of players in a new session", "2")
+  .addOptionalParam("moveTime", "Time limit per move, in seconds", "300")
+  .addOptionalParam("life", "Maximum game duration, in seconds (default: 1,000 times --move-time)")
+  .addOptionalParam("setup", "Game-specific options, in hex", "0x")
+  .addOptionalParam("invite", "Accounts that can join, separated by commas (default: anyone)")
+  .addOptionalParam("move", "Make this one move and exit")
+  .addFlag("leave", "Leave the session before it starts")
+  .addFlag("expire", "Resolve the session after a missed deadline")
+  .addFlag("withdraw", "Withdraw your winnings and refunds in the session's token")
+  .addFlag("show", "Show the session without joining or moving")
   .setAction(async (args: PlayArgs, hre): Promise<Table> => {
     const session = await openSession(hre, args);
     const games = await openGames(session);
     if ((args.game === undefined) === (args.session === undefined)) {
-      throw new TaskError("name --game to open a session of it, or --session to join one or go on with it");
+      throw new TaskError("Specify either --game to open a session, or --session to join or continue one.");
     }
     const sessionId =
       args.game === undefined
@@ -89,7 +89,7 @@ async function act(player: Player, args: PlayArgs, session: Session): Promise<Ta
 }
 
 function stakeOf({ address: token, show }: Currency, amount: bigint, payee: string): Payment {
-  return { token, amount, show, payee, name: "the engine" };
+  return { token, amount, show, payee, name: "the game engine" };
 }
 
 async function open(session: Session, games: GameContracts, gameId: bigint, args: PlayArgs): Promise<bigint> {
@@ -99,11 +99,11 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   const moveSeconds = parseNumber("move-time", args.moveTime);
   const lifeSeconds = args.life === undefined ? moveSeconds * 1_000n : parseNumber("life", args.life);
   const max = await engine.MAX_LIFE_SECONDS();
-  if (lifeSeconds > max) throw new TaskError(`--life ${lifeSeconds}: at most ${max} seconds; name a shorter one`);
+  if (lifeSeconds > max) throw new TaskError(`--life ${lifeSeconds}: a game can last at most ${max} seconds. Choose a shorter duration.`);
   const players = parseNumber("players", args.players);
-  if (players > 16n) throw new TaskError(`--players ${players}: at most 16`);
+  if (players > 16n) throw new TaskError(`--players ${players}: a session can have at most 16 players.`);
   if (!isEncodableMove(args.setup))
-    throw new TaskError(`--setup ${args.setup}: not bytes in hex, or more than ${MAX_MOVE_BYTES} of them`);
+    throw new TaskError(`--setup ${args.setup}: expected at most ${MAX_MOVE_BYTES} bytes of hex.`);
   const invitations = (args.invite ?? "")
     .split(",")
     .filter((entry) => entry.trim() !== "")
@@ -113,13 +113,14 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   const to = await engine.getAddress();
   const terms = { setup: args.setup, players, token: token.address, stake, moveSeconds, lifeSeconds, invited };
   const data = engine.interface.encodeFunctionData("createGame", [gameId, terms]);
-  const what = `Open a session of game ${gameId} for ${players}, with a stake of ${token.show(stake)} each`;
+  const what = `Open a session of game ${gameId} for ${players} players, with a wager of ${token.show(stake)} each`;
   const value = token.address === ZeroAddress ? stake : 0n;
   await allowPayment(session, stakeOf(token, stake, to), { to, data, value });
   const receipt = await submit(session, what, { to, data, value });
   const sessionId = eventIn(receipt, engine, GAME_ENGINE, "SessionCreated").sessionId;
   session.say(
-    `  session ${sessionId}: others join with accounts of their own: npx hardhat game:play --network ${session.network} --session ${sessionId} --from 1`,
+    `  Opened session ${sessionId}. Other players join from their own accounts with: npx hardhat game:play ` +
+      `--network ${session.network} --session ${sessionId} --from 1`,
   );
   return sessionId;
 }
@@ -178,16 +179,16 @@ class Player implements Seat<Table> {
     const table = await this.table();
     const say = this.session.say;
     const { stake } = await this.games.engine.sessionOf(this.sessionId);
-    say(`Session ${this.sessionId}, ${table.phase}, stake ${this.token.show(stake)} each`);
+    say(`Session ${this.sessionId}, ${table.phase}, wager ${this.token.show(stake)} each`);
     if (table.phase === "open") say(`  ${table.accounts.length} of ${table.players} seats are taken`);
     for (const line of await this.board.draw(await this.position(table))) say(line);
     if (table.phase === "playing") {
       say(`  ${formatTurn(table)}`);
     }
     if (table.phase === "settled") say(`  ${resultOf(table)}`);
-    if (table.phase === "voided") say("  it is void: all have got their stakes back");
+    if (table.phase === "voided") say("  the session was voided, and all wagers were refunded");
     if (table.owed > 0n)
-      say(`  ${this.token.show(table.owed)} of ended sessions are yours: add --withdraw to have them paid`);
+      say(`  you can claim ${this.token.show(table.owed)} from ended sessions: add --withdraw`);
     return table;
   }
 
@@ -208,7 +209,7 @@ class Player implements Seat<Table> {
   }
 
   async expire(): Promise<void> {
-    await this.send("Have the missed deadline decided in", "expireGame");
+    await this.send("Resolve the missed deadline in", "expireGame");
   }
 
   async hint(table: Table): Promise<string> {

@@ -26,17 +26,19 @@ export interface RegisteredGame {
   readonly rules: string;
 }
 
-withCommonParams(task("game:register", "Registers a game; who sends becomes its developer"))
-  .addParam("callGas", "Gas that each call of its rules gets, for good: 10000 to 1000000; see game:check")
-  .addOptionalParam("rules", "Address of its rules, deployed already")
-  .addOptionalParam("contract", "Name of a compiled contract, to deploy and register")
-  .addOptionalParam("rake", "Percent of each pot that is the game's revenue, for good; at most 10", "0")
-  .addOptionalParam("uri", "Where its description is", "")
-  .addOptionalParam("expect", "Number that it must get, if its rules know their items by it; default: the next one")
-  .addFlag("noCompile", "Use the build as it is")
+withCommonParams(task("game:register", "Registers a game, with the sender as its developer"))
+  .addParam("callGas", "Gas limit for each call to the rules, from 10000 to 1000000. It cannot be changed. game:check " +
+    "suggests a value")
+  .addOptionalParam("rules", "Address of a rules contract that is already deployed")
+  .addOptionalParam("contract", "Name of a compiled rules contract to deploy and register")
+  .addOptionalParam("rake", "Percentage of each pot that goes to the game as revenue, at most 10. It cannot be changed", "0")
+  .addOptionalParam("uri", "URI of the game's metadata", "")
+  .addOptionalParam("expect", "Fail unless the game gets this ID. Use it if the rules contain item IDs, which depend on the game ID " +
+    "(default: the next ID)")
+  .addFlag("noCompile", "Skip compilation and use the existing build artifacts")
   .setAction(async (args: RegisterArgs, hre): Promise<RegisteredGame> => {
     if ((args.rules === undefined) === (args.contract === undefined)) {
-      throw new TaskError("name --rules or --contract: what decides the game?");
+      throw new TaskError("Specify the game's rules with either --rules or --contract.");
     }
     if (args.contract !== undefined && args.noCompile !== true) await hre.run("compile", { quiet: true });
     const session = await openSession(hre, args);
@@ -45,16 +47,16 @@ withCommonParams(task("game:register", "Registers a game; who sends becomes its 
     const callGas = parseCallGas(args.callGas);
     const next = (await registry.gameCount()) + 1n;
     if (args.expect !== undefined && args.expect !== String(next)) {
-      throw new TaskError(`--expect is ${args.expect}, but the next game gets the number ${next}`);
+      throw new TaskError(`--expect is ${args.expect}, but the next game gets the number ${next}. The game was not registered.`);
     }
     const rules = await rulesOf(session, args);
-    const what = `Register the game at ${rules}, with a rake of ${args.rake} % and ${callGas} gas a call`;
+    const what = `Register the game at ${rules}, with a rake of ${args.rake} % and ${callGas} gas per call`;
     const data = registry.interface.encodeFunctionData("registerGame", [rules, rakeBps, callGas, args.uri, next]);
     const to = await registry.getAddress();
     const receipt = await submit(session, what, { to, data });
     const event = eventIn(receipt, registry, GAME_REGISTRY, "GameRegistered");
     const [gameId, copy] = [event.gameId as bigint, event.rules as string];
-    session.say(`  game ${gameId}, decided by ${copy}`);
+    session.say(`  game ${gameId}, rules contract ${copy}`);
     return { gameId, rules: copy };
   });
 

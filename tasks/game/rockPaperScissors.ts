@@ -17,7 +17,7 @@ export const terminalRockPaperScissors: Board = {
     if (rockPaperScissors.result(view) !== undefined) {
       return [
         `  over after ${played} of ${rounds} rounds, ${wins.join(" : ")}`,
-        ...late.map((player) => `  ${name(player)} was late`),
+        ...late.map((player) => `  ${name(player)} missed the deadline`),
       ];
     }
     const stands = choices.map((choice, player) => {
@@ -28,14 +28,14 @@ export const terminalRockPaperScissors: Board = {
     return [
       `  round ${played + 1} of ${rounds}, ${wins.join(" : ")}`,
       ...stands.map((stand, player) => `  ${name(player)} ${stand}`),
-      ...(isSaved ? [`  your choice is kept in ${secretFile}: without this file you lose`] : []),
+      ...(isSaved ? [`  your choice is saved in ${secretFile}. Keep this file, or you lose the game`] : []),
     ];
   },
   async move(text, position) {
     const word = text.toLowerCase();
     if (word === "open") return opening(position);
     const choice = HANDS.find((each) => each === word);
-    if (choice === undefined) throw new Error(`"${text}" is neither rock, paper, scissors nor open`);
+    if (choice === undefined) throw new Error(`"${text}" is not a valid move. Enter rock, paper, scissors, or open to reveal your choice.`);
     return moveOf(rockPaperScissors, choice, position);
   },
 };
@@ -46,5 +46,5 @@ async function opening(position: Position): Promise<string> {
   const { choices, commitments } = read(position);
   const { seat = -1 } = position;
   if (commitments[seat] === undefined) throw new Error("you have not chosen yet");
-  throw new Error(choices[seat] === undefined ? "the other player has not chosen yet" : "you have opened already");
+  throw new Error(choices[seat] === undefined ? "the other player has not chosen yet" : "you have already revealed your choice");
 }

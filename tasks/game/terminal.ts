@@ -65,13 +65,13 @@ export async function playInTerminal<View extends SeatView>(player: Seat<View>, 
       shown = key;
       if (isClosed) return table;
       if (table.isOver) {
-        if (table.owed === 0n || !isYes(await ask("Have it paid now? [y/N] "))) return table;
+        if (table.owed === 0n || !isYes(await ask("Withdraw your balance now? [y/N] "))) return table;
         await player.withdraw();
         return await player.table();
       }
       const mine = table.turn === "anyone" || (table.turn === table.seat && table.seat !== undefined);
       if (table.phase === "playing" && (await session.time()) > table.deadline) {
-        const answer = await ask("The deadline has passed. Have it decided? [y/N], q quits> ");
+        const answer = await ask("The deadline has passed. Resolve the timeout? [y/N], q quits> ");
         if (answer === "q") return table;
         if (isYes(answer)) await attempt(player.expire());
       } else if (table.phase === "playing" && mine && table.seat !== undefined) {
@@ -79,7 +79,7 @@ export async function playInTerminal<View extends SeatView>(player: Seat<View>, 
         if (text === "q") return table;
         if (text !== "") await attempt(player.move(text));
       } else {
-        if (changed) session.say("  waiting for the others: Ctrl-C ends this program, not the game");
+        if (changed) session.say("  waiting for the other players (Ctrl-C exits this program, but the game continues)");
         await delay(POLL_MS);
       }
     }

@@ -15,7 +15,7 @@ export const terminalTicTacToe: Board = {
     return seat === undefined ? lines : [...lines, `  you are ${MARKS[seat] ?? "?"}`];
   },
   async move(text, position) {
-    if (!/^[1-9]$/.test(text)) throw new Error(`"${text}" is no cell: type a number from 1 to 9`);
+    if (!/^[1-9]$/.test(text)) throw new Error(`"${text}" is not a cell. Enter a number from 1 to 9.`);
     return moveOf(ticTacToe, Number(text) - 1, position);
   },
 };

@@ -9,9 +9,10 @@ import { rehearse, submit } from "../transactions/submit";
 import { formatCalls, findProposal, openGovernor, stateOf, type Proposal } from "./proposals";
 
 const STEPS = {
-  queue: "Queues a proposal that has passed; anybody can",
-  execute: "Executes a queued proposal, and enters it into the record, also if somebody else was faster",
-  cancel: "Cancels a proposal: its proposer before the vote, or the guardian until it is executed",
+  queue: "Queues a proposal that has passed. Anyone can do this",
+  execute: "Executes a queued proposal and imports the transaction into the deployment file. If it was already " +
+    "executed, only imports it",
+  cancel: "Cancels a proposal. The proposer can cancel before voting starts, and the guardian until execution",
 } as const;
 
 for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, string][]) {
@@ -25,7 +26,8 @@ for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, 
       const state = await stateOf(session, proposal);
       if (step === "execute" && state === "executed") return enter(session, await executionOf(session, proposal));
       if (step !== "cancel" && state !== (step === "queue" ? "succeeded" : "queued"))
-        throw new TaskError(`this proposal is ${state}: one that has succeeded is queued, and then executed`);
+        throw new TaskError(`Cannot ${step} this proposal because it is ${state}. A proposal must first succeed, then be queued, ` +
+          "and then be executed.");
       const data = governor.interface.encodeFunctionData(step as "queue", [...callArguments(calls), descriptionHash]);
       const what = `${step} this proposal:\n${await formatCalls(session, governed.deploymentFile, calls)}`;
       const call = { to: `${governor.target}`, data };
@@ -45,7 +47,8 @@ async function executionOf({ provider }: Session, { governor, id, block }: Propo
     governor.queryFilter(governor.filters.ProposalExecuted(), from, to),
   );
   const found = events?.find(({ args }) => args.proposalId === id);
-  if (found === undefined) throw new TaskError("it was executed: enter that by role:import-tx --transaction 0x…");
+  if (found === undefined) throw new TaskError("The proposal was already executed, but its transaction was not found in the logs. Import it with " +
+    "role:import-tx --transaction 0x…");
   return found.transactionHash;
 }
 

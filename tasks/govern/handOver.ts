@@ -19,12 +19,13 @@ import { TaskError } from "../taskError";
 import { openGovernor, type Governed } from "./proposals";
 
 withSafeParam(
-  task("govern:hand-over", "Hands a role of the multisig over to the governor; run it again after the delay"),
+  task("govern:hand-over", "Transfers a role from the multisig to the governor. Run it once to schedule the transfer, and again " +
+    "after the delay"),
 )
   .addParam("roles", "The role to hand over: parameters or arbitration")
   .setAction(async (args: SafeArgs & { readonly roles: string }, hre): Promise<readonly RoleOutcome["outcome"][]> => {
     if (!Object.hasOwn(HANDOVERS, args.roles))
-      throw new TaskError(`--roles ${args.roles}: give one of ${Object.keys(HANDOVERS).join(", ")}`);
+      throw new TaskError(`--roles ${args.roles}: expected one of ${Object.keys(HANDOVERS).join(", ")}.`);
     const [session, handover] = [await openSession(hre, args), args.roles as Handover];
     const governed = await openGovernor(session);
     const { accessManager: manager, deploymentFile } = governed;
@@ -41,7 +42,7 @@ withSafeParam(
     const unscheduled = open.filter(({ readyAt }) => readyAt === 0n);
     const last = open.reduce((latest, { readyAt }) => (readyAt > latest ? readyAt : latest), 0n);
     if (unscheduled.length === 0 && last > (await session.time())) {
-      session.say(`${handover}: is scheduled; run this again from ${formatTime(last)} on`);
+      session.say(`${handover}: the handover is scheduled. Run this command again after ${formatTime(last)}.`);
       return open.map(() => "scheduled");
     }
     const outcomes: RoleOutcome["outcome"][] = [];
@@ -70,12 +71,14 @@ async function currentMember(
 async function requireReady(governed: Governed): Promise<void> {
   const odd = (await managerFindings(governed)).find(({ verdict }) => verdict !== "same");
   if (odd !== undefined)
-    throw new TaskError(`${odd.subject} is ${odd.found}, and votes need ${odd.expected}: restore that first`);
+    throw new TaskError(`Cannot hand over the role: ${odd.subject} is ${odd.found}, but governance requires ${odd.expected}. ` +
+      "Restore that value first.");
   const [locked, min] = [await lockedVotes(governed), LOCKED_QUORUMS * (await governed.governor.quorum(0))];
   if (locked >= min) return;
   throw new TaskError(
-    `${formatEther(locked)} COS are pledged and bonded, and the governor needs ${formatEther(min)}, three ` +
-      "times its quorum: with fewer no vote might ever pass. Wait until more are locked",
+    `Cannot hand over the role: only ${formatEther(locked)} COS is staked or delegated, and the governor ` +
+      `needs ${formatEther(min)} COS, three times its quorum. With less, proposals might never pass. Wait ` +
+      "until more COS is staked.",
   );
 }
 

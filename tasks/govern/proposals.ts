@@ -30,7 +30,7 @@ export interface Proposal {
 
 export async function openGovernor(session: Session): Promise<Governed> {
   const { governor, ...others } = await openDeployment(session);
-  if (governor === undefined) throw new TaskError(`the governor is on the home chain, not on ${session.network}`);
+  if (governor === undefined) throw new TaskError(`The governor is on the home chain, not on ${session.network}. Set --network to the home chain.`);
   return { ...others, governor };
 }
 
@@ -46,8 +46,9 @@ export async function proposalsOf(
   );
   if (logs === undefined) {
     throw new TaskError(
-      `the endpoint of ${session.network} does not serve the logs since the deployment, which alone have a ` +
-        "proposal's calls: name another one (.env.example), or use a site's page /govern",
+      "Cannot read proposals, because their calls are stored only in logs and the RPC endpoint of " +
+        `${session.network} does not serve logs back to the deployment. Configure another endpoint (see ` +
+        ".env.example), or use the /govern page of a site.",
     );
   }
   return logs.map(({ data, blockNumber: block }) => {
@@ -60,8 +61,8 @@ export async function proposalsOf(
 /** Finds a proposal by its ID, or by the first digits of its ID. */
 export async function findProposal(session: Session, governed: Governed, name: string): Promise<Proposal> {
   const [found, other] = (await proposalsOf(session, governed)).filter(({ id }) => `${id}`.startsWith(name));
-  if (found === undefined) throw new TaskError(`--proposal ${name}: there is none; govern:show lists all`);
-  if (other !== undefined) throw new TaskError(`--proposal ${name}: several begin so; give more of its digits`);
+  if (found === undefined) throw new TaskError(`--proposal ${name}: no proposal ID starts with these digits. govern:show lists all proposals.`);
+  if (other !== undefined) throw new TaskError(`--proposal ${name}: several proposal IDs start with these digits. Enter more digits.`);
   return found;
 }
 

@@ -18,9 +18,9 @@ interface ProposeArgs extends CommonArgs {
   readonly description: string;
 }
 
-withCommonParams(task("govern:propose", "Creates a proposal from calls that the governor has the roles for"))
-  .addParam("calls", "Such as 'Marketplace.setFee(300)', with ; between calls; role:call lists the functions")
-  .addParam("description", "The reasons; its first line is the title")
+withCommonParams(task("govern:propose", "Creates a governance proposal. The governor must have the role that each call requires"))
+  .addParam("calls", "Calls to propose, separated by semicolons, such as 'Marketplace.setFee(300)'. role:call lists the functions")
+  .addParam("description", "Description of the proposal. Its first line is the title")
   .setAction(async (args: ProposeArgs, hre): Promise<string> => {
     const session = await openSession(hre, args);
     const governed = await openGovernor(session);
@@ -28,11 +28,11 @@ withCommonParams(task("govern:propose", "Creates a proposal from calls that the 
     for (const written of args.calls.split(";")) {
       const [, contract = "", name = "", values = ""] = /^\s*(\w+)\.(\w+)\((.*)\)\s*$/.exec(written) ?? [];
       const known = await functionOf(session, governed.deploymentFile, contract, name);
-      if (known === undefined) throw new TaskError(`--calls ${written}: no Contract.function(…) that role:call lists`);
+      if (known === undefined) throw new TaskError(`--calls ${written}: expected Contract.function(…). Run role:call to list the available functions.`);
       calls.push({ ...callOf(known, values), value: "0" });
     }
     if (new Set(calls.map(({ to, data }) => to + data)).size < calls.length)
-      throw new TaskError("--calls: has a call twice, which the access manager cannot schedule");
+      throw new TaskError("--calls: the same call appears twice, which the access manager cannot schedule. Remove the duplicate.");
     await requireRoles(governed, calls);
     const { votingDelaySeconds, votingPeriodSeconds, delaySeconds } = await governed.governor.rules();
     const [manager, time] = [`${governed.accessManager.target}`, await session.time()];
@@ -54,10 +54,10 @@ interface GrantArgs extends CommonArgs {
 }
 
 withCommonParams(task("govern:grant", "Proposes a grant from the governor's budget"))
-  .addParam("to", "The receiver")
-  .addParam("amount", "COS")
-  .addParam("purpose", "What it is for")
-  .addOptionalParam("vestingDays", "Days over which it vests; 0 pays at once", "0")
+  .addParam("to", "Recipient of the grant")
+  .addParam("Amount of the grant, in COS", "COS")
+  .addParam("purpose", "Purpose of the grant")
+  .addOptionalParam("vestingDays", "Vesting period in days. With 0, the grant is paid immediately", "0")
   .setAction(async (args: GrantArgs, hre): Promise<string> => {
     const session = await openSession(hre, args);
     const governed = await openGovernor(session);
@@ -81,7 +81,7 @@ async function requireRoles({ accessManager, governor }: Governed, calls: readon
 }
 
 async function propose(session: Session, governed: Governed, calls: ProposalCall[], text: string) {
-  if (text.trim() === "") throw new TaskError("--description: say what the proposal is for");
+  if (text.trim() === "") throw new TaskError("--description: the description cannot be empty. Explain what the proposal is for.");
   const { governor } = governed;
   const description = signedDescription(text, (await session.signer()).address);
   const data = governor.interface.encodeFunctionData("propose", [...callArguments(calls), description]);
@@ -89,6 +89,6 @@ async function propose(session: Session, governed: Governed, calls: ProposalCall
   await submit(session, what, { to: `${governor.target}`, data });
   const id = BigInt(proposalIdOf(calls, hashOf(description)));
   const [from, until] = [await governor.proposalSnapshot(id), await governor.proposalDeadline(id)].map(formatTime);
-  session.say(`  --proposal ${id}\n  is voted on from ${from} until ${until}`);
+  session.say(`  --proposal ${id}\n  voting is open from ${from} until ${until}`);
   return `${id}`;
 }

@@ -20,14 +20,14 @@ withSessionParams(task("govern:show", "Lists the proposals, or shows one with it
       const [title = ""] = proposal.text.split("\n");
       session.say(`${String(proposal.id).slice(0, SHOWN_DIGITS)}  ${states.at(-1)}  ${title.slice(0, 80)}`);
     }
-    if (states.length === 0) session.say("nothing was proposed");
+    if (states.length === 0) session.say("There are no proposals.");
     if (one === undefined) return states;
     const { governor, id, calls, text } = one;
     const [against, inFavour, abstain] = (await governor.proposalVotes(id)).map(formatEther);
     const [from, until] = [await governor.proposalSnapshot(id), await governor.proposalDeadline(id)].map(formatTime);
     const [eta, quorum] = [await governor.proposalEta(id), formatEther(await governor.quorum(0))];
-    session.say(`its proposer says, unchecked:\n${text.replace(/^/gm, "  > ")}`);
-    session.say(`it does:\n${await formatCalls(session, governed.deploymentFile, calls)}`);
+    session.say(`Description (written by the proposer and not verified):\n${text.replace(/^/gm, "  > ")}`);
+    session.say(`Calls:\n${await formatCalls(session, governed.deploymentFile, calls)}`);
     session.say(`vote from ${from} until ${until}${eta === 0n ? "" : `; execution from ${formatTime(eta)}`}`);
     session.say(`${inFavour} COS for, ${against} against, ${abstain} abstain; the quorum is ${quorum}`);
     return states;

@@ -13,18 +13,18 @@ interface VoteArgs extends CommonArgs {
   readonly reason: string;
 }
 
-withCommonParams(task("govern:vote", "Votes with all of the sender's pledges, pool and bonds"))
+withCommonParams(task("govern:vote", "Votes on a proposal with all of the sender's voting power: staked COS, validator pool and delegations"))
   .addParam("proposal", "Proposal ID, as printed by govern:show")
-  .addParam("choice", "for, against or abstain")
-  .addOptionalParam("reason", "Public for ever", "")
+  .addParam("choice", "Your vote: for, against or abstain")
+  .addOptionalParam("reason", "Reason for the vote. It is permanently public", "")
   .setAction(async (args: VoteArgs, hre): Promise<bigint> => {
     const support = SUPPORTS.findIndex((name) => name === args.choice);
-    if (support < 0) throw new TaskError(`--choice ${args.choice}: give for, against or abstain`);
+    if (support < 0) throw new TaskError(`--choice ${args.choice}: expected for, against or abstain.`);
     const session = await openSession(hre, args);
     const governed = await openGovernor(session);
     const proposal = await findProposal(session, governed, args.proposal);
     const [{ governor, id }, state] = [proposal, await stateOf(session, proposal)];
-    if (state !== "active") throw new TaskError(`this proposal is ${state}: govern:show tells when its vote is`);
+    if (state !== "active") throw new TaskError(`Cannot vote because this proposal is ${state}. Run govern:show to see its voting period.`);
     const [{ address }, snapshot] = [await session.signer(), await governor.proposalSnapshot(id)];
     const next = { blockTag: session.live ? "latest" : "pending" };
     const validators: string[] = [];

@@ -19,9 +19,9 @@ import {
 import { onLayer2 } from "./onLayer2";
 
 withSequencer(
-  withCommonParams(task("layer2:accounts", "Lists all accounts of an owner, with balances and session keys")),
+  withCommonParams(task("layer2:accounts", "Lists an owner's layer 2 accounts, with their balances and session keys")),
 )
-  .addOptionalParam("owner", "Their owner; default: the account that sends")
+  .addOptionalParam("owner", "Owner of the accounts (default: the sender)")
   .setAction(async (args: SequencerArgs & { readonly owner?: string }, hre): Promise<readonly L2Holder[]> => {
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
@@ -57,15 +57,16 @@ async function show(session: Session, { contracts }: Layer2, { index, balances, 
 }
 
 withAccount(
-  withCommonParams(task("layer2:change-owner", "Gives an account, with all that it holds, to another address")),
+  withCommonParams(task("layer2:change-owner", "Transfers a layer 2 account and all its assets to another owner")),
 )
-  .addParam("to", "The new owner")
+  .addParam("to", "New owner, as an address or a name")
   .setAction(async (args: AccountArgs & { readonly to: string }, hre): Promise<Receipt> => {
     const session = await openSession(hre, args);
     const to = await session.account("to", args.to);
-    if (to === ZeroAddress) throw new TaskError(`--to ${to}: nobody has its key`);
+    if (to === ZeroAddress) throw new TaskError(`--to ${to}: the zero address cannot own an account, because nobody has its key.`);
     const account = await openAccount(session, await openLayer2(session, args), undefined, args.account);
-    await session.confirm(`Give account ${account.index}, with its balances, items and seats, to ${to}; its keys end`);
+    await session.confirm(`Transfer account ${account.index}, with its balances, items and seats, to ${to}. Its session keys are ` +
+      "revoked");
     const receipt = await onLayer2(() => account.changeOwner(to));
     session.say(`  done, in batch ${receipt.batch}: ${receipt.hash}`);
     return receipt;

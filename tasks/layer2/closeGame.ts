@@ -7,12 +7,12 @@ import { openLayer2, withSequencer, type Layer2, type SequencerArgs } from "./la
 import { onLayer2 } from "./onLayer2";
 import { enqueue, vaultCall } from "./queue";
 
-withSequencer(withCommonParams(task("layer2:close-game", "Ends new stakes on layer 2 in a game that is retired")))
-  .addParam("game", "Number of the game")
+withSequencer(withCommonParams(task("layer2:close-game", "Stops a retired game from accepting new wagers on layer 2")))
+  .addParam("game", "Game ID")
   .setAction(async (args: SequencerArgs & { readonly game: string }, hre): Promise<readonly bigint[]> => {
     const session = await openSession(hre, args);
     const entries = await closeGame(session, await openLayer2(session, args), parseNumber("game", args.game));
-    if (entries.length === 0) throw new TaskError(`--game ${args.game}: it is not open on layer 2 in any asset`);
+    if (entries.length === 0) throw new TaskError(`--game ${args.game}: the game is not open on layer 2 in any asset, so there is nothing to close.`);
     return entries;
   });
 

@@ -29,18 +29,19 @@ interface CollectArgs extends SequencerArgs {
 withAsset(
   withSequencer(
     withCommonParams(
-      task("layer2:collect", "Takes the earnings of a market or a game off layer 2: first an exit, then its payment"),
+      task("layer2:collect", "Withdraws the earnings of a market or a game from layer 2. Run it again with --claim when the " +
+        "withdrawal is final"),
     ),
   ),
 )
-  .addOptionalParam("item", "Id of the item whose market has earned royalties and fees")
-  .addOptionalParam("game", "Number of the game that has earned a rake")
-  .addOptionalParam("claim", "Pay this exit, once it is final, to those who share it")
+  .addOptionalParam("item", "ID of the item whose market has earned royalties and fees")
+  .addOptionalParam("game", "ID of the game that has earned a rake")
+  .addOptionalParam("claim", "Leaf index of a final withdrawal to pay out to its beneficiaries")
   .setAction(async (args: CollectArgs, hre): Promise<number> => {
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     if ([args.item, args.game, args.claim].filter((given) => given !== undefined).length !== 1) {
-      throw new TaskError("name --item or --game to collect its earnings, or --claim to pay collected ones");
+      throw new TaskError("Specify exactly one option: --item or --game to collect earnings, or --claim to pay out collected earnings.");
     }
     return args.claim === undefined
       ? collect(session, layer2, args)
@@ -55,16 +56,16 @@ async function collect(session: Session, layer2: Layer2, args: CollectArgs): Pro
     gameId === undefined
       ? await marketOf(layer2, parseWhole("item", args.item ?? ""), asset)
       : (await onLayer2(() => sequencer.games())).find((game) => game.gameId === gameId && game.asset === asset.number);
-  if (leaf === undefined) throw new TaskError(`it is not listed on layer 2 in ${args.asset}`);
+  if (leaf === undefined) throw new TaskError(`This game or item is not listed on layer 2 in ${args.asset}. Check --asset.`);
   const { amount, earner } = earningsOf(leaf);
-  if (amount === 0n) throw new TaskError(`${earner} has nothing to collect in ${args.asset}`);
+  if (amount === 0n) throw new TaskError(`There is nothing to collect for ${earner} in ${args.asset}.`);
   await session.confirm(`Collect ${asset.show(amount)} that ${earner} has earned`);
   const [result] = await onLayer2(() =>
     sequencer.submit([encodeTransaction({ kind: "CollectFees", leaf: leaf.index })]),
   );
   const exit = result !== undefined && "status" in result ? result.leaves[0] : undefined;
-  if (exit === undefined) throw new TaskError(`${result?.message ?? "the sequencer names no exit"} (${result?.error})`);
-  session.say(`  exit ${exit}. Once its batch is final, it is paid by`);
+  if (exit === undefined) throw new TaskError(`${result?.message ?? "The sequencer did not return a withdrawal"} (${result?.error})`);
+  session.say(`  Started withdrawal ${exit}. When its batch is final, pay it out with:`);
   session.say(`  npx hardhat layer2:collect --network ${session.network} --claim ${exit}`);
   return exit;
 }
@@ -73,14 +74,14 @@ async function claim(session: Session, { contracts, sequencer }: Layer2, exit: n
   const { vault } = contracts;
   const leaf = await onLayer2(() => sequencer.leaf(exit));
   if (leaf?.kind !== "FeeExit" && leaf?.kind !== "MarketExit")
-    throw new TaskError(`--claim ${exit}: no collected earnings`);
-  if (await vault.isClaimed(exit)) throw new TaskError(`exit ${exit} is paid: nothing to do`);
+    throw new TaskError(`--claim ${exit}: this leaf is not a withdrawal of collected earnings.`);
+  if (await vault.isClaimed(exit)) throw new TaskError(`Withdrawal ${exit} has already been paid.`);
   const evidence = await onLayer2(() => sequencer.proof(exit, "final"));
   if (evidence === undefined)
-    throw new TaskError(`exit ${exit}: its batch is not final yet, try again once its window is over`);
+    throw new TaskError(`The batch of withdrawal ${exit} is not final yet. Try again after its challenge period.`);
   const { amount, earner } = earningsOf(leaf);
   const { show } = await assetOf(session, contracts, leaf.asset);
   const data = vault.interface.encodeFunctionData("claimFees", [evidence.batch, evidence] as never);
-  await submit(session, `Pass on ${show(amount)} that ${earner} has earned`, { to: await vault.getAddress(), data });
+  await submit(session, `Pay out ${show(amount)} that ${earner} has earned`, { to: await vault.getAddress(), data });
   return exit;
 }

@@ -34,12 +34,12 @@ export interface Deposit {
 
 withAsset(
   withSequencer(
-    withCommonParams(task("layer2:deposit", "Sends BNB or a token to layer 2, where it costs nothing to move")),
+    withCommonParams(task("layer2:deposit", "Deposits BNB or a token to layer 2, where transfers are free")),
   ),
 )
-  .addParam("amount", "How much, such as 1.5")
-  .addOptionalParam("to", "Whose it is on layer 2; default: the account that sends")
-  .addOptionalParam("wait", "Seconds to wait until it has arrived", "60")
+  .addParam("amount", "Amount to deposit, such as 1.5")
+  .addOptionalParam("to", "Recipient on layer 2 (default: the sender)")
+  .addOptionalParam("wait", "Seconds to wait for the deposit to arrive", "60")
   .setAction(async (args: DepositArgs, hre): Promise<Deposit> => {
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
@@ -59,7 +59,8 @@ withAsset(
     const entry = await enqueue(session, contracts, `Deposit ${asset.show(amount)} to ${to} on layer 2`, call);
     const arrived = await arrival(session, sequencer, entry, Number(wait));
     if (!arrived) {
-      session.say("  it has not arrived yet: it will with one of the next batches; layer2:status shows the queue");
+      session.say("  The deposit has not arrived yet. It will be included in an upcoming batch. layer2:status shows the " +
+        "L1 queue.");
       return { entry, balance: undefined };
     }
     const balance = await onLayer2(async () =>

@@ -12,19 +12,19 @@ import { assetOf, openLayer2, parseLeaf, withSequencer, type SequencerArgs } fro
 import { onLayer2 } from "./onLayer2";
 
 withSequencer(
-  withCommonParams(task("layer2:fill-exit", "Pays somebody's exit at once, and earns its fee when it is final")),
+  withCommonParams(task("layer2:fill-exit", "Fills a fast withdrawal: pays its recipient now, and earns its fee when the withdrawal is final")),
 )
-  .addParam("exit", "Leaf of the exit, which must be in a batch on layer 1")
+  .addParam("exit", "Leaf index of the withdrawal, which must be in a batch that is posted on layer 1")
   .setAction(async (args: SequencerArgs & { readonly exit: string }, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const { contracts, sequencer } = await openLayer2(session, args);
     const { rollup, vault } = contracts;
     const index = parseLeaf("exit", args.exit);
     const exit = await onLayer2(() => sequencer.leaf(index));
-    if (exit?.kind !== "Exit") throw new TaskError(`--exit ${index}: leaf ${index} of layer 2 is no exit of an asset`);
+    if (exit?.kind !== "Exit") throw new TaskError(`--exit ${index}: leaf ${index} is not a withdrawal of BNB or a token.`);
     const evidence = await onLayer2(() => sequencer.proof(index, "posted"));
     if (evidence?.leaf !== exitBytes(exit))
-      throw new TaskError(`exit ${index} is in no posted batch yet: try again later`);
+      throw new TaskError(`Withdrawal ${index} is not in a posted batch yet. Try again later.`);
     const hash = await provenBatch(contracts, evidence);
     const { address: token, show } = await assetOf(session, contracts, exit.asset);
     const amount = exit.amount - exit.fee;
@@ -32,10 +32,11 @@ withSequencer(
     const call = { to: await vault.getAddress(), data, value: token === ZeroAddress ? amount : 0n };
     await allowPayment(session, { token, amount, show, payee: call.to, name: "the vault" }, call);
     const what =
-      `Pay ${show(amount)} to ${getAddress(exit.receiver)} now, for ${show(exit.amount)} when exit ${index} is final. ` +
-      `You lose it if that never happens; its batch is ${(await rollup.isCertified(hash)) ? "" : "not "}certified`;
+      `Pay ${show(amount)} to ${getAddress(exit.receiver)} now, and receive ${show(exit.amount)} when ` +
+        `withdrawal ${index} is final. You lose the payment if it never becomes final. Its batch is ` +
+        `${(await rollup.isCertified(hash)) ? "" : "not "}certified`;
     await submit(session, what, call);
-    session.say("  once its batch is final, you are paid by");
+    session.say("  When the batch is final, claim your payment with:");
     session.say(`  npx hardhat layer2:withdraw --network ${session.network} --claim ${index}`);
   });
 
@@ -50,5 +51,6 @@ async function provenBatch(
   );
   const hash = keccak256(AbiCoder.defaultAbiCoder().encode(rollup.interface.getFunction("finalState").inputs, [batch]));
   if (root === batch.state.root && hash === (await rollup.batchHashOf(batch.number))) return hash;
-  throw new TaskError(`the sequencer's proof of exit ${index} is not one of a batch on layer 1: do not pay it`);
+  throw new TaskError(`The sequencer's proof of withdrawal ${index} does not match any batch on layer 1. Do not fill this ` +
+    "withdrawal.");
 }

@@ -9,8 +9,8 @@ import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
 import { openRollup } from "./layer2";
 import { enqueue } from "./queue";
 
-withCommonParams(task("layer2:force", "Queues anybody's signed transaction on layer 1, where no sequencer can omit it"))
-  .addParam("signed", "The transaction with its signature, in hex, as `layer2:play --sign` prints it")
+withCommonParams(task("layer2:force", "Forces the inclusion of a signed layer 2 transaction through the L1 queue, which the sequencer cannot skip"))
+  .addParam("signed", "Signed transaction in hex, as printed by `layer2:play --sign`")
   .setAction(async (args: CommonArgs & { readonly signed: string }, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
     const contracts = await openRollup(session);
@@ -18,10 +18,10 @@ withCommonParams(task("layer2:force", "Queues anybody's signed transaction on la
     const reader = new WireReader(isHexString(args.signed, true) ? getBytes(args.signed) : new Uint8Array());
     const signed = readSigned(reader);
     if (signed === undefined || signed.at !== undefined || reader.left !== 0) {
-      throw new TaskError(`--signed ${args.signed}: not one whole transaction of layer 2, in hex`);
+      throw new TaskError(`--signed ${args.signed}: expected exactly one complete signed layer 2 transaction, in hex.`);
     }
     const price = await rollup.forcePrice(args.signed);
     const data = rollup.interface.encodeFunctionData("force", [args.signed]);
     const call = { to: await rollup.getAddress(), data, value: PRICE_MARGIN * price, price };
-    return enqueue(session, contracts, `Force the ${signed.transaction.kind} ${keccak256(args.signed)}`, call);
+    return enqueue(session, contracts, `Force the inclusion of the ${signed.transaction.kind} transaction ${keccak256(args.signed)}`, call);
   });

@@ -22,6 +22,6 @@ export async function heldItem(account: L2Account, text: string, amount: bigint)
   for await (const item of itemsIn((after) => account.items(after))) {
     if (item.id === wanted && (amount === 0n ? item.offer !== undefined : item.amount >= amount)) return item;
   }
-  const lack = amount === 0n ? "does not offer it" : `has no leaf with ${amount} of it`;
+  const lack = amount === 0n ? "has no offer for this item" : `does not hold ${amount} of this item in a single leaf`;
   throw new TaskError(`--item ${text}: account ${account.index} ${lack} on layer 2`);
 }

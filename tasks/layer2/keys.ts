@@ -27,13 +27,13 @@ interface GrantArgs extends SpendingArgs {
   readonly slot?: string;
 }
 
-withSpending(withCommonParams(task("layer2:grant-key", "Lets a session key act for an account, within a budget")))
-  .addParam("key", "Address of the key")
-  .addOptionalParam("budget", "Sum of all that it may stake or spend; winnings do not refill it", "0")
-  .addOptionalParam("scope", "What it may do: games, transfers, items; with commas", "games")
-  .addOptionalParam("game", "Number of the only game that it may play; default: any")
-  .addOptionalParam("seconds", "How long it may take seats and spend", "86400")
-  .addOptionalParam("slot", `The slot whose key it replaces, 1 to ${MAX_KEYS}; default: its own, or a free one`)
+withSpending(withCommonParams(task("layer2:grant-key", "Authorizes a session key to act for a layer 2 account, within a budget")))
+  .addParam("key", "Address of the session key")
+  .addOptionalParam("budget", "Total amount that the key can wager or spend. Winnings do not refill it", "0")
+  .addOptionalParam("scope", "Comma-separated permissions: games, transfers, items", "games")
+  .addOptionalParam("game", "ID of the only game that the key can play (default: any game)")
+  .addOptionalParam("seconds", "Seconds for which the key can join games and spend", "86400")
+  .addOptionalParam("slot", `Key slot to overwrite, from 1 to ${MAX_KEYS} (default: the key's current slot, or a free one)`)
   .setAction(async (args: GrantArgs, hre): Promise<Receipt> => {
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
@@ -45,9 +45,9 @@ withSpending(withCommonParams(task("layer2:grant-key", "Lets a session key act f
     ];
     const gameId = args.game === undefined ? 0n : parseNumber("game", args.game);
     const hasItems = (scope & SCOPE.Items) !== 0;
-    if (gameId !== 0n && hasItems) throw new TaskError(`--scope ${args.scope}: a key for one game cannot have items`);
+    if (gameId !== 0n && hasItems) throw new TaskError(`--scope ${args.scope}: a key that is restricted by --game cannot have the items permission.`);
     const slot = args.slot === undefined ? undefined : Number(parseNumber("slot", args.slot));
-    if (slot !== undefined && slot > MAX_KEYS) throw new TaskError(`--slot ${slot}: an account has ${MAX_KEYS}`);
+    if (slot !== undefined && slot > MAX_KEYS) throw new TaskError(`--slot ${slot}: an account has only ${MAX_KEYS} key slots.`);
     const expiry = await timeAfter(session, "seconds", args.seconds);
     const account = await openAccount(session, layer2, asset.number, args.account);
     await session.confirm(
@@ -60,8 +60,8 @@ withSpending(withCommonParams(task("layer2:grant-key", "Lets a session key act f
     return receipt;
   });
 
-withAccount(withCommonParams(task("layer2:revoke-key", "Ends a session key, with its offers and its right to move")))
-  .addParam("key", "Address of the key")
+withAccount(withCommonParams(task("layer2:revoke-key", "Revokes a session key, which also cancels its offers and its right to make moves")))
+  .addParam("key", "Address of the session key")
   .setAction(async (args: AccountArgs & { readonly key: string }, hre): Promise<Receipt> => {
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
@@ -69,7 +69,7 @@ withAccount(withCommonParams(task("layer2:revoke-key", "Ends a session key, with
     const account = await openAccount(session, layer2, undefined, args.account);
     const { keys = [] } = (await onLayer2(() => layer2.sequencer.account(account.index))) ?? {};
     if (!keys.some(({ address }) => address === key.toLowerCase())) {
-      throw new TaskError(`--key ${key}: account ${account.index} has no such key; layer2:accounts lists them`);
+      throw new TaskError(`--key ${key}: account ${account.index} has no such key. Run layer2:accounts to list its keys.`);
     }
     await session.confirm(`Revoke the key ${key} of account ${account.index}`);
     const receipt = await onLayer2(() => account.revokeKey(key));
@@ -80,7 +80,7 @@ withAccount(withCommonParams(task("layer2:revoke-key", "Ends a session key, with
 function parseScope(text: string): number {
   return text.split(",").reduce((scope, name) => {
     const [, bit] = Object.entries(SCOPE).find(([known]) => known.toLowerCase() === name) ?? [];
-    if (bit === undefined) throw new TaskError(`--scope ${text}: games, transfers or items, with commas`);
+    if (bit === undefined) throw new TaskError(`--scope ${text}: expected games, transfers or items, separated by commas.`);
     return scope | bit;
   }, 0);
 }

@@ -50,11 +50,11 @@ export interface Spending {
 
 /** Adds the parameter of {@link SequencerArgs} to a task. */
 export function withSequencer(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
-  return definition.addOptionalParam("sequencer", "URL of the sequencer; default: SEQUENCER_URL");
+  return definition.addOptionalParam("sequencer", "URL of the sequencer (default: SEQUENCER_URL)");
 }
 
 export function withAsset(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
-  return definition.addOptionalParam("asset", "BNB, COS, the symbol of a QSC, or an address", "BNB");
+  return definition.addOptionalParam("asset", "Asset to use: BNB, COS, the symbol of a bridgeable token (QSC), or a token address", "BNB");
 }
 
 /** Adds the parameters of {@link SpendingArgs} to a task. */
@@ -66,13 +66,13 @@ export function withSpending(definition: ConfigurableTaskDefinition): Configurab
 export function withAccount(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return withSequencer(definition).addOptionalParam(
     "account",
-    "Which of the sender's accounts on layer 2, where it has several",
+    "Index of the layer 2 account. Required if the sender has several accounts, or signs as a session key",
   );
 }
 
 export async function openRollup(session: Session): Promise<RollupContracts> {
   const { rollup } = await openDeployment(session);
-  if (rollup === undefined) throw new TaskError(`layer 2 is on the home chain, not on ${session.network}`);
+  if (rollup === undefined) throw new TaskError(`Cannot continue: layer 2 is on the home chain, not on ${session.network}. Set --network to the home chain.`);
   return rollup;
 }
 
@@ -80,13 +80,14 @@ export async function openRollup(session: Session): Promise<RollupContracts> {
 export async function openLayer2(session: Session, args: SequencerArgs): Promise<Layer2> {
   const contracts = await openRollup(session);
   const baseUrl = sequencerUrl(args);
-  if (baseUrl === undefined) throw new TaskError("name the sequencer's URL: --sequencer, or SEQUENCER_URL");
+  if (baseUrl === undefined) throw new TaskError("No sequencer is configured. Pass its URL as --sequencer, or set SEQUENCER_URL.");
   const sequencer = new SequencerApi(baseUrl, fetch);
   const { chainId, rollup } = await onLayer2(() => sequencer.info());
   const own = (await contracts.rollup.getAddress()).toLowerCase();
   if (chainId !== session.chainId || rollup !== own) {
     throw new TaskError(
-      `${baseUrl} is of the rollup ${rollup} on chain ${chainId}, not of ${own} on ${session.chainId}`,
+      `The sequencer at ${baseUrl} serves the rollup ${rollup} on chain ${chainId}, but this deployment uses ` +
+        `${own} on chain ${session.chainId}. Check --sequencer and --network.`,
     );
   }
   return { contracts, sequencer };
@@ -98,7 +99,7 @@ export function sequencerUrl({ sequencer }: SequencerArgs): string | undefined {
     sequencer === undefined ? ["SEQUENCER_URL", process.env.SEQUENCER_URL] : ["--sequencer", sequencer];
   if (url === undefined || url === "") return undefined;
   if (URL.canParse(url) && /^https?:/i.test(url)) return url.replace(/\/$/, "");
-  throw new TaskError(`${key} ${url}: not a URL such as https://layer2.example`);
+  throw new TaskError(`${key} ${url}: not a URL. Use an HTTP or HTTPS URL, such as https://layer2.example`);
 }
 
 /** `BNB`, `COS`, the symbol of a QSC, or an address: refuses what is not listed on layer 2. */
@@ -108,7 +109,7 @@ export async function openAsset(session: Session, { vault }: RollupContracts, na
   for (let number = 0; number < count; number++) {
     if ((await vault.tokenOf(number)) === token.address) return { ...token, number, name };
   }
-  throw new TaskError(`--asset ${name}: not listed on layer 2`);
+  throw new TaskError(`--asset ${name}: this asset is not listed on layer 2.`);
 }
 
 /** Reads an asset by its number on layer 2, to parse and show its amounts. */
@@ -144,7 +145,7 @@ export async function openAccount(
   const [first] = accounts;
   if (first === undefined) {
     const { address } = await session.signer();
-    throw new TaskError(`${address} has no account on layer 2: it gets one with its first layer2:deposit`);
+    throw new TaskError(`${address} has no account on layer 2. Create one by making a deposit with layer2:deposit.`);
   }
   const having: L2Account[] = [];
   for (const account of accounts) {
@@ -152,7 +153,8 @@ export async function openAccount(
   }
   if (having.length > 1) {
     const some = having.map(({ index }) => index).join(", ");
-    throw new TaskError(`name one by --account: ${some}; layer2:accounts shows all with their balances`);
+    throw new TaskError(`The sender has several layer 2 accounts. Choose one with --account: ${some}. layer2:accounts shows ` +
+      "their balances.");
   }
   return having[0] ?? first;
 }
@@ -164,7 +166,7 @@ async function namedAccount(session: Session, layer2: Layer2, chosen: string): P
   const index = parseLeaf("account", chosen);
   const leaf = await onLayer2(() => layer2.sequencer.leaf(index));
   if (leaf?.kind !== "Account" || (leaf.owner !== address && !leaf.keys.some((key) => key.address === address))) {
-    throw new TaskError(`--account ${chosen}: not of ${signer.address}`);
+    throw new TaskError(`--account ${chosen}: ${signer.address} is neither the owner nor a session key of this account.`);
   }
   return new L2Account(layer2.sequencer, index, signer);
 }
@@ -179,12 +181,13 @@ export async function openBalance(account: L2Account, asset: Asset, amount: bigi
   const balance = await onLayer2(() => account.balance(asset.number));
   if (balance === undefined) {
     throw new TaskError(
-      `account ${account.index} has no balance of ${asset.name} on layer 2: layer2:deposit makes one`,
+      `Account ${account.index} has no ${asset.name} balance on layer 2. Create one with layer2:deposit.`,
     );
   }
   if (balance.amount < amount) {
     throw new TaskError(
-      `account ${account.index} has ${asset.show(balance.amount)} on layer 2, not ${asset.show(amount)}`,
+      `Insufficient balance: account ${account.index} has ${asset.show(balance.amount)} on layer 2, but ` +
+        `needs ${asset.show(amount)}.`,
     );
   }
   return balance;
@@ -208,13 +211,14 @@ export async function openSpending(
 export function parsePayable(asset: Asset, key: string, text: string): bigint {
   const amount = asset.parse(key, text);
   if (payable(amount) === amount) return amount;
-  throw new TaskError(`--${key} ${text}: too many digits for a ${key}; ${asset.show(payable(amount))} goes`);
+  throw new TaskError(`--${key} ${text}: too many digits for a ${key} on layer 2. Use a rounded amount, such as ` +
+    `${asset.show(payable(amount))}.`);
 }
 
 /** An amount above zero. */
 export function parsePayment(asset: Asset, text: string): bigint {
   const amount = asset.parse("amount", text);
-  if (amount === 0n) throw new TaskError(`--amount ${text}: more than nothing`);
+  if (amount === 0n) throw new TaskError(`--amount ${text}: the amount must be greater than 0.`);
   return amount;
 }
 
@@ -224,6 +228,6 @@ export function balancesIn(accounts: readonly L2Holder[], asset: number): readon
 
 export function parseLeaf(key: string, value: string): number {
   const leaf = parseWhole(key, value);
-  if (leaf === 0n || leaf >= 1n << 32n) throw new TaskError(`--${key} ${value}: not the number of a leaf`);
+  if (leaf === 0n || leaf >= 1n << 32n) throw new TaskError(`--${key} ${value}: a leaf index must be between 1 and 2^32 - 1.`);
   return Number(leaf);
 }

@@ -17,15 +17,15 @@ interface LendArgs extends SequencerArgs {
   readonly seconds: string;
 }
 
-withSequencer(withCommonParams(task("layer2:lend", "Lends a part of the quota that staked COS gives; no COS moves")))
-  .addParam("percent", "Part of the sender's stake, such as 2.5")
-  .addOptionalParam("to", "The owner that may use it")
-  .addOptionalParam("game", "Number of the game whose players may use it")
-  .addOptionalParam("seconds", "How long; a loan cannot be ended sooner", "604800")
+withSequencer(withCommonParams(task("layer2:lend", "Delegates part of the layer 2 quota that your staked COS gives you. No COS is transferred")))
+  .addParam("percent", "Percentage of the sender's stake whose quota is delegated, such as 2.5")
+  .addOptionalParam("to", "Owner who can use the quota")
+  .addOptionalParam("game", "ID of the game whose players can use the quota")
+  .addOptionalParam("seconds", "Duration in seconds. The delegation cannot be ended early", "604800")
   .setAction(async (args: LendArgs, hre): Promise<Loan> => {
     const session = await openSession(hre, args);
     const { contracts, sequencer } = await openLayer2(session, args);
-    if ((args.to === undefined) === (args.game === undefined)) throw new TaskError("name either --to or --game");
+    if ((args.to === undefined) === (args.game === undefined)) throw new TaskError("Specify either --to or --game.");
     const loan = {
       borrower: args.to === undefined ? ZeroAddress : await session.account("to", args.to),
       gameId: args.game === undefined ? 0n : parseNumber("game", args.game),
@@ -33,10 +33,10 @@ withSequencer(withCommonParams(task("layer2:lend", "Lends a part of the quota th
       until: await timeAfter(session, "seconds", args.seconds),
     };
     const to = args.to ?? `the players of game ${loan.gameId}`;
-    await session.confirm(`Lend ${args.percent} % of your quota on layer 2 to ${to}, until ${formatTime(loan.until)}`);
+    await session.confirm(`Delegate ${args.percent} % of your layer 2 quota to ${to}, until ${formatTime(loan.until)}`);
     const domain = l2Domain({ chainId: session.chainId, rollup: await contracts.rollup.getAddress() });
     const signature = await (await session.signer()).signTypedData(domain, LOAN_TYPES, loan);
     await onLayer2(() => sequencer.lend(loan, signature));
-    session.say("  lent");
+    session.say("  quota delegated");
     return loan;
   });

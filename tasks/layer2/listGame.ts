@@ -10,14 +10,14 @@ interface ListGameArgs extends CommonArgs {
   readonly asset: string;
 }
 
-withAsset(withCommonParams(task("layer2:list-game", "Brings a registered game to layer 2, played in one asset")))
-  .addParam("game", "Number of the game")
+withAsset(withCommonParams(task("layer2:list-game", "Lists a registered game on layer 2, with wagers in one asset")))
+  .addParam("game", "Game ID")
   .setAction(async (args: ListGameArgs, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
     const contracts = await openRollup(session);
     const gameId = parseNumber("game", args.game);
     const asset = await openAsset(session, contracts, args.asset);
     const data = contracts.vault.interface.encodeFunctionData("listGame", [gameId, asset.number]);
-    const what = `Bring game ${gameId} to layer 2, played in ${args.asset}`;
+    const what = `List game ${gameId} on layer 2, with wagers in ${args.asset}`;
     return enqueue(session, contracts, what, await vaultCall(contracts, data));
   });

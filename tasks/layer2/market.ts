@@ -15,10 +15,10 @@ const WAIT_SECONDS = 60;
 
 withAsset(
   withSequencer(
-    withCommonParams(task("layer2:list-item", "Opens an item's market on layer 2, or renews its royalty and fee")),
+    withCommonParams(task("layer2:list-item", "Opens an item's market on layer 2, or updates the market's royalty and fee")),
   ),
 )
-  .addParam("item", "Id of the item")
+  .addParam("item", "Item ID")
   .setAction(async (args: SequencerArgs & { readonly item: string; readonly asset: string }, hre): Promise<Market> => {
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
@@ -39,11 +39,12 @@ export async function marketOf({ sequencer }: Layer2, id: bigint, asset: Asset):
 export async function listItem(session: Session, layer2: Layer2, id: bigint, asset: Asset): Promise<Market> {
   const { contracts, sequencer } = layer2;
   const name = `the market of item ${itemOf(id)} in ${asset.name}`;
-  const queued = new TaskError(`${name} waits in the queue: run this again once layer2:status shows that none waits`);
+  const queued = new TaskError(`The request for ${name} is still in the L1 queue. Run this command again when layer2:status shows no ` +
+    "waiting entries.");
   const known = await marketOf(layer2, id, asset);
   if (known === undefined && (await contracts.vault.isListed(itemOf(id), asset.number))) throw queued;
   const data = contracts.vault.interface.encodeFunctionData("listItem", [id, asset.number, known?.index ?? 0]);
-  const what = `${known === undefined ? "Open" : "Renew"} ${name} on layer 2`;
+  const what = `${known === undefined ? "Open" : "Update"} ${name} on layer 2`;
   const entry = await enqueue(session, contracts, what, await vaultCall(contracts, data));
   const market = (await arrival(session, sequencer, entry, WAIT_SECONDS))
     ? await marketOf(layer2, id, asset)

@@ -25,17 +25,17 @@ export async function onLayer2<Result>(action: () => Promise<Result>): Promise<R
 function howToForce({ code, context }: SdkError): string {
   const { signed, nonce } = context as Told;
   if (code !== "SEQUENCER_UNAVAILABLE" || signed === undefined || nonce === undefined) return "";
-  return `. To have it executed once in any case: layer2:force --signed ${signed}`;
+  return `\nTo force its inclusion (it executes at most once), run: layer2:force --signed ${signed}`;
 }
 
 function formatSdkError(rejection: SdkError): string {
   const { error, message, baseUrl, hash } = rejection.context as Told;
   if (rejection.code === "SEQUENCER_UNAVAILABLE") {
-    const unavailable = `no sequencer answers at ${baseUrl}: is it running, and is that its URL?`;
+    const unavailable = `The sequencer at ${baseUrl} did not respond. Check that it is running and that the URL is correct.`;
     // It may have been taken: who signs again pays twice.
     return hash === undefined
       ? unavailable
-      : `${unavailable} It may have taken ${hash} before: look before you run this again`;
+      : `${unavailable} It may already have accepted transaction ${hash}, so check before you run this command again.`;
   }
   if (message !== undefined) return `${message} (${error ?? rejection.code})`;
   return `${rejection.message.replace(`${rejection.code}: `, "")} (${rejection.code}): ${rejection.remedy}`;

@@ -44,9 +44,9 @@ export async function openTable(
   const games = await onLayer2(() => layer2.sequencer.games());
   const game = games.find((leaf) => leaf.gameId === gameId && leaf.asset === asset.number);
   if (game === undefined) {
-    throw new TaskError(`--game ${gameId} is not on layer 2 in ${args.asset}: layer2:list-game brings it there`);
+    throw new TaskError(`--game ${gameId} is not listed on layer 2 in ${args.asset}. List it with layer2:list-game.`);
   }
-  if (game.retired !== 0) throw new TaskError(`--game ${gameId} is retired: it takes no new stakes`);
+  if (game.retired !== 0) throw new TaskError(`--game ${gameId} is retired and accepts no new wagers.`);
   const stake = parsePayable(asset, "stake", args.stake);
   const { index: balance } = await openBalance(account, asset, stake);
   const { moveSeconds, lifeSeconds } = parseTimes(args);
@@ -54,23 +54,23 @@ export async function openTable(
   if (moveSeconds < PROTECTED_MOVE_SECONDS) {
     const { fastStakes } = await onLayer2(() => layer2.sequencer.info());
     const max = fastStakes.find((each) => each.asset === asset.number)?.stake ?? 0n;
-    if (stake > max) throw new TaskError(`--stake ${args.stake}: fast tables are for up to ${asset.show(max)} here`);
+    if (stake > max) throw new TaskError(`--stake ${args.stake}: this sequencer limits wagers at fast tables to ${asset.show(max)}.`);
   }
   const players = Number(parseNumber("players", args.players));
-  if (players < 2 || players > MAX_PLAYERS) throw new TaskError(`--players ${players}: 2 to ${MAX_PLAYERS} play`);
+  if (players < 2 || players > MAX_PLAYERS) throw new TaskError(`--players ${players}: a session must have 2 to ${MAX_PLAYERS} players.`);
   if (!isEncodableMove(args.setup))
-    throw new TaskError(`--setup ${args.setup}: not bytes in hex, or more than ${MAX_MOVE_BYTES} of them`);
+    throw new TaskError(`--setup ${args.setup}: expected at most ${MAX_MOVE_BYTES} bytes of hex.`);
   const item = await shownItem(account, args);
   const startBy = await timeAfter(session, "start-in", args.startIn);
   const guests = await guestsOf(session, args, players);
   const seats = { players, startBy, guests, item, allowsItems: args.allowItems === true };
   await session.confirm(
-    `Open a session of ${formatGame(game)} on layer 2, with a stake of ${asset.show(stake)} each. ` +
-      `It can start until ${formatTime(startBy)}: be there, or --leave`,
+    `Open a session of ${formatGame(game)} on layer 2, with a wager of ${asset.show(stake)} each. It can ` +
+      `start at any time until ${formatTime(startBy)}, so be ready to play or leave with --leave`,
   );
   const terms = { game, stake, moveSeconds, lifeSeconds, setup: getBytes(args.setup), ...seats };
   const { index } = (await onLayer2(() => account.openSession(balance, terms))).session;
-  session.say(`  session ${index}. Whoever is to play with you joins, from an account of their own, by`);
+  session.say(`  Opened session ${index}. Other players join from their own accounts with:`);
   const fast = moveSeconds < PROTECTED_MOVE_SECONDS ? " --fast" : "";
   session.say(`  npx hardhat layer2:play --network ${session.network} --session ${index} --stake ${args.stake}${fast}`);
   return index;
@@ -86,13 +86,14 @@ export async function shownItem(account: L2Account, { item }: TableArgs): Promis
 function parseTimes(args: TableArgs): { readonly moveSeconds: number; readonly lifeSeconds: number } {
   const moveSeconds = Number(parseNumber("move-time", args.moveTime));
   if (moveSeconds < MIN_MOVE_SECONDS) {
-    throw new TaskError(`--move-time ${moveSeconds}: layer 2 asks for ${MIN_MOVE_SECONDS} s at least`);
+    throw new TaskError(`--move-time ${moveSeconds}: layer 2 requires at least ${MIN_MOVE_SECONDS} seconds per move.`);
   }
   const min = MIN_MOVES_IN_LIFE * moveSeconds;
   const lifeSeconds = args.life === undefined ? min : Number(parseNumber("life", args.life));
   if (lifeSeconds < min || lifeSeconds > MAX_LIFE_SECONDS) {
     const given = args.life === undefined ? `--move-time ${moveSeconds}` : `--life ${lifeSeconds}`;
-    throw new TaskError(`${given}: a session lives for ${MIN_MOVES_IN_LIFE} moves' time to ${MAX_LIFE_SECONDS} s`);
+    throw new TaskError(`${given}: the maximum game duration must be at least ${MIN_MOVES_IN_LIFE} times the move time, and at ` +
+      `most ${MAX_LIFE_SECONDS} seconds.`);
   }
   return { moveSeconds, lifeSeconds };
 }
@@ -101,13 +102,14 @@ async function guestsOf(session: Session, { guests: text }: TableArgs, players: 
   if (text === undefined) return [];
   const guests = await Promise.all(text.split(",").map((guest) => session.account("guests", guest)));
   if (guests.length === players - 1) return guests;
-  throw new TaskError(`--guests ${text}: name an owner for each of the ${players - 1} other seats`);
+  throw new TaskError(`--guests ${text}: list exactly one owner for each of the ${players - 1} other seats.`);
 }
 
 /** Refuses a fast table unless the player has accepted its risk. */
 export function acceptPace(moveSeconds: number, { fast }: TableArgs): void {
   if (moveSeconds >= PROTECTED_MOVE_SECONDS || fast === true) return;
   throw new TaskError(
-    `${moveSeconds} s for a move are too few to force one: add --fast to trust the sequencer with this stake`,
+    `${moveSeconds} seconds per move is too short to force a move through layer 1 if the sequencer censors ` +
+      "it. Add --fast to trust the sequencer with this wager.",
   );
 }

@@ -47,33 +47,33 @@ export interface L2Table extends SeatView {
   readonly signed?: string;
 }
 
-withSpending(withCommonParams(task("layer2:play", "Plays a session on layer 2, where moves cost nothing")))
-  .addOptionalParam("game", "Number of the game, to open a session of it")
-  .addOptionalParam("session", "Number of the session, to join it or go on with it")
-  .addOptionalParam("stake", "Stake of each player, where a session is opened or joined", "0")
-  .addOptionalParam("players", "How many play", "2")
-  .addOptionalParam("moveTime", "Seconds for a move; below an hour the table is fast", `${PROTECTED_MOVE_SECONDS}`)
-  .addFlag("fast", "Open or join a fast table, and so trust the sequencer with this stake")
-  .addOptionalParam("startIn", "Seconds in which a new session must start, at most a day", "3600")
-  .addOptionalParam("guests", "The owners that may take the other seats, with commas; default: anyone")
-  .addOptionalParam("validFor", "Seconds in which a join may be executed", "600")
-  .addFlag("allowItems", "Let the others show an item, even without --item")
-  .addOptionalParam("life", "Seconds after which the session ends, whatever happens; default: a hundred moves' time")
-  .addOptionalParam("setup", "The game's own options, in hex", "0x")
-  .addOptionalParam("item", "Id of an item of yours to show, where a session is opened or joined")
-  .addOptionalParam("move", "Make this move, and no other")
-  .addFlag("sign", "Only sign the move, so that anybody can send it by layer2:force")
-  .addOptionalParam("giveSeat", "Let this session key play your seat; `none`: only the owner")
-  .addFlag("leave", "Give the seat back before the start")
-  .addFlag("expire", "Have a missed deadline decided")
-  .addFlag("show", "Only show the session")
+withSpending(withCommonParams(task("layer2:play", "Plays a game on layer 2, where moves are free")))
+  .addOptionalParam("game", "ID of the game to open a new session of")
+  .addOptionalParam("session", "Number of the session to join or continue")
+  .addOptionalParam("stake", "Wager per player, such as 0.5. To join a session, it must match the session's wager", "0")
+  .addOptionalParam("players", "Number of players in a new session", "2")
+  .addOptionalParam("moveTime", "Time limit per move, in seconds. Less than one hour requires --fast", `${PROTECTED_MOVE_SECONDS}`)
+  .addFlag("fast", "Open or join a fast table. Moves cannot be forced in time, so you trust the sequencer with your wager")
+  .addOptionalParam("startIn", "Seconds within which a new session must start, at most one day", "3600")
+  .addOptionalParam("guests", "Owners who can take the other seats, separated by commas (default: anyone)")
+  .addOptionalParam("validFor", "Seconds for which the transaction to join stays valid", "600")
+  .addFlag("allowItems", "Allow the other players to use an item, even if you do not pass --item")
+  .addOptionalParam("life", "Maximum game duration, in seconds (default: 100 times --move-time)")
+  .addOptionalParam("setup", "Game-specific options, in hex", "0x")
+  .addOptionalParam("item", "ID of one of your items to use in the session that you open or join")
+  .addOptionalParam("move", "Make this one move and exit")
+  .addFlag("sign", "Sign the move without sending it, so that anyone can submit it with layer2:force")
+  .addOptionalParam("giveSeat", "Address of a session key that can play your seat, or `none` to allow only the owner")
+  .addFlag("leave", "Leave the session before it starts")
+  .addFlag("expire", "Resolve the session after a missed deadline")
+  .addFlag("show", "Show the session without joining or moving")
   .setAction(async (args: PlayArgs, hre): Promise<L2Table> => {
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     if ((args.game === undefined) === (args.session === undefined)) {
-      throw new TaskError("name --game to open a session of it, or --session to join one or go on with it");
+      throw new TaskError("Specify either --game to open a session, or --session to join or continue one.");
     }
-    if (args.sign === true && args.move === undefined) throw new TaskError("--sign needs the --move to sign");
+    if (args.sign === true && args.move === undefined) throw new TaskError("--sign requires --move. Specify the move to sign.");
     const given = args.session === undefined ? undefined : await sessionAt(layer2, parseLeaf("session", args.session));
     const asset =
       given === undefined
@@ -97,7 +97,7 @@ withSpending(withCommonParams(task("layer2:play", "Plays a session on layer 2, w
 
 async function sessionAt({ sequencer }: Layer2, index: number): Promise<L2Session> {
   const found = await onLayer2(() => sequencer.session(index));
-  if (found === undefined) throw new TaskError(`--session ${index}: there is none, or it is over`);
+  if (found === undefined) throw new TaskError(`--session ${index}: this session does not exist or has ended.`);
   return found;
 }
 
@@ -132,7 +132,7 @@ class L2Player implements Seat<L2Table> {
   async show(): Promise<L2Table> {
     const table = await this.table();
     const { say } = this.session;
-    say(`Session ${this.index} on layer 2, ${table.phase}, stake ${this.asset.show(this.last.stake)} each`);
+    say(`Session ${this.index} on layer 2, ${table.phase}, wager ${this.asset.show(this.last.stake)} each`);
     if (table.phase === "waiting") {
       say(
         `  ${table.accounts.length} of ${this.last.seats} seats are taken; it can start until ${formatTime(this.last.startBy)}`,
@@ -140,7 +140,7 @@ class L2Player implements Seat<L2Table> {
       return table;
     }
     if (this.last.phase === "waiting") {
-      say("  nobody waits for others any more: all stakes are back");
+      say("  the session is no longer waiting for players, and all wagers were refunded");
       return table;
     }
     // Of a session that is gone, the last move may be one that was not seen here.
@@ -152,7 +152,7 @@ class L2Player implements Seat<L2Table> {
       return table;
     }
     const balance = await onLayer2(() => this.account.balance(this.asset.number));
-    say(`  it is over and paid: you have ${this.asset.show(balance?.amount ?? 0n)} on layer 2`);
+    say(`  the session has ended and was paid out. You have ${this.asset.show(balance?.amount ?? 0n)} on layer 2`);
     return table;
   }
 
@@ -161,18 +161,20 @@ class L2Player implements Seat<L2Table> {
     if (phase !== "waiting" || seat !== undefined) return;
     const { stake, game, guests, moveSeconds, startBy } = this.last;
     if (parsePayable(this.asset, "stake", args.stake) !== stake) {
-      throw new TaskError(`--stake ${args.stake}: this session is for ${this.asset.show(stake)} each: name that`);
+      throw new TaskError(`--stake ${args.stake}: the wager in this session is ${this.asset.show(stake)} each. Pass that amount ` +
+        "as --stake to join.");
     }
     const { owner = "" } = (await onLayer2(() => this.layer2.sequencer.account(this.account.index))) ?? {};
     if (guests.length > 0 && !guests.includes(owner)) {
-      throw new TaskError(`--session ${this.index}: its seats are kept for ${guests.join(", ")}`);
+      throw new TaskError(`--session ${this.index}: its seats are reserved for ${guests.join(", ")}.`);
     }
     acceptPace(moveSeconds, args);
     const item = await shownItem(this.account, args);
     const { index: balance } = await openBalance(this.account, this.asset, stake);
     await this.session.confirm(
-      `Join session ${this.index} of ${formatGame(game)} on layer 2 with ${this.asset.show(stake)}. ` +
-        `A move has ${moveSeconds} s, and it can start until ${formatTime(startBy)}`,
+      `Join session ${this.index} of ${formatGame(game)} on layer 2 with a wager of ` +
+        `${this.asset.show(stake)}. The time limit is ${moveSeconds} seconds per move, and the game can start ` +
+        `at any time until ${formatTime(startBy)}`,
     );
     const validUntil = await timeAfter(this.session, "valid-for", args.validFor);
     await onLayer2(() => this.account.joinSession(this.last, balance, validUntil, item));
@@ -199,7 +201,7 @@ class L2Player implements Seat<L2Table> {
     const table = await this.table();
     const deadline = table.phase === "waiting" ? this.last.startBy : table.deadline;
     if (deadline >= (await this.session.time())) {
-      throw new TaskError(`--expire: the deadline is ${formatTime(deadline)}, until then nothing is decided`);
+      throw new TaskError(`--expire: the deadline has not passed yet. Try again after ${formatTime(deadline)}.`);
     }
     await onLayer2(() => this.account.timeOut(this.last));
   }
@@ -224,14 +226,15 @@ class L2Player implements Seat<L2Table> {
   async sign(text: string, where: string): Promise<L2Table> {
     const move = await this.parseMove(text, where);
     const signed = hexlify(await onLayer2(async () => this.account.signMove(this.last, await this.seat(), move)));
-    this.session.say(`  signed, not sent. Anybody can force it; do that before ${formatTime(this.last.deadline)}:`);
+    this.session.say("  The move was signed but not sent. Anyone can force its inclusion before " +
+      `${formatTime(this.last.deadline)} with:`);
     this.session.say(`  npx hardhat layer2:force --network ${this.session.network} --signed ${signed}`);
     return { ...(await this.table()), signed };
   }
 
   private async parseMove(text: string, where: string): Promise<Uint8Array> {
     const table = await this.table();
-    if (table.phase === "waiting") throw new TaskError(`${where}the session waits for players still`);
+    if (table.phase === "waiting") throw new TaskError(`${where}the session is still waiting for players`);
     if (table.turn !== "anyone" && table.turn !== table.seat) {
       throw new TaskError(`${where}it is player ${table.turn ?? "?"}'s turn`);
     }
@@ -249,7 +252,7 @@ class L2Player implements Seat<L2Table> {
 
   private async seat(): Promise<number> {
     const { seat } = await this.table();
-    if (seat === undefined) throw new TaskError(`account ${this.account.index} has no seat in session ${this.index}`);
+    if (seat === undefined) throw new TaskError(`Account ${this.account.index} has no seat in session ${this.index}. Use the account that joined it.`);
     return seat;
   }
 

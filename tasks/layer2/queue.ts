@@ -28,9 +28,9 @@ export async function enqueue(
   what: string,
   { price, ...call }: EntryCall,
 ): Promise<bigint> {
-  const receipt = await submit(session, `${what}; the queue asks ${formatEther(price)} BNB`, call);
+  const receipt = await submit(session, `${what}; the L1 queue fee is ${formatEther(price)} BNB`, call);
   const entry = eventIn(receipt, rollup, ROLLUP, "L1QueueEntryAdded").number;
-  session.say(`  entry ${entry} of the queue`);
+  session.say(`  added to the L1 queue as entry ${entry}`);
   return entry;
 }
 
@@ -41,7 +41,7 @@ export async function arrival(
   entry: bigint,
   seconds: number,
 ): Promise<boolean> {
-  if (seconds > 0) session.say("  waiting until layer 2 has it");
+  if (seconds > 0) session.say("  waiting for layer 2 to process the entry");
   for (const end = performance.now() + 1_000 * seconds; ;) {
     const { pending } = await onLayer2(() => sequencer.info());
     if (pending.queue > entry) return true;

@@ -8,23 +8,23 @@ import { openLayer2, sequencerUrl, withSequencer, type SequencerArgs } from "./l
 import { submit } from "../transactions/submit";
 import { openGames } from "../game/openGames";
 
-withSequencer(withCommonParams(task("game:retire", "Retires a game for good, and closes it on layer 2")))
-  .addParam("game", "Number of the game")
+withSequencer(withCommonParams(task("game:retire", "Permanently retires a game, and closes it on layer 2")))
+  .addParam("game", "Game ID")
   .setAction(async (args: SequencerArgs & { readonly game: string }, hre): Promise<readonly bigint[]> => {
     const session = await openSession(hre, args);
     const { registry } = await openGames(session);
     const gameId = parseNumber("game", args.game);
     const layer2 = sequencerUrl(args) === undefined ? undefined : await openLayer2(session, args);
     const data = registry.interface.encodeFunctionData("retire", [gameId]);
-    const what = `Retire game ${gameId} for good: no new session, channel or item can begin`;
+    const what = `Permanently retire game ${gameId}. No new sessions, channels or items can be created for it`;
     await submit(session, what, { to: await registry.getAddress(), data });
     const close = `npx hardhat layer2:close-game --network ${session.network} --game ${gameId} --sequencer <url>`;
-    const remedy = `If it is listed on layer 2, it takes stakes there until anybody runs\n  ${close}`;
+    const remedy = `If the game is listed on layer 2, it accepts wagers there until someone runs:\n  ${close}`;
     if (layer2 === undefined) {
       session.say(`  ${remedy}`);
       return [];
     }
     return closeGame(session, layer2, gameId).catch((error: unknown) => {
-      throw error instanceof TaskError ? new TaskError(`it is retired, but ${error.message}. ${remedy}`, error) : error;
+      throw error instanceof TaskError ? new TaskError(`The game is retired, but closing it on layer 2 failed: ${error.message}\n${remedy}`, error) : error;
     });
   });

@@ -30,9 +30,9 @@ interface SaleArgs extends SpendingArgs {
 
 function saleTask(name: string, description: string): ConfigurableTaskDefinition {
   return withSpending(withCommonParams(task(name, description)))
-    .addParam("item", "Id of the item")
-    .addOptionalParam("price", "Price of one piece, such as 0.25", "0")
-    .addOptionalParam("amount", "How many pieces", "1");
+    .addParam("item", "Item ID")
+    .addOptionalParam("price", "Price per item, such as 0.25. When buying, this is the maximum price", "0")
+    .addOptionalParam("amount", "Quantity of the item", "1");
 }
 
 async function openSale(hre: HardhatRuntimeEnvironment, args: SaleArgs) {
@@ -47,14 +47,14 @@ type Sale = Awaited<ReturnType<typeof openSale>>;
 
 saleTask(
   "layer2:offer",
-  "Offers pieces of an item on layer 2, and opens its market if needed; --amount 0 ends the offer",
+  "Offers an item for sale on layer 2, and opens its market if needed. Use --amount 0 to cancel the offer",
 )
-  .addOptionalParam("seconds", "How long the offer stands", "604800")
-  .addOptionalParam("buyer", "The only owner that may buy; default: anyone")
+  .addOptionalParam("seconds", "Seconds for which the offer stays valid", "604800")
+  .addOptionalParam("buyer", "The only owner who can buy (default: anyone)")
   .setAction(async (args: SaleArgs & { readonly seconds: string; readonly buyer?: string }, hre): Promise<Receipt> => {
     const { session, layer2, asset, account, amount } = await openSale(hre, args);
     const price = parsePayable(asset, "price", args.price);
-    if (amount > 0n && price === 0n) throw new TaskError("name a --price above nothing");
+    if (amount > 0n && price === 0n) throw new TaskError("Specify a --price greater than 0.");
     const buyer = args.buyer === undefined ? ZeroAddress : await session.account("buyer", args.buyer);
     const until = await timeAfter(session, "seconds", args.seconds);
     const item = await heldItem(account, args.item, amount);
@@ -62,7 +62,7 @@ saleTask(
     const market = (await marketOf(layer2, item.id, asset)) ?? (await listItem(session, layer2, item.id, asset));
     await session.confirm(
       amount === 0n
-        ? `End the offer of item ${item.id}`
+        ? `Cancel the offer for item ${item.id}`
         : `Offer ${amount} of item ${item.id} to ${args.buyer ?? "anyone"} for ${asset.show(price)} each ` +
             `(less ${formatShares(market)}), until ${formatTime(until)}`,
     );
@@ -73,20 +73,21 @@ saleTask(
     return receipt;
   });
 
-saleTask("layer2:buy", "Buys pieces of an item on layer 2, from the cheapest offer up to a price")
-  .addOptionalParam("validFor", "Seconds in which the purchase may be executed", "600")
+saleTask("layer2:buy", "Buys an item on layer 2 from the cheapest offer at or below --price")
+  .addOptionalParam("validFor", "Seconds for which the purchase transaction stays valid", "600")
   .setAction(async (args: SaleArgs & { readonly validFor: string }, hre): Promise<Receipt> => {
     const sale = await openSale(hre, args);
     const { session, asset, account, amount } = sale;
     const [id, max] = [parseWhole("item", args.item), asset.parse("price", args.price)];
-    if (amount === 0n) throw new TaskError("--amount 0: more than nothing");
+    if (amount === 0n) throw new TaskError("--amount 0: the quantity must be greater than 0.");
     const found = await cheapest(sale, id, max);
     if (found === undefined) {
-      throw new TaskError(`--item ${id}: nobody offers ${amount} of it for ${asset.show(max)} each or less`);
+      throw new TaskError(`--item ${id}: nobody offers ${amount} of this item for ${asset.show(max)} each or less. Raise --price ` +
+        "or lower --amount.");
     }
     const { index, price } = found;
     const pay = await openBalance(account, asset, amount * price);
-    await session.confirm(`Buy ${amount} of item ${id} for ${asset.show(amount * price)} in all on layer 2`);
+    await session.confirm(`Buy ${amount} of item ${id} on layer 2 for a total of ${asset.show(amount * price)}`);
     const validUntil = await timeAfter(session, "valid-for", args.validFor);
     const receipt = await onLayer2(() => account.buyItem({ index, id }, { amount, price, validUntil }, pay));
     session.say(`  bought, in batch ${receipt.batch}: ${receipt.hash}`);

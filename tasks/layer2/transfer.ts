@@ -12,16 +12,17 @@ interface TransferArgs extends SpendingArgs {
   readonly to: string;
 }
 
-withSpending(withCommonParams(task("layer2:transfer", "Pays somebody on layer 2; it costs nothing")))
-  .addParam("amount", "How much, such as 1.5")
-  .addParam("to", "An address, a name, or the number of a balance")
+withSpending(withCommonParams(task("layer2:transfer", "Transfers BNB or a token on layer 2, without a fee")))
+  .addParam("amount", "Amount to transfer, such as 1.5")
+  .addParam("to", "Recipient: an address, a name, or the leaf index of a balance")
   .setAction(async (args: TransferArgs, hre): Promise<Receipt> => {
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     const { account, asset, amount, from } = await openSpending(session, layer2, args, args.amount);
     if (payable(amount) !== amount) {
       throw new TaskError(
-        `--amount ${args.amount}: too many digits for a transfer; ${asset.show(payable(amount))} goes`,
+        `--amount ${args.amount}: too many digits for a layer 2 transfer. Use a rounded amount, such as ` +
+          `${asset.show(payable(amount))}.`,
       );
     }
 
@@ -52,6 +53,6 @@ async function receiverOf(
   const balance = parseLeaf("to", to);
   const leaf = await sequencer.leaf(balance);
   const account = leaf?.kind === "Balance" && leaf.asset === asset ? await sequencer.account(leaf.account) : undefined;
-  if (account === undefined) throw new TaskError(`--to ${to}: there is no such balance in this asset`);
+  if (account === undefined) throw new TaskError(`--to ${to}: there is no balance with this leaf index in this asset.`);
   return { receiver: account.owner, balance };
 }

@@ -23,18 +23,18 @@ export interface Withdrawn {
 
 withSpending(
   withCommonParams(
-    task("layer2:withdraw", "Takes money off layer 2: first an exit there, and once it is final the payment here"),
+    task("layer2:withdraw", "Withdraws funds from layer 2. Start with --amount, then run it with --claim when the withdrawal is final"),
   ),
 )
-  .addOptionalParam("amount", "How much leaves layer 2, such as 1.5")
-  .addOptionalParam("to", "Its receiver on layer 1; default: the account that sends")
-  .addOptionalParam("fee", "Part of the amount for whoever pays the receiver at once (layer2:fill-exit)", "0")
-  .addOptionalParam("claim", "Pay this exit here: its leaf, or `all` that are final")
+  .addOptionalParam("amount", "Amount to withdraw, such as 1.5")
+  .addOptionalParam("to", "Recipient on layer 1 (default: the sender)")
+  .addOptionalParam("fee", "Fast withdrawal fee, deducted from the amount if someone pays the recipient early with layer2:fill-exit", "0")
+  .addOptionalParam("claim", "Withdrawal to claim on layer 1: its leaf index, or `all` for all of your final withdrawals")
   .setAction(async (args: WithdrawArgs, hre): Promise<Withdrawn> => {
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     if ((args.amount === undefined) === (args.claim === undefined)) {
-      throw new TaskError("name --amount to leave layer 2, or --claim to be paid what has left it");
+      throw new TaskError("Specify either --amount to start a withdrawal, or --claim to claim a final one.");
     }
     return args.claim === undefined ? leave(session, layer2, args) : claim(session, layer2, args.claim);
   });
@@ -43,19 +43,20 @@ async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Prom
   const { account, asset, amount, from } = await openSpending(session, layer2, args, args.amount ?? "");
   const receiver = await session.accountOrSender("to", args.to);
   const fee = asset.parse("fee", args.fee);
-  if (fee >= amount) throw new TaskError(`--fee ${args.fee}: it is a part of the amount, so less than that`);
-  const feeNote = fee === 0n ? "" : `; whoever pays at once keeps ${asset.show(fee)} of it`;
-  await session.confirm(`Take ${asset.show(amount)} off layer 2, to ${receiver}${feeNote}`);
+  if (fee >= amount) throw new TaskError(`--fee ${args.fee}: the fee must be less than --amount, because it is deducted from it.`);
+  const feeNote = fee === 0n ? "" : `, with a fast withdrawal fee of ${asset.show(fee)}`;
+  await session.confirm(`Withdraw ${asset.show(amount)} from layer 2 to ${receiver}${feeNote}`);
   const receipt = await onLayer2(() => account.withdraw({ index: from, asset: asset.number }, amount, receiver, fee));
   const exit = receipt.exit.index;
   const window = await layer2.contracts.rollup.CHALLENGE_SECONDS();
   session.say(
-    `  exit ${exit}, in batch ${receipt.batch}: final ${window} s after that batch is posted. Then it is paid by`,
+    `  Started withdrawal ${exit} in batch ${receipt.batch}. It becomes final ${window} seconds after the ` +
+      "batch is posted. Then claim it with:",
   );
   session.say(`  npx hardhat layer2:withdraw --network ${session.network} --claim ${exit}`);
   if (fee > 0n)
     session.say(
-      `  Anybody can pay it sooner: npx hardhat layer2:fill-exit --network ${session.network} --exit ${exit}`,
+      `  Anyone can fill it earlier with: npx hardhat layer2:fill-exit --network ${session.network} --exit ${exit}`,
     );
   return { exits: [exit] };
 }
@@ -66,12 +67,12 @@ async function claim(session: Session, layer2: Layer2, which: string): Promise<W
   const paid: number[] = [];
   const calls: PlannedCall[] = [];
   for (const exit of exits) {
-    if (await contracts.vault.isClaimed(exit)) throw new TaskError(`exit ${exit} is paid: nothing to do`);
+    if (await contracts.vault.isClaimed(exit)) throw new TaskError(`Withdrawal ${exit} has already been paid.`);
     const what = await describeExit(session, layer2, sequencer, exit);
     const evidence = await onLayer2(() => sequencer.proof(exit, "final"));
     if (evidence === undefined) {
-      const message = `${what}: its batch is not final yet`;
-      if (which !== "all") throw new TaskError(`${message}, try again once its window is over`);
+      const message = `Cannot claim ${what}: its batch is not final yet`;
+      if (which !== "all") throw new TaskError(`${message}. Try again after its challenge period.`);
       session.say(`  ${message}`);
       continue;
     }
@@ -82,7 +83,7 @@ async function claim(session: Session, layer2: Layer2, which: string): Promise<W
     paid.push(exit);
   }
   await submitAll(session, calls);
-  if (exits.length === 0) session.say("nothing has left layer 2 that is not paid");
+  if (exits.length === 0) session.say("There are no unclaimed withdrawals.");
   return { exits: paid };
 }
 
@@ -102,9 +103,9 @@ async function describeExit(
 ): Promise<string> {
   const leaf = await onLayer2(() => sequencer.leaf(exit));
   if (leaf?.kind === "ItemExit")
-    return `exit ${exit}, ${leaf.amount} of item ${leaf.id} to ${getAddress(leaf.receiver)}`;
-  if (leaf?.kind !== "Exit") throw new TaskError(`--claim ${exit}: leaf ${exit} of layer 2 is no exit`);
+    return `withdrawal ${exit}, ${leaf.amount} of item ${leaf.id} to ${getAddress(leaf.receiver)}`;
+  if (leaf?.kind !== "Exit") throw new TaskError(`--claim ${exit}: leaf ${exit} is not a withdrawal.`);
   const { payer } = await contracts.vault.fillOf(keccak256(exitBytes(leaf)));
-  const to = payer === ZeroAddress ? getAddress(leaf.receiver) : `${payer}, who advanced it`;
-  return `exit ${exit}, ${(await assetOf(session, contracts, leaf.asset)).show(leaf.amount)} to ${to}`;
+  const to = payer === ZeroAddress ? getAddress(leaf.receiver) : `${payer}, who filled it`;
+  return `withdrawal ${exit}, ${(await assetOf(session, contracts, leaf.asset)).show(leaf.amount)} to ${to}`;
 }

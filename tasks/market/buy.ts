@@ -19,21 +19,21 @@ interface BuyArgs extends CommonArgs {
 export interface Trade {
   readonly amount: bigint;
   readonly total: bigint;
-  /** Pieces of the order that are left. */
+  /** Quantity that remains unfilled. */
   readonly left: bigint;
 }
 
-withCommonParams(task("market:buy", "Fills an order: buys what it sells, or sells what it buys"))
-  .addParam("order", "File of market:list")
-  .addOptionalParam("amount", "How many pieces; default: all that are left")
+withCommonParams(task("market:buy", "Fills a marketplace order: buys from a sell order, or sells to a bid"))
+  .addParam("order", "Path to an order file created by market:list")
+  .addOptionalParam("amount", "Quantity to fill (default: the whole remaining quantity)")
   .setAction(async (args: BuyArgs, hre): Promise<Trade> => {
     const session = await openSession(hre, args);
     const here = await openMarket(session);
     const { order, signature } = await loadOrder(args.order, here);
     const left = await leftOf(here, order);
-    if (left === 0n) throw new TaskError(`--order ${args.order}: it is filled or cancelled`);
+    if (left === 0n) throw new TaskError(`The order in ${args.order} is already filled or cancelled.`);
     const amount = args.amount === undefined ? left : parseWhole("amount", args.amount);
-    if (amount === 0n || amount > left) throw new TaskError(`--amount ${amount}: 1 to ${left} are left`);
+    if (amount === 0n || amount > left) throw new TaskError(`Invalid --amount ${amount}. Choose a quantity from 1 to ${left}, which is what remains of the order.`);
     const currency = await openCurrency(session, order.token);
     const total = order.unitPrice * amount;
     const asks = order.side === SIDE.ask;
@@ -46,7 +46,7 @@ withCommonParams(task("market:buy", "Fills an order: buys what it sells, or sell
     else await approveAssets(session, here, call);
     await submit(session, what, call);
     const { address } = await session.signer();
-    session.say(`  you have ${await here.assets.balanceOf(address, order.id)} of it`);
-    if (!asks && order.token === ZeroAddress) session.say("  your part waits in the market: payouts --withdraw");
+    session.say(`  you now own ${await here.assets.balanceOf(address, order.id)} of this asset`);
+    if (!asks && order.token === ZeroAddress) session.say("  the market holds your proceeds; withdraw them with payouts --withdraw");
     return { amount, total, left: left - amount };
   });

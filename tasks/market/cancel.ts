@@ -11,28 +11,29 @@ interface CancelArgs extends CommonArgs {
   readonly all?: boolean;
 }
 
-withCommonParams(task("market:cancel", "Voids an order of yours, or all of them, before they expire"))
-  .addOptionalParam("order", "File of market:list")
-  .addFlag("all", "Void every order that the account has signed so far")
+withCommonParams(task("market:cancel", "Cancels one of your marketplace orders, or all of them"))
+  .addOptionalParam("order", "Path to an order file created by market:list")
+  .addFlag("all", "Cancel every order that the account has signed so far")
   .setAction(async (args: CancelArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const here = await openMarket(session);
     const { address } = await session.signer();
     if ((args.order === undefined) !== (args.all === true)) {
-      throw new TaskError("name either --order, the file of one, or --all");
+      throw new TaskError("Pass either --order with an order file or --all, but not both.");
     }
     if (args.order === undefined) {
       const data = here.market.interface.encodeFunctionData("raiseCounter");
-      await submit(session, `Void all orders of ${address} so far`, { to: here.venue.market, data });
+      await submit(session, `Cancel all orders that ${address} has signed so far`, { to: here.venue.market, data });
       return;
     }
     const { order } = await loadOrder(args.order, here);
-    if (order.maker !== address) throw new TaskError(`--order ${args.order}: ${order.maker} made it, not ${address}`);
+    if (order.maker !== address) throw new TaskError(`Cannot cancel the order in ${args.order} because it was created by ${order.maker}, and you are sending from ` +
+        `${address}.`);
     const left = await leftOf(here, order);
-    if (left === 0n) throw new TaskError(`--order ${args.order}: nothing of it is left to void`);
+    if (left === 0n) throw new TaskError(`Cannot cancel the order in ${args.order} because it is already filled or cancelled.`);
     const data = here.market.interface.encodeFunctionData("cancel", [[order]]);
     const currency = await openCurrency(session, order.token);
-    await submit(session, `Void what is left of an order: ${formatOrder(order, left, currency)}`, {
+    await submit(session, `Cancel the remainder of an order: ${formatOrder(order, left, currency)}`, {
       to: here.venue.market,
       data,
     });

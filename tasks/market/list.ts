@@ -35,15 +35,15 @@ interface ListArgs extends CommonArgs {
 const WEEK_SECONDS = 604_800n;
 const SALT_BYTES = 32;
 
-withCommonParams(task("market:list", "Signs an order that sells an asset, or with --bid buys one"))
-  .addParam("id", "Id of the asset")
-  .addParam("price", "Price of each piece, such as 0.25")
-  .addOptionalParam("amount", "How many pieces; others may fill parts of it", "1")
-  .addOptionalParam("token", "What it is paid in: BNB, COS, the symbol of a QSC, or an address", "BNB")
+withCommonParams(task("market:list", "Signs a marketplace order to sell an asset, or to buy one with --bid"))
+  .addParam("id", "ID of the asset")
+  .addParam("price", "Price per unit, such as 0.25")
+  .addOptionalParam("amount", "Quantity to sell or buy. The order can be filled partially", "1")
+  .addOptionalParam("token", "Payment token: BNB, COS, the symbol of a QSC token, or a token address", "BNB")
   .addFlag("bid", "Buy instead of sell; a bid in BNB is paid from a deposit in the market")
-  .addOptionalParam("taker", "Who alone may fill it; default: anyone")
-  .addOptionalParam("expiry", "First second in which it is void: Unix seconds or a time; default: in a week")
-  .addOptionalParam("out", "File to write the order to; default: it is printed")
+  .addOptionalParam("taker", "The only account that may fill the order (default: anyone)")
+  .addOptionalParam("expiry", "When the order expires, in Unix seconds or as a date and time (default: in one week)")
+  .addOptionalParam("out", "File to write the order to (default: print it)")
   .setAction(async (args: ListArgs, hre): Promise<SignedOrder> => {
     const session = await openSession(hre, args);
     const here = await openMarket(session);
@@ -63,10 +63,10 @@ withCommonParams(task("market:list", "Signs an order that sells an asset, or wit
       salt: BigInt(hexlify(randomBytes(SALT_BYTES))),
       counter: await here.market.counterOf(signer.address),
     };
-    if (order.amount === 0n) throw new TaskError("--amount 0: name at least one piece");
-    if (order.unitPrice === 0n) throw new TaskError("--price 0: nothing is sold for nothing; transfer it instead");
-    if (order.expiry <= now) throw new TaskError(`--expiry ${args.expiry ?? ""}: is over`);
-    if (order.taker === order.maker) throw new TaskError("--taker: is the account that lists");
+    if (order.amount === 0n) throw new TaskError("Invalid --amount 0. The quantity must be at least 1.");
+    if (order.unitPrice === 0n) throw new TaskError("Invalid --price 0. The price must be above zero. To give an asset away, transfer it instead.");
+    if (order.expiry <= now) throw new TaskError(`Invalid --expiry ${args.expiry ?? ""}. The expiry must be in the future.`);
+    if (order.taker === order.maker) throw new TaskError("--taker cannot be the account that signs the order. Choose another account, or omit --taker.");
     await withExplainedErrors(session, () => here.assets.itemOf(order.id));
     await requireFillable(session, order, args.token);
 
@@ -75,11 +75,12 @@ withCommonParams(task("market:list", "Signs an order that sells an asset, or wit
     if (order.side === SIDE.ask) {
       const movable = await here.assets.transferableOf(order.maker, order.id);
       if (movable < order.amount) {
-        throw new TaskError(`--amount ${order.amount}: ${order.maker} can move ${movable} of ${order.id} now`);
+        throw new TaskError(`Cannot list a quantity of ${order.amount} because ${order.maker} can transfer only ${movable} of asset ` +
+            `${order.id} right now. Lower --amount.`);
       }
       const [, royalty] = await here.assets.royaltyInfo(order.id, total);
       const fee = (total * order.maxFeeBps) / 10_000n;
-      session.say(`  of it ${currency.show(fee)} fee, ${currency.show(royalty)} royalty, the rest to you`);
+      session.say(`  the fee is ${currency.show(fee)} and the royalty is ${currency.show(royalty)}; you receive the rest`);
       await approveAssets(session, here);
     } else if (order.token === ZeroAddress) {
       await depositFor(session, here, total);
@@ -92,32 +93,33 @@ withCommonParams(task("market:list", "Signs an order that sells an asset, or wit
     const text = writeOrderFile(signed);
     if (args.out === undefined) session.say(text);
     else await writeFile(args.out, text);
-    session.say(`  void from ${formatTime(order.expiry)} on; market:cancel voids it before`);
-    if (args.out !== undefined) session.say(`  ${args.out} is for whoever may fill it: market:buy`);
+    session.say(`  expires at ${formatTime(order.expiry)}; to cancel it earlier, run market:cancel`);
+    if (args.out !== undefined) session.say(`  send ${args.out} to the other party, who can fill the order with market:buy`);
     return signed;
   });
 
-/** Refuses an order that nobody could ever fill. */
+/** Throws if nobody could ever fill the order. */
 async function requireFillable(session: Session, { id, side, token }: MarketOrder, name: string): Promise<void> {
   const { splitter } = await openRevenue(session);
   if (token !== ZeroAddress && !(await splitter.isTokenAllowed(token))) {
     throw new TaskError(
-      `--token ${name}: the market is paid in BNB, COS and the tokens that the revenue splitter allows`,
+      `Invalid --token ${name}. The market accepts only BNB, COS and tokens that the revenue splitter allows.`,
     );
   }
   if (side === SIDE.bid && readAssetId(id)?.bound === true) {
-    throw new TaskError(`--id ${id}: it never changes hands, so nobody can sell it`);
+    throw new TaskError(`Cannot bid on asset ${id} because it is not transferable, so nobody could sell it to you.`);
   }
 }
 
-/** Pays in what the bid may cost and the deposit lacks. */
+/** Tops up the sender's BNB deposit in the market so that it covers the bid. */
 async function depositFor(session: Session, { market, venue }: Market, total: bigint): Promise<void> {
   const { address } = await session.signer();
   const deposited = await market.owed(address, ZeroAddress);
   if (deposited >= total) return;
   const currency = await openCurrency(session, "BNB");
   const data = market.interface.encodeFunctionData("deposit");
-  await submit(session, `Deposit ${currency.show(total - deposited)} in the market, yours until the bid is filled`, {
+  await submit(session, `Deposit ${currency.show(total - deposited)} in the market to fund the bid; it remains yours until the bid is ` +
+      "filled", {
     to: venue.market,
     data,
     value: total - deposited,

@@ -23,23 +23,23 @@ export interface Market {
 
 export async function openMarket(session: Session): Promise<Market> {
   const { games } = await openDeployment(session);
-  if (games === undefined) throw new TaskError(`assets are traded on the home chain, not on ${session.network}`);
+  if (games === undefined) throw new TaskError(`The marketplace is not deployed on ${session.network}. Set --network to the home chain.`);
   const { assets, marketplace } = games;
   return { market: marketplace, assets, venue: { chainId: session.chainId, market: await marketplace.getAddress() } };
 }
 
-/** An order's file, if it is of this chain's market. */
+/** Loads an order file. Throws if the order is for a different marketplace. */
 export async function loadOrder(path: string, { venue }: Market): Promise<SignedOrder> {
   const signed = readOrderFile(String(await fileAt("order", path)));
-  if (signed === undefined) throw new TaskError(`--order ${path}: not a file of market:list`);
+  if (signed === undefined) throw new TaskError(`Cannot use --order ${path} because it is not an order file created by market:list.`);
   const { chainId, market } = signed.venue;
   if (chainId !== venue.chainId || market !== venue.market) {
-    throw new TaskError(`--order ${path}: is of the market ${market} on chain ${chainId}, not of this one`);
+    throw new TaskError(`The order in ${path} is for a different marketplace: ${market} on chain ${chainId}. Check --network.`);
   }
   return signed;
 }
 
-/** Pieces of an order that can still be filled. */
+/** Returns the quantity of an order that can still be filled. */
 export async function leftOf({ market }: Market, order: MarketOrder): Promise<bigint> {
   const filled = await market.filled(await market.hashOf(order));
   return filled >= order.amount ? 0n : order.amount - filled;
@@ -48,16 +48,20 @@ export async function leftOf({ market }: Market, order: MarketOrder): Promise<bi
 export function formatOrder(order: MarketOrder, amount: bigint, currency: Currency): string {
   const deed = order.side === SIDE.ask ? "sells" : "buys";
   const each = currency.show(order.unitPrice);
-  return `${order.maker} ${deed} ${amount} of ${order.id}, ${each} each, ${currency.show(order.unitPrice * amount)} in all`;
+  return `${order.maker} ${deed} ${amount} of asset ${order.id} at ${each} each, ` +
+      `${currency.show(order.unitPrice * amount)} in total`;
 }
 
-/** Lets the market move the account's assets, where it may not yet. @param call What moves them, where that comes next. */
+/**
+ * Approves the market to transfer the sender's assets, unless it is already approved.
+ * @param call The call that needs the approval. It is simulated first.
+ */
 export async function approveAssets(session: Session, { assets, venue }: Market, call?: Call): Promise<void> {
   const { address } = await session.signer();
   if (await assets.isApprovedForAll(address, venue.market)) return;
   if (call !== undefined) await requireApprovalAlone(session, call);
   const data = assets.interface.encodeFunctionData("setApprovalForAll", [venue.market, true]);
-  await submit(session, "Let the market move your assets, for this order and later ones", {
+  await submit(session, "Approve the market to transfer your assets, for this order and future ones", {
     to: await assets.getAddress(),
     data,
   });

@@ -14,31 +14,32 @@ export interface CampaignArgs extends CommonArgs {
 }
 
 export const campaignTask = (name: string, description: string): ConfigurableTaskDefinition =>
-  withCommonParams(task(name, description)).addParam("token", "The mined token: a QSC's symbol, or an address");
+  withCommonParams(task(name, description)).addParam("token", "The reward token: the symbol of a QSC token, or a token address");
 
 export async function openMining(session: Session): Promise<ContractTypes["ConsumptionMining"]> {
   const { mining } = await openDeployment(session);
   if (mining !== undefined) return mining;
   throw new TaskError(
-    `${session.network} has no consumption mining: it is on the home chain, if COMMERCE names mining`,
+    `ConsumptionMining is not deployed on ${session.network}. It exists only on the home chain, and only if the ` +
+      "COMMERCE deployment parameter includes mining.",
   );
 }
 
-/** Opens the contract and the token of a task about one programme. */
+/** Connects to the rewards contract and the token of one campaign. */
 export async function openCampaign(hre: HardhatRuntimeEnvironment, args: CampaignArgs) {
   const session = await openSession(hre, args);
   const [mining, erc20] = [await openMining(session), await openToken(session, args.token)];
   const [to, token, unit] = [await mining.getAddress(), await erc20.getAddress(), await unitOf(erc20)];
   return {
     ...{ session, token, unit, abi: mining.interface },
-    /** Reads the programme and an account; default: the sender's. */
+    /** Reads the campaign and an account's balances. The account defaults to the sender. */
     async read(holder?: string) {
       const [account, blockTag] = [holder ?? (await session.signer()).address, session.live ? "latest" : "pending"];
       return withExplainedErrors(session, () => mining.settle.staticCall(token, account, { blockTag }));
     },
     /** Submits a call, after an approval of the tokens that it takes. */
     async send(what: string, data: string, amount = 0n): Promise<void> {
-      await allowPayment(session, { token, amount, show: unit.show, payee: to, name: "the programme" }, { to, data });
+      await allowPayment(session, { token, amount, show: unit.show, payee: to, name: "the campaign" }, { to, data });
       await submit(session, what, { to, data });
     },
   };

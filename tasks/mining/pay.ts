@@ -18,18 +18,18 @@ interface PayArgs extends CommonArgs {
   readonly bill?: string;
 }
 
-withCommonParams(task("mining:pay", "Pays a shop in COS; with a token, both mine it for a commission on top"))
-  .addParam("to", "The shop: address or name")
-  .addParam("amount", "COS that the shop gets, such as 12.5")
-  .addOptionalParam("token", "The token to mine: a QSC's symbol, or an address; default: none, and no commission")
-  .addOptionalParam("bill", "The `bill` of the shop's link; default: that of its standing code")
+withCommonParams(task("mining:pay", "Pays a shop in COS. With --token, you add a commission, and both you and the shop earn that token"))
+  .addParam("to", "Address or name of the shop")
+  .addParam("amount", "Amount of COS that the shop receives, such as 12.5")
+  .addOptionalParam("token", "Reward token: the symbol of a QSC token, or an address (default: no rewards and no commission)")
+  .addOptionalParam("bill", "The bill ID from the shop's payment link (default: the ID used by reusable payment codes)")
   .setAction(async (args: PayArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const mining = await openMining(session);
     const [payee, amount] = [await session.account("to", args.to), parseAmount("amount", args.amount, 18)];
     const { bill = STANDING_BILL } = args;
-    if (!isHexString(bill, BILL_BYTES)) throw new TaskError(`--bill ${args.bill}: give 0x and 32 hex digits`);
-    if (amount > MAX_PAYMENT) throw new TaskError(`--amount ${args.amount}: give COS, not wei`);
+    if (!isHexString(bill, BILL_BYTES)) throw new TaskError(`Invalid --bill ${args.bill}. Expected 0x followed by 32 hex digits.`);
+    if (amount > MAX_PAYMENT) throw new TaskError(`--amount ${args.amount} exceeds the maximum payment. Give the amount in COS, not in wei.`);
     const token = args.token === undefined ? ZeroAddress : await (await openToken(session, args.token)).getAddress();
     const [commission, paid] = [await mining.commissionOf(token, amount), await mining.paidOf(payee, bill)];
     if (paid > 0n && bill !== STANDING_BILL) session.say(`${showCOS(paid)} have been paid for this bill already`);
@@ -46,5 +46,5 @@ withCommonParams(task("mining:pay", "Pays a shop in COS; with a token, both mine
     const call = await permitPayment(session, payment, plain, (permit) =>
       mining.interface.encodeFunctionData("payWithPermit", [token, payee, amount, bill, permit]),
     );
-    await submit(session, `Pay ${showCOS(amount)} to ${payee}, and ${showCOS(commission)} of commission`, call);
+    await submit(session, `Pay ${showCOS(amount)} to ${payee}, plus a commission of ${showCOS(commission)}`, call);
   });

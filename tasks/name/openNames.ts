@@ -8,6 +8,6 @@ export async function openNames(
   session: Session,
 ): Promise<{ readonly names: ContractTypes["Names"]; readonly to: string }> {
   const { names } = await openDeployment(session);
-  if (names === undefined) throw new TaskError(`names are on the home chain, not on ${session.network}`);
+  if (names === undefined) throw new TaskError(`The name service is not deployed on ${session.network}. Set --network to the home chain.`);
   return { names, to: await names.getAddress() };
 }

@@ -8,14 +8,14 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openNames } from "./openNames";
 
-withCommonParams(task("name:primary", "Chooses the name that pages show for the sender"))
+withCommonParams(task("name:primary", "Sets the sender's primary name, which the web app displays"))
   .addOptionalParam("name", "One of the sender's names")
-  .addFlag("none", "Show no name")
+  .addFlag("none", "Clear the primary name")
   .setAction(async (args: CommonArgs & { readonly name?: string; readonly none: boolean }, hre): Promise<void> => {
-    if (args.none === (args.name !== undefined)) throw new TaskError("give either --name or --none");
+    if (args.none === (args.name !== undefined)) throw new TaskError("Pass either --name or --none, but not both.");
     const session = await openSession(hre, args);
     const { names, to } = await openNames(session);
     const name = args.name === undefined ? undefined : parseName("name", args.name);
     const data = names.interface.encodeFunctionData("setPrimary", [name === undefined ? ZeroHash : nodeOf(name)]);
-    await submit(session, `Show ${name ?? "no name"}`, { to, data });
+    await submit(session, `Set the primary name to ${name ?? "none"}`, { to, data });
   });

@@ -3,7 +3,7 @@ import { openSession } from "../session";
 import { withSessionParams, type CommonArgs } from "../taskParams";
 import { openNames } from "./openNames";
 
-withSessionParams(task("name:show", "Prints an account's address, and the name that it shows"))
+withSessionParams(task("name:show", "Prints an account's address and primary name"))
   .addOptionalParam("account", "A name or an address; default: the sender")
   .setAction(async (args: CommonArgs & { readonly account?: string }, hre) => {
     const session = await openSession(hre, args);

@@ -4,9 +4,9 @@ import { openNodes } from "../openDeployment";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 
-withCommonParams(task("node:claim", "Pays the COS that a node earned, from its end on"))
-  .addParam("position", "Number of the position")
-  .addOptionalParam("to", "Who receives it; default: the sender")
+withCommonParams(task("node:claim", "Claims the COS rewards of a node stake after its lock period has ended"))
+  .addParam("position", "ID of the staking position")
+  .addOptionalParam("to", "Account that receives the payment (default: the sender)")
   .setAction(async (args: CommonArgs & PositionArgs, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
     const { pool, cos } = await openNodes(session);

@@ -7,14 +7,17 @@ import { pledgeNode } from "./pledge";
 
 type Nodes = ContractTypes["NodeStaking"];
 
-/** Newest positions that are searched for an account's node, at one call each: public endpoints serve no logs. */
+/**
+ * How many of the newest positions to search for an account's core node. Each takes one call, because public RPC
+ * endpoints do not serve logs.
+ */
 const SEARCHED = 500n;
 /** `NodeState.Held`. */
 const HELD = 0n;
 
 /**
- * Returns the position of the sending account's core node, and pledges one if it has none. Refuses where it cannot rule out
- * an earlier pledge, so that a repeated task never pays twice.
+ * Returns the position of the sender's core node, and stakes one if it has none. Throws if an earlier stake cannot be
+ * ruled out, so that repeating the task never pays twice.
  */
 export async function coreNodeOf(session: Session, nodes: Nodes): Promise<bigint> {
   const { address } = await session.signer();
@@ -22,7 +25,7 @@ export async function coreNodeOf(session: Session, nodes: Nodes): Promise<bigint
   const found = await withExplainedErrors(session, async () => {
     const sent = await provider.getTransactionCount(address, "latest");
     if ((await provider.getTransactionCount(address, "pending")) > sent) {
-      throw new TaskError(`a transaction of ${address} waits, perhaps a pledge: run this again once it is mined`);
+      throw new TaskError(`${address} has a pending transaction, which could be a node stake. Run this command again once it is mined.`);
     }
     return sent === 0 ? undefined : heldBy(nodes, address);
   });
@@ -30,19 +33,24 @@ export async function coreNodeOf(session: Session, nodes: Nodes): Promise<bigint
   const [price, balance] = await Promise.all([nodes.priceOf(CORE_NODE), provider.getBalance(address)]);
   if (balance <= price) {
     throw new TaskError(
-      `${address} has ${formatEther(balance)} BNB: send it the ${formatEther(price)} of a core node, and some for gas`,
+      `${address} has only ${formatEther(balance)} BNB. Fund it with ${formatEther(price)} BNB for the core node ` +
+        "stake, plus some BNB for gas.",
     );
   }
   return (await pledgeNode(session, nodes, "core")).position;
 }
 
-/** Returns the newest core node that `account` holds among the last `searched` positions; refuses if there are more. */
+/**
+ * Returns the newest core node that `account` holds among the last `searched` positions. Throws if it finds none and
+ * older positions remain unchecked.
+ */
 export async function heldBy(nodes: Nodes, account: string, searched = SEARCHED): Promise<bigint | undefined> {
   const last = await nodes.lastPosition();
   for (let position = last; position > 0n; position--) {
     if (last - position === searched) {
       throw new TaskError(
-        `${account} has no core node among the last ${searched} nodes: give --position, of an older one or of a new one (node:pledge)`,
+        `${account} has no core node among the last ${searched} staking positions. Pass --position with the ID of ` +
+          "an older core node, or of a new one that you create with node:pledge.",
       );
     }
     if ((await nodes.earningPeriodOf(position)).owner !== account) continue;

@@ -20,17 +20,17 @@ interface PledgeArgs extends CommonArgs {
 /** `NodeKind` in the contract's order. */
 const KINDS = ["cellular", "core"] as const;
 
-withCommonParams(task("node:pledge", "Locks BNB in a node for two years, in which it earns COS"))
-  .addParam("kind", "cellular or core: on BSC 1 or 100 BNB")
+withCommonParams(task("node:pledge", "Stakes BNB in a node for two years to earn COS rewards"))
+  .addParam("kind", "Kind of node stake: cellular (1 BNB on BSC) or core (100 BNB on BSC)")
   .addOptionalParam(
     "rewardsUntil",
-    "Pledge only if rewards are funded until then: Unix seconds or a time with its zone",
+    "Stake only if rewards are funded until this time (Unix seconds, or a date and time with a time zone)",
   )
   .setAction(async (args: PledgeArgs, hre): Promise<NodeResult> => {
     const session = await openSession(hre, args);
     const { pool } = await openNodes(session);
     const kind = KINDS.find((each) => each === args.kind);
-    if (kind === undefined) throw new TaskError(`--kind ${args.kind}: not one of ${KINDS.join(", ")}`);
+    if (kind === undefined) throw new TaskError(`Invalid --kind ${args.kind}. Expected one of: ${KINDS.join(", ")}.`);
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
     return pledgeNode(session, pool, kind, rewardsUntil);
   });
@@ -48,6 +48,6 @@ export async function pledgeNode(
   const receipt = await submit(session, what, { to: await pool.getAddress(), data, value });
   const node = openedNode(pool, receipt);
   const daily = showCOS(await dailyReward(pool, node.position));
-  session.say(`  position ${node.position} earns until ${formatTime(node.end)}, now ${daily} a day`);
+  session.say(`  position ${node.position} earns rewards until ${formatTime(node.end)}, currently ${daily} per day`);
   return node;
 }

@@ -15,24 +15,25 @@ interface RepledgeArgs extends CommonArgs {
   readonly rewardsUntil?: string;
 }
 
-withCommonParams(task("node:repledge", "Renews a node that has ended, in its place, for two more years"))
-  .addParam("position", "Number of the position")
-  .addOptionalParam("rewardsUntil", "Renew only if rewards are funded until then: Unix seconds or a time with its zone")
+withCommonParams(task("node:repledge", "Renews a node stake whose lock period has ended for another two years"))
+  .addParam("position", "ID of the staking position")
+  .addOptionalParam("rewardsUntil", "Renew only if rewards are funded until this time (Unix seconds, or a date and time with a time zone)")
   .setAction(async (args: RepledgeArgs, hre): Promise<NodeResult> => {
     const session = await openSession(hre, args);
     const { pool } = await openNodes(session);
     const position = await ownPosition(session, pool, args.position);
     const end = await pool.endOf(position);
     if ((await session.time()) < end)
-      throw new TaskError(`position ${position} can be renewed from ${formatTime(end)} on`);
+      throw new TaskError(`Position ${position} is still locked. It can be renewed from ${formatTime(end)} onward.`);
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
     const amount = await pool.principalOf(position);
     const data = pool.interface.encodeFunctionData("repledge", [position, rewardsUntil]);
-    const what = `Lock the ${formatEther(amount)} BNB of position ${position} for 730 days more`;
+    const what = `Lock the ${formatEther(amount)} BNB of position ${position} for another 730 days`;
     const receipt = await submit(session, what, { to: await pool.getAddress(), data });
     const node = openedNode(pool, receipt);
     session.say(
-      `  position ${node.position} earns until ${formatTime(node.end)}; what ${position} earned is claimed apart`,
+      `  position ${node.position} earns rewards until ${formatTime(node.end)}; claim the rewards of position ` +
+        `${position} separately with node:claim`,
     );
     return node;
   });

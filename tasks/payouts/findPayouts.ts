@@ -14,13 +14,16 @@ export interface Payout {
   readonly call: Call;
 }
 
-/** Tokens and items to ask for: no contract lists those of an account. */
+/** Tokens and items to query. No contract can list them for an account. */
 export interface Holdings {
   readonly tokens: readonly string[];
   readonly items: readonly bigint[];
 }
 
-/** Finds the tokens and items in which an account may be owed something; says so if the endpoint serves no logs. */
+/**
+ * Finds the tokens and items in which an account may be owed something. Prints a warning if the RPC endpoint does not
+ * serve logs.
+ */
 export async function findHoldings(
   session: Session,
   deployment: DeployedContracts,
@@ -43,7 +46,8 @@ export async function findHoldings(
   );
   if (logged === undefined) {
     session.say(
-      "The endpoint serves no logs: only BNB, COS and the tokens of layer 2 are seen. Name another by --token",
+      "The RPC endpoint does not serve logs, so only BNB, COS and layer 2 tokens were checked. Use --token to " +
+        "check another token.",
     );
   }
   for (const each of logged ?? []) {

@@ -14,10 +14,10 @@ interface PayoutsArgs extends CommonArgs {
   readonly to?: string;
 }
 
-withCommonParams(task("payouts", "Shows everything that the contracts owe to an account, and withdraws it"))
-  .addFlag("withdraw", "Withdraw all of it; without this flag --from may be any address")
-  .addOptionalParam("token", "Only this one, which needs no logs: BNB, COS, the symbol of a QSC, or an address")
-  .addOptionalParam("to", "Who receives it; default: the account that sends")
+withCommonParams(task("payouts", "Lists everything that the contracts owe an account, and optionally withdraws it"))
+  .addFlag("withdraw", "Withdraw everything that is owed. Without this flag, --from can be any address")
+  .addOptionalParam("token", "Check only this token, without reading logs: BNB, COS, the symbol of a QSC token, or an address")
+  .addOptionalParam("to", "Account that receives the payment (default: the sender)")
   .setAction(async (args: PayoutsArgs, hre): Promise<readonly Payout[]> => {
     const session = await openSession(hre, args);
     const deployment = await openDeployment(session);
@@ -33,7 +33,7 @@ withCommonParams(task("payouts", "Shows everything that the contracts owe to an 
     session.say(`${account} is owed${payouts.length === 0 ? " nothing" : ":"}`);
     for (const { shown, source } of payouts) session.say(`  ${shown} from ${source}`);
     if (args.withdraw === true) await withdrawAll(session, payouts, to);
-    else if (payouts.length > 0) session.say("Add --withdraw to have it paid");
+    else if (payouts.length > 0) session.say("Add --withdraw to withdraw these amounts.");
     return payouts;
   });
 
@@ -50,5 +50,5 @@ async function withdrawAll(session: Session, payouts: readonly Payout[], to: str
     if (failure instanceof Error) failures.push(`${shown} from ${source}: ${failure.message}`);
     else await submit(session, `Pay ${shown} from ${source} to ${to}`, call);
   }
-  if (failures.length > 0) throw new TaskError(`still owed: ${failures.join("; ")}`);
+  if (failures.length > 0) throw new TaskError(`Some payouts could not be withdrawn and are still owed: ${failures.join("; ")}`);
 }

@@ -14,16 +14,16 @@ interface AddLaneArgs extends RoleArgs {
   readonly maxBytes: string;
 }
 
-withRoleParams(task("qcp:add-lane", "Opens a lane to the gateway of another chain, for good"))
-  .addParam("chain", "Chain id at its other end")
-  .addParam("gateway", "Gateway on that chain")
+withRoleParams(task("qcp:add-lane", "Permanently opens a lane to the gateway on another chain"))
+  .addParam("chain", "Chain ID of the other chain")
+  .addParam("gateway", "Address of the gateway on the other chain")
   .addOptionalParam(
     "headerInterval",
-    "A header may exist for every so many blocks",
+    "Interval at which validators may sign lane headers, in blocks",
     LANE_LIMITS.headerInterval.toString(),
   )
-  .addOptionalParam("maxGas", "Largest gas limit of a message", LANE_LIMITS.maxGas.toString())
-  .addOptionalParam("maxBytes", "Longest payload", LANE_LIMITS.maxBytes.toString())
+  .addOptionalParam("maxGas", "Maximum gas limit of a message", LANE_LIMITS.maxGas.toString())
+  .addOptionalParam("maxBytes", "Maximum payload size of a message, in bytes", LANE_LIMITS.maxBytes.toString())
   .setAction(async (args: AddLaneArgs, hre): Promise<RoleOutcome> => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
@@ -34,14 +34,17 @@ withRoleParams(task("qcp:add-lane", "Opens a lane to the gateway of another chai
       maxBytes: parseWhole("max-bytes", args.maxBytes),
     };
     const { gateway, deploymentFile } = await openDeployment(session);
-    if (chainId === session.chainId) throw new TaskError(`--chain ${chainId}: this is that chain`);
+    if (chainId === session.chainId) throw new TaskError(`Cannot add a lane to chain ${chainId} because you are connected to that chain. Set --chain to the ID of the ` +
+        "other chain.");
     if ((await gateway.laneChainIds()).includes(chainId)) {
       const { remoteGateway } = await gateway.laneState(chainId);
       const isRecorded = deploymentFile.lanes.some((lane) => lane.chainId === chainId.toString());
-      // One that the record lacks was opened elsewhere, by the multisig: its transaction is entered.
+      // If the deployment file lacks the lane, the multisig opened it elsewhere. Continue, so that its transaction is
+      // imported.
       if (isRecorded || remoteGateway !== remote) {
         throw new TaskError(
-          `the lane to chain ${chainId} is open, to ${remoteGateway}; a lane is opened once, for good`,
+          `A lane to chain ${chainId} is already open, to the gateway ${remoteGateway}. A lane is permanent and ` +
+            "cannot be replaced.",
         );
       }
     }

@@ -21,11 +21,11 @@ export interface LanePrices {
   readonly perByte: bigint;
 }
 
-withRoleParams(task("qcp:fees", "Shows what messages cost, or with all of its parameters changes it for a lane"))
-  .addOptionalParam("chain", "Chain id of the lane to change")
-  .addOptionalParam("base", "mwei (10^6 wei) per message")
-  .addOptionalParam("perGas", "mwei per unit of the message's gas limit")
-  .addOptionalParam("perByte", "mwei per byte of its payload")
+withRoleParams(task("qcp:fees", "Shows the message fees of every lane, or sets one lane's fees if you pass all four fee options"))
+  .addOptionalParam("chain", "Chain ID of the lane whose fees to set")
+  .addOptionalParam("base", "Base fee per message, in mwei (10^6 wei)")
+  .addOptionalParam("perGas", "Fee per unit of the message's gas limit, in mwei")
+  .addOptionalParam("perByte", "Fee per byte of payload, in mwei")
   .setAction(async (args: FeesArgs, hre): Promise<RoleOutcome | readonly LanePrices[]> => {
     const session = await openSession(hre, args);
     const { gateway, deploymentFile } = await openDeployment(session);
@@ -38,11 +38,11 @@ withRoleParams(task("qcp:fees", "Shows what messages cost, or with all of its pa
         perByte: parseWhole("per-byte", perByte),
       };
       const data = gateway.interface.encodeFunctionData("setFees", [chainId, fees]);
-      const what = `Let a message to chain ${chainId} cost ${base} + ${perGas} per gas + ${perByte} per byte, in mwei`;
+      const what = `Set the fee for messages to chain ${chainId} to ${base} + ${perGas} per gas + ${perByte} per byte, in mwei`;
       return actForRole({ session, args, deploymentFile }, what, { to: await gateway.getAddress(), data });
     }
     if ([chain, base, perGas, perByte].some((value) => value !== undefined)) {
-      throw new TaskError("to change a lane's fees name all of --chain, --base, --per-gas and --per-byte");
+      throw new TaskError("To change a lane's fees, pass all of --chain, --base, --per-gas and --per-byte.");
     }
     const all: LanePrices[] = [];
     for (const chainId of await gateway.laneChainIds()) {

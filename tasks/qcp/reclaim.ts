@@ -11,9 +11,9 @@ interface ReclaimArgs extends CommonArgs {
   readonly id: string;
 }
 
-withCommonParams(task("qcp:reclaim", "Gives a token's exchange that finally failed back to its holder"))
-  .addParam("token", "The token: its address, or its symbol")
-  .addParam("id", "Id of the exchange's message")
+withCommonParams(task("qcp:reclaim", "Refunds a bridge transfer that failed permanently to the account that sent it"))
+  .addParam("token", "Address or symbol of the token")
+  .addParam("id", "Message ID of the bridge transfer")
   .setAction(async (args: ReclaimArgs, hre): Promise<{ readonly holder: string; readonly amount: bigint }> => {
     const session = await openSession(hre, args);
     const [, target] = parseMessageId(args.id);

@@ -28,22 +28,22 @@ interface RetryArgs extends CommonArgs {
   readonly chain?: string;
 }
 
-/** Public endpoints answer for this many blocks at a time. */
+/** Number of blocks that public RPC endpoints allow in one log query. */
 const LOG_WINDOW = 5_000;
 const MAX_LOG_WINDOWS = 200;
 
-withCommonParams(task("qcp:retry", "Executes a message that failed here, once its recipient would take it"))
-  .addOptionalParam("id", "Id of the message, with --source; or give --message and --chain")
-  .addOptionalParam("source", "The chain that sent it: a network of hardhat.config.ts, or the URL of an endpoint")
-  .addOptionalParam("transaction", "Transaction that sent it; spares a search through the logs")
-  .addOptionalParam("message", "The packed message itself")
-  .addOptionalParam("chain", "Chain id that sent it, with --message")
+withCommonParams(task("qcp:retry", "Retries a cross-chain message that failed on this chain"))
+  .addOptionalParam("id", "Message ID. Requires --source. Alternatively, pass --message and --chain")
+  .addOptionalParam("source", "Source chain: a network name from hardhat.config.ts, or an RPC URL")
+  .addOptionalParam("transaction", "Hash of the transaction that sent the message, which avoids a log search")
+  .addOptionalParam("message", "The encoded message, in hex. Requires --chain")
+  .addOptionalParam("chain", "Chain ID of the source chain, for use with --message")
   .setAction(async (args: RetryArgs, hre): Promise<{ readonly transaction: string }> => {
     const session = await openSession(hre, args);
     const { gateway } = await openDeployment(session);
     const { chainId, packed } = await messageOf(session, args, async (source) => {
       if (!(await gateway.laneChainIds()).includes(source)) {
-        throw new TaskError(`no lane leads from chain ${source} to here`);
+        throw new TaskError(`There is no lane from chain ${source} to this chain. Check the message and --network.`);
       }
       return (await gateway.laneState(source)).remoteGateway;
     });
@@ -61,28 +61,29 @@ async function messageOf(
   gatewayOf: (chainId: bigint) => Promise<string>,
 ): Promise<{ readonly chainId: bigint; readonly packed: string }> {
   if (args.message !== undefined) {
-    if (args.chain === undefined) throw new TaskError("--chain is missing: name the chain that sent the message");
+    if (args.chain === undefined) throw new TaskError("--chain is missing. With --message, set it to the ID of the chain that sent the message.");
     const chainId = parseChainId("chain", args.chain);
     await gatewayOf(chainId);
     try {
       decodeMessage(args.message);
     } catch (cause) {
-      throw new TaskError(`--message: ${cause instanceof Error ? cause.message : String(cause)}`, cause);
+      throw new TaskError(`Cannot decode --message: ${cause instanceof Error ? cause.message : String(cause)}`, cause);
     }
     return { chainId, packed: args.message };
   }
   if (args.id === undefined || args.source === undefined) {
-    throw new TaskError("name the message: --id and --source, or --message and --chain");
+    throw new TaskError("Specify the message with --id and --source, or --message and --chain.");
   }
   const [chainId, target] = parseMessageId(args.id);
   if (target !== session.chainId) {
-    throw new TaskError(`--id ${args.id}: is executed on chain ${target}; this is chain ${session.chainId}`);
+    throw new TaskError(`Message ${args.id} must be retried on its target chain ${target}, but this is chain ${session.chainId}. ` +
+        "Check --network.");
   }
   const { id } = args;
   const sourceGateway = await gatewayOf(chainId);
   const seq = messageIdSeq(args.id);
   if (messageId({ sourceChainId: chainId, targetChainId: target, sourceGateway, seq }) !== args.id) {
-    throw new TaskError(`--id ${args.id}: is not of the gateway ${sourceGateway}, where this lane leads`);
+    throw new TaskError(`Message ${args.id} was not sent by ${sourceGateway}, the gateway at the other end of this lane. Check --id.`);
   }
   const source = { key: "source", named: args.source, chainId };
   return onOtherChain(session, source, async (provider) => {
@@ -91,7 +92,7 @@ async function messageOf(
   });
 }
 
-/** The message as its source logged it. */
+/** Rebuilds the encoded message from the source chain's `MessageSent` event. */
 async function sentMessage(
   provider: Provider,
   address: string,
@@ -108,7 +109,7 @@ async function sentMessage(
   if (transaction !== undefined) {
     const receipt = await provider.getTransactionReceipt(transaction);
     const found = receipt?.logs.find(isIt);
-    if (found === undefined) throw new TaskError(`--transaction ${transaction}: did not send message ${id}`);
+    if (found === undefined) throw new TaskError(`Transaction ${transaction} did not send message ${id}. Check --transaction and --id.`);
     return unpack(found);
   }
   let to = await provider.getBlockNumber();
@@ -118,7 +119,8 @@ async function sentMessage(
     if (found !== undefined) return unpack(found);
     to = from - 1;
   }
-  throw new TaskError(`the source chain shows no message ${id}: name the transaction that sent it with --transaction`);
+  throw new TaskError(`Message ${id} was not found in the source chain's recent logs. Pass the hash of the transaction that sent it ` +
+      "with --transaction.");
 }
 
 function rebuild(

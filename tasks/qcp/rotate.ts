@@ -26,10 +26,11 @@ const REQUEST_TIMEOUT_MS = 10_000;
 withCommonParams(
   task(
     "qcp:rotate",
-    "Installs the next signer set: published at home, elsewhere signed by a quorum of the current one",
+    "Activates the next signer set. On the home chain, publishes a new epoch. On a remote chain, submits a " +
+      "rotation signed by a quorum of the current set",
   ),
 )
-  .addOptionalParam("peerUrls", "URLs of attestors, separated by commas; not needed on the home chain")
+  .addOptionalParam("peerUrls", "Comma-separated public URLs of validators. Not needed on the home chain")
   .setAction(async (args: RotateArgs, hre): Promise<RotationDone> => {
     const session = await openSession(hre, args);
     const deployment = await openDeployment(session);
@@ -45,7 +46,7 @@ async function publish(
 ): Promise<RotationDone> {
   const from = await registry.publishableFrom();
   const now = await session.time();
-  if (now < from) throw new TaskError(`the next epoch can be published from ${formatTime(from)} on, not yet`);
+  if (now < from) throw new TaskError(`The next epoch is not yet due. It can be published from ${formatTime(from)} onward.`);
   const signers = await registry.activeSigners();
   const call = { to: await registry.getAddress(), data: registry.interface.encodeFunctionData("publishEpoch") };
   const receipt = await submit(session, `Publish an epoch of ${signers.length} signers`, call);
@@ -57,7 +58,7 @@ async function publish(
 async function rotate(session: Session, { gateway }: DeployedContracts, list?: string): Promise<RotationDone> {
   if (list === undefined) {
     throw new TaskError(
-      "--peer-urls is missing: name the attestors' URLs, as the registry on the home chain lists them",
+      "--peer-urls is missing. Pass the validators' public URLs, which validator:status lists on the home chain.",
     );
   }
   const peerUrls = list.split(",").map((peerUrl) => peerUrl.trim().replace(/\/$/, ""));
@@ -79,7 +80,7 @@ async function rotate(session: Session, { gateway }: DeployedContracts, list?: s
       continue;
     }
     for (const { rotation, signature } of responses) {
-      // What a peer says of itself counts for nothing: the signature names its signer.
+      // Do not trust the identity that a peer reports. Recover the signer from the signature.
       const digest = rotationDigest(rotation, target);
       const signer = signerOf(digest, signature);
       if (signer === undefined || !set.includes(signer) || rotation.epoch <= current) continue;
@@ -104,8 +105,10 @@ async function rotate(session: Session, { gateway }: DeployedContracts, list?: s
   }
   const best = Math.max(0, ...candidates.map(({ signatures }) => signatures.size));
   throw new TaskError(
-    `no rotation after epoch ${current} has a quorum: ${best} of ${quorumOf(set.length)} signatures from ` +
-      `${peerUrls.length} endpoints${unavailable.length === 0 ? "" : `; no answer from ${unavailable.join(", ")}`}`,
+    `No rotation after epoch ${current} has a quorum. Collected ${best} of ${quorumOf(set.length)} signatures from ` +
+      `${peerUrls.length} validator ` +
+      `URLs${unavailable.length === 0 ? "" : `; no response from ${unavailable.join(", ")}`}. Try again later, or ` +
+      "add URLs to --peer-urls.",
   );
 }
 

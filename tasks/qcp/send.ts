@@ -29,25 +29,25 @@ interface SendArgs extends CommonArgs {
 export interface SentMessage {
   readonly id: string;
   readonly seq: bigint;
-  /** Wei that it cost beside its gas. */
+  /** Message fee in wei, excluding gas. */
   readonly fee: bigint;
   readonly transaction: string;
   readonly block: number;
 }
 
 withCommonParams(task("qcp:send", "Sends a message to a contract on another chain"))
-  .addOptionalParam("recipient", "Recipient as an ERC-7930 address; or give --chain and --to")
-  .addOptionalParam("chain", "Chain id of the recipient")
-  .addOptionalParam("to", "Recipient on that chain")
-  .addOptionalParam("payload", "Bytes for the recipient, 0x-prefixed", "0x")
-  .addOptionalParam("gasLimit", "Gas for the recipient; default 200,000")
-  .addOptionalParam("deadline", "Unix seconds, or +seconds from now, after which it fails unexecuted; default: never")
-  .addFlag("reclaimable", "Final once failed, so that the sender can take back what it stood for")
+  .addOptionalParam("recipient", "Recipient as an ERC-7930 address. Alternatively, pass --chain and --to")
+  .addOptionalParam("chain", "Chain ID of the target chain")
+  .addOptionalParam("to", "Address of the recipient on the target chain")
+  .addOptionalParam("payload", "Message payload, as 0x-prefixed hex", "0x")
+  .addOptionalParam("gasLimit", "Gas limit for the call to the recipient (default: 200,000)")
+  .addOptionalParam("deadline", "Time after which the message fails without being executed: Unix seconds, or +seconds from now (default: none)")
+  .addFlag("reclaimable", "Make a failure final, with no retries, so that the sender can safely issue a refund")
   .setAction(async (args: SendArgs, hre): Promise<SentMessage> => {
     const session = await openSession(hre, args);
     const { chainId, account } = await recipientOf(session, args);
     if (!isHexString(args.payload) || args.payload.length % 2 !== 0) {
-      throw new TaskError(`--payload ${args.payload}: give whole bytes in hex, 0x-prefixed`);
+      throw new TaskError(`Invalid --payload ${args.payload}. Expected 0x followed by an even number of hex digits.`);
     }
     const attributes: string[] = [];
     const gasLimit = args.gasLimit === undefined ? DEFAULT_GAS_LIMIT : parseWhole("gas-limit", args.gasLimit);
@@ -79,16 +79,16 @@ async function recipientOf(
 ): Promise<{ readonly chainId: bigint; readonly account: string }> {
   if (args.recipient === undefined) {
     if (args.chain === undefined || args.to === undefined) {
-      throw new TaskError("name the recipient: --recipient, or --chain and --to");
+      throw new TaskError("The recipient is missing. Pass either --recipient, or both --chain and --to.");
     }
     return { chainId: parseChainId("chain", args.chain), account: await session.account("to", args.to) };
   }
   if (args.chain !== undefined || args.to !== undefined) {
-    throw new TaskError("name the recipient once: --recipient, or --chain and --to");
+    throw new TaskError("Do not combine --recipient with --chain or --to. Pass either --recipient, or both --chain and --to.");
   }
   try {
     return parseInteroperableAddress(args.recipient);
   } catch (cause) {
-    throw new TaskError(`--recipient ${args.recipient}: not an ERC-7930 address of an EVM account`, cause);
+    throw new TaskError(`Invalid --recipient ${args.recipient}. Expected the ERC-7930 address of an EVM account.`, cause);
   }
 }

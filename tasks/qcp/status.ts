@@ -38,8 +38,8 @@ const SOURCE_STATUS = [
   "failed for good: its sender may reclaim (qcp:reclaim for a token)",
 ] as const;
 
-withCommonParams(task("qcp:status", "Shows what became of a message, or all lanes"))
-  .addOptionalParam("id", "Id of a message, sent from or to this chain; without it: all lanes")
+withCommonParams(task("qcp:status", "Shows the status of a cross-chain message, or of all lanes"))
+  .addOptionalParam("id", "ID of a message sent from or to this chain (default: show all lanes)")
   .setAction(async (args: StatusArgs, hre): Promise<MessageStatus | readonly LaneStatus[]> => {
     const session = await openSession(hre, args);
     const deployment = await openDeployment(session);
@@ -54,14 +54,15 @@ async function message(session: Session, { gateway }: DeployedContracts, id: str
     return { id, side: "source", status };
   }
   if (target !== session.chainId) {
-    throw new TaskError(`--id ${id}: goes from chain ${source} to chain ${target}; this is chain ${session.chainId}`);
+    throw new TaskError(`Message ${id} goes from chain ${source} to chain ${target}, but this is chain ${session.chainId}. Set ` +
+        "--network to one of those two chains.");
   }
   if (!(await gateway.laneChainIds()).includes(source))
-    throw new TaskError(`no lane leads from chain ${source} to here`);
+    throw new TaskError(`There is no lane from chain ${source} to this chain. Check the message and --network.`);
   const lane = await gateway.laneState(source);
   const sourceGateway = lane.remoteGateway;
   if (messageId({ sourceChainId: source, targetChainId: target, sourceGateway, seq }) !== id) {
-    throw new TaskError(`--id ${id}: is not of the gateway ${sourceGateway}, where this lane leads`);
+    throw new TaskError(`Message ${id} was not sent by ${sourceGateway}, the gateway at the other end of this lane. Check --id.`);
   }
   const retriable = BigInt(await gateway.retriable(source, seq)) !== 0n;
   const status =
@@ -88,7 +89,7 @@ async function lanes(
     // A new gateway counts its first set as elected, so it must not start with one that RECOVERY restored.
     if ((await validatorRegistry?.latestEpoch()) !== epoch) session.say(`  ${signers.join(",")}`);
     else {
-      session.say("a further chain starts with it, by its deploy/networks/custom.yaml:");
+      session.say("to deploy a remote chain with this signer set, add these lines to its deploy/networks/custom.yaml:");
       session.say(
         `  GENESIS_EPOCH: ${epoch}\n  GENESIS_VALID_UNTIL: ${validUntil}\n  GENESIS_SIGNERS: ${signers.join(",")}`,
       );
@@ -99,7 +100,7 @@ async function lanes(
     const [active, min] = [await validatorRegistry.activeSigners(), await validatorRegistry.MIN_ACTIVE_VALIDATORS()];
     const few = `once ${min} operators are registered and active (${active.length} are)`;
     const when = BigInt(active.length) < min ? few : fromWhenOn(due, await session.time());
-    session.say(`home of the validators: the next epoch can be published ${when}`);
+    session.say(`this is the validators' home chain: the next epoch can be published ${when}`);
   }
   const all: LaneStatus[] = [];
   for (const chainId of await gateway.laneChainIds()) {
@@ -108,7 +109,7 @@ async function lanes(
     all.push({ chainId, gateway: remoteGateway, sent: outSeq, acknowledged: ackSeq, received: inSeq, paused });
     session.say(`lane to ${remoteGateway} on chain ${chainId}${paused ? ", PAUSED" : ""}`);
     session.say(`  sent ${outSeq}, acknowledged ${ackSeq}, in flight ${outSeq - ackSeq}; received ${inSeq}`);
-    session.say(`  a message takes up to ${maxBytes} bytes and ${maxGas} gas; cadence ${headerInterval}`);
+    session.say(`  each message is limited to ${maxBytes} bytes and ${maxGas} gas; header interval ${headerInterval}`);
   }
   if (all.length === 0) session.say("no lane is open: qcp:add-lane opens one");
   return all;

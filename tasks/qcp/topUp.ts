@@ -13,9 +13,9 @@ interface TopUpArgs extends CommonArgs {
 
 const NATIVE_DECIMALS = 18;
 
-withCommonParams(task("qcp:top-up", "Raises what the deliverer of a pending message earns"))
-  .addParam("id", "Id of the message")
-  .addParam("amount", "How much of the native coin, such as 0.001")
+withCommonParams(task("qcp:top-up", "Adds to the delivery fee of a pending message"))
+  .addParam("id", "ID of the message")
+  .addParam("amount", "Amount to add, in the chain's native token, such as 0.001")
   .setAction(async (args: TopUpArgs, hre): Promise<{ readonly fee: bigint }> => {
     const session = await openSession(hre, args);
     parseMessageId(args.id);
@@ -25,6 +25,6 @@ withCommonParams(task("qcp:top-up", "Raises what the deliverer of a pending mess
     const what = `Pay ${formatEther(value)} more for the delivery of ${args.id}`;
     await submit(session, what, { to: await gateway.getAddress(), data, value });
     const fee = await gateway.feeOf(args.id);
-    session.say(`  its deliverer earns ${formatEther(fee)} now`);
+    session.say(`  the delivery fee is now ${formatEther(fee)}`);
     return { fee };
   });

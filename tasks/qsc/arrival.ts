@@ -13,21 +13,25 @@ export interface Arrival {
   readonly sender: string;
   readonly receiver: string;
   readonly amount: bigint;
-  /** Least gas of the message. */
+  /** Minimum gas limit of the message. */
   readonly gasLimit: bigint;
   readonly unit: Unit;
-  /** The other chain: a network of hardhat.config.ts, or a URL; the configured network of its id where it is not given. */
+  /**
+   * The target chain, as a network name from hardhat.config.ts or an RPC URL. Defaults to the network configured for
+   * `chainId`.
+   */
   readonly target: string | undefined;
 }
 
 /**
- * Refuses an exchange that the other chain would not release: it would fail for good, and had to be reclaimed.
- * @returns The gas that its message must name.
+ * Simulates a bridge transfer on the target chain. Throws if it would fail there, because it would then have to be
+ * reclaimed.
+ * @returns The gas limit that the message needs.
  */
 export async function requireArrival(session: Session, token: ContractTypes["QSC"], arrival: Arrival): Promise<bigint> {
   const { chainId, gasLimit, target } = arrival;
   const [, linked] = await token.getLink(interoperableAddress(chainId, "0x"));
-  // The token itself refuses a chain that it is not linked to.
+  // The token itself reverts for a chain that it is not linked to.
   if (linked === "0x") return gasLimit;
   const { account: counterpart } = parseInteroperableAddress(linked);
   const named = target ?? networkOf(session, chainId);
@@ -35,8 +39,9 @@ export async function requireArrival(session: Session, token: ContractTypes["QSC
     const { from } = await token.inboundLimit(chainId);
     if (from === 0n) return gasLimit;
     throw new TaskError(
-      `the token was linked to chain ${chainId} lately: this chain releases it from ${formatTime(from)} on, and the other one ` +
-        "may wait as long. What comes before fails for good. Name that chain by --target to see, or send all the same by --unchecked",
+      `The token was linked to chain ${chainId} recently. This chain accepts incoming transfers only from ` +
+        `${formatTime(from)} onward, and the other chain may have the same delay. A transfer that arrives earlier ` +
+        "fails permanently. Pass --target to check the other chain, or --unchecked to send anyway.",
     );
   }
   const gateway = await connect("Gateway", await token.GATEWAY(), session.provider, session.artifacts);
@@ -57,11 +62,11 @@ export async function requireArrival(session: Session, token: ContractTypes["QSC
       }
     }
     const reason = (await explain(rejection, session.artifacts)) ?? `it fails even with ${steps.at(-1)} gas`;
-    throw new TaskError(`chain ${chainId} would not release them: ${reason}`, rejection);
+    throw new TaskError(`The transfer would fail on chain ${chainId}: ${reason}`, rejection);
   });
 }
 
-/** Refuses an amount above the counterpart's limit, and says when it will fit. */
+/** Throws if the amount exceeds the counterpart's inbound limit. The error says when the limit will allow it. */
 async function requireRoom(
   session: Session,
   there: ContractTypes["QSC"],
@@ -69,18 +74,21 @@ async function requireRoom(
 ): Promise<void> {
   const { inbound, available, next, from } = await there.inboundLimit(session.chainId);
   if (amount <= available) return;
-  const takes = `chain ${chainId} releases ${unit.show(available)} now, not ${unit.show(amount)}`;
+  const takes = `chain ${chainId} can release only ${unit.show(available)} right now, and you are sending ${unit.show(amount)}`;
   if (amount <= inbound.capacity) {
     const seconds = ((amount - available) * inbound.window) / inbound.capacity + 1n;
-    throw new TaskError(`--amount: ${takes}: it will from ${formatTime((await session.time()) + seconds)} on`);
+    throw new TaskError(`--amount exceeds the inbound limit: ${takes}. The limit will allow this amount from ` +
+        `${formatTime((await session.time()) + seconds)} onward.`);
   }
   if (from !== 0n && amount <= next.capacity) {
-    throw new TaskError(`--amount: ${takes}: it will from ${formatTime(from)} on`);
+    throw new TaskError(`--amount exceeds the inbound limit: ${takes}. The limit will allow this amount from ${formatTime(from)} onward.`);
   }
   const max = inbound.capacity > next.capacity ? inbound.capacity : next.capacity;
   throw new TaskError(
     max === 0n
-      ? `the token ${await there.getAddress()} on chain ${chainId} is not linked to this one: link it there first (qsc:link)`
-      : `--amount: ${takes}, and never more than ${unit.show(max)} at once: send it in parts`,
+      ? `The token ${await there.getAddress()} on chain ${chainId} is not linked to this token. Run qsc:link on ` +
+          "that chain to link it there first."
+      : `--amount exceeds the inbound limit: ${takes}. The limit never allows more than ${unit.show(max)} at once, ` +
+          "so send it in parts.",
   );
 }

@@ -14,10 +14,10 @@ interface CertifyArgs extends RoleArgs {
 
 const DAY = 86_400n;
 
-withRoleParams(task("qsc:certify", "Permits an account to create tokens"))
-  .addParam("issuer", "The account")
-  .addOptionalParam("days", "For how many days from now", "365")
-  .addOptionalParam("subject", "What identifies the issuer off chain; its hash is stored", "")
+withRoleParams(task("qsc:certify", "Certifies an account as an issuer, which allows it to create tokens"))
+  .addParam("issuer", "Account to certify")
+  .addOptionalParam("days", "How long the certificate is valid, in days from now", "365")
+  .addOptionalParam("subject", "Text that identifies the issuer off chain. Only its hash is stored", "")
   .setAction(async (args: CertifyArgs, hre): Promise<RoleOutcome> => {
     const session = await openSession(hre, args);
     const issuer = await session.account("issuer", args.issuer);

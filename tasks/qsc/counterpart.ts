@@ -6,21 +6,21 @@ import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
 
-/** A token of this chain, whose counterpart on another one is meant. */
+/** Identifies a token on this chain whose counterpart on another chain is needed. */
 export interface CounterpartQuery {
-  /** Address, as it was given. */
+  /** The counterpart's address, if the user passed one. */
   readonly named: string | undefined;
   readonly chainId: bigint;
   readonly symbol: string;
   /** The token's address here. */
   readonly token: string;
-  /** True if the other chain is the token's home. */
+  /** True if the other chain is the token's origin chain. */
   readonly isHome?: boolean;
 }
 
 /**
- * The named counterpart. Without a name, the lockbox that the other chain's record has for this token, or else the token that the
- * sender has created there under the same symbol.
+ * Returns the counterpart that the user passed. Otherwise, returns this token's lockbox from the other chain's
+ * deployment file, or else the token that the sender created there with the same symbol.
  */
 export async function findCounterpart(session: Session, query: CounterpartQuery): Promise<string> {
   const { named, chainId, symbol, token, isHome = false } = query;
@@ -33,7 +33,8 @@ export async function findCounterpart(session: Session, query: CounterpartQuery)
   const [address, network] = [deploymentFile?.contracts.QSCFactory?.address, networkOf(session, chainId)];
   if (address === undefined || network === undefined) {
     throw new TaskError(
-      `--counterpart is missing: no deployment on chain ${chainId} is recorded here that would name it`,
+      `--counterpart is missing, and there is no deployment file or configured network for chain ${chainId} to ` +
+        "look it up with. Pass the counterpart's address.",
     );
   }
   return onOtherChain(session, { key: "chain", named: network, chainId }, async (provider) => {
@@ -41,21 +42,23 @@ export async function findCounterpart(session: Session, query: CounterpartQuery)
     const found = await factory.tokenOf(symbol);
     if (BigInt(found) === 0n && isHome) {
       throw new TaskError(
-        `chain ${chainId}, the home of ${symbol}, has no lockbox for this token: create it there first: npx hardhat qsc:lockbox ` +
-          `--network ${network} --token ${symbol === "COS" ? symbol : "0x…"} --chain ${session.chainId} --counterpart ${token}`,
+        `Chain ${chainId}, the origin chain of ${symbol}, has no lockbox for this token. Create it there first: ` +
+          `npx hardhat qsc:lockbox --network ${network} --token ${symbol === "COS" ? symbol : "0x…"} --chain ` +
+          `${session.chainId} --counterpart ${token}`,
       );
     }
     if (BigInt(found) === 0n) {
       throw new TaskError(
-        `chain ${chainId} has no token ${symbol}: create it there: ` +
-          `npx hardhat qsc:create --network ${network} --home ${session.chainId} --symbol ${symbol} --name …`,
+        `There is no token ${symbol} on chain ${chainId}. Create it there first: npx hardhat qsc:create --network ` +
+          `${network} --home ${session.chainId} --symbol ${symbol} --name …`,
       );
     }
-    // Any issuer can take a free symbol, and a counterpart can empty this end.
+    // Any issuer can take an unused symbol, and a malicious counterpart could drain this side of the bridge.
     const [issuer, sender] = [await factory.issuerOf(found), await session.signerAtHand()];
     if (issuer === sender?.address) return found;
     throw new TaskError(
-      `--counterpart is missing: ${issuer} has created ${symbol} on chain ${chainId}, ${found}: name it if you trust its issuer`,
+      `--counterpart is missing. The token ${symbol} on chain ${chainId} is ${found}, but it was created by ` +
+        `another account, ${issuer}. If you trust that issuer, pass the token's address with --counterpart.`,
     );
   });
 }
@@ -70,29 +73,30 @@ export interface CounterpartTerms {
   readonly target: string | undefined;
 }
 
-/** Refuses a counterpart that could mint what was never locked: it would empty the lockbox. */
+/** Throws if the counterpart could mint tokens that were never locked, because that would let it drain the lockbox. */
 export async function requireCounterpart(session: Session, terms: CounterpartTerms): Promise<void> {
   const { chainId, counterpart, decimals, gateway, target } = terms;
   const named = target ?? networkOf(session, chainId);
   if (named === undefined) {
     throw new TaskError(
-      `the counterpart cannot be checked: name chain ${chainId} by --target, or create the lockbox all the same by --unchecked`,
+      `Cannot check the counterpart because no network is configured for chain ${chainId}. Pass a network name or ` +
+        "RPC URL with --target, or pass --unchecked to create the lockbox anyway.",
     );
   }
   const reject = (reason: string): never => {
-    throw new TaskError(`--counterpart ${counterpart}: ${reason}`);
+    throw new TaskError(`Cannot use ${counterpart} as --counterpart: ${reason}.`);
   };
   const qsc = await buildCompilations(session.hre.config.paths.artifacts)("QSC");
   await onOtherChain(session, { key: "target", named, chainId }, async (provider: Provider) => {
     const code = await provider.getCode(counterpart);
-    if (!isCodeOf(code, qsc)) reject(`the code there is not that of this build's QSC (checked by ${named})`);
+    if (!isCodeOf(code, qsc)) reject(`its bytecode is not that of this build's QSC contract (checked through ${named})`);
     const there = await connect("QSC", counterpart, provider, session.artifacts);
     const home = await there.HOME_CHAIN_ID();
     if (home !== session.chainId)
-      reject(`its home is chain ${home}, where more of it can be issued, and not this chain`);
+      reject(`its origin is chain ${home} instead of this chain, so more of it could be issued there`);
     const scale = await there.decimals();
-    if (scale !== decimals) reject(`it has ${scale} decimals, and the token here ${decimals}`);
+    if (scale !== decimals) reject(`it has ${scale} decimals, but the token on this chain has ${decimals}`);
     const through = await there.GATEWAY();
-    if (through !== gateway) reject(`it trusts the gateway ${through}, and the lane leads to ${gateway}`);
+    if (through !== gateway) reject(`it trusts the gateway ${through}, but the lane leads to ${gateway}`);
   });
 }

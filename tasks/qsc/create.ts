@@ -28,44 +28,44 @@ interface CreateArgs extends CommonArgs {
 
 const MAX_NAME_BYTES = 31;
 const MAX_DECIMALS = 36n;
+const ALLOCATIONS_CONFLICT =
+  "--allocations sets the whole supply on this chain. Omit --home, --cap, --holders and --banker.";
 
-withCommonParams(task("qsc:create", "Creates a token, or the counterpart of one whose home is another chain"))
-  .addParam("name", "Its name")
-  .addParam("symbol", "Its symbol: 1 to 11 of A-Z and 0-9, not yet taken here")
-  .addOptionalParam("decimals", "For display", "18")
-  .addOptionalParam("home", "Chain id of its home; default: this chain")
-  .addOptionalParam("cap", "Most that is ever issued; default: as much as votes can count")
-  .addOptionalParam("holders", "Initial holders, as address:amount, separated by commas")
+withCommonParams(task("qsc:create", "Creates a bridgeable token (QSC), or the counterpart of a token that is issued on another chain"))
+  .addParam("name", "Name of the token")
+  .addParam("symbol", "Symbol of the token: 1 to 11 characters from A-Z and 0-9, unique on this chain")
+  .addOptionalParam("decimals", "Number of decimals", "18")
+  .addOptionalParam("home", "Chain ID of the origin chain, where the token is issued (default: this chain)")
+  .addOptionalParam("cap", "Maximum amount that can ever be issued (default: the largest supply that vote counting supports)")
+  .addOptionalParam("holders", "Initial holders, as comma-separated address:amount pairs")
   .addOptionalParam("allocations", "File with a fixed supply and its distribution, such as examples/tokens/chaos.yaml")
-  .addOptionalParam("admin", "Grants and revokes the other roles; default: the sender")
-  .addOptionalParam("adminDelay", "Seconds that a change of the admin waits", "172800")
-  .addOptionalParam("freezer", "Freezes and unfreezes; default: the admin")
-  .addOptionalParam("pauser", "Pauses and unpauses; default: the admin")
-  .addOptionalParam("banker", "Issues; default: the admin, and nobody away from home")
-  .addOptionalParam("linker", "Links counterparts; default: the admin")
+  .addOptionalParam("admin", "Account that grants and revokes the other roles (default: the sender)")
+  .addOptionalParam("adminDelay", "Delay before a change of admin takes effect, in seconds", "172800")
+  .addOptionalParam("freezer", "Account that can freeze and unfreeze balances (default: the admin)")
+  .addOptionalParam("pauser", "Account that can pause and unpause the token (default: the admin)")
+  .addOptionalParam("banker", "Account that can issue tokens, on the origin chain only (default: the admin)")
+  .addOptionalParam("linker", "Account that can link counterparts on other chains (default: the admin)")
   .setAction(async (args: CreateArgs, hre): Promise<{ readonly token: string }> => {
     const session = await openSession(hre, args);
     const { qscFactory } = await openDeployment(session);
     const sender = (await session.signer()).address;
     if (Buffer.byteLength(args.name) > MAX_NAME_BYTES) {
       throw new TaskError(
-        `--name ${args.name}: has ${Buffer.byteLength(args.name)} bytes, at most ${MAX_NAME_BYTES} fit`,
+        `--name ${args.name} is ${Buffer.byteLength(args.name)} bytes long. The maximum is ${MAX_NAME_BYTES}.`,
       );
     }
     if (!/^[A-Z0-9]{1,11}$/.test(args.symbol)) {
-      throw new TaskError(`--symbol ${args.symbol}: use 1 to 11 of A-Z and 0-9`);
+      throw new TaskError(`Invalid --symbol ${args.symbol}. Use 1 to 11 characters from A-Z and 0-9.`);
     }
     const decimals = parseWhole("decimals", args.decimals);
-    if (decimals > MAX_DECIMALS) throw new TaskError(`--decimals ${decimals}: at most ${MAX_DECIMALS}`);
+    if (decimals > MAX_DECIMALS) throw new TaskError(`Invalid --decimals ${decimals}. The maximum is ${MAX_DECIMALS}.`);
     const homeChainId = args.home === undefined ? session.chainId : parseChainId("home", args.home);
     const atHome = homeChainId === session.chainId;
     if (!atHome && (args.cap !== undefined || args.holders !== undefined || args.banker !== undefined)) {
-      throw new TaskError(`--cap, --holders and --banker belong to the token's home, chain ${homeChainId}`);
+      throw new TaskError(`--cap, --holders and --banker apply only on the token's origin chain, ${homeChainId}.`);
     }
     if (args.allocations !== undefined && (!atHome || (args.cap ?? args.holders ?? args.banker) !== undefined)) {
-      throw new TaskError(
-        "--allocations fixes the whole supply, here: leave out --home, --cap, --holders and --banker",
-      );
+      throw new TaskError(ALLOCATIONS_CONFLICT);
     }
     const distribution =
       args.allocations === undefined ? undefined : await readDistribution(session, args.allocations, decimals);
@@ -73,8 +73,9 @@ withCommonParams(task("qsc:create", "Creates a token, or the counterpart of one 
     const now = await session.time();
     if (validUntil <= now) {
       throw new TaskError(
-        `${sender} has no certificate${validUntil === 0n ? "" : ` since ${formatTime(validUntil)}`}: the multisig can ` +
-          `certify it: npx hardhat qsc:certify --network ${session.network} --issuer ${sender}`,
+        `${sender} has no certificate to issue ` +
+          `tokens${validUntil === 0n ? "" : ` (expired ${formatTime(validUntil)})`}. The multisig can certify it: ` +
+          `npx hardhat qsc:certify --network ${session.network} --issuer ${sender}`,
       );
     }
 
@@ -101,11 +102,11 @@ withCommonParams(task("qsc:create", "Creates a token, or the counterpart of one 
     const to = await qscFactory.getAddress();
     const creation = () => ({ to, data: qscFactory.interface.encodeFunctionData("createQSC", [params, bytecode]) });
     if (distribution !== undefined) {
-      // No wallets are paid for if the factory would refuse the token.
+      // Simulate first, to avoid paying for vesting wallets if the factory would revert.
       await rehearse(session, sender, creation());
       params.holdings = await declareDistribution(session, params, distribution);
     }
-    const what = `Create ${args.symbol} ("${args.name}"), home chain ${homeChainId}, admin ${admin}`;
+    const what = `Create ${args.symbol} ("${args.name}"), origin chain ${homeChainId}, admin ${admin}`;
     await submit(session, what, creation());
     const token = await qscFactory.tokenOf(args.symbol);
     session.say(`  ${args.symbol} is ${token}`);
@@ -117,7 +118,7 @@ async function holdingsOf(session: Session, list: string | undefined, decimals: 
   const holdings = list.split(",").map(async (entry) => {
     const [account, amount, rest] = entry.trim().split(":");
     if (account === undefined || amount === undefined || rest !== undefined) {
-      throw new TaskError(`--holders "${entry}": not of the form address:amount`);
+      throw new TaskError(`Invalid entry "${entry}" in --holders. Expected address:amount.`);
     }
     return { account: await session.account("holders", account), amount: parseAmount("holders", amount, decimals) };
   });

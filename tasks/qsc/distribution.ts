@@ -15,7 +15,8 @@ import { submit } from "../transactions/submit";
 export async function openDistributions(session: Session): Promise<ContractTypes["Distributions"]> {
   const { distributions } = await openDeployment(session);
   if (distributions !== undefined) return distributions;
-  throw new TaskError(`the deployment of ${session.network} has no distributions: its value COMMERCE must name tokens`);
+  throw new TaskError(`The Distributions contract is not deployed on ${session.network}. To deploy it, add tokens to the COMMERCE ` +
+      "deployment parameter.");
 }
 
 /** Reads a file of allocations, and resolves its beneficiaries. */

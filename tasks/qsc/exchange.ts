@@ -30,30 +30,30 @@ interface ExchangeArgs extends CommonArgs {
 export interface ExchangeSent {
   readonly id: string;
   readonly seq: bigint;
-  /** Wei that it cost beside its gas. */
+  /** Message fee in wei, excluding gas. */
   readonly fee: bigint;
   readonly transaction: string;
 }
 
-withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or locked here, minted or unlocked there"))
-  .addParam("token", "The token: its address, or its symbol")
-  .addParam("chain", "Chain id to move them to")
-  .addParam("to", "Who receives them there")
-  .addParam("amount", "How much, such as 12.5")
-  .addOptionalParam("deadline", "Unix seconds, or +seconds from now, after which it fails and can be reclaimed")
-  .addOptionalParam("gas", "Least gas for their release there; raised if that chain needs more", `${EXCHANGE_GAS}`)
+withCommonParams(task("qsc:exchange", "Bridges tokens to another chain: burns or locks them here, and mints or unlocks them there"))
+  .addParam("token", "Address or symbol of the token")
+  .addParam("chain", "Chain ID of the target chain")
+  .addParam("to", "Account that receives the tokens on the target chain")
+  .addParam("amount", "Amount of tokens, such as 12.5")
+  .addOptionalParam("deadline", "Time after which the transfer fails and can be reclaimed: Unix seconds, or +seconds from now")
+  .addOptionalParam("gas", "Minimum gas limit on the target chain. It is raised automatically if more is needed", `${EXCHANGE_GAS}`)
   .addOptionalParam(
     "target",
-    "The chain to move them to, which is asked whether it would release them: a network of hardhat.config.ts, or the URL of an endpoint",
+    "Target chain on which to simulate the transfer first: a network name from hardhat.config.ts, or an RPC URL",
   )
-  .addFlag("unchecked", "Send without asking that chain")
-  .addOptionalParam("wait", "Seconds to wait until this chain knows that they have arrived", "0")
+  .addFlag("unchecked", "Send without simulating the transfer on the target chain")
+  .addOptionalParam("wait", "Seconds to wait for the transfer to be acknowledged on this chain", "0")
   .setAction(async (args: ExchangeArgs, hre): Promise<ExchangeSent> => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
     const recipient = await session.account("to", args.to);
     const [wait, gas] = [parseWhole("wait", args.wait), parseWhole("gas", args.gas)];
-    if (gas < EXCHANGE_GAS) throw new TaskError(`--gas ${gas}: an exchange has at least ${EXCHANGE_GAS}`);
+    if (gas < EXCHANGE_GAS) throw new TaskError(`--gas ${gas} is too low. A bridge transfer needs at least ${EXCHANGE_GAS} gas.`);
     const exchanged = await openExchange(session, args.token, chainId);
     const { token, exchange } = exchanged;
     const unit = await unitOf(token);
@@ -61,7 +61,7 @@ withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or 
     const sender = (await session.signer()).address;
     const spendable = await spendableOf(exchanged, sender);
     if (amount > spendable) {
-      throw new TaskError(`--amount: ${sender} can spend ${unit.show(spendable)}, not ${unit.show(amount)}`);
+      throw new TaskError(`Insufficient balance: ${sender} can spend ${unit.show(spendable)}, but --amount is ${unit.show(amount)}.`);
     }
     const arrival = { chainId, sender, receiver: recipient, amount, gasLimit: gas, unit, target: args.target };
     const gasLimit = args.unchecked === true ? gas : await requireArrival(session, exchange, arrival);

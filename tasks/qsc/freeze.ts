@@ -12,13 +12,13 @@ interface FreezeArgs extends SafeArgs {
 }
 
 for (const [verb, method, description] of [
-  ["Freeze", "frozen", "Freezes a part of what an account has or will have"],
-  ["Unfreeze", "unfrozen", "Releases a part of what is frozen"],
+  ["Freeze", "frozen", "Freezes an amount of an account's tokens, which can include tokens that it receives later"],
+  ["Unfreeze", "unfrozen", "Unfreezes an amount of an account's frozen tokens"],
 ] as const) {
   withSafeParam(task(`qsc:${verb.toLowerCase()}`, description))
-    .addParam("token", "The token: its address, or its symbol")
-    .addParam("account", "Whose")
-    .addParam("amount", "How much, such as 12.5")
+    .addParam("token", "Address or symbol of the token")
+    .addParam("account", "Account whose tokens are affected")
+    .addParam("amount", "Amount of tokens, such as 12.5")
     .setAction(async (args: FreezeArgs, hre): Promise<{ readonly frozen: bigint; readonly spendable: bigint }> => {
       const session = await openSession(hre, args);
       const account = await session.account("account", args.account);

@@ -17,8 +17,8 @@ export interface InboundLimit {
 }
 
 /**
- * Whole tokens that a chain may release per day where nobody says how much: few, because whoever deceives the signers about
- * that chain gets as much here.
+ * Default inbound limit, in whole tokens per day. It is low because an attacker who deceives the validators about the
+ * other chain can take this much.
  */
 const DEFAULT_LIMIT = "1000";
 
@@ -27,17 +27,18 @@ export function withInboundParams(definition: ConfigurableTaskDefinition): Confi
   return definition
     .addOptionalParam(
       "limit",
-      "How much that chain may release here per window; raise it later by qsc:limit",
+      "Maximum amount that can be bridged in from the other chain per window. You can raise it later with qsc:limit",
       DEFAULT_LIMIT,
     )
-    .addOptionalParam("window", "Seconds", "86400");
+    .addOptionalParam("window", "Length of the limit's window, in seconds", "86400");
 }
 
 export function parseInbound(unit: Unit, { limit, window }: InboundArgs): InboundLimit {
   const capacity = unit.parse("limit", limit);
   if (capacity > MAX_EXCHANGE_AMOUNT) {
     throw new TaskError(
-      `--limit ${limit}: at most ${unit.show(MAX_EXCHANGE_AMOUNT)} per window: for more per day, shorten --window`,
+      `--limit ${limit} is too high. The limit can be at most ${unit.show(MAX_EXCHANGE_AMOUNT)} per window. To ` +
+        "allow more per day, shorten --window.",
     );
   }
   return { capacity, window: parseWhole("window", window) };

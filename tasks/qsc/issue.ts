@@ -11,10 +11,10 @@ interface IssueArgs extends SafeArgs {
   readonly amount: string;
 }
 
-withSafeParam(task("qsc:issue", "Issues more of a token, on its home chain and within its cap"))
-  .addParam("token", "The token: its address, or its symbol")
-  .addParam("to", "Who receives it")
-  .addParam("amount", "How much, such as 12.5")
+withSafeParam(task("qsc:issue", "Issues more of a token on its origin chain, up to its cap"))
+  .addParam("token", "Address or symbol of the token")
+  .addParam("to", "Account that receives the tokens")
+  .addParam("amount", "Amount of tokens, such as 12.5")
   .setAction(async (args: IssueArgs, hre): Promise<{ readonly balance: bigint; readonly issued: bigint }> => {
     const session = await openSession(hre, args);
     const to = await session.account("to", args.to);

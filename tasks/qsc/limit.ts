@@ -21,15 +21,15 @@ export interface LimitStatus {
   readonly capacity: bigint;
   readonly window: bigint;
   readonly available: bigint;
-  /** Unix seconds from which another limit follows; 0: none. */
+  /** Time at which a pending limit takes effect, in Unix seconds, or 0 if there is none. */
   readonly nextFrom: bigint;
 }
 
-withSafeParam(task("qsc:limit", "Shows what another chain may release of a token here, or with --limit changes it"))
-  .addParam("token", "The token: its address, or its symbol")
-  .addParam("chain", "Chain id of the counterpart")
-  .addOptionalParam("limit", "How much per window, such as 1000: lower at once, higher after the admin's delay")
-  .addOptionalParam("window", "Seconds", "86400")
+withSafeParam(task("qsc:limit", "Shows how much of a token can be bridged in from another chain, or changes that limit with --limit"))
+  .addParam("token", "Address or symbol of the token")
+  .addParam("chain", "Chain ID of the counterpart's chain")
+  .addOptionalParam("limit", "New limit per window, such as 1000. A decrease applies immediately, and an increase after the admin delay")
+  .addOptionalParam("window", "Length of the limit's window, in seconds", "86400")
   .setAction(async (args: LimitArgs, hre): Promise<LimitStatus> => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
@@ -38,12 +38,12 @@ withSafeParam(task("qsc:limit", "Shows what another chain may release of a token
     if (args.limit !== undefined) {
       const inbound = parseInbound(unit, { limit: args.limit, window: args.window });
       const data = exchange.interface.encodeFunctionData("setInboundLimit", [chainId, inbound]);
-      const what = `Let chain ${chainId} release ${formatInboundLimit(unit, inbound)}`;
-      // A pauser may lower it; the token refuses it a higher one.
+      const what = `Set the inbound limit from chain ${chainId} to ${formatInboundLimit(unit, inbound)}`;
+      // A pauser can lower the limit. The token reverts if a pauser tries to raise it.
       await actForTokenRole({ session, args }, exchange, ["LINKER_ROLE", "PAUSER_ROLE"], what, data);
     }
     const { inbound, available, next, from } = await exchange.inboundLimit(chainId);
-    if (inbound.window === 0n && from === 0n) throw new TaskError(`the token has no counterpart on chain ${chainId}`);
+    if (inbound.window === 0n && from === 0n) throw new TaskError(`The token has no counterpart on chain ${chainId}. Check --chain, or link one with qsc:link.`);
     session.say(`chain ${chainId} may release ${formatInboundLimit(unit, inbound)}`);
     session.say(`  ${unit.show(available)} of it are left now`);
     if (from !== 0n) {

@@ -17,18 +17,19 @@ interface LinkArgs extends SafeArgs, InboundArgs {
 }
 
 withInboundParams(
-  withSafeParam(task("qsc:link", "Names a token's counterpart on another chain, for good; needed on both chains")),
+  withSafeParam(task("qsc:link", "Permanently links a token to its counterpart on another chain. Run this on both chains")),
 )
-  .addParam("token", "The token: its address, or its symbol")
-  .addParam("chain", "Chain id of the counterpart")
+  .addParam("token", "Address or symbol of the token")
+  .addParam("chain", "Chain ID of the counterpart's chain")
   .addOptionalParam(
     "counterpart",
-    "The token on that chain, or its lockbox; default: what the record of that chain's deployment leads to",
+    "Address of the token or its lockbox on the other chain (default: looked up through that chain's deployment file)",
   )
   .setAction(async (args: LinkArgs, hre): Promise<{ readonly transaction: string | undefined }> => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
-    if (chainId === session.chainId) throw new TaskError(`--chain ${chainId}: this is that chain`);
+    if (chainId === session.chainId) throw new TaskError(`Cannot link to chain ${chainId} because you are connected to that chain. Set --chain to the ID of the other ` +
+        "chain.");
     const token = await openToken(session, args.token);
     const [address, symbol, unit] = [await token.getAddress(), await symbolOf(token), await unitOf(token)];
     const isHome = args.counterpart === undefined && (await token.HOME_CHAIN_ID()) === chainId;
@@ -42,9 +43,9 @@ withInboundParams(
     const inbound = parseInbound(unit, args);
     const data = token.interface.encodeFunctionData("link", [chainId, counterpart, inbound]);
     const limit = formatInboundLimit(unit, inbound);
-    const what = `Link ${symbol} to ${counterpart} on chain ${chainId}, for good; it may release ${limit}`;
+    const what = `Permanently link ${symbol} to ${counterpart} on chain ${chainId}, with an inbound limit of ${limit}`;
     const receipt = await actForTokenRole({ session, args }, token, ["LINKER_ROLE"], what, data);
     const { from } = await token.inboundLimit(chainId);
-    if (from !== 0n) session.say(`  it releases from ${formatTime(from)} on`);
+    if (from !== 0n) session.say(`  incoming transfers are accepted from ${formatTime(from)} onward`);
     return { transaction: receipt?.hash };
   });

@@ -40,26 +40,27 @@ interface LockboxArgs extends BuildArgs, InboundArgs {
 }
 
 withInboundParams(
-  withCommonParams(task("qsc:lockbox", "Creates the lockbox by which an existing token moves to another chain")),
+  withCommonParams(task("qsc:lockbox", "Creates a lockbox, which makes an existing ERC-20 token bridgeable to another chain")),
 )
-  .addParam("token", "The token: its address, or COS")
-  .addParam("chain", "Chain id of the counterpart")
+  .addParam("token", "Address of the token, or COS")
+  .addParam("chain", "Chain ID of the counterpart's chain")
   .addOptionalParam(
     "counterpart",
-    "The counterpart there, which qsc:create made with --home; default: yours with the same symbol",
+    "Address of the counterpart, created on the other chain with qsc:create --home (default: your token there with " +
+      "the same symbol)",
   )
-  .addOptionalParam("admin", "Grants and revokes the other roles; default: the deployment's multisig")
-  .addOptionalParam("adminDelay", "Seconds that a change of the admin, or a higher limit, waits", "172800")
-  .addOptionalParam("pauser", "Pauses and unpauses; default: the deployment's guardian")
-  .addOptionalParam("linker", "Changes the limit; default: the admin")
+  .addOptionalParam("admin", "Account that grants and revokes the other roles (default: the deployment's multisig)")
+  .addOptionalParam("adminDelay", "Delay before a change of admin or a higher limit takes effect, in seconds", "172800")
+  .addOptionalParam("pauser", "Account that can pause and unpause the lockbox (default: the deployment's guardian)")
+  .addOptionalParam("linker", "Account that can change the inbound limit (default: the admin)")
   .addOptionalParam(
     "target",
-    "The other chain, which is asked about the counterpart: a network of hardhat.config.ts, or the URL of an endpoint",
+    "The other chain, on which the counterpart is checked: a network name from hardhat.config.ts, or an RPC URL",
   )
-  .addFlag("unchecked", "Do not ask that chain: a wrong counterpart can empty the lockbox")
-  .addOptionalParam("holder", "Any account with some of the token, for a simulated way in and out; default: the sender")
-  .addFlag("untried", "Do not simulate that: the token may never come out again")
-  .addFlag("noCompile", "Take the contracts as they were compiled last")
+  .addFlag("unchecked", "Skip the counterpart check. A wrong counterpart can drain the lockbox")
+  .addOptionalParam("holder", "Any account that holds the token, used to simulate locking and unlocking it (default: the sender)")
+  .addFlag("untried", "Skip the lock and unlock simulation. An incompatible token could be stuck in the lockbox forever")
+  .addFlag("noCompile", "Skip compilation and use the existing artifacts")
   .setAction(async (args: LockboxArgs, hre): Promise<LockboxDeployment> => {
     const session = await openBuildSession(hre, args);
     const deployment = await openDeployment(session);
@@ -87,8 +88,8 @@ withInboundParams(
       await simulateRoundTrip(session, { token, holder, plan, link, gateway: deployment.gateway });
     }
     const what =
-      `Create the lockbox of ${symbol} (${address}) for its counterpart ${counterpart} on chain ${chainId}, for good; that chain ` +
-      `may release ${formatInboundLimit(unit, inbound)}; admin ${terms.roles.admin}`;
+      `Create the lockbox of ${symbol} (${address}), permanently linked to ${counterpart} on chain ${chainId}, ` +
+        `with an inbound limit of ${formatInboundLimit(unit, inbound)} and admin ${terms.roles.admin}`;
     const lockbox = await withDeploymentLock(session.deploymentPath, () => createLockbox(session, plan, symbol, what));
     session.say(`  the lockbox of ${symbol} is ${plan.address}`);
     const there = networkOf(session, chainId) ?? "…";
@@ -99,23 +100,23 @@ withInboundParams(
     return lockbox;
   });
 
-/** An ERC-20 token that is no QSC. */
+/** Connects to an existing ERC-20 token. Throws if it is a QSC. */
 async function openExisting(
   session: Session,
   { token: cos, qscFactory }: DeployedContracts,
   named: string,
 ): Promise<ContractTypes["QSC"]> {
   if (named === "COS" && cos === undefined)
-    throw new TaskError("--token COS: COS is on the home chain: name its network");
+    throw new TaskError("COS is not deployed on this chain. To use --token COS, set --network to the home chain.");
   const address = named === "COS" ? await cos?.cos.getAddress() : parseAccount("token", named);
   const token = await openToken(session, address ?? "");
   if (BigInt(await qscFactory.issuerOf(token)) !== 0n) {
-    throw new TaskError(`--token ${named}: is a QSC, which needs no lockbox: link it to its counterpart (qsc:link)`);
+    throw new TaskError(`The token ${named} is a QSC, which needs no lockbox. Link it to its counterpart with qsc:link.`);
   }
   await unitOf(token).catch((error: unknown) => {
     if (lostEndpoint(error) !== undefined) throw error;
     throw new TaskError(
-      `--token ${named}: has no decimals or no symbol: it is no ERC-20 token that a lockbox could hold`,
+      `Cannot read the decimals or symbol of ${named}. A lockbox requires an ERC-20 token that has both.`,
       error,
     );
   });
@@ -125,7 +126,7 @@ async function openExisting(
 /** Gateway at the other end of the lane to a chain. */
 async function laneEnd({ gateway }: DeployedContracts, chainId: bigint): Promise<string> {
   if ((await gateway.laneChainIds()).includes(chainId)) return (await gateway.laneState(chainId)).remoteGateway;
-  throw new TaskError(`--chain ${chainId}: no lane leads there: qcp:add-lane opens one`);
+  throw new TaskError(`There is no lane to chain ${chainId}. Check --chain, or open a lane with qcp:add-lane.`);
 }
 
 async function rolesOf(
@@ -137,7 +138,8 @@ async function rolesOf(
     if (value !== undefined) return session.account(key, value);
     if (fallback !== undefined) return fallback;
     throw new TaskError(
-      `--${key} is missing: the deployment has not been handed over to a multisig and a guardian yet`,
+      `--${key} is missing. It has no default because the deployment has not been handed over to a multisig and a ` +
+        "guardian yet.",
     );
   };
   const admin = await role("admin", args.admin, roleMembers?.multisig);
@@ -172,7 +174,7 @@ async function createLockbox(
   const created = {
     symbol,
     address,
-    // One that an earlier run could not record is younger than the deployment.
+    // A lockbox that an earlier run failed to save was created after the deployment, so that block is a lower bound.
     block: receipt?.blockNumber ?? Math.max(...Object.values(deploymentFile.contracts).map(({ block }) => block)),
     ...(receipt === undefined ? {} : { transaction: receipt.hash }),
     args,
@@ -184,7 +186,7 @@ async function createLockbox(
   return created;
 }
 
-/** Refuses a second lockbox of a token to the same chain: nobody would know by which one to go. */
+/** Throws if the token already has another lockbox for the same chain, because users would not know which to use. */
 function requireFirst(
   { lockboxes = [] }: DeploymentFile,
   { address, args: [token, , , links] }: Pick<LockboxDeployment, "address" | "args">,
@@ -197,6 +199,7 @@ function requireFirst(
       lockbox.args[3].some(({ chainId }) => chains.includes(chainId)),
   );
   if (other !== undefined) {
-    throw new TaskError(`the lockbox ${other.address} of ${other.symbol} leads to chain ${chains.join()} already`);
+    throw new TaskError(`The lockbox ${other.address} of ${other.symbol} leads to chain ${chains.join()} already. Use it instead of ` +
+        "creating a second one.");
   }
 }

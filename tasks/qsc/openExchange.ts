@@ -6,7 +6,7 @@ import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import { lostEndpoint } from "../signers/noResponse";
 
-/** A token, and the contract that exchanges it with other chains: a QSC is its own, any other token has a lockbox. */
+/** A token and the contract that bridges it. A QSC bridges itself, and any other token uses a lockbox. */
 export interface ExchangedToken {
   readonly token: ContractTypes["QSC"];
   /** A lockbox has the same functions for exchange, limits, pauses and roles. */
@@ -26,17 +26,17 @@ export async function openExchange(session: Session, named: string, chainId?: bi
   const [lockbox, another] = leading;
   if (another !== undefined) {
     const list = leading.map(({ address }) => address).join(", ");
-    throw new TaskError(`--token ${named}: has several lockboxes: name one of them instead: ${list}`);
+    throw new TaskError(`The token ${named} has several lockboxes. Set --token to the address of one of them: ${list}`);
   }
   if (lockbox !== undefined) {
     return { token: await openToken(session, lockbox.args[0]), exchange: await openToken(session, lockbox.address) };
   }
   if (lockboxes.length > 0) {
-    throw new TaskError(`--token ${named}: has no lockbox to chain ${chainId}: qsc:lockbox creates another one`);
+    throw new TaskError(`The token ${named} has no lockbox to chain ${chainId}. Create one with qsc:lockbox.`);
   }
   const token = await openToken(session, named);
   if (!(await isExchange(token))) {
-    throw new TaskError(`--token ${named}: is no QSC, and no lockbox of it is recorded: qsc:lockbox creates one`);
+    throw new TaskError(`${named} is not a QSC token, and the deployment file lists no lockbox for it. Create one with qsc:lockbox.`);
   }
   return { token, exchange: token };
 }

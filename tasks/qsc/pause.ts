@@ -10,9 +10,9 @@ interface PauseArgs extends SafeArgs {
   readonly unpause: boolean;
 }
 
-withSafeParam(task("qsc:pause", "Stops a token's transfers, issue and exchange, or a lockbox; never a reclaim"))
-  .addParam("token", "The token: its address, or its symbol; or a lockbox")
-  .addFlag("unpause", "Resume instead")
+withSafeParam(task("qsc:pause", "Pauses a token's transfers, issuance and bridging, or pauses a lockbox. Refunds are never paused"))
+  .addParam("token", "Address or symbol of the token, or the address of a lockbox")
+  .addFlag("unpause", "Unpause instead of pausing")
   .setAction(async (args: PauseArgs, hre): Promise<{ readonly paused: boolean }> => {
     const session = await openSession(hre, args);
     const { token, exchange } = await openExchange(session, args.token);

@@ -15,9 +15,9 @@ interface ReleaseArgs extends CommonArgs {
   readonly beneficiary?: string;
 }
 
-withCommonParams(task("qsc:release", "Pays a beneficiary of a token's distribution what has vested"))
-  .addParam("token", "The token: its address, or its symbol")
-  .addOptionalParam("beneficiary", "Its address or name; default: the sender")
+withCommonParams(task("qsc:release", "Releases vested tokens to a beneficiary of a token's distribution"))
+  .addParam("token", "Address or symbol of the token")
+  .addOptionalParam("beneficiary", "Address or name of the beneficiary (default: the sender)")
   .setAction(async (args: ReleaseArgs, hre): Promise<{ readonly amount: bigint }> => {
     const session = await openSession(hre, args);
     const [distributions, token] = [await openDistributions(session), await openToken(session, args.token)];
@@ -37,7 +37,7 @@ withCommonParams(task("qsc:release", "Pays a beneficiary of a token's distributi
           `${unit.show(held)} ${now < cliff ? "are locked" : "vest"} until ${formatTime(now < cliff ? cliff : end)}`,
         );
       } else if (due > (await token.spendable(to))) {
-        obstacles.push(`the issuer has frozen tokens of the wallet ${to}: ask it to unfreeze them`);
+        obstacles.push(`the issuer has frozen tokens in the vesting wallet ${to}, so ask the issuer to unfreeze them`);
       } else {
         const data = VESTING.encodeFunctionData("release(address)", [await token.getAddress()]);
         await submit(session, `Release at least ${unit.show(due)} from ${to} to ${beneficiary}`, { to, data });
@@ -46,7 +46,8 @@ withCommonParams(task("qsc:release", "Pays a beneficiary of a token's distributi
     }
     if (amount === 0n)
       throw new TaskError(
-        `nothing to release to ${beneficiary}: ${obstacles.join("; ") || "no wallet holds this token for it"}`,
+        `There is nothing to release to ${beneficiary}: ` +
+          `${obstacles.join("; ") || "no wallet holds this token for that account"}.`,
       );
     for (const line of [`${unit.show(amount)} released`, ...obstacles]) session.say(`  ${line}`);
     return { amount };

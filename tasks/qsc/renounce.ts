@@ -11,7 +11,7 @@ interface RenounceArgs extends SafeArgs {
   readonly token: string;
 }
 
-/** Step of a run: which role was given up, or since when the admin's role is waiting to be. */
+/** The step that this run reached in renouncing the token's roles. */
 export interface Renounced {
   readonly step: "linker" | "begun" | "waiting" | "admin" | "done";
 }
@@ -19,10 +19,11 @@ export interface Renounced {
 withSafeParam(
   task(
     "qsc:renounce",
-    "Gives up the linker's role, then the admin's, one step a run, for good: nobody links or raises a limit any more",
+    "Permanently renounces a token's linker role and then its admin role, one step per run. Without a linker, " +
+      "nobody can link chains or raise limits",
   ),
 )
-  .addParam("token", "The token: its address, or its symbol")
+  .addParam("token", "Address or symbol of the token")
   .setAction(async (args: RenounceArgs, hre): Promise<Renounced> => {
     const session = await openSession(hre, args);
     const { token, exchange } = await openExchange(session, args.token);
@@ -34,18 +35,18 @@ withSafeParam(
     const linker = await exchange.LINKER_ROLE();
     if (await exchange.hasRole(linker, member)) {
       const data = exchange.interface.encodeFunctionData("renounceRole", [linker, member]);
-      const what = `Give up the right of ${member} to link ${symbol} and to raise its limits, for good`;
+      const what = `Permanently renounce the right of ${member} to link ${symbol} and raise its limits`;
       await actForTokenRole({ session, args }, exchange, ["LINKER_ROLE"], what, data);
       return { step: "linker" };
     }
     if (admin === ZeroAddress) {
-      session.say(`${symbol} has no admin: nobody can grant a role`);
+      session.say(`${symbol} has no admin, so nobody can grant its roles`);
       return { step: "done" };
     }
     const { newAdmin, schedule } = await exchange.pendingDefaultAdmin();
     const isBegun = schedule !== 0n && newAdmin === ZeroAddress;
     if (isBegun && (await session.time()) <= schedule) {
-      session.say(`the admin's role of ${symbol} can be given up after ${formatTime(schedule)}: run this again then`);
+      session.say(`the admin role of ${symbol} can be renounced after ${formatTime(schedule)}; run this command again then`);
       return { step: "waiting" };
     }
     const role = await exchange.DEFAULT_ADMIN_ROLE();
@@ -53,8 +54,8 @@ withSafeParam(
       ? exchange.interface.encodeFunctionData("renounceRole", [role, admin])
       : exchange.interface.encodeFunctionData("beginDefaultAdminTransfer", [ZeroAddress]);
     const what = isBegun
-      ? `Give up the admin's role of ${symbol}, for good: nobody grants a role of it any more`
-      : `Begin to give up the admin's role of ${symbol}`;
+      ? `Permanently renounce the admin role of ${symbol}, so that nobody can grant its roles again`
+      : `Start the delay for renouncing the admin role of ${symbol}`;
     await actForTokenRole({ session, args }, exchange, ["DEFAULT_ADMIN_ROLE"], what, data);
     return { step: isBegun ? "admin" : "begun" };
   });

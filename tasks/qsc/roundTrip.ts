@@ -12,7 +12,7 @@ import { TaskError } from "../taskError";
 
 /** Gas of the largest transaction, by EIP-7825. */
 const TRIAL_GAS = 2n ** 24n;
-/** Smallest units of which a fee of 0.01 % is still one. */
+/** Smallest amount, in base units, for which a transfer fee of 0.01 % does not round down to zero. */
 const VISIBLE_AMOUNT = 10_000n;
 
 export interface RoundTrip {
@@ -25,8 +25,8 @@ export interface RoundTrip {
 }
 
 /**
- * Refuses a token that would not enter a planned lockbox, or not come out of it. One `eth_call` tries both, with the code of
- * `LockboxTrial` in the place of holder and gateway; nothing is sent.
+ * Simulates locking and unlocking a token in a planned lockbox, and throws if either fails. It uses one `eth_call`
+ * that overrides the code of the holder and the gateway with `LockboxTrial`, so nothing is sent.
  */
 export async function simulateRoundTrip(
   session: Session,
@@ -34,13 +34,14 @@ export async function simulateRoundTrip(
 ): Promise<void> {
   const [unit, held, whole] = [await unitOf(token), await token.balanceOf(holder), 10n ** (await token.decimals())];
   if (held === 0n) {
-    throw new TaskError(`--holder: ${holder} has none of the token: name any account that has, for a trial`);
+    throw new TaskError(`Cannot simulate the lockbox because ${holder} has none of the token. Set --holder to any account that holds ` +
+        "some.");
   }
   const usual = whole > VISIBLE_AMOUNT ? whole : VISIBLE_AMOUNT;
   const amount = [held, link.inbound.capacity].reduce((min, each) => (each < min ? each : min), usual);
   const rejection = (reason: string, cause?: unknown): TaskError =>
     new TaskError(
-      `--token: ${unit.show(amount)} did not enter the lockbox and come out again in a trial (--untried leaves it out): ${reason}`,
+      `The simulation of locking and unlocking ${unit.show(amount)} failed (--untried skips it): ${reason}`,
       cause,
     );
 
@@ -60,10 +61,10 @@ export async function simulateRoundTrip(
       throw rejection((await explain(error, session.artifacts)) ?? `${error}`, error);
     });
   // An endpoint that ignores the overrides calls an account without code.
-  if (response === "0x") throw rejection("the endpoint does not override state in eth_call");
+  if (response === "0x") throw rejection("the RPC endpoint does not support state overrides in eth_call");
 
   const [gas, { maxGas }] = [BigInt(response as string), await gateway.laneState(link.chainId)];
-  if (gas > maxGas) throw rejection(`a transfer takes ${gas} gas, and a message of this lane has at most ${maxGas}`);
-  session.say(`${unit.show(amount)} entered the lockbox and came out again in a trial`);
-  if (gas > EXCHANGE_GAS) session.say(`  it took up to ${gas} gas: the way back may cost a higher fee`);
+  if (gas > maxGas) throw rejection(`a transfer needs ${gas} gas, but a message on this lane can use at most ${maxGas}`);
+  session.say(`simulated locking and unlocking ${unit.show(amount)} successfully`);
+  if (gas > EXCHANGE_GAS) session.say(`  it used up to ${gas} gas, so bridging back may cost a higher fee`);
 }

@@ -6,7 +6,10 @@ import { submit, type Call } from "../transactions/submit";
 
 type TokenRole = "BANKER_ROLE" | "DEFAULT_ADMIN_ROLE" | "FREEZER_ROLE" | "LINKER_ROLE" | "PAUSER_ROLE";
 
-/** Makes a call that needs one of some roles of the token itself; undefined where it was printed for a holder of the first. */
+/**
+ * Sends a call that requires one of the token's own `roles`. If the sender has none of them, prints the call for a
+ * member of the first role and returns undefined.
+ */
 export async function actForTokenRole(
   { session, args }: { readonly session: Session; readonly args: SafeArgs },
   token: ContractTypes["QSC"],

@@ -18,10 +18,10 @@ const EPOCH_SECONDS = 604_800n;
 /** First epoch that is still open, by pool. */
 export type OpenEpochs = Readonly<Partial<Record<PoolName, bigint>>>;
 
-withCommonParams(task("revenue:close-epoch", "Settles the weeks of a token's revenue that have ended"))
-  .addParam("token", "BNB, COS, the symbol of a QSC, or an address")
-  .addOptionalParam("pool", "node or cos; default: both")
-  .addOptionalParam("max", "Weeks to settle at most, in each pool", "100")
+withCommonParams(task("revenue:close-epoch", "Settles a token's revenue for the weekly periods that have ended"))
+  .addParam("token", "Revenue token: BNB, COS, the symbol of a QSC token, or an address")
+  .addOptionalParam("pool", "Staking pool: node or cos (default: both)")
+  .addOptionalParam("max", "Maximum number of weeks to settle in each pool", "100")
   .setAction(async (args: CloseEpochArgs, hre): Promise<OpenEpochs> => {
     const session = await openSession(hre, args);
     const max = parseWhole("max", args.max);

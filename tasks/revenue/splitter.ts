@@ -15,17 +15,17 @@ export interface Revenue {
 
 export async function openRevenue(session: Session): Promise<Revenue> {
   const { revenueSplitter } = await openDeployment(session);
-  if (revenueSplitter === undefined) throw new TaskError("revenue is divided on the home chain: name its network");
+  if (revenueSplitter === undefined) throw new TaskError("The revenue splitter is not deployed on this chain. Set --network to the home chain.");
   return { splitter: revenueSplitter, address: await revenueSplitter.getAddress() };
 }
 
 export function parsePool(name: string): PoolName {
-  if (name !== "node" && name !== "cos") throw new TaskError(`--pool ${name}: name "node" or "cos"`);
+  if (name !== "node" && name !== "cos") throw new TaskError(`Invalid --pool ${name}. Expected node or cos.`);
   return name;
 }
 
 export function parsePosition(value: string): bigint {
   const position = parseWhole("position", value);
-  if (position === 0n) throw new TaskError("--position 0: positions are numbered from 1");
+  if (position === 0n) throw new TaskError("Invalid --position 0. Position IDs start at 1.");
   return position;
 }

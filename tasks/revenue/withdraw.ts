@@ -19,23 +19,23 @@ export interface Payment {
   readonly amount: bigint;
 }
 
-withCommonParams(task("revenue:withdraw", "Fetches revenue: a position's, or the treasury's"))
-  .addParam("token", "BNB, COS, the symbol of a QSC, or an address")
-  .addOptionalParam("to", "Who receives it; default: the account that sends")
-  .addOptionalParam("pool", "node or cos, for what a position earned")
-  .addOptionalParam("position", "Number of the position in that pool")
-  .addFlag("treasury", "Pay the treasury what waits for it; anyone may")
+withCommonParams(task("revenue:withdraw", "Withdraws the revenue of a staking position, or pays the treasury its share"))
+  .addParam("token", "Revenue token: BNB, COS, the symbol of a QSC token, or an address")
+  .addOptionalParam("to", "Account that receives the payment (default: the sender)")
+  .addOptionalParam("pool", "Staking pool of the position: node or cos")
+  .addOptionalParam("position", "ID of the staking position in that pool")
+  .addFlag("treasury", "Pay the treasury the revenue that it is owed. Anyone can do this")
   .setAction(async (args: WithdrawArgs, hre): Promise<Payment> => {
     const session = await openSession(hre, args);
     const revenue = await openRevenue(session);
     const token = await openCurrency(session, args.token);
     if ((args.pool === undefined) !== (args.position === undefined)) {
-      throw new TaskError("--pool and --position go together: which position of which pool?");
+      throw new TaskError("--pool and --position go together. Pass both to identify the staking position.");
     }
     if (args.treasury === true) return payTreasury(session, revenue, token, args);
     const to = await session.accountOrSender("to", args.to);
     if (args.pool === undefined || args.position === undefined) {
-      throw new TaskError("name --pool and --position, or --treasury; a developer is paid by `payouts --withdraw`");
+      throw new TaskError("Pass --pool and --position, or --treasury. To withdraw a game developer's revenue, run payouts --withdraw.");
     }
     return claim(session, revenue, token, { to, pool: args.pool, position: args.position });
   });
@@ -47,7 +47,7 @@ async function payTreasury(
   args: WithdrawArgs,
 ): Promise<Payment> {
   if (args.to !== undefined || args.pool !== undefined) {
-    throw new TaskError("--treasury stands alone: the treasury receives what is the treasury's");
+    throw new TaskError("--treasury cannot be combined with --to, --pool or --position, because it always pays the treasury.");
   }
   const [to, amount] = [await splitter.treasury(), await splitter.treasuryDue(token.address)];
   const data = splitter.interface.encodeFunctionData("payTreasury", [token.address]);
@@ -64,7 +64,7 @@ async function claim(
   const [name, position] = [parsePool(of.pool), parsePosition(of.position)];
   const before = await splitter.claimed(POOLS[name], position, token.address);
   const data = splitter.interface.encodeFunctionData("claim", [POOLS[name], position, token.address, of.to]);
-  const what = `Pay what position ${position} of pool ${name} earned by now to ${of.to}`;
+  const what = `Pay the revenue earned so far by position ${position} in pool ${name} to ${of.to}`;
   await submit(session, what, { to: address, data });
   const amount = (await splitter.claimed(POOLS[name], position, token.address)) - before;
   session.say(`  ${token.show(amount)} paid; ${token.show(before + amount)} in all`);

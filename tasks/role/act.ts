@@ -27,17 +27,17 @@ export interface RoleArgs extends SafeArgs {
 /** Adds the parameters of {@link RoleArgs} to a task, but for `by`. */
 export function withRoleParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return withSafeParam(definition)
-    .addFlag("cancel", "Cancel this call where it is scheduled")
-    .addFlag("again", "Make this call once more, although it was executed before");
+    .addFlag("cancel", "Cancel this call if it is scheduled")
+    .addFlag("again", "Repeat this call even if it was executed before");
 }
 
 /** Outcome of a call that needs a role. */
 export type RoleOutcome =
   | { readonly outcome: "executed" | "cancelled"; readonly receipt: TransactionReceipt }
   | { readonly outcome: "scheduled"; readonly readyAt: bigint; readonly expiresAt: bigint }
-  /** It was executed before; the record has its transaction by now. */
+  /** The call was executed earlier, and its transaction is now in the deployment file. */
   | { readonly outcome: "done"; readonly transaction: string }
-  /** The one step that is next, for who may make it. */
+  /** The next step was printed for the account that can perform it. */
   | { readonly outcome: "printed"; readonly step: StepName; readonly member: string; readonly call: Call };
 
 type StepName = "call" | "schedule" | "execute" | "cancel";
@@ -45,7 +45,7 @@ type StepName = "call" | "schedule" | "execute" | "cancel";
 interface Step {
   readonly name: StepName;
   readonly call: Call;
-  /** Time at which the step can be made, in words. */
+  /** When the step can be performed, formatted for display. */
   readonly when: string;
   readonly isDue: boolean;
 }
@@ -53,9 +53,9 @@ interface Step {
 export interface RoleContext {
   readonly session: Session;
   readonly args: RoleArgs;
-  /** As it was when the task began. */
+  /** The deployment file as it was when the task started. */
   readonly deploymentFile: DeploymentFile;
-  /** It needs a call that was printed before: it cannot be tried alone. */
+  /** True if the call depends on one that was printed earlier, so it cannot be simulated alone. */
   readonly isFollowing?: boolean;
 }
 
@@ -66,13 +66,13 @@ interface Wanted {
   readonly role: bigint;
   readonly signer: TaskSigner | undefined;
   readonly member: RoleMember;
-  /** AccessManager's id of the call, as the holder schedules it. */
+  /** The AccessManager operation ID of the call when the role member schedules it. */
   readonly operation: string;
 }
 
 /**
- * Takes a call that needs a role of the access manager one step further: at once, scheduled, or executed. The step is sent where
- * the account that sends may make it, and printed otherwise.
+ * Performs the next step of a call that requires an AccessManager role: calling directly, scheduling or executing.
+ * Sends the step if the sender is allowed to, and prints it otherwise.
  */
 export function actForRole(context: RoleContext, what: string, call: Call): Promise<RoleOutcome> {
   return withExplainedErrors(context.session, async () => {
@@ -83,7 +83,7 @@ export function actForRole(context: RoleContext, what: string, call: Call): Prom
   });
 }
 
-/** Refuses a call whose role the governor holds, and names the command that proposes it. */
+/** Throws if the governor has the required role. The error includes the command that proposes the call. */
 async function rejectForGovernor(
   { session, deploymentFile }: RoleContext,
   { what, call, role, member }: Wanted,
@@ -99,7 +99,7 @@ async function rejectForGovernor(
   );
 }
 
-/** Refuses a call that could not be executed once its delay is over: for a task that schedules another one before it. */
+/** Throws if a call would revert after its delay. Use this in a task that schedules another call first. */
 export function requireExecutable(context: RoleContext, what: string, call: Call): Promise<void> {
   return withExplainedErrors(context.session, async () =>
     requireLater(context.session, await understand(context, what, call)),
@@ -112,7 +112,7 @@ async function requireLater(session: Session, { manager, call, member, operation
   await requireFuture(session, address, call, (await session.time()) + member.delay);
 }
 
-/** Finds an earlier execution of a call, by a schedule; undefined where there was none. */
+/** Finds an earlier execution of a scheduled call. Returns undefined if there was none. */
 export function doneBefore(context: RoleContext, what: string, call: Call): Promise<RoleOutcome | undefined> {
   return withExplainedErrors(context.session, async () => findDone(context, await understand(context, what, call)));
 }
@@ -127,7 +127,10 @@ async function understand(context: RoleContext, what: string, call: Call): Promi
   return { manager, what, call, role, signer, member, operation };
 }
 
-/** Enters the transaction where the record lacks it: so runs a task after a Safe has executed what it printed. */
+/**
+ * Finds an earlier execution and imports its transaction if the deployment file lacks it. This happens when a task is
+ * run again after a Safe has executed the printed call.
+ */
 async function findDone(context: RoleContext, wanted: Wanted): Promise<RoleOutcome | undefined> {
   const { session, args, deploymentFile } = context;
   const { manager, what, operation } = wanted;
@@ -139,7 +142,8 @@ async function findDone(context: RoleContext, wanted: Wanted): Promise<RoleOutco
   if (transaction === undefined) return undefined;
   if (entered === undefined) await importAdminTxByHash(session, transaction);
   session.say(
-    `${what}\n  was executed by ${transaction}, which ${session.deploymentPath} has; --again makes it once more`,
+    `${what}\n  was executed by transaction ${transaction}, which is recorded in ${session.deploymentPath}; add ` +
+      "--again to repeat it",
   );
   return { outcome: "done", transaction };
 }
@@ -183,7 +187,7 @@ async function nextStep(
   return { name: "execute", call: { to, data }, when: between(readyAt, readyAt + expiration), isDue: readyAt <= now };
 }
 
-/** The holder may cancel, an admin, and who guards the role. */
+/** Cancels a scheduled call. The account that scheduled it, an admin, or the role's guardian can do this. */
 async function cancel(context: RoleContext, wanted: Wanted): Promise<RoleOutcome> {
   const { session, args, deploymentFile } = context;
   const { manager, what, call, signer } = wanted;
@@ -192,7 +196,7 @@ async function cancel(context: RoleContext, wanted: Wanted): Promise<RoleOutcome
     call,
     args.by === undefined ? knownAccounts(session, deploymentFile) : [args.by],
   );
-  if (by === undefined) throw new TaskError(`${what}: nothing is scheduled; role:pending lists what is`);
+  if (by === undefined) throw new TaskError(`Cannot cancel because nothing is scheduled for this call: ${what}. Run role:pending to list the scheduled calls.`);
   const role = await manager.getTargetFunctionRole(call.to, dataSlice(call.data, 0, 4));
   const guardian = await manager.getRoleGuardian(role);
   const data = manager.interface.encodeFunctionData("cancel", [by, call.to, call.data]);
@@ -217,7 +221,7 @@ async function scheduledBy(manager: Manager, call: Call, accounts: readonly stri
   return undefined;
 }
 
-/** Sends while no other task writes the record, and enters what was decided. */
+/** Sends a transaction while holding the deployment file's lock, and imports the changes that it made. */
 function send(session: Session, what: string, call: Call): Promise<TransactionReceipt> {
   return withDeploymentLock(session.deploymentPath, async () => {
     const receipt = await submit(session, what, call);

@@ -14,13 +14,14 @@ interface RoleCallArgs extends RoleArgs {
 withRoleParams(
   task(
     "role:call",
-    "Makes a call that needs a role, or prints its next step for the holder; without --function lists all",
+    "Makes a call that requires a role, or prints the next step for the role member. Without --function, lists the " +
+      "restricted functions",
   ),
 )
-  .addOptionalParam("contract", "Its contract, such as Gateway")
-  .addOptionalParam("function", "Its name, such as pauseLane")
-  .addOptionalParam("args", "Its arguments, with commas between them and a struct or a list in […]", "")
-  .addOptionalParam("by", "With --cancel: the account that scheduled it, as role:pending shows it")
+  .addOptionalParam("contract", "Contract name, such as Gateway")
+  .addOptionalParam("function", "Function name, such as pauseLane")
+  .addOptionalParam("args", "Comma-separated function arguments. Enclose structs and arrays in square brackets", "")
+  .addOptionalParam("by", "With --cancel: the account that scheduled the call, as shown by role:pending")
   .setAction(async (args: RoleCallArgs, hre): Promise<RoleOutcome | readonly RestrictedFunction[]> => {
     const session = await openSession(hre, args);
     const deploymentFile = await loadDeployed(session);
@@ -28,7 +29,7 @@ withRoleParams(
     const own = all.filter(({ contract }) => args.contract === undefined || contract === args.contract);
     if (own.length === 0) {
       const contracts = [...new Set(all.map(({ contract }) => contract))].join(", ");
-      throw new TaskError(`--contract ${args.contract}: no account has a role for it; there are ${contracts}`);
+      throw new TaskError(`--contract ${args.contract} has no restricted functions that an account can call. Choose one of: ${contracts}`);
     }
     if (args.function === undefined) {
       for (const [index, { contract, fragment, role }] of own.entries()) {
@@ -40,11 +41,12 @@ withRoleParams(
     const [wanted, other] = own.filter(({ fragment }) => fragment.name === args.function);
     if (wanted === undefined) {
       const names = own.map(({ contract, fragment }) => `${contract}.${fragment.name}`).join(", ");
-      throw new TaskError(`--function ${args.function}: no role of an account has it; there are ${names}`);
+      throw new TaskError(`--function ${args.function} is not a restricted function that an account can call. Choose one of: ${names}`);
     }
     if (other !== undefined) {
       throw new TaskError(
-        `--function ${args.function}: name --contract ${wanted.contract}, ${other.contract} or another one`,
+        `Several contracts have a function called ${args.function}. Choose one with --contract, such as ` +
+          `${wanted.contract} or ${other.contract}.`,
       );
     }
     const call = callOf(wanted, args.args);

@@ -14,7 +14,7 @@ export interface RestrictedFunction {
   readonly role: RoleDefinition;
 }
 
-/** Those of the contracts that a chain has, in the order of `deploy/roles/roles.ts`. */
+/** Lists the restricted functions of the deployed contracts, in the order of `deploy/roles/roles.ts`. */
 export async function restrictedFunctions(
   deploymentFile: DeploymentFile,
   artifacts: ArtifactSource,
@@ -57,8 +57,8 @@ export function callOf({ address, fragment }: Pick<RestrictedFunction, "address"
     const values = JSON.parse(`[${quoted}]`) as readonly unknown[];
     return { to: address, data: new Interface([fragment]).encodeFunctionData(fragment, values) };
   } catch (cause) {
-    const reason = (cause as { readonly shortMessage?: string }).shortMessage ?? "not a list with commas";
-    throw new TaskError(`--args ${args}: ${reason}; it takes ${signatureOf(fragment)}`, cause);
+    const reason = (cause as { readonly shortMessage?: string }).shortMessage ?? "not a comma-separated list";
+    throw new TaskError(`Invalid --args ${args}: ${reason}. The function's signature is ${signatureOf(fragment)}.`, cause);
   }
 }
 

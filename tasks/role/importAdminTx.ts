@@ -8,7 +8,10 @@ import { loadDeploymentFile } from "../openDeployment";
 import type { Session } from "../session";
 import type { Manager } from "./roleMember";
 
-/** Enters into the record what a transaction decided; its caller holds the record. Undefined where it decided nothing. */
+/**
+ * Imports a transaction's changes into the deployment file. The caller must hold the file's lock. Returns undefined if
+ * the transaction changed nothing that is tracked.
+ */
 export async function importAdminTx(session: Session, receipt: TransactionReceipt): Promise<AdminTx | undefined> {
   const deploymentFile = await loadDeploymentFile(session);
   const adminTx = (await AdminTxReader.over(deploymentFile, session.artifacts)).adminTxOf(receipt);
@@ -17,16 +20,16 @@ export async function importAdminTx(session: Session, receipt: TransactionReceip
   return adminTx;
 }
 
-/** The same of a transaction by its hash. */
+/** Takes the deployment file's lock and imports the transaction with this hash. */
 export async function importAdminTxByHash(session: Session, hash: string): Promise<AdminTx | undefined> {
   const receipt = await session.provider.getTransactionReceipt(hash);
-  if (receipt === null) throw new TaskError(`the endpoint does not know the transaction ${hash}`);
+  if (receipt === null) throw new TaskError(`The RPC endpoint does not know the transaction ${hash}. Check the hash and --network, and that it has been mined.`);
   return withDeploymentLock(session.deploymentPath, () => importAdminTx(session, receipt));
 }
 
 /**
- * The transaction that executed a scheduled call last; undefined where it was cancelled or has expired. Refuses where the
- * endpoint serves no logs, which alone tell.
+ * Returns the transaction that last executed a scheduled call, or undefined if the call was cancelled or expired.
+ * Throws if the RPC endpoint does not serve logs.
  */
 export async function findExecution(
   { provider, network }: Session,
@@ -40,7 +43,8 @@ export async function findExecution(
   );
   if (events !== undefined) return events.at(-1)?.transactionHash;
   throw new TaskError(
-    `this call was scheduled before. Whether it was executed only logs tell, and the endpoint of ${network} serves none: where it ` +
-      "was, enter its transaction (role:import-tx --transaction 0x…); otherwise add --again",
+    `This call was scheduled before, but the RPC endpoint of ${network} does not serve the logs that show whether ` +
+      "it was executed. If it was, import its transaction with role:import-tx --transaction 0x…. Otherwise, add " +
+      "--again.",
   );
 }

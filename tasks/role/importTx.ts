@@ -9,17 +9,17 @@ interface ImportTxArgs extends CommonArgs {
   readonly transaction: string;
 }
 
-withCommonParams(task("role:import-tx", "Enters into the record what a transaction of a role's holder decided"))
-  .addParam("transaction", "Its hash")
+withCommonParams(task("role:import-tx", "Imports the changes made by an admin transaction into the deployment file"))
+  .addParam("transaction", "Hash of the transaction")
   .setAction(async (args: ImportTxArgs, hre): Promise<AdminTx> => {
     const session = await openSession(hre, args);
     const { transaction } = args;
     if (!/^0x[0-9a-fA-F]{64}$/.test(transaction))
-      throw new TaskError(`--transaction ${transaction}: not a hash of 32 bytes`);
+      throw new TaskError(`Invalid --transaction ${transaction}. Expected a transaction hash: 32 bytes of 0x-prefixed hex.`);
     const adminTx = await withExplainedErrors(session, () => importAdminTxByHash(session, transaction));
     if (adminTx === undefined)
-      throw new TaskError(`--transaction ${transaction}: decided nothing that verify:state reads`);
-    session.say(`entered in ${session.deploymentPath}:`);
+      throw new TaskError(`There is nothing to import: transaction ${transaction} changed no setting that verify:state checks.`);
+    session.say(`imported into ${session.deploymentPath}:`);
     for (const { contract, event, args: values } of adminTx.events) {
       session.say(`  ${contract}: ${event} ${JSON.stringify(values)}`);
     }

@@ -18,7 +18,7 @@ export interface PendingCall {
 }
 
 withCommonParams(
-  task("role:pending", "Lists what holders of roles have scheduled: by whom, from when until when"),
+  task("role:pending", "Lists the calls that role members have scheduled, and when each can be executed"),
 ).setAction(async (args: CommonArgs, hre): Promise<readonly PendingCall[]> => {
   const session = await openSession(hre, args);
   const { accessManager: manager, deploymentFile } = await openDeployment(session);
@@ -55,7 +55,7 @@ withCommonParams(
           `${known.fragment.name} --args '${argsOf(known, call)}' --by ${caller} --cancel`;
     session.say(`  to cancel it: ${named}`);
   }
-  // An endpoint that has pruned its logs may answer with none.
+  // An RPC endpoint that has pruned its logs may return an empty list instead of an error.
   if ((await grantsOf(manager, deploymentFile, session.provider)) === undefined) throw missingLogs(session);
   session.say(pending.length === 0 ? "nothing is scheduled" : `${pending.length} scheduled`);
   return pending;
@@ -72,7 +72,7 @@ function isCanonical(called: RestrictedFunction, call: Call): boolean {
 
 function missingLogs({ network }: Session): TaskError {
   return new TaskError(
-    `the endpoint of ${network} does not serve the logs since the deployment, which alone tell all that is scheduled: ` +
-      "name another one (.env.example)",
+    `Cannot list the scheduled calls because the RPC endpoint of ${network} does not serve all logs since the ` +
+      "deployment. Configure another RPC URL (see .env.example).",
   );
 }

@@ -14,14 +14,14 @@ export interface SafeArgs extends CommonArgs {
 export function withSafeParam(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return withCommonParams(definition).addOptionalParam(
     "safe",
-    "Send nothing: add the next step to this file for the Transaction Builder of a Safe",
+    "Instead of sending a transaction, add the next step to this Safe Transaction Builder file",
   );
 }
 
 /** A call that somebody else makes. */
 export interface PrintedStep {
   readonly what: string;
-  /** Account that makes the call, with its role and delay, in words. */
+  /** The account that makes the call, with its role and delay, formatted for display. */
   readonly who: string;
   readonly account: string;
   /** "calls now", "can execute from … until …" */
@@ -36,5 +36,5 @@ export async function printStep(session: Session, { safe }: SafeArgs, step: Prin
   session.say(`${what}\n  ${who} ${when}:\n    to ${call.to}\n    data ${call.data}`);
   if (safe === undefined) return;
   const { transactions } = await addToBatch(safe, { provider, chainId, safe: account }, what, call);
-  session.say(`  ${safe} has ${transactions.length} of the Safe's calls; once it has executed them, name another file`);
+  session.say(`  calls in ${safe}: ${transactions.length}; after the Safe has executed them, use a new file for further calls`);
 }

@@ -26,7 +26,10 @@ export async function requiredRole(manager: Manager, { to, data }: Call): Promis
   return manager.getRoleAdmin(role as bigint);
 }
 
-/** Accounts that may hold a role: who sends, who got roles at the hand-over, and who did by a decision since. */
+/**
+ * Returns the accounts that might have a role: the sender, the members set at the handover, and those granted a role
+ * since.
+ */
 export function knownAccounts(
   { from }: Pick<Session, "from">,
   deploymentFile: DeploymentFile,
@@ -56,6 +59,6 @@ export async function findRoleMember(
   const granted = await grantsOf(manager, deploymentFile, session.provider);
   const found = await among((granted ?? []).filter(([id]) => id === role).map(([, account]) => account));
   if (found !== undefined) return found;
-  const where = granted === undefined ? "; the endpoint serves no logs: name the holder by --from 0x…" : "";
-  throw new TaskError(`nobody that is known holds the role ${roleName(role)}${where}`);
+  const where = granted === undefined ? ". The RPC endpoint does not serve logs, so specify the role member with --from" : "";
+  throw new TaskError(`No known account has the role ${roleName(role)}${where}.`);
 }

@@ -29,7 +29,7 @@ export interface SafeBatch {
   readonly transactions: readonly Transaction[];
 }
 
-/** Adds a call to the file, which begins with it where there is none. Refuses a file whose calls may have been executed. */
+/** Adds a call to a batch file, and creates the file if needed. Throws if its calls may already have been executed. */
 export async function addToBatch(
   path: string,
   { provider, chainId, safe }: { readonly provider: Provider; readonly chainId: bigint; readonly safe: string },
@@ -39,20 +39,20 @@ export async function addToBatch(
   const present = await load(path);
   if (present !== undefined && (present.chainId !== `${chainId}` || present.meta.createdFromSafeAddress !== safe)) {
     throw new TaskError(
-      `--safe ${path}: is for ${present.meta.createdFromSafeAddress} on chain ${present.chainId}, this call for ${safe} on ` +
-        `chain ${chainId}: name another file`,
+      `The --safe file ${path} is for ${present.meta.createdFromSafeAddress} on chain ${present.chainId}, but this ` +
+        `call is for ${safe} on chain ${chainId}. Use another file.`,
     );
   }
   const safeNonce = await nonceOf(provider, safe);
   if (present !== undefined && present.meta.safeNonce !== safeNonce) {
     throw new TaskError(
-      `--safe ${path}: the Safe has made a transaction since this file was written, which may have executed its calls: name ` +
-        "another file, or they could run twice",
+      `The Safe has made a transaction since ${path} was written, so the calls in that file may have been ` +
+        "executed. Use another file for --safe, or they could run twice.",
     );
   }
   const before = present?.transactions ?? [];
   if (before.some((each) => each.to === to && each.data === data)) {
-    throw new TaskError(`--safe ${path}: has this call already; remove the file to begin anew`);
+    throw new TaskError(`The --safe file ${path} has this call already. Delete the file to start over.`);
   }
   const unsigned: SafeBatch = {
     version: "1.0",
@@ -77,7 +77,7 @@ async function nonceOf(provider: Provider, safe: string): Promise<string> {
   try {
     return `${await new ContractClient(safe, SAFE, provider).read("nonce", [])}`;
   } catch (error) {
-    throw new TaskError(`--safe: ${safe}, which makes this call, is no Safe: run this without --safe`, error);
+    throw new TaskError(`This call must be made by ${safe}, which is not a Safe. Run the command without --safe.`, error);
   }
 }
 
@@ -87,15 +87,15 @@ async function load(path: string): Promise<SafeBatch | undefined> {
     text = await readFile(path, "utf8");
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-    throw new TaskError(`--safe ${path}: cannot be read`, error);
+    throw new TaskError(`The --safe file ${path} cannot be read. Check its path and permissions.`, error);
   }
   try {
     const batch = JSON.parse(text) as SafeBatch;
     if (Array.isArray(batch.transactions) && typeof batch.meta.createdFromSafeAddress === "string") return batch;
   } catch {
-    // Said below.
+    // The error below covers invalid JSON too.
   }
-  throw new TaskError(`--safe ${path}: is no file of the Transaction Builder: name another one`);
+  throw new TaskError(`The --safe file ${path} is not a Safe Transaction Builder file. Use another file.`);
 }
 
 /** The builder's own checksum: of everything in the file but itself and the name, which the builder lets people change. */

@@ -18,8 +18,8 @@ export function namesAccount(environment: Environment): boolean {
 }
 
 /**
- * The accounts that tasks may send with. On a live network they come from one place that the environment names: an
- * encrypted keystore, a wallet behind an endpoint, or a bare key; on a local one they are the node's.
+ * Returns the accounts that tasks can send from. On a live network, the environment selects one source: an encrypted
+ * keystore, a wallet's RPC endpoint, or a raw private key. On a local network, these are the node's accounts.
  */
 export async function accountsOf(
   hre: HardhatRuntimeEnvironment,
@@ -34,15 +34,15 @@ export async function accountsOf(
   const [first, second] = named;
   if (first === undefined) {
     throw new TaskError(
-      `the network ${hre.network.name} has no account: set KEYSTORE to an encrypted keystore, or SIGNER_RPC to the endpoint ` +
-        "of a wallet",
+      `The network ${hre.network.name} has no account to send from. Set KEYSTORE to the path of an encrypted ` +
+        "keystore, or SIGNER_RPC to the RPC URL of a wallet.",
     );
   }
-  if (second !== undefined) throw new TaskError(`${first} and ${second} both name an account: set one of them`);
-  if (first === "SIGNER_RPC") return EndpointSigner.all(read.required(first, "an endpoint"), chainId, provider);
+  if (second !== undefined) throw new TaskError(`${first} and ${second} are both set, and each selects an account. Set only one of them.`);
+  if (first === "SIGNER_RPC") return EndpointSigner.all(read.required(first, "the RPC URL of a wallet"), chainId, provider);
   if (first === "DEPLOYER_KEY") return hre.ethers.getSigners();
   const passwordFile = read.optional("KEYSTORE_PASSWORD_FILE");
-  const source = { keystore: read.required(first, "a file"), passwordFile };
+  const source = { keystore: read.required(first, "the path of an encrypted keystore"), passwordFile };
   try {
     const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void => {
       console.warn(`${String(path)}: ${message}`);

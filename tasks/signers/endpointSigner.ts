@@ -32,7 +32,7 @@ export class EndpointSigner extends AbstractSigner {
     super(provider);
   }
 
-  /** The accounts that the wallet offers; refuses one that stands on another chain, or does not answer. */
+  /** Returns the wallet's accounts. Throws if the wallet is unreachable or on another chain. */
   static async all(url: string, chainId: bigint, provider: Provider): Promise<readonly EndpointSigner[]> {
     const wallet = await WalletEndpoint.open(url, chainId);
     return wallet.accounts.map((account) => new EndpointSigner(account, wallet, provider));
@@ -70,14 +70,14 @@ export class EndpointSigner extends AbstractSigner {
       const sent = await this.connected().getTransaction(hash);
       if (sent !== null) return sent;
       if (performance.now() > deadline) {
-        throw new NoWalletResponseError(`the wallet sent ${hash}, which this network's endpoint does not know yet`);
+        throw new NoWalletResponseError(`the wallet sent transaction ${hash}, but the network's RPC endpoint has not seen it yet`);
       }
       await delay(LOOK_MS);
     }
   }
 
   override signTransaction(): Promise<string> {
-    return Promise.reject(new TaskError("a wallet behind SIGNER_RPC signs only what it sends"));
+    return Promise.reject(new TaskError("The SIGNER_RPC signer does not support signing a transaction without sending it."));
   }
 
   override signMessage(message: string | Uint8Array): Promise<string> {
@@ -94,7 +94,7 @@ export class EndpointSigner extends AbstractSigner {
   }
 
   private connected(): Provider {
-    if (this.provider === null) throw new TaskError("a wallet behind SIGNER_RPC needs the network's endpoint, too");
+    if (this.provider === null) throw new TaskError("The SIGNER_RPC signer is not connected to a provider for the network.");
     return this.provider;
   }
 }

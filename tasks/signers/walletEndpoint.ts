@@ -22,15 +22,15 @@ const SIGNS_TYPED_DATA = ["eth_signTypedData_v4", "eth_signTypedData", "account_
 
 /** JSON-RPC's code for a method that a server does not have. */
 const NO_METHOD = -32_601;
-/** The node behind a wallet answers in its place where that does not sign, and has no such account. */
+/** A wallet that lacks a method may forward the request to its node, which then reports an unknown account. */
 const NO_METHOD_PATTERN =
   /method .*(not (found|exist|available|supported|allowed|whitelisted)|does not exist)|unsupported method|unknown account/i;
 const TIMED_OUT = /timed? ?-?out/i;
 
-/** Remedies for refusals that are Clef's, not a person's. */
+/** Advice for rejections that come from Clef's configuration and not from the user. */
 const ADVICE: readonly { readonly said: RegExp; readonly advice: string }[] = [
-  { said: /ABI signature|not valid ABI/i, advice: "start Clef with --advanced" },
-  { said: /chainid .* does not match/i, advice: "start Clef with --chainid, and this network's id" },
+  { said: /ABI signature|not valid ABI/i, advice: "Start Clef with --advanced." },
+  { said: /chainid .* does not match/i, advice: "Start Clef with --chainid set to this network's chain ID." },
 ];
 
 interface RpcResponse {
@@ -38,7 +38,7 @@ interface RpcResponse {
   readonly message: string;
 }
 
-/** A wallet behind an endpoint, in the dialect that it speaks. */
+/** Client for a wallet's JSON-RPC endpoint. It uses whichever methods the wallet supports. */
 export class WalletEndpoint {
   private constructor(
     private readonly url: string,
@@ -46,7 +46,10 @@ export class WalletEndpoint {
     readonly accounts: readonly string[],
   ) {}
 
-  /** Refuses one that does not answer, or stands on another chain. One that knows no chain signs for that of the transaction. */
+  /**
+   * Connects to a wallet. Throws if it is unreachable or on another chain. A wallet without `eth_chainId` signs for
+   * the chain ID in the transaction.
+   */
   static async open(url: string, chainId: bigint): Promise<WalletEndpoint> {
     const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 } as const;
     const connection = new FetchRequest(url);
@@ -55,21 +58,21 @@ export class WalletEndpoint {
     const { response: stands } = await ask(url, rpc, ["eth_chainId"], () => []);
     if (stands !== undefined && BigInt(stands as string) !== chainId) {
       throw new TaskError(
-        `SIGNER_RPC: the wallet at ${url} is on chain ${BigInt(stands as string)}: switch it to ${chainId}`,
+        `SIGNER_RPC: the wallet at ${url} is on chain ${BigInt(stands as string)}. Switch it to chain ${chainId}.`,
       );
     }
     const { response: accounts } = await ask(url, rpc, LISTS, () => []);
     if (accounts === undefined)
-      throw new TaskError(`SIGNER_RPC: what answers at ${url} lists no accounts: it is no wallet`);
+      throw new TaskError(`SIGNER_RPC: the server at ${url} has no method for listing accounts. Check that the URL points to a wallet.`);
     const shown = accounts as readonly string[];
     if (shown.length === 0)
-      throw new TaskError(`SIGNER_RPC: the wallet at ${url} shows no account: unlock it, and allow one`);
+      throw new TaskError(`SIGNER_RPC: the wallet at ${url} shows no accounts. Unlock it and allow access to an account.`);
     return new WalletEndpoint(url, rpc, shown.map(getAddress));
   }
 
   async sign(transaction: WalletTransaction): Promise<Signed> {
     const { method, response } = await ask(this.url, this.rpc, SIGNS, () => [transaction]);
-    if (method === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signs no transactions`);
+    if (method === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} does not support signing transactions.`);
     if (method === SENDS) return { hash: response as string };
     const raw = typeof response === "string" ? response : (response as { readonly raw: string }).raw;
     this.requireSame(Transaction.from(raw), transaction);
@@ -83,7 +86,8 @@ export class WalletEndpoint {
     );
     if (response === undefined) {
       throw new TaskError(
-        `SIGNER_RPC: the wallet at ${this.url} signs no typed data: where Clef is behind it, name Clef itself`,
+        `SIGNER_RPC: the wallet at ${this.url} does not support signing typed data. If it forwards requests to ` +
+          "Clef, set SIGNER_RPC to Clef's own URL.",
       );
     }
     return response as string;
@@ -91,11 +95,11 @@ export class WalletEndpoint {
 
   async signMessage(account: string, data: string): Promise<string> {
     const { response } = await ask(this.url, this.rpc, ["personal_sign"], () => [data, account]);
-    if (response === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signs no messages`);
+    if (response === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} does not support signing messages.`);
     return response as string;
   }
 
-  /** Refuses a transaction that the wallet has changed; only the gas settings may differ. */
+  /** Throws if the wallet changed the transaction. Only the gas settings may differ. */
   private requireSame(signed: TransactionLike, asked: WalletTransaction): void {
     const same =
       signed.from?.toLowerCase() === asked.from?.toLowerCase() &&
@@ -105,11 +109,12 @@ export class WalletEndpoint {
       BigInt(signed.nonce ?? 0) === BigInt(asked.nonce ?? 0) &&
       BigInt(signed.chainId ?? 0) === BigInt(asked.chainId ?? 0);
     if (!same)
-      throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signed another transaction than it was asked for`);
+      throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signed a different transaction from the one requested, so it was ` +
+          "not sent.");
   }
 }
 
-/** Asks by the first of `methods` that the wallet has; neither is there where it has none. */
+/** Calls the first of `methods` that the wallet supports. Returns an empty object if it supports none. */
 async function ask<Method extends string>(
   url: string,
   rpc: JsonRpcProvider,
@@ -126,28 +131,28 @@ async function ask<Method extends string>(
   return {};
 }
 
-/** In the wallet's own words, in one line: what the libraries add is the whole request. */
+/** Builds a one-line error from the wallet's own message, without the full request that libraries append. */
 function rejectionOf(url: string, method: string, error: unknown): Error {
   const response = responseIn(error);
-  const lost = response === undefined ? (lostEndpoint(error) ?? "no answer") : undefined;
+  const lost = response === undefined ? (lostEndpoint(error) ?? "no response") : undefined;
   const late = response !== undefined && TIMED_OUT.test(response.message);
   if (method === SENDS && (response === undefined || late)) {
     return new NoWalletResponseError(`the wallet at ${url}: ${lost ?? response?.message}`, { cause: error });
   }
   if (response === undefined) {
     return new TaskError(
-      `SIGNER_RPC: the wallet at ${url} does not answer (${lost}): start it, and allow this request`,
+      `SIGNER_RPC: the wallet at ${url} did not respond (${lost}). Start the wallet and allow this request.`,
       error,
     );
   }
   const words = response.message.split("\n", 1)[0] ?? "";
   const advice = late
-    ? "nobody approved in the wallet's time, and who does so now has nothing sent: run this again"
+    ? "The request timed out, and approving it now will not send anything. Run this command again."
     : ADVICE.find(({ said }) => said.test(words))?.advice;
-  return new TaskError(`the wallet refuses: ${words}${advice === undefined ? "" : `: ${advice}`}`, error);
+  return new TaskError(`The wallet rejected the request: ${words}${advice === undefined ? "" : `. ${advice}`}`, error);
 }
 
-/** The error that the wallet answered with; undefined where it answered nothing. */
+/** Returns the JSON-RPC error that the wallet sent, or undefined if it did not respond. */
 function responseIn(error: unknown): RpcResponse | undefined {
   const { error: inner, info } = error as { readonly error?: unknown; readonly info?: { readonly error?: unknown } };
   const response = (inner ?? info?.error) as Partial<RpcResponse> | undefined;

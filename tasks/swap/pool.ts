@@ -11,7 +11,7 @@ import { SLIPPAGE_HELP, openRouter, parseSlippage, withRemedy } from "./openRout
 
 type PoolArgs = CommonArgs & Readonly<Record<"token" | "amount" | "cos" | "slippage", string>>;
 
-withCommonParams(task("swap:pool", "Adds liquidity to a token's pool with COS; the first amounts set its price"))
+withCommonParams(task("swap:pool", "Adds liquidity to the pool that pairs a token with COS. The first deposit sets the price"))
   .addParam("token", "BNB, or a token's symbol or address")
   .addParam("amount", "Amount of that token")
   .addParam("cos", "Amount of COS")
@@ -21,7 +21,7 @@ withCommonParams(task("swap:pool", "Adds liquidity to a token's pool with COS; t
     const { router, allow, deadline } = await openRouter(session);
     const [cos, token] = [await openCurrency(session, "COS"), await openCurrency(session, args.token)];
     const slippage = parseSlippage(args.slippage);
-    if (token.address === cos.address) throw new TaskError("--token COS: name the pool's other token");
+    if (token.address === cos.address) throw new TaskError("--token cannot be COS. Set it to the token that is paired with COS in the pool.");
     const [inCos, amount] = [cos.parse("cos", args.cos), token.parse("amount", args.amount)];
     await allow(cos, inCos);
     await allow(token, amount);
@@ -35,6 +35,7 @@ withCommonParams(task("swap:pool", "Adds liquidity to a token's pool with COS; t
     const data = isNative
       ? SWAP_ROUTER.encodeFunctionData("addLiquidityETH", [cos.address, inCos, ...rest])
       : SWAP_ROUTER.encodeFunctionData("addLiquidity", [cos.address, token.address, inCos, amount, ...rest]);
-    const what = `Put ${token.show(amount)} and ${cos.show(inCos)} into their pool, for shares that the exchange's own pages redeem`;
+    const what = `Add ${token.show(amount)} and ${cos.show(inCos)} to their pool, for liquidity tokens that you can redeem in ` +
+        "the exchange's own app";
     await submit(session, what, { to: router.address, data, value: isNative ? amount : 0n }).catch(withRemedy);
   });

@@ -21,7 +21,10 @@ export interface Payment {
 /** Errors of our contracts for a missing approval; foreign tokens have others. */
 const APPROVAL = /^(ERC20InsufficientAllowance|ERC1155MissingApprovalForAll)$/;
 
-/** Lets a contract take a payment, where it may not yet. @param call What takes it, where that comes next. */
+/**
+ * Approves a contract to take a payment, unless the allowance already covers it.
+ * @param call The call that takes the payment. It is simulated first.
+ */
 export async function allowPayment(session: Session, payment: Payment, call?: Call): Promise<void> {
   if (await lacksAllowance(session, payment, call)) await approve(session, payment);
 }
@@ -44,7 +47,7 @@ export async function permitPayment(
   return call;
 }
 
-/** True if the payment needs an allowance; refuses one that would fail with it, too. */
+/** Returns true if the payment needs a higher allowance. Throws if it would fail even with one. */
 async function lacksAllowance(
   session: Session,
   { token, amount, show, payee }: Payment,
@@ -54,7 +57,7 @@ async function lacksAllowance(
   const erc20 = await connect("QSC", token, session.provider, session.artifacts);
   const { address } = await session.signer();
   const balance = await erc20.balanceOf(address);
-  if (balance < amount) throw new TaskError(`${address} has ${show(balance)}, not ${show(amount)}`);
+  if (balance < amount) throw new TaskError(`Insufficient balance: ${address} has ${show(balance)}, but needs ${show(amount)}.`);
   if ((await erc20.allowance(address, payee)) >= amount) return false;
   if (call !== undefined) await requireApprovalAlone(session, call);
   return true;
@@ -63,10 +66,10 @@ async function lacksAllowance(
 async function approve(session: Session, { token, amount, show, payee, name }: Payment): Promise<void> {
   const erc20 = await connect("QSC", token, session.provider, session.artifacts);
   const data = erc20.interface.encodeFunctionData("approve", [payee, amount]);
-  await submit(session, `Let ${name} take ${show(amount)}`, { to: token, data });
+  await submit(session, `Approve ${name} to spend ${show(amount)}`, { to: token, data });
 }
 
-/** Refuses a call that would fail with an approval, too: it would be paid in vain. */
+/** Throws if the call would revert even after an approval, so that no gas is wasted on approving. */
 export async function requireApprovalAlone(session: Session, call: Call): Promise<void> {
   const { address } = await session.signer();
   try {

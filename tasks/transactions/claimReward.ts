@@ -14,14 +14,14 @@ export interface PositionArgs {
   readonly to?: string;
 }
 
-/** The sender's position; refuses another's, and one that there is not. */
+/** Parses a position ID. Throws if the position does not exist or the sender does not own it. */
 export async function ownPosition(session: Session, pool: StakePool, position: string): Promise<bigint> {
   const number = parseWhole("position", position);
   const last = await pool.lastPosition();
-  if (number === 0n || number > last) throw new TaskError(`--position ${position}: there are 1 to ${last}`);
+  if (number === 0n || number > last) throw new TaskError(`Position ${position} does not exist. The highest position ID is ${last}.`);
   const { owner } = await pool.earningPeriodOf(number);
   const { address } = await session.signer();
-  if (owner !== address) throw new TaskError(`position ${position} is ${owner}'s, not ${address}'s: see --from`);
+  if (owner !== address) throw new TaskError(`Position ${position} belongs to ${owner}, but you are sending from ${address}. Select its owner with --from.`);
   return number;
 }
 
@@ -35,7 +35,7 @@ export async function claimReward(
   const position = await ownPosition(session, pool, args.position);
   const receiver = await session.accountOrSender("to", args.to);
   const end = await pool.endOf(position);
-  if ((await session.time()) < end) throw new TaskError(`the reward can be claimed from ${formatTime(end)} on`);
+  if ((await session.time()) < end) throw new TaskError(`The position has not ended yet. Its reward can be claimed from ${formatTime(end)} onward.`);
   const before = await cos.balanceOf(receiver);
   const data = pool.interface.encodeFunctionData("claim", [position, receiver]);
   const what = `Claim the reward of position ${position} for ${receiver}`;

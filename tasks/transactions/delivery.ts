@@ -15,18 +15,22 @@ export async function parseDeadline(session: Session, deadline: string | undefin
   return (await session.time()) + parseWhole("deadline", deadline.slice(1));
 }
 
-/** Waits for the result of an exchange; refuses where it failed, with the command `reclaim`, or takes longer. */
+/**
+ * Waits for a bridge transfer's acknowledgment. Throws on timeout, or with the `reclaim` command if the transfer
+ * failed.
+ */
 export async function requireArrived(session: Session, reclaim: string, id: string, seconds: number): Promise<void> {
   const { gateway } = await openDeployment(session);
-  session.say("  waiting until they have arrived");
+  session.say("  waiting for the transfer to arrive");
   for (const end = performance.now() + 1_000 * seconds; ;) {
     const status = await gateway.statusOf(id);
     if (status === SUCCEEDED) return session.say("  arrived");
     if (status !== PENDING) {
-      throw new TaskError(`the other chain did not release them: take them back: ${reclaim}`);
+      throw new TaskError(`The transfer failed on the other chain. To get a refund, run: ${reclaim}`);
     }
     if (performance.now() >= end) {
-      throw new TaskError(`they have not arrived within ${seconds} s, and still may: do not send them again`);
+      throw new TaskError(`The transfer has not arrived within ${seconds} s, but it still may. Do not send it again. Check it with ` +
+          "qcp:status.");
     }
     await delay(POLL_MS);
   }

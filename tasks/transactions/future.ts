@@ -4,14 +4,15 @@ import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import type { Call } from "./submit";
 
-/** Code of an access manager that lets everybody call everything at once: it answers (true, 0). */
+/** Bytecode of a stub access manager that returns (true, 0), which allows every call without a delay. */
 const ADMITS_ALL = "0x600160005260406000f3";
-/** Errors whose cause another decision, or a payment, may have removed by then. */
+/** Errors that another admin transaction or a payment may resolve before the delay ends. */
 const MAY_CHANGE = /^(ERC20Insufficient(Allowance|Balance)|UnknownLane)$/;
 
 /**
- * Refuses a call that needs a role and could not work at `time`, when its delay is over: it would be found out days later. An
- * endpoint that cannot try a call at another time tries it now, and one that cannot try it at all counts as content.
+ * Throws if a restricted call would revert at `time`, when its delay ends, so that the user does not find out days
+ * later. If the RPC endpoint cannot override the time, simulates at the current time. If it cannot simulate at all,
+ * skips the check.
  */
 export async function requireFuture(session: Session, manager: string, call: Call, time: bigint): Promise<void> {
   const { hre, artifacts } = session;
@@ -26,7 +27,7 @@ export async function requireFuture(session: Session, manager: string, call: Cal
       if (reason === undefined) continue;
       if (MAY_CHANGE.test(reason.name)) return;
       throw new TaskError(
-        `at ${formatTime(time)}, when it could be executed, this fails: ${formatRevert(reason)}`,
+        `This call would revert at ${formatTime(time)}, when its delay ends: ${formatRevert(reason)}`,
         error,
       );
     }

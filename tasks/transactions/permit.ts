@@ -12,7 +12,7 @@ export interface Permit {
 
 /** Time for a person to confirm the transaction that carries the permit. */
 const PERMIT_SECONDS = 3_600n;
-/** Versions of the domain that tokens use; most do not tell theirs. */
+/** Common EIP-712 domain versions. Most tokens do not expose theirs. */
 const VERSIONS = ["1", "2"];
 const TYPES = {
   Permit: [

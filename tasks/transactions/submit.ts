@@ -16,21 +16,24 @@ export interface Call {
   readonly gasLimit?: bigint;
 }
 
-/** Tries a call, asks where that is due, sends it and waits until it is mined. Errors come in words. */
+/**
+ * Simulates a call, asks for confirmation if required, sends it and waits until it is mined. Reverts are decoded into
+ * readable errors.
+ */
 export async function submit(session: Session, what: string, call: Call): Promise<TransactionReceipt> {
   const signer = await session.signer();
   await rehearse(session, signer.address, call);
   return withExplainedErrors(session, async () => {
     const { gasLimit = await estimated(signer, call) } = call;
     const fees = await session.fees?.();
-    const cost = fees === undefined ? "" : `; its gas costs at most ${formatEther(gasLimit * priceOf(fees))} coins`;
+    const cost = fees === undefined ? "" : `; its gas costs at most ${formatEther(gasLimit * priceOf(fees))} in the native token`;
     await session.confirm(`${what}\n  as ${signer.address} on ${session.network} (chain ${session.chainId})${cost}`);
     const nonce = await session.nonce(signer);
     const receipt = await onceOnly(what, nonce, async () => {
       const sent = await signer.sendTransaction({ ...call, ...fees, gasLimit, nonce });
       return sent.wait();
     });
-    if (receipt === null) throw new TaskError("the transaction was not mined");
+    if (receipt === null) throw new TaskError("The transaction was not mined.");
     session.say(`  mined in block ${receipt.blockNumber}, ${receipt.gasUsed} gas: ${receipt.hash}`);
     return receipt;
   });
@@ -42,7 +45,7 @@ export interface PlannedCall {
   readonly call: Call;
 }
 
-/** Submits several calls that do not need each other: none is sent where one of them would fail. */
+/** Submits several independent calls. Sends none of them if any fails in simulation. */
 export async function submitAll(
   session: Session,
   calls: readonly PlannedCall[],
@@ -50,7 +53,7 @@ export async function submitAll(
   for (const { what, call } of calls) {
     const { address } = await session.signer();
     await rehearse(session, address, call).catch((error: unknown) => {
-      throw error instanceof TaskError ? new TaskError(`nothing was sent. ${what}: ${error.message}`, error) : error;
+      throw error instanceof TaskError ? new TaskError(`A simulation failed, so nothing was sent. ${what}: ${error.message}`, error) : error;
     });
   }
   const receipts: TransactionReceipt[] = [];
@@ -66,8 +69,8 @@ async function onceOnly<Result>(what: string, nonce: number, send: () => Promise
     const reason = error instanceof NoWalletResponseError ? error.message : lostEndpoint(error);
     if (reason === undefined) throw error;
     throw new TaskError(
-      `this may be sent all the same (${reason}): ${what}. Run this again with --nonce ${nonce}: of two with one nonce only ` +
-        "one is ever mined",
+      `The transaction may or may not have been sent (${reason}): ${what}. To retry safely, run this command again ` +
+        `with --nonce ${nonce}, because only one transaction with that nonce can be mined.`,
       error,
     );
   }
@@ -77,13 +80,15 @@ async function estimated(signer: TaskSigner, call: Call): Promise<bigint> {
   return withGasMargin(await signer.estimateGas(call));
 }
 
-/** Tries a call at the time of the block that comes next: a local node without traffic still stands at that of its latest block. */
+/**
+ * Simulates a call. A local network uses the pending block, because an idle node's latest block has an old timestamp.
+ */
 export async function rehearse(session: Session, from: string, call: Call): Promise<void> {
   const blockTag = session.live ? "latest" : "pending";
   await withExplainedErrors(session, () => session.provider.call({ from, ...call, blockTag }));
 }
 
-/** Returns the arguments of a contract's first event of this name in a receipt; refuses if there is none. */
+/** Returns the arguments of a contract's first event of this name in a receipt. Throws if there is none. */
 export function eventIn<Abi extends AbiTypes, Name extends EventName<Abi>>(
   { hash, logs }: TransactionReceipt,
   contract: BaseContract,
@@ -92,6 +97,6 @@ export function eventIn<Abi extends AbiTypes, Name extends EventName<Abi>>(
 ): Decoded<EventFields<Abi, Name>> {
   const { topicHash } = abi.getEvent(name);
   const log = logs.find(({ address, topics }) => address === contract.target && topics[0] === topicHash);
-  if (log === undefined) throw new TaskError(`the transaction ${hash} has no event ${name}: look at it`);
+  if (log === undefined) throw new TaskError(`Transaction ${hash} did not emit the expected ${name} event. Inspect it in a block explorer.`);
   return abi.decodeEventLog(name, log);
 }

@@ -3,7 +3,7 @@ import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import type { Session } from "../session";
 
-/** The validators' bonds and the token that they are in. */
+/** The Delegation contract and the COS token. */
 export interface Bonds {
   readonly delegation: ContractTypes["Delegation"];
   readonly cos: ContractTypes["COSToken"];
@@ -13,7 +13,7 @@ export interface Bonds {
 export async function openBonds(session: Session): Promise<Bonds> {
   const { delegation, token } = await openDeployment(session);
   if (delegation === undefined || token === undefined) {
-    throw new TaskError("this chain has no validators: bonds are on the home chain");
+    throw new TaskError("This chain has no validators to delegate to. Set --network to the home chain.");
   }
   return { delegation, cos: token.cos, address: await delegation.getAddress() };
 }

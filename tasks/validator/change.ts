@@ -12,14 +12,14 @@ interface ChangeArgs extends CommonArgs {
   readonly payout?: string;
 }
 
-withCommonParams(task("validator:change", "Changes the endpoint or the payout account of the validator that sends"))
-  .addOptionalParam("publicUrl", "URL at which its relayer answers with attestations")
-  .addOptionalParam("payout", "Where it is paid")
+withCommonParams(task("validator:change", "Changes your validator's public URL or payout account"))
+  .addOptionalParam("publicUrl", "Public URL at which the validator's relayer serves its attestations")
+  .addOptionalParam("payout", "Account that receives the validator's payouts")
   .setAction(async (args: ChangeArgs, hre): Promise<{ readonly publicUrl: string; readonly payout: string }> => {
     const session = await openSession(hre, args);
     const { registry, address } = await openRegistry(session);
     if (args.publicUrl === undefined && args.payout === undefined) {
-      throw new TaskError("name what changes: --public-url, --payout, or both");
+      throw new TaskError("There is nothing to change. Pass --public-url, --payout, or both.");
     }
     const publicUrl = args.publicUrl === undefined ? undefined : parseUrl("public-url", args.publicUrl);
     const payout = args.payout === undefined ? undefined : await session.account("payout", args.payout);
@@ -29,16 +29,16 @@ withCommonParams(task("validator:change", "Changes the endpoint or the payout ac
     if (publicUrl !== undefined) {
       const data = registry.interface.encodeFunctionData("setPublicUrl", [publicUrl]);
       calls.push({
-        what: `Announce ${publicUrl} in place of ${operatorView(before).publicUrl}`,
+        what: `Change the public URL from ${operatorView(before).publicUrl} to ${publicUrl}`,
         call: { to: address, data },
       });
     }
     if (payout !== undefined) {
       const data = registry.interface.encodeFunctionData("setPayout", [payout]);
-      calls.push({ what: `Have ${payout} paid in place of ${before.payout}`, call: { to: address, data } });
+      calls.push({ what: `Change the payout account from ${before.payout} to ${payout}`, call: { to: address, data } });
     }
     await submitAll(session, calls);
-    session.say("  the next epoch has it");
+    session.say("  the change will be included in the next epoch");
     const after = await registry.operatorOf(operator);
     return { publicUrl: operatorView(after).publicUrl, payout: after.payout };
   });

@@ -10,9 +10,9 @@ interface ClaimArgs extends CommonArgs {
   readonly to?: string;
 }
 
-withCommonParams(task("validator:claim", "Pays the rewards of a bond, and a validator's commission"))
-  .addParam("validator", "The validator's account")
-  .addOptionalParam("to", "Who receives it; default: the account that sends")
+withCommonParams(task("validator:claim", "Claims your delegation rewards, including the commission if you are the validator"))
+  .addParam("validator", "Address or name of the validator's account")
+  .addOptionalParam("to", "Account that receives the payment (default: the sender)")
   .setAction(async (args: ClaimArgs, hre): Promise<{ readonly paid: bigint }> => {
     const session = await openSession(hre, args);
     const { delegation, address } = await openBonds(session);
@@ -21,6 +21,6 @@ withCommonParams(task("validator:claim", "Pays the rewards of a bond, and a vali
     const to = args.to === undefined ? delegator : await session.account("to", args.to);
     const { reward } = await delegation.positionOf(validator, delegator);
     const data = delegation.interface.encodeFunctionData("claim", [validator, to]);
-    await submit(session, `Claim ${showCOS(reward)} at ${validator} for ${to}`, { to: address, data });
+    await submit(session, `Claim ${showCOS(reward)} of rewards from validator ${validator} for ${to}`, { to: address, data });
     return { paid: reward };
   });

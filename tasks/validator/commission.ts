@@ -9,10 +9,11 @@ interface CommissionArgs extends CommonArgs {
   readonly percent: string;
 }
 
-withCommonParams(task("validator:commission", "Changes the commission of the validator that sends"))
+withCommonParams(task("validator:commission", "Changes your validator's commission rate"))
   .addParam(
     "percent",
-    "Such as 7.5; within what was fixed at the registration, once in 24 hours; a raise counts next period",
+    "New rate in percent, such as 7.5, within the limits set at registration. It can change once every 24 hours, " +
+      "and an increase applies from the next reward period",
   )
   .setAction(async (args: CommissionArgs, hre): Promise<{ readonly commissionBps: bigint }> => {
     const session = await openSession(hre, args);
@@ -20,7 +21,7 @@ withCommonParams(task("validator:commission", "Changes the commission of the val
     const bps = parseBps("percent", args.percent);
     const data = delegation.interface.encodeFunctionData("setCommission", [bps]);
     const { commissionBps } = await delegation.poolOf((await session.signer()).address);
-    const since = bps > commissionBps ? "after this reward period" : "in this reward period already";
-    await submit(session, `Keep ${args.percent} % of what is earned ${since}`, { to: address, data });
+    const since = bps > commissionBps ? "starting with the next reward period" : "starting with the current reward period";
+    await submit(session, `Set the commission to ${args.percent} %, ${since}`, { to: address, data });
     return { commissionBps: (await delegation.poolOf((await session.signer()).address)).commissionBps };
   });

@@ -12,9 +12,9 @@ interface DelegateArgs extends CommonArgs {
   readonly amount: string;
 }
 
-withCommonParams(task("validator:delegate", "Bonds COS to a validator; a validator bonds its own COS to itself"))
-  .addParam("validator", "The validator's account")
-  .addParam("amount", "How much COS, such as 12.5")
+withCommonParams(task("validator:delegate", "Delegates COS to a validator. A validator uses this task to delegate to itself, too"))
+  .addParam("validator", "Address or name of the validator's account")
+  .addParam("amount", "Amount of COS, such as 12.5")
   .setAction(async (args: DelegateArgs, hre): Promise<{ readonly bond: bigint; readonly total: bigint }> => {
     const session = await openSession(hre, args);
     const { delegation, cos, address } = await openBonds(session);
@@ -23,13 +23,13 @@ withCommonParams(task("validator:delegate", "Bonds COS to a validator; a validat
     const { address: delegator } = await session.signer();
     const plain = { to: address, data: delegation.interface.encodeFunctionData("delegate", [validator, amount]) };
     const token = await cos.getAddress();
-    const payment = { token, amount, show: showCOS, payee: address, name: "the bonds' contract" };
+    const payment = { token, amount, show: showCOS, payee: address, name: "the Delegation contract" };
     const call = await permitPayment(session, payment, plain, (permit) =>
       delegation.interface.encodeFunctionData("delegateWithPermit", [validator, amount, permit]),
     );
     const { commissionBps } = await delegation.poolOf(validator);
-    const terms = `slashable, at a commission of ${Number(commissionBps) / 100} %, 15 days to leave`;
-    await submit(session, `Bond ${showCOS(amount)} to ${validator}: ${terms}`, call);
+    const terms = `it can be slashed, the commission is ${Number(commissionBps) / 100} %, and unbonding takes 15 days`;
+    await submit(session, `Delegate ${showCOS(amount)} to ${validator}: ${terms}`, call);
     const { bond } = await delegation.positionOf(validator, delegator);
     const total = await delegation.bondOf(validator);
     session.say(`  ${delegator} has ${showCOS(bond)} of the validator's ${showCOS(total)}`);

@@ -21,23 +21,24 @@ withKeyParams(
   withCommonParams(
     task(
       "validator:register",
-      "Registers the account that sends as a validator, and pledges a core node if it has none",
+      "Registers the sender as a validator, and stakes a core node first if it has none",
     ),
   ),
 )
-  .addOptionalParam("position", "Number of its core node; default: the one that it has, or a new one")
-  .addParam("publicUrl", "URL at which its relayer answers with attestations")
-  .addOptionalParam("payout", "Where it is paid; default: the account that sends")
-  .addOptionalParam("commission", "Percent of the rewards that it keeps", "5")
-  .addOptionalParam("maxCommission", "The most that this can ever be, in percent", "20")
-  .addOptionalParam("maxChange", "The most that one change of it can be, in percent; 1 is the largest", "1")
+  .addOptionalParam("position", "Position ID of the core node to use as collateral (default: the sender's core node, or a new one)")
+  .addParam("publicUrl", "Public URL at which the validator's relayer serves its attestations")
+  .addOptionalParam("payout", "Account that receives the validator's payouts (default: the sender)")
+  .addOptionalParam("commission", "Commission that the validator keeps, in percent of rewards", "5")
+  .addOptionalParam("maxCommission", "Maximum commission that the validator can ever set, in percent", "20")
+  .addOptionalParam("maxChange", "Maximum size of a single commission change, in percentage points (at most 1)", "1")
   .setAction(async (args: RegisterArgs, hre): Promise<{ readonly status: string }> => {
     const session = await openSession(hre, args);
     const { registry, nodes, address } = await openRegistry(session);
     const { address: operator } = await session.signer();
     const { status: present } = await registry.operatorOf(operator);
     if (present !== STATUS.none) {
-      throw new TaskError(`${operator} is ${STATUS_LABELS[Number(present)]}: an account registers once`);
+      throw new TaskError(`Cannot register ${operator} because it is already ${STATUS_LABELS[Number(present)]}. An account can ` +
+          "register only once.");
     }
     const registration = {
       ...(await keyWithConsent(registry, operator, args)),
@@ -47,7 +48,7 @@ withKeyParams(
       commissionBps: parseBps("commission", args.commission),
       publicUrl: parseUrl("public-url", args.publicUrl),
     };
-    // Last, so that no coin is locked for a command that cannot be read.
+    // Do this last, so that no BNB is staked if another argument is invalid.
     const position =
       args.position === undefined ? await coreNodeOf(session, nodes) : parseWhole("position", args.position);
     const data = registry.interface.encodeFunctionData("register", [{ ...registration, position }]);
@@ -62,7 +63,8 @@ withKeyParams(
     const { expiresAt } = await registry.proposalOf(operator);
     session.say(
       status === STATUS.candidate
-        ? `  a candidate: members say yes with validator:vote until ${formatTime(expiresAt)}`
+        ? "  registered as a candidate; members can vote to admit it with validator:vote until " +
+            `${formatTime(expiresAt)}`
         : `  ${label}`,
     );
     return { status: label };

@@ -19,7 +19,7 @@ export const STATUS_LABELS = [
   "slashed",
 ] as const;
 /** By the contract's `Absence`. */
-export const ABSENCE_LABELS = ["", "it revoked", "it missed attestations", "the guardian jailed it"] as const;
+export const ABSENCE_LABELS = ["", "it left the validator set", "it missed attestations", "the guardian jailed it"] as const;
 /** `OperatorStatus` values that tasks ask for. */
 export const STATUS = { none: 0n, candidate: 1n, active: 2n, standby: 3n, inactive: 4n, slashed: 6n } as const;
 
@@ -40,7 +40,7 @@ export async function openRegistry(session: Session): Promise<Validators> {
     nodeStaking === undefined ||
     liveness === undefined
   ) {
-    throw new TaskError("this chain has no validators: they are on the home chain");
+    throw new TaskError("This chain has no validators. Set --network to the home chain.");
   }
   const address = await validatorRegistry.getAddress();
   return { registry: validatorRegistry, delegation, nodes: nodeStaking, liveness, address };
@@ -56,10 +56,10 @@ export interface KeyArgs {
 
 export function withKeyParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return definition
-    .addOptionalParam("keystore", "Encrypted keystore of the signing key (relayer: keys new)")
-    .addOptionalParam("passwordFile", "File with the keystore's password; without it: asks")
-    .addOptionalParam("signer", "Address of a signing key that is elsewhere")
-    .addOptionalParam("consent", "Its 64-byte signature of signerClaimDigest(operator, signer)");
+    .addOptionalParam("keystore", "Path to the signing key's encrypted keystore, created by the relayer's keys new command")
+    .addOptionalParam("passwordFile", "File that contains the keystore's password (default: prompt for it)")
+    .addOptionalParam("signer", "Address of the signing key, if it is stored elsewhere. Requires --consent")
+    .addOptionalParam("consent", "The signing key's 64-byte signature of signerClaimDigest(operator, signer)");
 }
 
 /** A signing key's address and its consent to be the operator's. */
@@ -80,11 +80,12 @@ export async function keyWithConsent(
     const wallet = new Wallet(key);
     return { signer: wallet.address, consent: await consentOf(registry, operator, wallet) };
   }
-  if (args.signer === undefined) throw new TaskError("name the signing key: --keystore, or --signer and --consent");
+  if (args.signer === undefined) throw new TaskError("The signing key is missing. Pass either --keystore, or both --signer and --consent.");
   const signer = parseAccount("signer", args.signer);
   if (args.consent === undefined) {
     const digest = await registry.signerClaimDigest(operator, signer);
-    throw new TaskError(`--consent is missing: the key ${signer} signs the digest ${digest}, in 64 bytes (EIP-2098)`);
+    throw new TaskError(`--consent is missing. Use the key ${signer} to sign the digest ${digest}, and pass the signature in its ` +
+        "64-byte form (EIP-2098).");
   }
   return { signer, consent: args.consent };
 }

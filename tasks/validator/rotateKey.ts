@@ -9,7 +9,7 @@ interface RotateKeyArgs extends CommonArgs, KeyArgs {}
 
 withKeyParams(
   withCommonParams(
-    task("validator:rotate-key", "Replaces the signing key of the validator that sends, from the next epoch"),
+    task("validator:rotate-key", "Replaces your validator's signing key, starting with the next epoch"),
   ),
 ).setAction(async (args: RotateKeyArgs, hre): Promise<{ readonly signer: string }> => {
   const session = await openSession(hre, args);
@@ -18,11 +18,12 @@ withKeyParams(
   const { signer, consent } = await keyWithConsent(registry, operator, args);
   const before = (await registry.operatorOf(operator)).signer;
   const data = registry.interface.encodeFunctionData("setSigner", [signer, consent]);
-  await submit(session, `Replace the signing key ${before} by ${signer}`, { to: address, data });
+  await submit(session, `Replace the signing key ${before} with ${signer}`, { to: address, data });
   const due = await registry.publishableFrom();
   session.say(
-    `  the next epoch has it (qcp:rotate, ${fromWhenOn(due, await session.time())}); ` +
-      "until then the old key signs. Then name the new one in the relayer's `signer`, restart it, and destroy the old one",
+    `  the new key takes effect in the next epoch (qcp:rotate, ${fromWhenOn(due, await session.time())}). Keep ` +
+      "signing with the old key until then. Afterwards, set the relayer's signer setting to the new key, restart the " +
+      "relayer, and destroy the old key.",
   );
   return { signer };
 });

@@ -16,18 +16,18 @@ export interface ValidatorStatus {
   readonly operator: string;
   readonly status: string;
   readonly signer: string;
-  /** COS wei: own, and own plus delegated. */
+  /** Delegations in COS wei: `ownBond` is self-delegated, and `bond` is the total. */
   readonly ownBond: bigint;
   readonly bond: bigint;
-  /** Wei of the core node behind it. */
+  /** The validator's collateral, in wei. */
   readonly deposit: bigint;
   readonly commissionBps: bigint;
   /** Missed attestations among the last 10,000. */
   readonly missed: bigint;
 }
 
-withCommonParams(task("validator:status", "Shows the validators with what stands behind them, or one of them"))
-  .addOptionalParam("validator", "One validator's account; without it: all")
+withCommonParams(task("validator:status", "Shows the status, collateral and delegations of all validators, or of one"))
+  .addOptionalParam("validator", "Address or name of a validator's account (default: all validators)")
   .setAction(async (args: StatusArgs, hre): Promise<readonly ValidatorStatus[]> => {
     const session = await openSession(hre, args);
     const validators = await openRegistry(session);
@@ -44,7 +44,7 @@ withCommonParams(task("validator:status", "Shows the validators with what stands
 async function show(session: Session, validators: Validators, account: string): Promise<ValidatorStatus> {
   const { registry, delegation, nodes, liveness } = validators;
   const operator = await registry.operatorOf(account);
-  if (operator.status === STATUS.none) throw new TaskError(`${account} never registered`);
+  if (operator.status === STATUS.none) throw new TaskError(`${account} has never registered as a validator.`);
   const position = await nodes.boundPosition(account);
   const [pool, own] = [await delegation.poolOf(account), await delegation.positionOf(account, account)];
   const found: ValidatorStatus = {
@@ -59,13 +59,15 @@ async function show(session: Session, validators: Validators, account: string): 
   };
   session.say(`${account}: ${found.status}${await reason(session, validators, account)}`);
   session.say(
-    `  deposit ${formatEther(found.deposit)} coins, bond ${showCOS(found.bond)}, ${showCOS(found.ownBond)} its own`,
+    `  collateral ${formatEther(found.deposit)} BNB, delegated ${showCOS(found.bond)}, of which ` +
+      `${showCOS(found.ownBond)} is self-delegated`,
   );
   session.say(
-    `  commission ${Number(found.commissionBps) / 100} %, missed ${found.missed} of the last 10,000 (jailed above 3,000)`,
+    `  commission ${Number(found.commissionBps) / 100} %, missed ${found.missed} of the last 10,000 attestations ` +
+      "(jailed above 3,000)",
   );
   const publicUrl = operatorView(operator).publicUrl.replaceAll("\n", "?");
-  session.say(`  signs with ${found.signer}, answers at ${publicUrl}`);
+  session.say(`  signing key ${found.signer}, public URL ${publicUrl}`);
   return found;
 }
 
@@ -75,7 +77,7 @@ async function reason(session: Session, { registry }: Validators, account: strin
     const { expiresAt } = await registry.proposalOf(account);
     const [votes, members] = [await registry.presentVotes(account), await registry.members()];
     const until = (await session.time()) < expiresAt ? `until ${formatTime(expiresAt)}` : "expired";
-    return `, ${votes} of ${members} members said yes, ${until}`;
+    return `, ${votes} of ${members} members voted yes, ${until}`;
   }
   if (status !== STATUS.inactive) return "";
   const closableAt = await registry.closableAt(account);
@@ -89,7 +91,7 @@ async function showElection(
 ): Promise<void> {
   const active = all.filter(({ status }) => status === "active").length;
   const [next, due] = [await registry.nextActiveSetCandidate(), await registry.publishableFrom()];
-  session.say(`${active} of 21 seats taken, ${await registry.members()} members`);
-  if (BigInt(next) !== 0n) session.say(`${next} is next to take a seat`);
+  session.say(`${active} of 21 places in the active set are taken, ${await registry.members()} members`);
+  if (BigInt(next) !== 0n) session.say(`${next} is next to enter the active set`);
   session.say(`epoch ${await registry.latestEpoch()}; the next ${fromWhenOn(due, await session.time())}`);
 }

@@ -16,33 +16,33 @@ interface UndelegateArgs extends CommonArgs {
 /** Worth of a share that was never slashed. */
 const SCALE = 10n ** 27n;
 
-withCommonParams(task("validator:undelegate", "Takes COS out of a bond: to be withdrawn 15 days later"))
-  .addParam("validator", "The validator's account")
-  .addOptionalParam("amount", "How much COS, such as 12.5; without it: all")
+withCommonParams(task("validator:undelegate", "Starts unbonding delegated COS, which you can withdraw 15 days later"))
+  .addParam("validator", "Address or name of the validator's account")
+  .addOptionalParam("amount", "Amount of COS, such as 12.5 (default: the whole delegation)")
   .setAction(async (args: UndelegateArgs, hre): Promise<{ readonly id: bigint; readonly readyAt: bigint }> => {
     const session = await openSession(hre, args);
     const { delegation, address } = await openBonds(session);
     const validator = await session.account("validator", args.validator);
     const { address: delegator } = await session.signer();
     const position = await delegation.positionOf(validator, delegator);
-    if (position.shares === 0n) throw new TaskError(`${delegator} has no bond at ${validator}`);
+    if (position.shares === 0n) throw new TaskError(`${delegator} has no COS delegated to ${validator}.`);
     const { index } = await delegation.poolOf(validator);
     const shares = args.amount === undefined ? position.shares : sharesOf(args.amount, position, index);
     const worth = (shares * index) / SCALE;
     const data = delegation.interface.encodeFunctionData("undelegate", [validator, shares]);
-    await submit(session, `Take ${showCOS(worth)} out of the bond at ${validator}: slashable until it is withdrawn`, {
+    await submit(session, `Undelegate ${showCOS(worth)} from ${validator}; it can still be slashed until it is withdrawn`, {
       to: address,
       data,
     });
     const id = (await delegation.positionOf(validator, delegator)).unbondings - 1n;
     const { readyAt } = await delegation.unbondingOf(validator, delegator, id);
-    session.say(`  unbonding ${id}: validator:withdraw pays it from ${formatTime(readyAt)} on`);
+    session.say(`  unbonding ${id}: withdraw it with validator:withdraw from ${formatTime(readyAt)} onward`);
     return { id, readyAt };
   });
 
 /** Shares that are worth `amount`: rounded up, for at least what was asked for, but all of them for the whole bond. */
 function sharesOf(amount: string, held: { readonly shares: bigint; readonly bond: bigint }, index: bigint): bigint {
   const wanted = parseAmount("amount", amount, 18n);
-  if (wanted > held.bond) throw new TaskError(`--amount ${amount}: the bond is ${showCOS(held.bond)}`);
+  if (wanted > held.bond) throw new TaskError(`--amount ${amount} is too high. Your delegation is ${showCOS(held.bond)}.`);
   return wanted === held.bond ? held.shares : (wanted * SCALE + index - 1n) / index;
 }

@@ -7,14 +7,14 @@ import { openRegistry, STATUS_LABELS } from "./registry";
 withCommonParams(
   task(
     "validator:unjail",
-    "Brings back the jailed validator that sends; not possible later than eight hours after it was jailed",
+    "Returns your jailed validator to the validator set, within eight hours of being jailed",
   ),
 ).setAction(async (args: CommonArgs, hre): Promise<{ readonly status: string }> => {
   const session = await openSession(hre, args);
   const { registry, address } = await openRegistry(session);
   const { address: operator } = await session.signer();
   const data = registry.interface.encodeFunctionData("unjail");
-  await submit(session, `Bring ${operator} back`, { to: address, data });
+  await submit(session, `Return ${operator} to the validator set`, { to: address, data });
   const status = STATUS_LABELS[Number((await registry.operatorOf(operator)).status)] ?? "unknown";
   session.say(`  ${operator} is ${status}${status === "active" ? ": its key is in the next epoch" : ""}`);
   return { status };

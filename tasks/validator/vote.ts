@@ -15,7 +15,7 @@ const BPS = 10_000n;
 const MIN_ELECTORATE = 4n;
 
 withCommonParams(
-  task("validator:vote", "Says yes to a candidate as a member; asks again as the candidate; admits whoever has enough"),
+  task("validator:vote", "Votes to admit a validator candidate, and admits it once it has enough votes. If you are the candidate, reapplies"),
 )
   .addParam("candidate", "The candidate's account")
   .setAction(async (args: VoteArgs, hre): Promise<{ readonly votes: bigint; readonly status: string }> => {
@@ -24,33 +24,33 @@ withCommonParams(
     const candidate = await session.account("candidate", args.candidate);
     const { address: caller } = await session.signer();
     const { status: present } = await registry.operatorOf(candidate);
-    if (present !== STATUS.candidate) throw new TaskError(`${candidate} is ${STATUS_LABELS[Number(present)]}`);
+    if (present !== STATUS.candidate) throw new TaskError(`Cannot vote because the account is not a candidate: ${candidate} is ${STATUS_LABELS[Number(present)]}.`);
 
     const proposal = await registry.proposalOf(candidate);
     const { interface: calls } = registry;
     const send = (what: string, data: string) => submit(session, what, { to: address, data });
     if (caller === candidate) {
-      await send("Ask the members for admission again", calls.encodeFunctionData("propose"));
+      await send("Reapply for admission as a validator", calls.encodeFunctionData("propose"));
     } else {
       const { status: own } = await registry.operatorOf(caller);
       const member = own === STATUS.active || own === STATUS.standby;
       if (member && !proposal.voters.includes(caller)) {
-        const what = `Say yes to ${candidate}, until ${formatTime(proposal.expiresAt)}`;
+        const what = `Vote to admit ${candidate}; voting ends at ${formatTime(proposal.expiresAt)}`;
         await send(what, calls.encodeFunctionData("vote", [candidate]));
       } else if (!(await enough())) {
         throw new TaskError(
-          member ? `${caller} has said yes to ${candidate} already` : `${caller} is no member: members vote`,
+          member ? `${caller} has already voted for ${candidate}.` : `${caller} cannot vote because it is not an active or standby validator.`,
         );
       }
     }
     if (await enough())
       await send(
-        `Admit ${candidate}: it has more than its share of the members`,
+        `Admit ${candidate}, which has enough votes`,
         calls.encodeFunctionData("admit", [candidate]),
       );
     const votes = await registry.presentVotes(candidate);
     const status = STATUS_LABELS[Number((await registry.operatorOf(candidate)).status)] ?? "unknown";
-    session.say(`  ${votes} of ${await registry.members()} members said yes; ${candidate} is ${status}`);
+    session.say(`  ${votes} of ${await registry.members()} members voted yes; ${candidate} is ${status}`);
     return { votes, status };
 
     async function enough(): Promise<boolean> {

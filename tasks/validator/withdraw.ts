@@ -14,10 +14,10 @@ interface WithdrawArgs extends CommonArgs {
   readonly to?: string;
 }
 
-withCommonParams(task("validator:withdraw", "Pays COS that was taken out of a bond 15 days ago"))
-  .addParam("validator", "The validator's account")
-  .addOptionalParam("id", "Number of the unbonding; without it: all that are ready")
-  .addOptionalParam("to", "Who receives it; default: the account that sends")
+withCommonParams(task("validator:withdraw", "Withdraws undelegated COS after its 15-day unbonding period"))
+  .addParam("validator", "Address or name of the validator's account")
+  .addOptionalParam("id", "ID of the unbonding (default: all that are ready)")
+  .addOptionalParam("to", "Account that receives the payment (default: the sender)")
   .setAction(async (args: WithdrawArgs, hre): Promise<{ readonly paid: bigint; readonly ids: readonly bigint[] }> => {
     const session = await openSession(hre, args);
     const { delegation, address } = await openBonds(session);
@@ -58,7 +58,7 @@ async function readyIds(
   if (ready.length > 0) return ready;
   throw new TaskError(
     next === undefined
-      ? `${delegator} has taken nothing out at ${validator}: validator:undelegate does`
-      : `nothing is ready at ${validator} before ${formatTime(next)}`,
+      ? `${delegator} has no unbonding COS with validator ${validator}. Run validator:undelegate first.`
+      : `The COS is still unbonding from validator ${validator}, and nothing is ready before ${formatTime(next)}.`,
   );
 }

@@ -22,32 +22,32 @@ const PAGES: Readonly<Record<string, string>> = { "56": "https://bscscan.com", "
 
 export function withPublishParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return withCommonParams(definition)
-    .addFlag("noCompile", "Take the contracts as they were compiled last")
+    .addFlag("noCompile", "Skip compilation and use the existing artifacts")
     .addOptionalParam(
       "minutes",
-      "How long to wait for the explorer's verdicts",
+      "How long to wait for the explorer's verification results, in minutes",
       DEFAULT_PUBLISH_ARGS.minutes,
       types.float,
     )
     .addOptionalParam(
       "rate",
-      "Calls a second that the key allows, at most; a free one three",
+      "Maximum number of explorer API calls per second. A free API key allows three",
       DEFAULT_PUBLISH_ARGS.rate,
       types.float,
     );
 }
 
-/** Publishes, lists what became of each, and refuses where one is not verified. */
+/** Publishes the sources and prints the result for each contract. Throws if any is not verified. */
 export async function publish(
   session: Session,
   { minutes, rate }: PublishArgs,
   subjects: () => Promise<readonly SourceSubject[]>,
 ): Promise<readonly PublishedSource[]> {
   const { hre, chainId, provider, say } = session;
-  if (!session.live) throw new TaskError(`no block explorer knows the local chain ${chainId}`);
+  if (!session.live) throw new TaskError(`Cannot verify contracts on the local chain ${chainId} because it has no block explorer.`);
   const read = new EnvironmentReader(process.env);
   const published = await withExplainedErrors(session, async () => {
-    const apiKey = read.required("ETHERSCAN_API_KEY", "a key of etherscan.io, which serves all its chains");
+    const apiKey = read.required("ETHERSCAN_API_KEY", "an etherscan.io API key, which works for all of its chains");
     const url = read.optional("ETHERSCAN_API_URL");
     return publishSources({
       provider,

@@ -8,7 +8,8 @@ import { openDeployment } from "../openDeployment";
 withPublishParams(
   task(
     "verify:all",
-    "Publishes the source of every contract, and of every token of the factory, on the block explorer; what is there already is fine",
+    "Publishes the source code of all deployed contracts and factory tokens on the block explorer. It is safe to " +
+      "run again",
   ),
 ).setAction(async (args: PublishArgs, hre): Promise<readonly PublishedSource[]> => {
   const session = await openBuildSession(hre, args);
@@ -17,7 +18,8 @@ withPublishParams(
     const { deploymentFile, qscFactory } = await openDeployment(session);
     const created = await tokenCreations(qscFactory, deploymentFile, provider);
     if (created === undefined) {
-      say("the endpoint does not serve the factory's logs: name each token's creation to verify:token");
+      say("Tokens were skipped because the RPC endpoint does not serve the factory's logs. Run verify:token with " +
+          "each token's creation transaction.");
     }
     const tokens = (created ?? []).map((creation) => tokenSubject(qscFactory, provider, creation));
     return [...subjectsOf(deploymentFile), ...(await Promise.all(tokens))];

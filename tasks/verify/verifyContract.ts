@@ -23,7 +23,7 @@ interface VerifyRequest {
 
 task(
   "verify",
-  "Publishes one contract's source on the block explorer; constructor arguments come from the deployment's record",
+  "Publishes one contract's source code on the block explorer, with constructor arguments from the deployment file",
 );
 
 subtask("verify:etherscan", async (args: object, hre): Promise<void> => {
@@ -32,7 +32,7 @@ subtask("verify:etherscan", async (args: object, hre): Promise<void> => {
   await publish(session, DEFAULT_PUBLISH_ARGS, async () => [await findSubject(session, request)]);
 });
 
-/** Completes the request from the deployment's record, or else from the code at the address. */
+/** Completes the request from the deployment file, or else from the code at the address. */
 async function findSubject(session: Session, request: VerifyRequest): Promise<SourceSubject> {
   const { constructorArgs, contractFQN } = request;
   const address = getAddress(request.address);

@@ -11,10 +11,10 @@ interface VerifyGameArgs extends PublishArgs {
 }
 
 withPublishParams(
-  task("verify:game", "Publishes the source of a game's rules, for the copy of the registry that decides it"),
+  task("verify:game", "Publishes the source code of a game's rules contract, for the copy that the game registry uses"),
 )
-  .addParam("game", "Number of the game")
-  .addParam("contract", "Name of its rules, a contract of this build")
+  .addParam("game", "ID of the game")
+  .addParam("contract", "Name of the game's rules contract in this build")
   .setAction(async (args: VerifyGameArgs, hre): Promise<readonly PublishedSource[]> => {
     const session = await openBuildSession(hre, args);
     return publish(session, args, async () => [await rulesSubject(session, args)]);

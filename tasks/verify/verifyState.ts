@@ -12,9 +12,9 @@ import { withCommonParams, withLogParam, type LogArgs } from "../taskParams";
 const MARKS = { same: "ok", different: "DIFFERS", unknown: "unknown" } as const;
 
 withLogParam(
-  withCommonParams(task("verify:state", "Compares the chain with the deployment's parameters; fails on a difference")),
+  withCommonParams(task("verify:state", "Compares the on-chain state with the deployment parameters, and fails if they differ")),
 )
-  .addFlag("noCompile", "Take the contracts as they were compiled last")
+  .addFlag("noCompile", "Skip compilation and use the existing artifacts")
   .setAction(async (args: LogArgs, hre): Promise<readonly Finding[]> => {
     const session = await openBuildSession(hre, args);
     const [deploymentFile, parameters] = [await loadDeployed(session), await networkParameters(session)];
@@ -35,7 +35,7 @@ withLogParam(
     if (different.length > 0) {
       const list = different.map((each) => `${each.subject}: ${difference(each)}`);
       const isNamed = different.some(({ transaction }) => transaction !== undefined);
-      const advice = isNamed ? "\nWhere that was decided, enter its transaction: role:import-tx --transaction 0x…" : "";
+      const advice = isNamed ? "\nIf a change was intended, import its transaction: role:import-tx --transaction 0x…" : "";
       throw new TaskError(`${different.length} of ${findings.length} values differ:\n${list.join("\n")}${advice}`);
     }
     const unseen = findings.filter(({ verdict }) => verdict === "unknown").map(({ subject }) => subject);

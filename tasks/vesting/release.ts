@@ -12,27 +12,27 @@ interface ReleaseArgs extends CommonArgs {
   readonly group: string;
 }
 
-withCommonParams(task("vesting:release", "Pays a group's beneficiary what has vested"))
+withCommonParams(task("vesting:release", "Releases vested COS to the beneficiary of a vesting group"))
   .addParam("group", `One of ${VESTING_GROUPS.join(", ")}`)
   .setAction(async (args: ReleaseArgs, hre): Promise<{ readonly beneficiary: string; readonly amount: bigint }> => {
     const session = await openSession(hre, args);
     const group = VESTING_GROUPS.find((each) => each === args.group);
-    if (group === undefined) throw new TaskError(`--group ${args.group}: not one of ${VESTING_GROUPS.join(", ")}`);
+    if (group === undefined) throw new TaskError(`Invalid --group ${args.group}. Expected one of: ${VESTING_GROUPS.join(", ")}.`);
     const { cos, vesting } = await openCOS(session);
     const wallet = vesting[group];
     const [token, beneficiary] = [await cos.getAddress(), await wallet.owner()];
     const cliff = await wallet.cliff();
-    if ((await session.time()) < cliff) throw new TaskError(`nothing is released before ${formatTime(cliff)}`);
+    if ((await session.time()) < cliff) throw new TaskError(`The cliff has not been reached, so nothing is released before ${formatTime(cliff)}.`);
     const before = await cos.balanceOf(beneficiary);
     const held = await cos.balanceOf(wallet);
     const due = await wallet["releasable(address)"](token);
     if (due === 0n) {
       throw new TaskError(
-        held === 0n ? "everything was released already" : "nothing has vested since the last release",
+        held === 0n ? "All of this group's COS has been released already." : "No COS has vested since the last release.",
       );
     }
     const data = wallet.interface.encodeFunctionData("release(address)", [token]);
-    const what = `Release ${formatEther(due)} COS, and what the next seconds add, to ${beneficiary}`;
+    const what = `Release ${formatEther(due)} COS, plus whatever vests before the transaction is mined, to ${beneficiary}`;
     await submit(session, what, { to: await wallet.getAddress(), data });
     const amount = (await cos.balanceOf(beneficiary)) - before;
     session.say(

@@ -7,8 +7,8 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openWorld } from "./openWorld";
 
-withCommonParams(task("world:collect", "Passes the world's income on to stakers and treasury; anybody may send it"))
-  .addOptionalParam("token", "COS; or BNB or another token, in which resales have paid fees", "COS")
+withCommonParams(task("world:collect", "Forwards the world's income to stakers and the treasury. Anyone can run this"))
+  .addOptionalParam("token", "Token to forward: COS, or BNB or another token in which resale fees were paid", "COS")
   .setAction(async (args: CommonArgs & { readonly token: string }, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
     const [{ world, cos }, { splitter }] = [await openWorld(session), await openRevenue(session)];
@@ -21,7 +21,7 @@ withCommonParams(task("world:collect", "Passes the world's income on to stakers 
     }
     const share = await splitter.owed(to, token.address);
     const data = world.interface.encodeFunctionData("payTreasury", [token.address]);
-    if (share === 0n) session.say(`the world has no ${args.token} to pass on`);
+    if (share === 0n) session.say(`the world has no ${args.token} to forward`);
     else await submit(session, `Pay the developer's share, ${token.show(share)}, to the treasury`, { to, data });
     return share;
   });

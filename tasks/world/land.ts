@@ -14,15 +14,15 @@ interface ParcelArgs extends CommonArgs {
   readonly at: string;
 }
 
-const AT = "The parcel, as x,y: such as 1,-2";
+const AT = "Coordinates of the parcel as x,y, such as 1,-2";
 
 function parsePlace(at: string): readonly [x: number, y: number] {
   const [, x = NaN, y = NaN] = /^(-?\d{1,3}),(-?\d{1,3})$/.exec(at)?.map(Number) ?? [];
   if (Math.abs(x) <= EDGE && Math.abs(y) <= EDGE) return [x, y];
-  throw new TaskError(`--at ${at}: give x,y from -${EDGE} to ${EDGE}, such as 1,-2`);
+  throw new TaskError(`Invalid --at ${at}. Expected coordinates x,y from -${EDGE} to ${EDGE}, such as 1,-2.`);
 }
 
-withCommonParams(task("world:claim", "Buys a free parcel beside a claimed one"))
+withCommonParams(task("world:claim", "Buys an unclaimed parcel next to a claimed one"))
   .addParam("at", AT)
   .setAction(async (args: ParcelArgs, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
@@ -35,16 +35,16 @@ withCommonParams(task("world:claim", "Buys a free parcel beside a claimed one"))
     return id as bigint;
   });
 
-withCommonParams(task("world:build", "Names the scene of one's parcel"))
+withCommonParams(task("world:build", "Sets the scene of a parcel that you own"))
   .addParam("at", AT)
-  .addParam("scene", "JSON file of the scene: name, models, tables")
+  .addParam("scene", "JSON file that describes the scene: its name, models and tables")
   .setAction(async (args: ParcelArgs & { readonly scene: string }, hre): Promise<FileId> => {
     const session = await openSession(hre, args);
     const { world } = await openWorld(session);
     const [x, y] = parsePlace(args.at);
     const bytes = await readBytes("scene", args.scene, MAX_BYTES.json);
     if (parseFile(sceneSchema, bytes) === undefined) {
-      throw new TaskError(`--scene ${args.scene}: not a scene; protocol/world/scene.ts has its form and its limits`);
+      throw new TaskError(`The file ${args.scene} is not a scene. See protocol/world/scene.ts for the format and limits.`);
     }
     const file = fileIdOf(bytes);
     const data = world.interface.encodeFunctionData("build", [x, y, digestOf(file.cid), file.size]);

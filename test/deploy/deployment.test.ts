@@ -521,7 +521,7 @@ describe("deployment", () => {
     const { deployer } = await parts();
     const error = await rejection(ensureCreate2Proxy(deployer, ethers.provider, true));
     await setCode(CREATE2_PROXY, code);
-    expect(error.message).to.contain(CREATE2_PROXY).and.contain("0.01 native coin");
+    expect(error.message).to.contain(CREATE2_PROXY).and.contain("0.01 native tokens");
   });
 });
 

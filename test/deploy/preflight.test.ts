@@ -72,7 +72,7 @@ describe("preflight", () => {
     const deployer = new Wallet(id("a poor deployer"), ethers.provider);
     await setBalance(deployer.address, 1n);
     const message = await errorMessageOf(check(await businessParameters(), { deployer }));
-    expect(message).to.contain("holds 0.000000000000000001 coins").and.contain("send it");
+    expect(message).to.contain("holds 0.000000000000000001 in native tokens").and.contain("Send it");
   });
 
   it("refuses another chain and parameters that are unsafe", async () => {
@@ -95,7 +95,7 @@ describe("preflight", () => {
     const until = (validUntil: bigint): DeploymentParameters => {
       return { ...parameters, genesis: { ...parameters.genesis, validUntil } };
     };
-    expect(await errorMessageOf(check(until(now)))).to.match(/^GENESIS_VALID_UNTIL: .* is past/);
+    expect(await errorMessageOf(check(until(now)))).to.match(/^GENESIS_VALID_UNTIL: .* is in the past/);
     expect(await errorMessageOf(check(until(now + 700_000n)))).to.match(
       /^GENESIS_VALID_UNTIL: .* more than 7 days ahead/,
     );
@@ -109,7 +109,7 @@ describe("preflight", () => {
     const parameters = await businessParameters();
     const artifacts = grown("deployedBytecode", 24_577);
     expect(await errorMessageOf(check(parameters, { artifacts }))).to.equal(
-      "the code of QSCFactory has 24577 bytes, a chain takes 24576",
+      "the code of QSCFactory has 24577 bytes, but the limit is 24576",
     );
     const initCode = await errorMessageOf(check(parameters, { artifacts: grown("bytecode", 49_152) }));
     expect(initCode).to.contain("the creation code of QSCFactory");

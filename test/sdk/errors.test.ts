@@ -31,7 +31,7 @@ describe("SdkError", () => {
   it("says why a service or a contract refused, in its message too", () => {
     const context = { error: "UNDERFUNDED", message: "the balance is below the amount", nonce: 7 };
     expect(new SdkError("L2_REJECTED", { context }).message).to.equal(
-      "L2_REJECTED: the sequencer refused the transaction (UNDERFUNDED: the balance is below the amount)",
+      "L2_REJECTED: the sequencer rejected the transaction (UNDERFUNDED: the balance is below the amount)",
     );
   });
 

@@ -121,7 +121,7 @@ describe("airdrop tasks", () => {
       const words = await errorMessageOf(run(files, "airdrop:build", { csv: files.csv, out: files.tree }));
       for (let line = 3; line <= lines.length; ++line) expect(words).to.contain(`line ${line}: `);
       expect(words).not.to.contain("line 2: ");
-      expect(words).to.contain("does not match its checksum").and.contain(`${ALICE} is on line 2 already`);
+      expect(words).to.contain("does not match its checksum").and.contain(`${ALICE} is already listed on line 2`);
       expect(await errorMessageOf(run(files, "airdrop:claim", { tree: files.tree, round: "0" }))).to.contain(
         "cannot be read",
       );
@@ -187,11 +187,11 @@ describe("airdrop tasks", () => {
       const fixture = await loadFixture(home);
       const rejected = async (change: Readonly<Record<string, string>>): Promise<string> =>
         errorMessageOf(open(fixture, change));
-      expect(await rejected({ end: `${fixture.start}` })).to.contain("not after the start");
-      expect(await rejected({ start: "1", end: "2" })).to.contain("is over");
+      expect(await rejected({ end: `${fixture.start}` })).to.contain("must be later than --start");
+      expect(await rejected({ start: "1", end: "2" })).to.contain("is in the past");
       expect(await rejected({ start: "tomorrow" })).to.contain("--start tomorrow");
       expect(await rejected({ start: "2027-01-31" })).to.contain("--start 2027-01-31");
-      expect(await rejected({ tree: fixture.files.csv })).to.contain("not a file of airdrop:build");
+      expect(await rejected({ tree: fixture.files.csv })).to.contain("not written by airdrop:build");
       const changed = (await readFile(fixture.files.tree, "utf8")).replace(
         "100500000000000000000",
         "900500000000000000000",
@@ -202,7 +202,7 @@ describe("airdrop tasks", () => {
       await writeFile(fixture.files.csv, `${ALICE},200000001\n`);
       const large = `${fixture.files.tree}.large`;
       await run(fixture.files, "airdrop:build", { csv: fixture.files.csv, out: large });
-      expect(await rejected({ tree: large })).to.contain("the airdrop's vault holds 200000000.0");
+      expect(await rejected({ tree: large })).to.contain("the airdrop vault holds 200000000.0");
     });
   });
 
@@ -213,7 +213,7 @@ describe("airdrop tasks", () => {
       const done = await run(files, "airdrop:claim", args);
       expect(done).to.deep.equal({ account: accounts[0], amount: parseEther("100.5") });
       expect(await token.cos.balanceOf(accounts[0] ?? "")).to.equal(parseEther("100.5"));
-      expect(await errorMessageOf(run(files, "airdrop:claim", args))).to.contain("was paid in round 0 already");
+      expect(await errorMessageOf(run(files, "airdrop:claim", args))).to.contain("has already claimed its COS in round 0");
     });
 
     it("prints what another account has to sign, and pays it with its signature", async () => {

@@ -91,7 +91,7 @@ describe("tasks of bonds", () => {
       expect(await words({ validator: "0x12" })).to.contain("--validator 0x12: not an address");
       expect(await words({ amount: "much" })).to.contain("--amount much: not an amount");
       expect(await words({ validator: delegator })).to.contain("no validator has registered with this account");
-      expect(await words({ amount: "1001" })).to.contain("has 1000.0 COS, not 1001.0 COS");
+      expect(await words({ amount: "1001" })).to.contain("has 1000.0 COS, but needs 1001.0 COS");
       expect(await ethers.provider.getTransactionCount(delegator)).to.equal(before);
     });
   });
@@ -143,12 +143,12 @@ describe("tasks of bonds", () => {
     it("refuse bad input in words", async () => {
       const fixture = await loadFixture(bonded);
       expect(await errorMessageOf(run(fixture, "validator:undelegate", { amount: "101" }))).to.contain(
-        "the bond is 100.0 COS",
+        "Your delegation is 100.0 COS",
       );
-      expect(await errorMessageOf(run(fixture, "validator:undelegate", { from: "7" }))).to.contain("has no bond at");
-      expect(await errorMessageOf(run(fixture, "validator:withdraw"))).to.contain("has taken nothing out");
+      expect(await errorMessageOf(run(fixture, "validator:undelegate", { from: "7" }))).to.contain("has no COS delegated to");
+      expect(await errorMessageOf(run(fixture, "validator:withdraw"))).to.contain("has no unbonding COS");
       expect(await errorMessageOf(run(fixture, "validator:withdraw", { id: "3" }))).to.contain(
-        "there is no unbonding of this number",
+        "there is no unbonding request with this number",
       );
       expect(await errorMessageOf(run(fixture, "validator:withdraw", { id: "x" }))).to.contain(
         "--id x: not a whole number",

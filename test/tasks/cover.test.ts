@@ -38,7 +38,7 @@ describe("The tasks of mutual cover", () => {
     expect(await ask("show", 0)).to.deep.equal(["covered", "covered", "leaving", "leaving"]);
     await time.increase(7 * DAY);
     expect([await ask("settle", 3, claim), await ask("withdraw", 0)]).to.deep.equal([parseEther("8"), parseEther("8")]);
-    expect(await errorMessageOf(ask("withdraw", 2))).to.contain("nothing is free");
+    expect(await errorMessageOf(ask("withdraw", 2))).to.contain("no unlocked balance");
     await time.increase(7 * DAY);
     await ask("withdraw", 2);
     expect(await cos.balanceOf(people[2]!)).to.equal(parseEther("6"));

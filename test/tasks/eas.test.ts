@@ -24,7 +24,7 @@ describe("The tasks of records", () => {
 
   it("name the value that a deployment without records lacks", async () => {
     await fileDeploymentStore(fixture.file).save(fixture.deployment.deploymentFile);
-    expect(await errorMessageOf(ask(scene.farm, "schemas", {}))).to.contain("the value EAS");
+    expect(await errorMessageOf(ask(scene.farm, "schemas", {}))).to.contain("deployed with the EAS setting");
   });
 
   it("register only the schemas that nobody has registered, before or meanwhile", async () => {
@@ -48,7 +48,7 @@ describe("The tasks of records", () => {
     expect(await show({ uid, file }))
       .to.match(/Picked.*Packed.*add --site/s)
       .and.contain(`file of ${after}`);
-    expect(await errorMessageOf(show({ uid, file: __filename }))).to.contain("none of these records");
+    expect(await errorMessageOf(show({ uid, file: __filename }))).to.contain("none of these attestations");
     const notice = await ask(farm, "notice", { text: "Recall", file, validFrom: "2999-01-31T12:00:00Z" });
     expect(await show({ uid: notice, file })).to.contain("applies: 2999-01-31T12");
     expect(await errorMessageOf(ask(farm, "revoke", { uid: notice }))).to.contain("cannot be revoked");
@@ -60,9 +60,9 @@ describe("The tasks of records", () => {
     expect(await errorMessageOf(ask(farm, "identity", { subject: shop, file }))).to.contain("move it away");
     expect(await errorMessageOf(show({ uid }))).to.contain("no consent");
     expect(await errorMessageOf(ask(farm, "consent", { uid, file: copy }))).to.contain(
-      "no credit or identity record about",
+      "not a credit or identity attestation about",
     );
-    expect(await errorMessageOf(ask(shop, "consent", { uid, file }))).to.contain("not this record's file");
+    expect(await errorMessageOf(ask(shop, "consent", { uid, file }))).to.contain("does not match the attestation's hash");
     expect(await errorMessageOf(ask(shop, "consent", { uid, file: copy, until: "1" }))).to.contain("--until");
     const consent = await ask(shop, "consent", { uid, file: copy });
     expect(await show({ uid: consent, file: copy })).to.contain(`file of ${uid}`);

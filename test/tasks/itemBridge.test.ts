@@ -94,8 +94,8 @@ describe("tasks for items on other chains", () => {
     await decide("asset:limit", { limit: "1500" });
     expect(await task("asset:limit")).to.deep.equal({ capacity: 1_500n, available: 1_500n });
     for (const [args, words] of [
-      [{ item: `${MEDAL}` }, "bound and worn ones stay"],
-      [{ amount: "1001" }, "than the item's limit admits"],
+      [{ item: `${MEDAL}` }, "Bound and equipped items cannot be bridged"],
+      [{ amount: "1001" }, "exceeds what remains of the item's inbound limit"],
       [{ to: remoteDeployment.gateway.target }, "does not accept items"],
       [{ to: home.deployment.games?.assets.target }, "is a contract that chain"],
     ] as const) {

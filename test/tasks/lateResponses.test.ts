@@ -47,7 +47,7 @@ describe("a transaction of which nobody said what became of it", () => {
     const [nonce, balance] = [await signer.getNonce(), await ethers.provider.getBalance(signer.address)];
     const words = await errorMessageOf(submit(await sessionOf(file), "Pledge", call));
     expect(words).to.contain("request timed out").and.to.contain(`--nonce ${nonce}`);
-    expect(await errorMessageOf(submit(await sessionOf(file, nonce), "Pledge", call))).to.contain("has used it");
+    expect(await errorMessageOf(submit(await sessionOf(file, nonce), "Pledge", call))).to.contain("has already used this nonce");
     const spent = balance - (await ethers.provider.getBalance(signer.address));
     expect(spent)
       .to.be.greaterThan(call.value)

@@ -85,7 +85,7 @@ describe("tasks for a lockbox", () => {
       errorMessageOf(create(file, changes));
     expect(await rejected({ counterpart: REMOTE_GATEWAY })).to.contain("not that of this build's QSC");
     expect(await rejected({ counterpart: await other.create({ homeChainId: REMOTE_CHAIN }) })).to.contain(
-      `its home is chain ${CHAIN}`,
+      `its origin is chain ${CHAIN}`,
     );
     expect(await rejected({ counterpart: await other.create({ decimals: 6n }) })).to.contain("6 decimals");
     expect(await rejected({ counterpart: await other.create({}, counterpart) })).to.contain(
@@ -117,9 +117,9 @@ describe("tasks for a lockbox", () => {
 
   it("refuse what is no existing token, and a chain without a lane", async () => {
     const { file, deployment } = await afresh(running);
-    expect(await errorMessageOf(create(file, { chain: "97" }))).to.contain("no lane leads there");
+    expect(await errorMessageOf(create(file, { chain: "97" }))).to.contain("no lane to chain 97");
     const gateway = await deployment.gateway.getAddress();
-    expect(await errorMessageOf(create(file, { token: gateway }))).to.contain("no ERC-20 token");
+    expect(await errorMessageOf(create(file, { token: gateway }))).to.contain("requires an ERC-20 token");
     const issuer = await (await parts()).deployer.getAddress();
     await run(file, "qsc:certify", { from: "1", issuer });
     const { token } = await run<{ token: string }>(file, "qsc:create", { name: "Game", symbol: "GAME" });
@@ -139,7 +139,7 @@ describe("tasks for a lockbox", () => {
     await odd.setFeeBps(1n);
     expect(await errorMessageOf(create(file, { ...trial, token: odd.target }))).to.contain("Inexact transfer");
     await taxing.setTransferGas(5_000_000n);
-    expect(await errorMessageOf(create(file, trial))).to.contain("a message of this lane has at most 5000000");
+    expect(await errorMessageOf(create(file, trial))).to.contain("a message on this lane can use at most 5000000");
     expect((await fileDeploymentStore(file).load())?.lockboxes).to.equal(undefined);
     await taxing.setTransferGas(300_000n);
     expect(await create(file, trial)).to.include({ symbol: "TAX" });
@@ -235,10 +235,10 @@ describe("tasks for a lockbox", () => {
     const exchange = { token: "COS", chain: CHAIN, to: holder, amount: "1", from: "1", unchecked: true };
     const rejected = (changes: Readonly<Record<string, unknown>>): Promise<string> =>
       errorMessageOf(run(file, "qsc:exchange", { ...exchange, ...changes }));
-    expect(await rejected({ from: "2" })).to.contain("can spend 0.0 COS, not 1.0 COS");
+    expect(await rejected({ from: "2" })).to.contain("can spend 0.0 COS, but --amount is 1.0 COS");
     expect(await rejected({ chain: "97" })).to.contain("no lockbox to chain 97");
     expect(await rejected({ token: await deployment.accessManager.getAddress() })).to.contain(
-      "no lockbox of it is recorded",
+      "the deployment file lists no lockbox for it",
     );
     // The counterpart is not linked to the lockbox yet.
     expect(await rejected({ unchecked: false, target: other.node.url })).to.contain("link it there first");

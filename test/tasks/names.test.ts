@@ -18,12 +18,12 @@ describe("The tasks of names", () => {
 
   it("buy a name, give one below it, and choose the shown one", async () => {
     const { token, names } = fixture.deployment;
-    expect(await errorMessageOf(ask("name:register", { name: "Dice_" }))).to.contain("no valid name");
+    expect(await errorMessageOf(ask("name:register", { name: "Dice_" }))).to.contain("not a valid name");
     expect(await errorMessageOf(ask("name:register", { name: "dice" }))).to.contain("dice.cos costs");
     await token!.cos.connect(await signerAs(token!.ecosystemVault)).transfer(ada, await names!.priceOf("dice"));
     const clock = setInterval(() => void hre.network.provider.send("evm_increaseTime", [10]), 200);
     await ask("name:register", { name: "dice" }).finally(() => clearInterval(clock));
-    expect(await errorMessageOf(ask("name:register", { name: "@dice" }))).to.contain("somebody has it");
+    expect(await errorMessageOf(ask("name:register", { name: "@dice" }))).to.contain("is already taken");
 
     await ask("name:give", { from: "dice", name: "bob@dice", to: bob });
     expect(await ask("name:show", { account: "bob@dice" })).to.deep.equal({ address: bob, name: "" });
@@ -42,7 +42,7 @@ describe("The tasks of names", () => {
   it("refuse a name that nobody has, a number, and a name that changes hands before it is confirmed", async () => {
     await buyName(fixture.deployment, "12345", ada);
     const session = await openSession(hre, { deployment: fixture.file, quiet: true });
-    expect(await errorMessageOf(session.account("to", "nobody"))).to.contain("nobody has this name");
+    expect(await errorMessageOf(session.account("to", "nobody"))).to.contain("the name is not registered");
     expect(await errorMessageOf(session.account("to", "12345"))).to.contain("not an address");
     expect(await session.account("to", "@12345")).to.equal(ada);
     await session.confirm("Pay");

@@ -45,7 +45,7 @@ describe("the tasks of nodes", () => {
 
     const renewed = await run<NodeResult>(file, "node:repledge", args);
     expect(renewed).to.deep.equal({ position: position + 1n, end: BigInt(await time.latest()) + LOCK });
-    expect(await errorMessageOf(run(file, "node:withdraw", args))).to.contain("holds nothing any more");
+    expect(await errorMessageOf(run(file, "node:withdraw", args))).to.contain("has no BNB left to withdraw");
     expect(await errorMessageOf(run(file, "node:repledge", args))).to.contain("it was renewed");
 
     await time.increaseTo(renewed.end);
@@ -59,13 +59,13 @@ describe("the tasks of nodes", () => {
     const { file } = await loadFixture(funded);
     const pledge = (args: Readonly<Record<string, string>>): Promise<unknown> =>
       run(file, "node:pledge", { from: "9", ...args });
-    expect(await errorMessageOf(pledge({ kind: "big" }))).to.equal("--kind big: not one of cellular, core");
+    expect(await errorMessageOf(pledge({ kind: "big" }))).to.equal("Invalid --kind big. Expected one of: cellular, core.");
     expect(await errorMessageOf(pledge({ kind: "core" }))).to.contain(
-      "they open once that many cellular nodes were pledged",
+      "they open once that many cellular nodes have been staked",
     );
     const rewardsUntil = `${BigInt(await time.latest()) + 1_001n * DAY}`;
     expect(await errorMessageOf(pledge({ kind: "cellular", rewardsUntil }))).to.contain(
-      "the rewards are funded until then",
+      "the rewards are not funded for long enough",
     );
   });
 
@@ -75,9 +75,9 @@ describe("the tasks of nodes", () => {
     await time.increase(2n * LOCK);
     // Account 3 is the first operator.
     expect(await errorMessageOf(run(file, "node:withdraw", { position: "1", from: "3" }))).to.contain(
-      "behind a validator",
+      "is a validator's collateral",
     );
-    expect(await errorMessageOf(run(file, "node:claim", { position: "1", from: "9" }))).to.contain("see --from");
-    expect(await errorMessageOf(run(file, "node:claim", { position: "9", from: "9" }))).to.contain("there are 1 to 4");
+    expect(await errorMessageOf(run(file, "node:claim", { position: "1", from: "9" }))).to.contain("Select its owner with --from");
+    expect(await errorMessageOf(run(file, "node:claim", { position: "9", from: "9" }))).to.contain("highest position ID is 4");
   });
 });

@@ -105,16 +105,16 @@ describe("the tasks of pledges", () => {
     expect(await errorMessageOf(pledge({ amount: "1000.1", term: "90d" }))).to.contain("has 1000.0 COS");
     const late = `${BigInt(await time.latest()) + 1_001n * DAY}`;
     expect(await errorMessageOf(pledge({ amount: "100", term: "90d", rewardsUntil: late }))).to.contain(
-      "the rewards are funded until then",
+      "the rewards are not funded for long enough",
     );
   });
 
   it("refuse another's position, and one that there is not", async () => {
     const { file, pledge } = await loadFixture(funded);
     await pledge({ amount: "100", term: "90d" });
-    expect(await errorMessageOf(run(file, "cos:withdraw", { position: "1", from: "6" }))).to.contain("see --from");
+    expect(await errorMessageOf(run(file, "cos:withdraw", { position: "1", from: "6" }))).to.contain("Select its owner with --from");
     for (const position of ["0", "2"]) {
-      expect(await errorMessageOf(run(file, "cos:claim", { position, from: "5" }))).to.contain("there are 1 to 1");
+      expect(await errorMessageOf(run(file, "cos:claim", { position, from: "5" }))).to.contain("highest position ID is 1");
     }
   });
 });

@@ -89,7 +89,7 @@ describe("tasks of revenue", () => {
     expect(await withdraw({ pool: "both", position: "1" })).to.contain("--pool both");
     expect(await withdraw({ pool: "node", position: "0" })).to.contain("--position 0");
     expect(await withdraw({ pool: "node", position: "99" })).to.contain("Unknown position (position 99)");
-    expect(await withdraw({ treasury: true, to: RECEIVER })).to.contain("--treasury stands alone");
+    expect(await withdraw({ treasury: true, to: RECEIVER })).to.contain("--treasury cannot be combined");
     expect(await withdraw({ to: "0x12" })).to.contain("--to 0x12");
     const close = { token: "BNB", max: "few" };
     expect(await errorMessageOf(run(file, "revenue:close-epoch", close))).to.contain("--max few");

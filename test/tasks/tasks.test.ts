@@ -123,7 +123,7 @@ describe("tasks", () => {
       expect(await errorMessageOf(run(missing, "verify:state", { noCompile: true }))).to.contain(
         "npx hardhat deploy --network hardhat",
       );
-      expect(await errorMessageOf(run(missing, "qcp:status", {}))).to.contain("nothing is recorded");
+      expect(await errorMessageOf(run(missing, "qcp:status", {}))).to.contain("No deployment file was found");
     });
   });
 
@@ -147,7 +147,7 @@ describe("tasks", () => {
         ...deployment.deploymentFile.lanes,
         added,
       ]);
-      expect(await errorMessageOf(run(file, "qcp:add-lane", lane))).to.contain("opened once, for good");
+      expect(await errorMessageOf(run(file, "qcp:add-lane", lane))).to.contain("A lane is permanent");
     });
 
     it("schedules as the multisig, executes after the delay and records the lane", async () => {
@@ -170,7 +170,7 @@ describe("tasks", () => {
       const sent = await multisig.getNonce();
       for (const from of ["0", "1"]) {
         const words = await errorMessageOf(run(file, "qcp:add-lane", { ...lane, maxGas: "4000000000", from }));
-        expect(words, from).to.contain("when it could be executed, this fails: Limits undeliverable");
+        expect(words, from).to.contain("when its delay ends: Limits undeliverable");
       }
       expect(await multisig.getNonce()).to.equal(sent);
     });
@@ -178,17 +178,17 @@ describe("tasks", () => {
     it("refuses while another task writes the record", async () => {
       const { file } = await afresh(running);
       const busy = withDeploymentLock(file, () => errorMessageOf(run(file, "qcp:add-lane", { ...lane, from: "1" })));
-      expect(await busy).to.contain("another task writes");
+      expect(await busy).to.contain("Another task is writing");
     });
 
     it("refuses a lane that is open, a chain without a number and the chain itself", async () => {
       const { file } = await afresh(running);
       expect(await errorMessageOf(run(file, "qcp:add-lane", { ...lane, chain: "56" }))).to.contain(
-        "opened once, for good",
+        "A lane is permanent",
       );
       expect(await errorMessageOf(run(file, "qcp:add-lane", { ...lane, chain: "bsc" }))).to.contain("--chain bsc");
       expect(await errorMessageOf(run(file, "qcp:add-lane", { ...lane, chain: "31337" }))).to.contain(
-        "this is that chain",
+        "you are connected to that chain",
       );
     });
   });
@@ -291,10 +291,10 @@ describe("tasks", () => {
       expect(await send({ payload: "0x123" })).to.contain("--payload 0x123");
       expect(await send({ gasLimit: "9000000" })).to.contain("Gas limit too high (gasLimit 9000000, maxGas 5000000)");
       expect(await send({ deadline: "5" })).to.contain("Deadline out of range");
-      expect(await send({ recipient: "0x12" })).to.contain("name the recipient once");
-      expect(await send({ chain: undefined })).to.contain("name the recipient");
+      expect(await send({ recipient: "0x12" })).to.contain("Do not combine --recipient");
+      expect(await send({ chain: undefined })).to.contain("The recipient is missing");
       expect(await send({ from: "99" })).to.contain("--from 99");
-      expect(await send({ from: REMOTE_GATEWAY })).to.contain("has no key of this account");
+      expect(await send({ from: REMOTE_GATEWAY })).to.contain("no key is configured for this account");
     });
 
     it("refuse an id of other chains or of no message", async () => {
@@ -302,7 +302,7 @@ describe("tasks", () => {
       const status = (id: string): Promise<string> => errorMessageOf(run(file, "qcp:status", { id }));
       expect(await status("0x12")).to.contain("32 bytes");
       expect(await status(`0x${"00".repeat(7)}01${"00".repeat(7)}02${"00".repeat(16)}`)).to.contain(
-        "this is chain 31337",
+        "connected to chain 31337",
       );
     });
   });
@@ -370,7 +370,7 @@ describe("tasks", () => {
         const other = { id, source: node.url, transaction: `0x${"11".repeat(32)}` };
         expect(await errorMessageOf(run(file, "qcp:retry", other))).to.contain("did not send message");
         expect(await errorMessageOf(run(file, "qcp:retry", { id: remote.receiveId(2n), source: node.url }))).to.contain(
-          "the source chain shows no message",
+          "was not found in the source chain's recent logs",
         );
         await run(file, "qcp:retry", { id, source: node.url });
         expect(await receiver.getFunction("executions")(id)).to.equal(1n);
@@ -386,7 +386,7 @@ describe("tasks", () => {
         errorMessageOf(run(file, "qcp:retry", args));
       expect(await retry({})).to.contain("--id and --source, or --message and --chain");
       expect(await retry({ message: "0x12", chain: "56" })).to.contain("at least 58 bytes");
-      expect(await retry({ message: "0x12", chain: "57" })).to.contain("no lane leads from chain 57");
+      expect(await retry({ message: "0x12", chain: "57" })).to.contain("no lane from chain 57");
       expect(await retry({ message: "0x12" })).to.contain("--chain is missing");
       const remote = await remoteOf((await afresh(running)).deployment);
       const id = remote.receiveId(1n);
@@ -449,7 +449,7 @@ describe("tasks", () => {
       const { file, deployment } = await loadFixture(business);
       const peerUrls = await serve(deployment, await nextRotation(), 2);
       const few = await errorMessageOf(run(file, "qcp:rotate", { peerUrls: `${peerUrls},http://127.0.0.1:1` }));
-      expect(few).to.contain("2 of 3 signatures").and.contain("no answer from http://127.0.0.1:1");
+      expect(few).to.contain("2 of 3 signatures").and.contain("no response from http://127.0.0.1:1");
       expect(await errorMessageOf(run(file, "qcp:rotate", {}))).to.contain("--peer-urls is missing");
       expect(await errorMessageOf(run(file, "qcp:rotate", { peerUrls: "localhost" }))).to.contain("not an http URL");
     });
@@ -475,7 +475,7 @@ describe("tasks", () => {
       expect(await create({ symbol: "GAME" })).to.contain("Symbol taken");
       expect(await create({ name: "x".repeat(32) })).to.contain("--name");
       expect(await create({ holders: "someone" })).to.contain("address:amount");
-      expect(await create({ home: "56", cap: "5" })).to.contain("belong to the token's home");
+      expect(await create({ home: "56", cap: "5" })).to.contain("apply only on the token's origin chain");
       expect(await create({ decimals: "99" })).to.contain("--decimals");
     });
 
@@ -490,7 +490,7 @@ describe("tasks", () => {
       const { file } = await loadFixture(withToken);
       const link = { token: "GAME", chain: "97", counterpart: REMOTE_GATEWAY, limit: "10" };
       expect(await run(file, "qsc:link", { ...link, from: "7" })).to.deep.equal({ transaction: undefined });
-      expect(await errorMessageOf(run(file, "qsc:link", { ...link, chain: "31337" }))).to.contain("this is that chain");
+      expect(await errorMessageOf(run(file, "qsc:link", { ...link, chain: "31337" }))).to.contain("you are connected to that chain");
       expect(await errorMessageOf(run(file, "qsc:link", { ...link, counterpart: "x" }))).to.contain("--counterpart x");
     });
 
@@ -548,7 +548,7 @@ describe("tasks", () => {
         spendable: ethers.parseEther("0.5"),
       });
       const exchange = { token: "GAME", chain: "56", to: holder, amount: "1" };
-      expect(await errorMessageOf(run(file, "qsc:exchange", exchange))).to.contain("can spend 0.5 GAME, not 1.0 GAME");
+      expect(await errorMessageOf(run(file, "qsc:exchange", exchange))).to.contain("can spend 0.5 GAME, but --amount is 1.0 GAME");
       expect(await errorMessageOf(run(file, "qsc:unfreeze", { ...part, amount: "101" }))).to.contain(
         "Unfreeze exceeds frozen",
       );
@@ -573,7 +573,7 @@ describe("tasks", () => {
       expect(await errorMessageOf(run(file, "qsc:pause", { token: "GAME" }))).to.contain("paused");
       expect(await run(file, "qsc:pause", { token: "GAME", unpause: true })).to.deep.equal({ paused: false });
       expect(await errorMessageOf(run(file, "qsc:pause", { token: "GAME", unpause: true }))).to.contain("not paused");
-      expect(await errorMessageOf(run(file, "qsc:pause", { token: "COS" }))).to.contain("COS is no QSC");
+      expect(await errorMessageOf(run(file, "qsc:pause", { token: "COS" }))).to.contain("COS is not a QSC");
       expect(await errorMessageOf(run(file, "qsc:pause", { token: "NONE" }))).to.contain("no token with this symbol");
     });
 
@@ -624,7 +624,7 @@ describe("tasks", () => {
         "are told the most that goes at once": [[parseEther("0.5"), 60n], parseEther("0.5"), none, 0n],
         "are told that the link is missing there": [none, 0n, none, 0n],
       };
-      const words = ["from 2030-03-17", "it will from", "send it in parts", "link it there first"];
+      const words = ["from 2030-03-17", "will allow this amount from", "send it in parts", "link it there first"];
       for (const [index, [name, limit]] of Object.entries(cases).entries()) {
         it(`${name}, and stay`, async () => {
           const { file, holder } = await loadFixture(withToken);

@@ -103,7 +103,7 @@ describe("tasks of validators", () => {
       await ethers.provider.send("evm_setAutomine", [false]);
       try {
         await nodes.connect(await ethers.getSigner(address)).pledge(CORE_NODE, 0, { value: parseEther("100") });
-        expect(await errorMessageOf(run(fixture.file, "validator:register", args))).to.contain("waits");
+        expect(await errorMessageOf(run(fixture.file, "validator:register", args))).to.contain("has a pending transaction");
       } finally {
         await ethers.provider.send("evm_mine", []);
         await ethers.provider.send("evm_setAutomine", [true]);
@@ -152,9 +152,9 @@ describe("tasks of validators", () => {
       expect(await words({ commission: "21" })).to.contain("the commission is above the pool's maximum");
       expect(await words({ maxCommission: "all" })).to.contain("--max-commission all: not a percentage");
       expect(await words({ publicUrl: "relayer" })).to.contain("--public-url relayer: not a URL");
-      expect(await words({ signer: undefined })).to.contain("name the signing key");
-      expect(await words({ consent: undefined })).to.contain("signs the digest 0x");
-      expect(await words({ from: String(FIRST) })).to.contain("is active: an account registers once");
+      expect(await words({ signer: undefined })).to.contain("The signing key is missing");
+      expect(await words({ consent: undefined })).to.contain("sign the digest 0x");
+      expect(await words({ from: String(FIRST) })).to.contain("is already active. An account can register only once");
     });
   });
 
@@ -165,8 +165,8 @@ describe("tasks of validators", () => {
       const vote = (from: number) => run(fixture.file, "validator:vote", { candidate, from: String(from) });
       expect(await vote(FIRST)).to.deep.equal({ votes: 1n, status: "candidate" });
       expect(await vote(FIRST + 1)).to.deep.equal({ votes: 2n, status: "candidate" });
-      expect(await errorMessageOf(vote(FIRST))).to.contain("has said yes");
-      expect(await errorMessageOf(vote(0))).to.contain("is no member");
+      expect(await errorMessageOf(vote(FIRST))).to.contain("has already voted");
+      expect(await errorMessageOf(vote(0))).to.contain("is not an active or standby validator");
       expect(((await vote(FIRST + 2)) as { status: string }).status).to.equal("active");
       expect(await errorMessageOf(vote(FIRST + 3))).to.contain("is active");
     });
@@ -203,7 +203,7 @@ describe("tasks of validators", () => {
       const from = String(FIRST);
       const validator = await operator(0);
       expect(await errorMessageOf(run(fixture.file, "validator:close", { validator }))).to.contain(
-        "is active, not inactive",
+        "is active. Only an inactive validator",
       );
       const { closableAt } = await run<{ closableAt: bigint }>(fixture.file, "validator:revoke", { from });
       expect(await errorMessageOf(run(fixture.file, "validator:close", { validator }))).to.contain(
@@ -260,7 +260,7 @@ describe("tasks of validators", () => {
       const fixture = await loadFixture(running);
       const words = (args: Readonly<Record<string, unknown>>): Promise<string> =>
         errorMessageOf(run(fixture.file, "validator:change", { from: String(FIRST), ...args }));
-      expect(await words({})).to.contain("name what changes: --public-url, --payout, or both");
+      expect(await words({})).to.contain("Pass --public-url, --payout, or both");
       expect(await words({ publicUrl: "relayer.example" })).to.contain("--public-url relayer.example: not a URL");
       expect(await words({ payout: "0x1" })).to.contain("--payout 0x1: not an address");
       expect(await words({ from: String(CANDIDATE), publicUrl: "https://me.example" })).to.contain(fixture.candidate);
@@ -283,7 +283,7 @@ describe("tasks of validators", () => {
       await announceBytes(fixture.deployment, first!, Uint8Array.of(0xff));
       await fixture.deployment.validatorRegistry!.connect(second).setPublicUrl("a\n\x1b[2Jb");
       const { lines } = await recordingSay(() => run<object>(fixture.file, "validator:status", { quiet: false }));
-      const endpoints = lines.flatMap((line) => line.split("answers at ").slice(1));
+      const endpoints = lines.flatMap((line) => line.split(", public URL ").slice(1));
       expect(endpoints).to.have.lengthOf(5).and.include.members(["", "a??[2Jb"]);
       await run(fixture.file, "validator:change", { from: String(FIRST), publicUrl: "https://me.example" });
     });

@@ -87,9 +87,9 @@ export function calldataCommitment(crypto: LedgerCrypto, segments: readonly Post
  * segment or one too long.
  */
 export function encodeSegments(segments: readonly PostedSegment[]): Uint8Array {
-  if (segments.length === 0) throw new RangeError("a batch has at least one segment");
+  if (segments.length === 0) throw new RangeError("a batch must have at least one segment");
   const parts = segments.map(({ body, claimed }, i) => {
-    if (body.length > MAX_SEGMENT_BODY) throw new RangeError(`segment ${i} has ${body.length} bytes`);
+    if (body.length > MAX_SEGMENT_BODY) throw new RangeError(`segment ${i} is too large: ${body.length} bytes`);
     const last = i + 1 === segments.length;
     const part = new Uint8Array(LENGTH_BYTES + body.length + (last ? 0 : WORD));
     new DataView(part.buffer).setUint16(0, body.length);

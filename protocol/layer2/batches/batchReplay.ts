@@ -102,7 +102,7 @@ export class BatchReplay implements LedgerView {
     const isComplete = indices.size === leaves.length && [...this.touched.keys()].every((index) => indices.has(index));
     const tree = new PartialTree(crypto, this.parent.root, siblings);
     if (!isComplete || !same(tree.write(leaves), this.parent.root)) {
-      throw new RangeError("the leaves are not those of the state before the batch");
+      throw new RangeError("the leaves do not match the state before the batch");
     }
     const found = this.ends.findIndex(
       (end) => !same(stateHash(crypto, { ...end, root: tree.write(end.changed) }), end.claimed),
@@ -143,7 +143,7 @@ class PartialTree {
 
   private node(level: Map<number, Uint8Array>, index: number): Uint8Array {
     const node = level.get(index) ?? this.siblings[this.used++];
-    if (node?.length !== 32) throw new RangeError("a sibling is missing");
+    if (node?.length !== 32) throw new RangeError("a sibling hash is missing from the Merkle proof");
     level.set(index, node);
     return node;
   }

@@ -57,10 +57,10 @@ export const BLOB_OPENING_TYPE =
 
 /** Encodes segments into blobs, 64 each. Throws a RangeError for no segment or one too long. */
 export function encodeBlobs(segments: readonly PostedSegment[]): readonly Uint8Array[] {
-  if (segments.length === 0) throw new RangeError("a batch has at least one segment");
+  if (segments.length === 0) throw new RangeError("a batch must have at least one segment");
   const blobs = Array.from({ length: Math.ceil(segments.length / SLOTS_PER_BLOB) }, () => new Uint8Array(BLOB_BYTES));
   segments.forEach(({ body, claimed }, i) => {
-    if (body.length > MAX_BLOB_BODY) throw new RangeError(`segment ${i} has ${body.length} bytes`);
+    if (body.length > MAX_BLOB_BODY) throw new RangeError(`segment ${i} is too large for a blob: ${body.length} bytes`);
     const slot = new Uint8Array(HEAD_BYTES + body.length);
     new DataView(slot.buffer).setUint16(0, body.length);
     slot.set(claimed, LENGTH_BYTES);

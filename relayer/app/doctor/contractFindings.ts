@@ -21,7 +21,7 @@ export function contractFindings(chain: ChainConfig, store: StoreLocation, signa
   ];
 }
 
-/** Checks that the chain has code where the record names a contract. */
+/** Checks that the chain has code where the deployment file lists a contract. */
 export function codeFinding(
   chain: ChainConfig,
   key: "gateway" | "registry" | "liveness" | "stateChannels",
@@ -30,14 +30,15 @@ export function codeFinding(
   const account = chain[key] as string;
   return find(chain.name, `has a ${key}`, wrongDeploymentHint(chain), async () => {
     const code = (await new ChainAccess(chain).request("eth_getCode", [account, "latest"], signal)) as string;
-    return code.length > 2 ? `${getAddress(account)}` : fail(`there is no code at ${getAddress(account)}`);
+    return code.length > 2 ? `${getAddress(account)}` : fail(`no contract is deployed at ${getAddress(account)}`);
   });
 }
 
 function epochFinding(chain: ChainConfig, signal: AbortSignal): Promise<Finding> {
   const remedy =
-    "let relayers with send: true run, which renew it; one that has ended is restored by RECOVERY (restoreEpoch)";
-  return find(chain.name, "has a signer set that holds on", remedy, async () => {
+    "Keep relayers running with send: true so that they renew the signer set. If it has already expired, the " +
+      "RECOVERY role must call restoreEpoch.";
+  return find(chain.name, "has a signer set that is not about to expire", remedy, async () => {
     const access = new ChainAccess(chain);
     const { epoch, validUntil } = await access.currentEpoch(signal);
     if (epoch === 0n) fail(FIRST_EPOCH);
@@ -54,11 +55,12 @@ function epochFinding(chain: ChainConfig, signal: AbortSignal): Promise<Finding>
 export function laneFinding(lane: LaneEnds, config: RelayerConfig, signal: AbortSignal): Promise<Finding> {
   const source = chainOf(config, lane.sourceChainId);
   const target = chainOf(config, lane.targetChainId);
-  const remedy = `name the records of one network, or open the lane on ${source.name} (addLane) to ${getAddress(target.gateway)}`;
+  const remedy = `Use deployment files from the same network, or call addLane on ${source.name} to open a lane to ` +
+      `${getAddress(target.gateway)}.`;
   return find(`${source.name} → ${target.name}`, "has a lane to the right gateway", remedy, async () => {
     const view = await new ChainAccess(source).lane(target.chainId, signal);
     if (view.remoteGateway.toLowerCase() !== target.gateway) {
-      fail(`it leads to ${view.remoteGateway}, configured is ${getAddress(target.gateway)}`);
+      fail(`the lane points to ${view.remoteGateway}, but the configured gateway is ${getAddress(target.gateway)}`);
     }
     return `outSeq ${view.outSeq}, inSeq ${view.inSeq}${view.paused ? ", paused" : ""}`;
   });

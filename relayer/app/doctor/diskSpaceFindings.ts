@@ -22,7 +22,7 @@ export function diskSpaceFindings(config: RelayerConfig): Promise<Finding>[] {
     ...(rollup?.snapshots === undefined ? [] : [["snapshots", rollup.snapshots, GIGABYTE] as const]),
   ];
   return folders.map(([subject, folder, min]) =>
-    find(subject, "has free disk space", "free disk space, or move it to a larger disk", async () => {
+    find(subject, "has free disk space", "Free up space, or move the folder to a larger disk.", async () => {
       const { bavail, bsize } = await statfs(existingFolder(join(folder, "file")));
       const free = bavail * bsize;
       const summary = `${(free / GIGABYTE).toFixed(1)} GB are free in ${folder}`;

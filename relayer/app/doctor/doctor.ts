@@ -18,23 +18,24 @@ import { requireOk, type PeerSettings } from "../../role/peerRequest";
 /** Lists the endpoint operators that are trusted for a chain. Informational, never fails. */
 function trustFindings(chain: ChainConfig): readonly Finding[] {
   const detail = endpointTrust(chain);
-  return detail === undefined ? [] : [{ subject: chain.name, check: "is trusted to", ok: true, detail }];
+  return detail === undefined ? [] : [{ subject: chain.name, check: "relies on", ok: true, detail }];
 }
 
 function storeFinding({ store }: RelayerConfig): Promise<Finding> {
   const where = "sqlite" in store ? store.sqlite : "PostgreSQL";
-  const remedy = "correct store, use the newer program, or restore the backup of a damaged one";
+  const remedy = "Check the `store` setting. If a newer relayer version wrote the database, upgrade. If the database is " +
+      "damaged, restore a backup.";
   return find(
     "store",
-    "can be written, and fits this program",
+    "can be written and has a compatible schema",
     remedy,
     async () => `${where}, ${await inspectStore(store)}`,
   );
 }
 
 function publicUrlFinding(publicUrl: string, signal: AbortSignal): Promise<Finding> {
-  const remedy = "start the relayer, and let api.publicUrl lead to it from outside";
-  return find("api", "is reachable at its public endpoint", remedy, async () => {
+  const remedy = "Start the relayer, and make sure that api.publicUrl is reachable from the internet.";
+  return find("api", "is reachable at its public URL", remedy, async () => {
     await requireOk(httpRequest, publicUrl, "health", signal);
     return publicUrl;
   });
@@ -48,7 +49,7 @@ export function reserveFinding(
   own: string,
   signal: AbortSignal,
 ): Promise<Finding> {
-  return find("quorum", "has a reserve", RESTORE_RESERVE, async () => {
+  return find("quorum", "can tolerate another signer going offline", RESTORE_RESERVE, async () => {
     const { hasReserve, summary } = await quorumReserve(config, home, registry, own, signal);
     return hasReserve ? summary : fail(summary);
   });

@@ -24,10 +24,11 @@ const subjectOf = (chain: ChainConfig, rpc: RpcClient): string => `${chain.name}
 
 export function chainIdFinding(chain: ChainConfig, url: string, signal: AbortSignal): Promise<Finding> {
   const rpc = new RpcClient(url, chain.requestTimeoutMs);
-  const remedy = `if it answers, correct chains[${chain.name}].rpcUrls or its deployment; if not, it is slow or down: try again, or replace it; checks that need this endpoint follow after that`;
-  return find(subjectOf(chain, rpc), "answers with the right chain id", remedy, async () => {
+  const remedy = `If the chain ID is wrong, correct chains[${chain.name}].rpcUrls or the chain's deployment file. If the ` +
+      `RPC endpoint did not respond, try again or replace it. Its other checks are skipped until this one passes.`;
+  return find(subjectOf(chain, rpc), "returns the expected chain id", remedy, async () => {
     const chainId = BigInt((await rpc.request("eth_chainId", [], signal)) as string);
-    return chainId === chain.chainId ? `chain ${chainId}` : fail(`chain ${chainId}, the record is of ${chain.chainId}`);
+    return chainId === chain.chainId ? `chain ${chainId}` : fail(`chain ${chainId}, but the deployment file is for chain ${chain.chainId}`);
   });
 }
 
@@ -58,18 +59,18 @@ export function endpointFindings(
   const rpc = new RpcClient(url, chain.requestTimeoutMs);
   const subject = subjectOf(chain, rpc);
   return [
-    find(subject, `knows the ${chain.finality} block`, `use another endpoint, or another finality tag`, async () => {
+    find(subject, `returns the ${chain.finality} block`, `Use another RPC endpoint or another finality tag.`, async () => {
       const { number } = await blockAt(rpc, chain.finality, signal);
       return `block ${BigInt(number)}`;
     }),
-    find(subject, "proves storage", `use an endpoint that serves eth_getProof for ${chain.finality}`, async () => {
+    find(subject, "serves storage proofs", `Use an RPC endpoint that supports eth_getProof for the ${chain.finality} block.`, async () => {
       const slots = laneSlots(remote).slice(0, 1);
       const proof = (await rpc.request("eth_getProof", [chain.gateway, slots, chain.finality], signal)) as {
         readonly storageProof?: readonly unknown[];
       } | null;
-      return proof?.storageProof?.length === 1 ? "eth_getProof answers" : fail("eth_getProof has no storage proof");
+      return proof?.storageProof?.length === 1 ? "eth_getProof works" : fail("eth_getProof returned no storage proof");
     }),
-    find(subject, `serves logs of ${chain.logRange} blocks`, `lower logRange or use another endpoint`, async () => {
+    find(subject, `serves logs of ${chain.logRange} blocks`, `Lower logRange or use another RPC endpoint.`, async () => {
       const to = BigInt((await blockAt(rpc, chain.finality, signal)).number);
       const from = to >= BigInt(chain.logRange) ? to - BigInt(chain.logRange) + 1n : 0n;
       const range = {
@@ -79,14 +80,14 @@ export function endpointFindings(
         toBlock: toQuantity(to),
       };
       const logs = await rpc.request("eth_getLogs", [range], signal);
-      return Array.isArray(logs) ? `${logs.length} logs` : fail("eth_getLogs did not answer with a list");
+      return Array.isArray(logs) ? `${logs.length} logs` : fail("eth_getLogs did not return a list");
     }),
-    find(subject, "agrees with this clock", "synchronize this machine's clock (NTP), or the node", async () => {
+    find(subject, "agrees with the local clock", "Synchronize this machine's clock with NTP, and check that the RPC node is synced.", async () => {
       const { timestamp } = await blockAt(rpc, "latest", signal);
       const ahead = Number(BigInt(timestamp)) - Math.floor(Date.now() / 1000);
       // Local chains produce blocks only on demand.
       if (ahead > SKEW_SECONDS || (ahead < -SKEW_SECONDS && !isLocalChain(chain.chainId))) {
-        fail(`the latest block is ${Math.abs(ahead)} s ${ahead > 0 ? "ahead of" : "behind"} this clock`);
+        fail(`the latest block is ${Math.abs(ahead)} s ${ahead > 0 ? "ahead of" : "behind"} the local clock`);
       }
       return `latest block ${Math.abs(ahead)} s ${ahead > 0 ? "ahead" : "ago"}`;
     }),

@@ -22,9 +22,9 @@ export async function find(subject: string, check: string, remedy: string, run: 
   }
 }
 
-/** Remedy for a record that does not fit its chain. */
+/** Remedy for a deployment file that does not match its chain. */
 export const wrongDeploymentHint = ({ name }: { readonly name: string }): string =>
-  `name the record of this chain's deployment in chains[${name}].deployment`;
+  `Set chains[${name}].deployment to this chain's deployment file.`;
 
 export const fail = (message: string): never => {
   throw new Error(message);

@@ -19,12 +19,12 @@ export async function keyFindings(config: RelayerConfig, keys: KeyOptions, signa
     const address = await knownAddress(signer);
     for (const chain of config.chains) {
       if (address === undefined) break;
-      const remedy = "register this key for an active operator: the next epoch includes it";
+      const remedy = "Register this signing key for an active validator. The next epoch will then include it.";
       findings.push(
         await find(chain.name, "has the signer in its current epoch", remedy, async () => {
           const { epoch, signers } = await new ChainAccess(chain).currentEpoch(signal);
           return signers.includes(address)
-            ? `${address} is one of ${signers.length} in epoch ${epoch}`
+            ? `${address} is one of ${signers.length} signers in epoch ${epoch}`
             : fail(`${address} is not in epoch ${epoch}`);
         }),
       );
@@ -36,8 +36,8 @@ export async function keyFindings(config: RelayerConfig, keys: KeyOptions, signa
       await find(
         "sequencer",
         "posts blobs from an account that sends nothing else",
-        "run the other roles in another process with its own sender, or set rollup.sequencer.mode to calldata",
-        async () => (sharing ? fail("other roles of this process send from it") : "the sequencer alone sends"),
+        "Run the other roles in a separate process with its own sender key, or set rollup.sequencer.mode to calldata.",
+        async () => (sharing ? fail("other roles in this process use the same account") : "only the sequencer uses the account"),
       ),
     );
   }
@@ -48,13 +48,14 @@ export async function keyFindings(config: RelayerConfig, keys: KeyOptions, signa
     for (const chain of config.chains) {
       if (address === undefined) break;
       findings.push(
-        await find(chain.name, "has funds of the sender", `send ${address} some of the native coin`, async () => {
+        await find(chain.name, "has enough funds in the sender account", `Send native tokens to ${address} to pay for gas.`, async () => {
           const balance = await new ChainAccess(chain).balance(address, signal);
           const min = chain.maxGasPrice * RESERVE_GAS;
           return balance >= min
             ? `${address} has ${formatEther(balance)}`
             : fail(
-                `${address} has ${formatEther(balance)}, less than ${formatEther(min)}: 5 M gas at ${formatUnits(chain.maxGasPrice, "gwei")} gwei`,
+                `${address} has ${formatEther(balance)}, less than ${formatEther(min)}, the cost of 5 million gas at ` +
+      `${formatUnits(chain.maxGasPrice, "gwei")} gwei`,
               );
         }),
       );
@@ -64,7 +65,7 @@ export async function keyFindings(config: RelayerConfig, keys: KeyOptions, signa
 }
 
 function openFinding(name: "signer" | "sender", source: KeySource, keys: KeyOptions): Promise<Finding> {
-  return find(name, "can be opened", `correct ${name}.keystore and ${name}.passwordFile`, async () => {
+  return find(name, "can be opened", `Check ${name}.keystore and ${name}.passwordFile.`, async () => {
     const address = computeAddress(await loadPrivateKey(source, keys));
     return address === (await addressOf(source)) ? address : fail("the address in the keystore does not match its key");
   });

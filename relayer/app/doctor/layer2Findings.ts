@@ -17,8 +17,10 @@ import { PAY_BOND } from "../status/layer2Status";
 import { rollupService } from "../status/rollupService";
 import { fail, find, wrongDeploymentHint, type Finding } from "./finding";
 
-const FIRST_BLOCK = "set Rollup.block in the record to the block of its creation, which an explorer shows";
-const UNSERVED = "start a sequencer at once; a frozen rollup has ended (docs/OPERATING.md, RollupFrozen)";
+const FIRST_BLOCK = "In the deployment file, set Rollup.block to the block in which the contract was deployed. A block " +
+      "explorer shows it.";
+const UNSERVED = "If the rollup is overdue, start a sequencer immediately. A frozen rollup cannot be restarted: see " +
+      "RollupFrozen in docs/OPERATING.md.";
 
 /** Check of a sequencer's bond, which a site pays at its first start. */
 export const HAS_BOND = "has the sender's bond";
@@ -42,19 +44,19 @@ function sequencerFindings(
     return { address, bond, leavingAt, sequencer };
   };
   return [
-    find(subject, "admits the sender", "let ROLLUP_ADMIN admit it (setSequencer)", async () => {
+    find(subject, "admits the sender", "Ask ROLLUP_ADMIN to call setSequencer for this account.", async () => {
       const { address, sequencer } = await poster();
-      return sequencer ? address : fail(`${address} is no sequencer: it posts only where posting is open to all`);
+      return sequencer ? address : fail(`${address} is not an admitted sequencer, so it can post only while posting is open to everyone`);
     }),
-    find(subject, HAS_BOND, `pay it from the sender's account: ${PAY_BOND}`, async () => {
+    find(subject, HAS_BOND, `Pay the bond from the sender account: ${PAY_BOND}`, async () => {
       const { address, bond, leavingAt } = await poster();
       const required = await view("BOND");
-      if (leavingAt !== 0n) fail(`${address} has announced to leave: it posts no more`);
+      if (leavingAt !== 0n) fail(`${address} has announced that it will leave and can no longer post batches`);
       return bond >= required
         ? `${formatEther(bond)} BNB`
         : fail(`${formatEther(bond)} of ${formatEther(required)} BNB`);
     }),
-    find("sequencer", "can write its log", "correct rollup.sequencer.directory, or its folder's owner", async () => {
+    find("sequencer", "can write its log", "Check rollup.sequencer.directory and its permissions.", async () => {
       return writableFolder(directory);
     }),
   ];
@@ -75,27 +77,28 @@ function blobFindings(
   };
   const findings: Promise<Finding>[] = [];
   if (sequencer !== undefined && sequencer.mode !== "calldata") {
-    const remedy = "set rollup.sequencer.mode to calldata, or cheapest";
+    const remedy = "Set rollup.sequencer.mode to calldata or cheapest.";
     findings.push(
-      find(subject, "can post blobs as its mode says", remedy, async () => {
-        if (await hasBlobs()) return "its blocks have blobs";
-        if (sequencer.mode === "cheapest") return "it has no blobs: batches are posted in calldata";
-        return fail("its blocks have none (EIP-4844)");
+      find(subject, "supports the configured posting mode", remedy, async () => {
+        if (await hasBlobs()) return "the chain supports blobs";
+        if (sequencer.mode === "cheapest") return "the chain does not support blobs, so batches are posted in calldata";
+        return fail("the chain does not support blobs (EIP-4844)");
       }),
     );
   }
   if (roles.certifier || roles.challenger) {
-    const remedy = "add an endpoint with eth_getBlobSidecarByTxHash: without it no batch in blobs can be checked";
+    const remedy = "Add an RPC endpoint that supports eth_getBlobSidecarByTxHash. Without it, batches posted in blobs cannot " +
+      "be verified.";
     findings.push(
       find(subject, "serves the blobs of batches", remedy, async () => {
-        if (!(await hasBlobs())) return "its blocks have no blobs";
+        if (!(await hasBlobs())) return "the chain does not support blobs";
         const { blockNumber } = await access.view(ROLLUP, address, "head", [], signal);
         const { calls } = await wholeBody(ask, blockNumber);
         const latest = calls.findLast(({ to, blobHashes }) => to === address && blobHashes.length > 0);
         // Any hash shows whether the method is there.
         const blobs = await blobsOf(ask, latest?.hash ?? ZeroHash);
-        if (latest === undefined) return "it has the method; the latest batch is in calldata";
-        return blobs === undefined ? fail(`it has none of ${latest.hash}`) : `${blobs.length} of the latest batch`;
+        if (latest === undefined) return "the RPC method is supported (the latest batch uses calldata)";
+        return blobs === undefined ? fail(`no blobs were returned for transaction ${latest.hash}`) : `fetched ${blobs.length} blobs of the latest batch`;
       }),
     );
   }
@@ -104,7 +107,7 @@ function blobFindings(
 
 /** Checks that a rollup is neither frozen nor overdue. */
 export function servedFinding(access: ChainAccess, rollup: string, signal: AbortSignal): Promise<Finding> {
-  return find(`${access.config.name} rollup`, "is served", UNSERVED, async () => {
+  return find(`${access.config.name} rollup`, "is neither overdue nor frozen", UNSERVED, async () => {
     const { state, summary } = await rollupService(access, rollup, signal);
     return state === "frozen" || state === "overdue" ? fail(summary) : summary;
   });
@@ -123,21 +126,21 @@ export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Prom
     find(subject, "is a rollup of this chain", wrongDeploymentHint(chain), async () => {
       const expected = TypedDataEncoder.hashDomain(rollupDomain({ chainId: rollup.chainId, rollup: rollup.address }));
       const separator = await view("domainSeparator");
-      return separator === expected ? getAddress(rollup.address) : fail("its EIP-712 domain is another one");
+      return separator === expected ? getAddress(rollup.address) : fail("the contract's EIP-712 domain does not match");
     }),
-    find(subject, "began in its start block", FIRST_BLOCK, async () => {
+    find(subject, "was deployed in the configured block", FIRST_BLOCK, async () => {
       const block = await wholeBody(ask, rollup.startBlock);
       const { keccak256 } = await createLedgerCrypto();
       const hash = hexlify(batchHash({ keccak256, recover: () => undefined }, firstBatch(block)));
       return hash === (await view("batchHashOf", 0))
         ? `block ${rollup.startBlock}`
-        : fail("it was deployed in another block");
+        : fail("the rollup was deployed in a different block");
     }),
-    find(subject, "has its latest batch in a block", "use an endpoint that serves bodies of blocks", async () => {
+    find(subject, "has its latest batch in a block", "Use an RPC endpoint that serves full block bodies.", async () => {
       const { number, blockNumber } = await view("head");
       const body = await wholeBody(ask, blockNumber);
       const isThere = number === 0n || body.calls.some(({ to }) => to === rollup.address);
-      if (!isThere) fail(`block ${blockNumber} of the endpoint does not hold batch ${number}`);
+      if (!isThere) fail(`block ${blockNumber} from the RPC endpoint does not contain batch ${number}`);
       return `batch ${number} in block ${blockNumber}`;
     }),
     servedFinding(access, rollup.address, signal),
@@ -147,7 +150,7 @@ export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Prom
       : sequencerFindings(subject, config.sender, rollup.sequencer.directory, view)),
     ...(followsRollup(config)
       ? [
-          find("layer 2", "can write its state", "correct rollup.directory, or its folder's owner", async () => {
+          find("layer 2", "can write its state", "Check rollup.directory and its permissions.", async () => {
             return writableFolder(rollup.directory);
           }),
         ]
@@ -155,7 +158,7 @@ export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Prom
     ...(rollup.snapshots === undefined
       ? []
       : [
-          find("snapshots", "can be written", "correct rollup.snapshots, or its folder's owner", async () => {
+          find("snapshots", "can be written", "Check rollup.snapshots and its permissions.", async () => {
             return writableFolder(rollup.snapshots as string);
           }),
         ]),

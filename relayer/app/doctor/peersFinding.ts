@@ -5,15 +5,15 @@ import { withoutCredentials } from "../../../runtime/log/log";
 import { respondsOk, peerRequest } from "../../role/peerRequest";
 import { fail, find, type Finding } from "./finding";
 
-/** Checks that enough peers answer for a quorum with this operator: an attestor signs nothing before they do. */
+/** Checks that enough peers respond to form a quorum with this operator: an attestor signs nothing until then. */
 export function peersFinding(
   config: RelayerConfig,
   access: ReadonlyMap<bigint, ChainAccess>,
   signer: string,
   signal: AbortSignal,
 ): Promise<Finding> {
-  const remedy = "add more peers to peers.static, set peers.fromRegistry, or wait for them to start";
-  return find("peers", "answer in sufficient number", remedy, async () => {
+  const remedy = "Add more peers to peers.static, enable peers.fromRegistry, or wait for the peers to start.";
+  return find("peers", "are enough to reach a quorum", remedy, async () => {
     const { peers, api } = config;
     const announced = peers.fromRegistry
       ? (await Promise.all([...access.values()].map((chain) => chain.announcedUrls(signal)))).flat()
@@ -27,8 +27,8 @@ export function peersFinding(
     const needed = Math.max(
       ...sets.map(({ signers }) => quorumOf(signers.length) - (signers.includes(signer) ? 1 : 0)),
     );
-    const summary = `${wanted.length - unavailable.length} of ${wanted.length} answer, ${needed} are needed`;
-    const named = unavailable.length === 0 ? summary : `${summary}; silent: ${unavailable.join(", ")}`;
+    const summary = `${wanted.length - unavailable.length} of ${wanted.length} responded, ${needed} needed`;
+    const named = unavailable.length === 0 ? summary : `${summary}; unreachable: ${unavailable.join(", ")}`;
     return wanted.length - unavailable.length >= needed ? named : fail(named);
   });
 }

@@ -5,10 +5,10 @@ import { fail, find, type Finding } from "./finding";
 
 /** Problems by operator status, with their remedies. */
 const REMEDIES: Readonly<Record<string, string>> = {
-  [`${OPERATOR_STATUS.candidate}`]: "is a candidate: let members vote for it (validator:vote)",
-  [`${OPERATOR_STATUS.inactive}`]: "is inactive: come back within eight hours (validator:unjail)",
-  [`${OPERATOR_STATUS.closed}`]: "is closed: nothing it signs counts any more",
-  [`${OPERATOR_STATUS.slashed}`]: "was slashed: nothing it signs counts any more",
+  [`${OPERATOR_STATUS.candidate}`]: "is still a candidate. Ask the current validators to vote for it with validator:vote.",
+  [`${OPERATOR_STATUS.inactive}`]: "is inactive. Run validator:unjail within eight hours to rejoin.",
+  [`${OPERATOR_STATUS.closed}`]: "is closed, so its signatures no longer count",
+  [`${OPERATOR_STATUS.slashed}`]: "was slashed, so its signatures no longer count",
 };
 
 /** Checks the registration of the operator with this signing key, and its registered endpoint. */
@@ -33,7 +33,8 @@ export function registrationFindings(
     find(
       subject,
       "has an operator with this signer",
-      "register it (validator:register), or name the operator's present key in `signer` (validator:status shows it) and restart",
+      "Register with validator:register. If you are already registered, set `signer` to your current signing " +
+      "key, which validator:status shows, and restart.",
       async () => {
         const { account, status } = await operator;
         const wrong = REMEDIES[`${status}`];
@@ -43,14 +44,15 @@ export function registrationFindings(
     ),
     find(
       subject,
-      "announces the public endpoint",
-      "set both to the same URL: api.publicUrl here, the registry's by validator:change; peers collect signatures there",
+      "lists this relayer's public URL",
+      "Peers fetch signatures from the registered URL, so it must match api.publicUrl. Edit api.publicUrl, or " +
+      "update the registry with validator:change.",
       async () => {
         const { publicUrl } = await operator;
-        if (own.publicUrl === undefined) return fail(`it announces ${publicUrl}, and api.publicUrl is missing`);
+        if (own.publicUrl === undefined) return fail(`the registry lists ${publicUrl}, but api.publicUrl is not set`);
         return sameUrl(publicUrl, own.publicUrl)
           ? publicUrl
-          : fail(`it announces ${publicUrl}, configured is ${own.publicUrl}`);
+          : fail(`the registry lists ${publicUrl}, but api.publicUrl is ${own.publicUrl}`);
       },
     ),
   ];

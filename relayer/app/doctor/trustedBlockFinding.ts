@@ -18,23 +18,24 @@ import { fail, find, type Finding } from "./finding";
  */
 const SETTLED_BLOCKS = 200;
 
-/** Verifies BSC's finality as the relayer does, or names a block for the operator to compare. */
+/** Verifies BSC's finality as the relayer does, or suggests a block for the operator to verify. */
 export function trustedBlockFinding(
   chain: ChainConfig,
   location: StoreLocation,
   signal: AbortSignal,
 ): Promise<Finding> {
   const remedy =
-    "compare that hash at two places that depend neither on each other nor on your endpoints, such as two explorers, and give it as " +
+    "Verify the block hash with two sources that are independent of each other and of your RPC providers, such " +
+      "as two block explorers. Then set it as " +
     `chains[${chain.name}].votes.trustedBlock`;
-  return find(chain.name, "checks the votes of BSC's validators", remedy, async () => {
+  return find(chain.name, "verifies finality from BSC validator votes", remedy, async () => {
     const { votes } = chain;
-    if (votes === undefined) return fail(`no trusted block; ${await candidate(chain, signal)}`);
+    if (votes === undefined) return fail(`no trusted block is configured; ${await candidate(chain, signal)}`);
     const checked = { ...votes, memory: memoryIn(location, chain.chainId), clock: systemClock };
     try {
       const reader = new EndpointQuorum({ ...chain, timeoutMs: chain.requestTimeoutMs, votes: checked });
       const { number } = await reader.finalized(signal);
-      return `block ${number} is final by them`;
+      return `block ${number} is finalized`;
     } catch (error) {
       if (!(error instanceof RelayerError) || error.code !== "TRUST_EXPIRED") throw error;
       return fail(`the trusted block is more than five days old; ${await candidate(chain, signal)}`);
@@ -59,7 +60,7 @@ function memoryIn(location: StoreLocation, chainId: bigint): EpochMemory {
 
 async function candidate(chain: ChainConfig, signal: AbortSignal): Promise<string> {
   const { number, hash } = await candidateBlock(chain, signal);
-  return `your endpoints show ${hash} as block ${number}`;
+  return `your RPC endpoints report ${hash} as the hash of block ${number}`;
 }
 
 export interface CandidateBlock {
@@ -81,6 +82,7 @@ export async function candidateBlock(chain: ChainConfig, signal: AbortSignal): P
   );
   if (isHexString(hash, 32) && others.every((other) => other === hash)) return { number, hash };
   return fail(
-    `the endpoints do not show one hash for block ${number}: compare each with an explorer, and replace the false one`,
+    `The RPC endpoints disagree on the hash of block ${number}. Compare each with a block explorer, and ` +
+      `replace any that is wrong.`,
   );
 }

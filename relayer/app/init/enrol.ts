@@ -19,6 +19,6 @@ export async function enrol(file: string, key: string, address: string): Promise
   } else if (isOwn(present)) return;
   else if ((present ?? "") === "") values.set(key, address);
   else
-    throw configError([`${file}: ${key} is ${String(present)} already: empty it, or use the keystore of that account`]);
+    throw configError([`${file}: ${key} is already set to ${String(present)}. Clear the value, or use the keystore of that account.`]);
   await writeFile(file, values.toString({ lineWidth: 0 }));
 }

@@ -4,7 +4,7 @@ import { InvalidArgumentError, type Command } from "commander";
 export interface InitOptions {
   /** Name of the network in tasks. */
   readonly network: string;
-  /** The record; default: `deploy/deployments/<network>.json`. */
+  /** Path of the deployment file. Default: `deploy/deployments/<network>.json`. */
   readonly deployment?: string;
   /** URLs of BSC's endpoints. */
   readonly rpc: readonly string[];
@@ -14,14 +14,14 @@ export interface InitOptions {
 }
 
 function parsePort(value: string): number {
-  if (!/^[1-9]\d{0,4}$/.test(value) || Number(value) > 65_535) throw new InvalidArgumentError("give 1 to 65535");
+  if (!/^[1-9]\d{0,4}$/.test(value) || Number(value) > 65_535) throw new InvalidArgumentError("The port must be an integer from 1 to 65535.");
   return Number(value);
 }
 
 export const withInitOptions = (command: Command, port: number): Command =>
   command
-    .description("make keys and a configuration, and name the next steps")
-    .requiredOption("--network <name>", "bsc or bscTestnet")
-    .requiredOption("--rpc <urls...>", "endpoints of that chain, which serve eth_getProof and eth_getLogs")
-    .option("--port <number>", "port on this machine", parsePort, port)
-    .option("--deployment <path>", "the deployment's record; default: deploy/deployments/<network>.json");
+    .description("generate keys and a configuration file, and print the next steps")
+    .requiredOption("--network <name>", "network name: bsc or bscTestnet")
+    .requiredOption("--rpc <urls...>", "RPC URLs of the network, which must support eth_getProof and eth_getLogs")
+    .option("--port <number>", "local port to listen on", parsePort, port)
+    .option("--deployment <path>", "path of the deployment file (default: deploy/deployments/<network>.json)");

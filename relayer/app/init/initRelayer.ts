@@ -5,7 +5,7 @@ import { httpUrl } from "../../config/configSchema";
 import type { InitOptions } from "./initOptions";
 import { gasMoney, initialize, shown, taskOptions, type Initializer } from "./initialize";
 
-/** Gas that covers an owner's pledge and registration. */
+/** Gas that covers an owner's staking and registration transactions. */
 const REGISTRATION_GAS = 1_500_000n;
 
 /** `relayer init`: see {@link initialize}. `publicUrl` is the public URL of this relayer. */
@@ -16,7 +16,7 @@ export async function initRelayer(
   const { publicUrl, port, config } = options;
   if (!httpUrl.safeParse(publicUrl).success) {
     throw configError([
-      "--public-url: give the public URL of this relayer, at which the others collect its signatures",
+      "--public-url: Expected the http:// or https:// URL at which other relayers fetch this relayer's signatures.",
     ]);
   }
   const prepare: Initializer["prepare"] = async ({ access, contracts, keyOf }) => {
@@ -38,12 +38,12 @@ export async function initRelayer(
         peers: { fromRegistry: true },
       },
       funds: [
-        { key: owner, wei: pledge, use: `a pledge of ${formatEther(price)} for two years` },
+        { key: owner, wei: pledge, use: `a stake of ${formatEther(price)} BNB, locked for two years, plus gas` },
         { key: sender, wei: gasMoney(access), use: "gas" },
       ],
       steps: [
-        `Pledge and register, then move the owner's key off this machine:\n${register.join(" ")}`,
-        `Start it within four days, and check it:\nnpm run relayer -- run --config ${config}\n` +
+        `Stake and register as a validator, then move the owner's key off this machine:\n${register.join(" ")}`,
+        `Start the relayer within four days, and check its setup:\nnpm run relayer -- run --config ${config}\n` +
           `npm run relayer -- doctor --config ${config}`,
       ],
     };

@@ -25,7 +25,7 @@ export interface Initializer {
   readonly example: string;
   /** The key that a deployment must know, and its name among the network's values. */
   readonly enrols: { readonly key: string; readonly as: string };
-  /** Returns the rest of the file, the coins that its keys need, and the steps after funding them. */
+  /** Returns the rest of the file, the BNB that its keys need, and the steps after funding them. */
   readonly prepare: (setting: {
     readonly access: ChainAccess;
     readonly contracts: Deployed["contracts"];
@@ -48,9 +48,11 @@ export const taskOptions = ({ network, deployment }: InitOptions): string =>
   `--network ${network}${deployment === undefined ? "" : ` --deployment ${deployment}`}`;
 
 /**
- * Before the deployment, makes the key that it must know and enters that into the network's values. After it, checks the
- * record against the endpoints, and makes the missing keys and a configuration for BSC alone. Sends nothing. Returns the
- * next steps as lines. Throws CONFIG_INVALID before anything is written.
+ * Sets up a relayer or a site, and returns the next steps as lines to print. It sends no transactions.
+ *
+ * If the contracts are not deployed yet, it generates the key that the deployment needs and adds its address to the
+ * network's settings. Otherwise it checks the deployment file against the RPC endpoints, generates any missing keys and
+ * writes a configuration for BSC only. If a check fails, it throws CONFIG_INVALID before writing anything.
  */
 export async function initialize(
   { name, example, enrols, prepare }: Initializer,
@@ -59,7 +61,7 @@ export async function initialize(
 ): Promise<readonly string[]> {
   const { network, rpc, config, deployment = `deploy/deployments/${network}.json` } = options;
   if (existsSync(config))
-    throw configError([`--config: ${config} exists: ${name} doctor checks it; or name another file`]);
+    throw configError([`--config: ${config} already exists. Run \`${name} doctor\` to check it, or choose another path.`]);
   const folder = dirname(resolve(config));
   const keyOf = (key: string): Promise<InitKey> => initKey(folder, key);
   const [keys, values] = [join(folder, "keys"), `deploy/networks/${network}.yaml`];
@@ -67,13 +69,15 @@ export async function initialize(
     const { address } = await keyOf(enrols.key);
     await enrol(values, enrols.as, address);
     return [
-      `There is no ${deployment} yet. The key ${enrols.key} in ${shown(keys)}, ${address}, is now in ${enrols.as} of ${values}.`,
+      `The deployment file ${deployment} does not exist yet. The address of the ${enrols.key} key in ` +
+      `${shown(keys)}, ${address}, is now listed under ${enrols.as} in ${values}.`,
       "Commit that file, and run this command again after the deployment.",
     ];
   }
   const { chainId, contracts } = readDeploymentFile(deployment, "--deployment");
   if (contracts.Rollup === undefined || !isBsc(BigInt(chainId))) {
-    throw configError([`--deployment: ${deployment} is of no home chain on BSC: name one, or copy ${example}`]);
+    throw configError([`--deployment: ${deployment} does not describe a BSC deployment with a rollup. Pass the home chain's ` +
+      `deployment file, or copy ${example} and edit it by hand.`]);
   }
   const chainWith = (trustedBlock: string) => ({
     ...{ name: "bsc", deployment: relative(folder, deployment) },
@@ -93,31 +97,32 @@ export async function initialize(
     mode: 0o600,
   });
   const all = [
-    `Compare the hash of block ${block.number} at two places that depend neither on each other nor on your endpoints, such as ` +
-      `two explorers. The ${name} trusts this block; if the hash differs, delete ${config} and use other endpoints:\n${block.hash}`,
+    `Compare the hash of block ${block.number} with two sources that are independent of each other and of your ` +
+      `RPC providers, such as two block explorers. The ${name} trusts this block. If they do not show the hash ` +
+      `below, delete ${config} and run init again with other RPC URLs:\n${block.hash}`,
     [
-      "Send BNB from any wallet, or by the task below from the one in KEYSTORE:",
+      "Send these amounts of BNB from any wallet, or run the task below to pay from the account in KEYSTORE:",
       ...funds.map(({ key, wei, use }) => `${formatEther(wei)} to the ${key.name} ${key.address}, for ${use}`),
       `npx hardhat fund ${taskOptions(options)} --list ${shown(list)}`,
     ].join("\n"),
     ...steps,
   ];
   return [
-    `Wrote ${config}. Back up ${shown(keys)}, passwords apart from keystores. Then:`,
+    `Wrote ${config}. Back up ${shown(keys)}, and store the passwords separately from the keystores. Next steps:`,
     ...all.map((step, index) => `${index + 1}. ${step.replaceAll("\n", "\n     ")}`),
   ];
 }
 
-/** Returns the block to trust, if all endpoints serve the record's chain and show that block. */
+/** Returns the block to trust, if all endpoints serve the deployment file's chain and return that block. */
 async function checkedBlock(chain: ChainConfig, signal: AbortSignal): Promise<CandidateBlock> {
   const demand = (findings: readonly Finding[], key: string, remedy: string): void => {
     const failed = findings.filter(({ ok }) => !ok);
     if (failed.length > 0)
-      throw configError(failed.map(({ subject, detail }) => `${key}: ${subject}: ${detail}: ${remedy}`));
+      throw configError(failed.map(({ subject, detail }) => `${key}: ${subject}: ${detail}. ${remedy}`));
   };
   const chainIds = await Promise.all(chain.endpoints.map(({ url }) => chainIdFinding(chain, url, signal)));
-  demand(chainIds, "--rpc", `name an endpoint of chain ${chain.chainId}, or another record`);
-  demand([await codeFinding(chain, "gateway", signal)], "--deployment", "name the record of this chain's deployment");
+  demand(chainIds, "--rpc", `Use a working RPC URL for chain ${chain.chainId}, or another deployment file.`);
+  demand([await codeFinding(chain, "gateway", signal)], "--deployment", "Use this chain's deployment file.");
   return candidateBlock(chain, signal).catch((error: Error) => {
     throw configError([`--rpc: ${error.message}`], error);
   });

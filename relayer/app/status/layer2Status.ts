@@ -12,7 +12,7 @@ import type { Store } from "../../store/store";
 const CHECKED_BATCHES = 32n;
 
 /** Command that pays a poster's bond. */
-export const PAY_BOND = "npx hardhat layer2:bond --network <network>, with the sender's KEYSTORE";
+export const PAY_BOND = "npx hardhat layer2:bond --network <network> with KEYSTORE set to the sender's keystore";
 
 /** Status lines of a rollup, and what needs the operator. */
 export interface RollupReport {
@@ -45,13 +45,13 @@ export async function describeRollup(
       `${await formatCertified(view, head.number)}, challengeable until ${isoTime(head.postedAt + window)}`,
     `  queue ${head.queueLength}, waiting ${head.queueLength - head.queue}; ${service.summary}`,
   ];
-  if (head.frozen) needs.push("layer 2 has ended: stop the roles that serve it (docs/OPERATING.md, RollupFrozen)");
-  if (service.state === "overdue") needs.push("layer 2 is overdue: a sequencer must post before it can be frozen");
+  if (head.frozen) needs.push("layer 2 is permanently frozen. Stop the layer 2 roles, and see RollupFrozen in docs/OPERATING.md.");
+  if (service.state === "overdue") needs.push("layer 2 is overdue. A sequencer must post a batch soon, or anyone will be able to freeze the rollup.");
   const progress = process.kind === "responding" ? process.progress : undefined;
   if (progress !== undefined) {
     lines.push(`  re-executed here up to ${progress.executed}, final up to ${progress.final}`);
     if (progress.invalidBatch !== undefined) {
-      needs.push(`batch ${progress.invalidBatch} of layer 2 is false (docs/OPERATING.md, InvalidBatch)`);
+      needs.push(`batch ${progress.invalidBatch} of layer 2 is invalid. See InvalidBatch in docs/OPERATING.md.`);
     }
   }
   if (roles.certifier && signer !== undefined) {
@@ -67,12 +67,12 @@ export async function describeRollup(
     const { bond, leavingAt, sequencer } = await view("posterOf", sender);
     const required = await view("BOND");
     const admitted = sequencer ? "admitted" : "not admitted";
-    const leaving = leavingAt === 0n ? "" : `, leaving, its bond free ${isoTime(leavingAt + window)}`;
+    const leaving = leavingAt === 0n ? "" : `, leaving, bond withdrawable from ${isoTime(leavingAt + window)}`;
     lines.push(
       `  sequencer ${sender}: ${admitted}, bond ${formatEther(bond)} of ${formatEther(required)} BNB${leaving}`,
     );
-    if (!sequencer) needs.push("the sequencer is not admitted: ROLLUP_ADMIN admits it (setSequencer)");
-    if (bond < required) needs.push(`the sequencer's bond is not paid in full: ${PAY_BOND}`);
+    if (!sequencer) needs.push("the sequencer is not admitted. Ask ROLLUP_ADMIN to call setSequencer.");
+    if (bond < required) needs.push(`the sequencer's bond is not paid in full. Run ${PAY_BOND}`);
   }
   return { lines, needs };
 }

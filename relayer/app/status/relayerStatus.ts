@@ -47,7 +47,7 @@ export async function describeStatus(
   const { lines, needs } = status;
   const process = await askOwnProcess(config, signal);
   if (process.kind === "unavailable")
-    needs.push("the relayer does not answer: start it if it does not run, otherwise it is overloaded (see its log)");
+    needs.push("the relayer is not responding. Start it, or check its log for overload if it is already running.");
   else if (!process.ready) needs.push(`the relayer is not ready: ${process.reasons.join("; ")}`);
   for (const lane of config.lanes) {
     await describeLane(status, lane);
@@ -55,13 +55,13 @@ export async function describeStatus(
   }
   for (const chain of config.chains) {
     const trust = endpointTrust(chain);
-    if (trust !== undefined) lines.push(`${chain.name}: trusted to ${trust}`);
+    if (trust !== undefined) lines.push(`${chain.name}: relies on ${trust}`);
     await describeFinality(status, chain);
     await describeEpoch(status, chain);
     await describeReserve(status, chain);
     if (chain.stateChannels !== undefined && (config.roles.watchtower || config.api.channels)) {
       const contract = { chainId: chain.chainId, channels: chain.stateChannels };
-      lines.push(`${chain.name}: watches over ${await store.channels.count(contract)} channels`);
+      lines.push(`${chain.name}: watching ${await store.channels.count(contract)} channels`);
     }
     if (accounts.sender !== undefined) await describeSender(status, chain, accounts.sender);
   }
@@ -87,7 +87,7 @@ async function describeLane({ config, access, signal, lines, needs }: Status, la
     const source = await (access.get(lane.sourceChainId) as ChainAccess).lane(lane.targetChainId, signal);
     const target = await (access.get(lane.targetChainId) as ChainAccess).lane(lane.sourceChainId, signal);
     const paused = [...(source.paused ? ["source"] : []), ...(target.paused ? ["target"] : [])];
-    if (paused.length > 0) needs.push(`${name} is paused: RECOVERY can resume it`);
+    if (paused.length > 0) needs.push(`${name} is paused. The RECOVERY role can resume it.`);
     lines.push(
       `${name}: sent ${source.outSeq}, executed ${target.inSeq}, acknowledged ${source.ackSeq}, ` +
         `backlog ${source.outSeq - target.inSeq}${paused.length === 0 ? "" : `, paused on ${paused.join(" and ")}`}`,
@@ -102,13 +102,14 @@ async function describeSigning({ store, lines }: Status, lane: LaneEnds): Promis
   const headers = await store.attestations.attested(lane, 0n, LATELY);
   const read = (await store.lanes.cursor(lane)) ?? 0n;
   const ahead = await store.unprovenLogs.end(lane);
-  const behind = ahead === undefined ? "" : `, catching up: has the logs up to block ${ahead}`;
+  const behind = ahead === undefined ? "" : `, catching up: logs fetched up to block ${ahead}`;
   const counts = new Map<string, number>();
   for (const { signatures } of headers) {
     for (const signer of signatures.keys()) counts.set(signer, (counts.get(signer) ?? 0) + 1);
   }
   const signed = [...counts].map(([signer, count]) => `${signer} ${count}`).join(", ");
-  lines.push(`  read up to block ${read}${behind}; of the last ${headers.length} headers signed: ${signed || "none"}`);
+  lines.push(`  read up to block ${read}${behind}; signatures on the last ${headers.length} lane headers: ` +
+      `${signed || "none"}`);
 }
 
 async function describeFinality({ access, signal, lines, needs }: Status, chain: ChainConfig): Promise<void> {
@@ -116,7 +117,7 @@ async function describeFinality({ access, signal, lines, needs }: Status, chain:
     const block = await (access.get(chain.chainId) as ChainAccess).finalBlock(signal);
     const stale = staleFinality(chain, block, Date.now());
     lines.push(`${chain.name}: final block ${block.number} of ${isoTime(block.timestamp)}`);
-    if (stale !== undefined) needs.push(`${chain.name} or its endpoints are stalled: ${stale}`);
+    if (stale !== undefined) needs.push(`${chain.name} or its RPC endpoints are stalled: ${stale}`);
   } catch (error) {
     lines.push(`${chain.name}: final block ${unknownDueTo(error)}`);
   }
@@ -136,7 +137,7 @@ async function describeEpoch(status: Status, { chainId, name }: ChainConfig): Pr
     lines.push(...signers.map((each) => `  ${each}${each === signer ? " (this operator)" : ""}`));
     const now = BigInt(Math.floor(Date.now() / 1_000));
     if (validUntil - now < renewedBeforeSeconds(chainId))
-      needs.push(`the signers of ${name} end ${isoTime(validUntil)}`);
+      needs.push(`the signer set of ${name} is only valid until ${isoTime(validUntil)}`);
     if (signer !== undefined && !signers.includes(signer)) {
       needs.push(`this operator's signer ${signer} is not in epoch ${epoch} of ${name}`);
     }
@@ -157,9 +158,9 @@ async function describeReserve(status: Status, { chainId, registry }: ChainConfi
       signal,
     );
     lines.push(`  ${summary}`);
-    if (!hasReserve) needs.push(`the quorum has no reserve: ${RESTORE_RESERVE}`);
+    if (!hasReserve) needs.push(`the quorum cannot tolerate another signer going offline. ${RESTORE_RESERVE}`);
   } catch (error) {
-    needs.push(`the quorum's reserve is ${unknownDueTo(error)}: relayer doctor checks the endpoints`);
+    needs.push(`the quorum's health is ${unknownDueTo(error)}. Run \`relayer doctor\` to check the RPC endpoints.`);
   }
 }
 
@@ -174,10 +175,10 @@ async function describeSender(status: Status, chain: ChainConfig, sender: string
       `open transactions ${count}${since === undefined ? "" : `, the oldest since ${isoTime(BigInt(since) / 1_000n)}`}`,
   );
   if (typeof balance === "bigint" && balance < min) {
-    needs.push(`the sender has less than ${formatEther(min)} on ${name}: send it some`);
+    needs.push(`the sender has less than ${formatEther(min)} on ${name}. Send it native tokens to pay for gas.`);
   }
   if (since !== undefined && Date.now() - since > STUCK_MS) {
-    needs.push(`a transaction waits on ${name} since ${isoTime(BigInt(since) / 1_000n)}`);
+    needs.push(`a transaction has been pending on ${name} since ${isoTime(BigInt(since) / 1_000n)}`);
   }
 }
 
@@ -189,6 +190,7 @@ async function describeLayer2(status: Status, rollup: RollupConfig, process: Own
     lines.push(...report.lines);
     needs.push(...report.needs);
   } catch (error) {
-    needs.push(`the rollup's state is ${unknownDueTo(error)}: relayer doctor checks endpoints and record`);
+    needs.push(`the rollup's state is ${unknownDueTo(error)}. Run \`relayer doctor\` to check the RPC endpoints and the ` +
+      `deployment file.`);
   }
 }

@@ -4,7 +4,7 @@ import { isoTime } from "../../../runtime/isoTime";
 import { servedAt } from "../../layer2/contract/servedAt";
 import type { ChainAccess } from "../chainAccess";
 
-/** State of a rollup's service in words. */
+/** Whether batches are being posted on time, with a summary for the operator. */
 export interface RollupService {
   /** `overdue`: posting is open to every bond. */
   readonly state: "unlaunched" | "served" | "overdue" | "frozen";
@@ -21,12 +21,12 @@ export async function rollupService(access: ChainAccess, rollup: string, signal:
     delayOf: (number) => view("delayOf", number),
   });
   if (since === undefined) {
-    return { state: "unlaunched", summary: "not launched: it waits for its sequencer, and takes no deposit before" };
+    return { state: "unlaunched", summary: "not launched: the rollup accepts no deposits while it waits for its sequencer to post the first batch" };
   }
   const opensAt = since + (await view("OPEN_SECONDS"));
-  const freeze = `anyone can freeze it from ${isoTime(opensAt + (await view("CHALLENGE_SECONDS")))}`;
+  const freeze = `anyone can freeze the rollup from ${isoTime(opensAt + (await view("CHALLENGE_SECONDS")))}`;
   const latest = fields(await access.request("eth_getBlockByNumber", ["latest", false], signal), "block");
   return quantity(latest.timestamp, "timestamp") < opensAt
-    ? { state: "served", summary: `without another batch posting opens to everyone ${isoTime(opensAt)}, and ${freeze}` }
-    : { state: "overdue", summary: `OVERDUE: posting is open to everyone since ${isoTime(opensAt)}, and ${freeze}` };
+    ? { state: "served", summary: `without another batch posting opens to everyone at ${isoTime(opensAt)}, and ${freeze}` }
+    : { state: "overdue", summary: `OVERDUE: posting has been open to everyone since ${isoTime(opensAt)}, and ${freeze}` };
 }

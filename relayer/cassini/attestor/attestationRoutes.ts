@@ -46,7 +46,7 @@ export function attestationRoutes(api: FastifyInstance, { store, lanes, clock }:
 
   const laneOf = (source: bigint, target: bigint): LaneEnds => {
     const lane = lanes.find((each) => each.sourceChainId === source && each.targetChainId === target);
-    if (lane === undefined) throw notFound("UNKNOWN_LANE", `no lane from ${source} to ${target} is served here`);
+    if (lane === undefined) throw notFound("UNKNOWN_LANE", `This relayer does not serve a lane from ${source} to ${target}.`);
     return lane;
   };
 

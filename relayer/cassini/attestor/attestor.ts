@@ -94,7 +94,7 @@ export class Attestor {
 
   /**
    * Refuses to sign for a target gateway whose own lane leads to a gateway other than this lane's source. Such
-   * signatures are useless and would conflict with those for the right gateway. If the target does not answer, signing
+   * signatures are useless and would conflict with those for the right gateway. If the target does not respond, signing
    * continues: the store prevents equivocation in any case.
    */
   private async requireLaneBack(signal: AbortSignal): Promise<void> {
@@ -166,7 +166,7 @@ export class Attestor {
           signedBy(attestation, targetOf(this.lane), address),
       );
       const last = own.at(-1);
-      if (last === undefined) throw new Error("the peer's answer holds no signature that was asked for");
+      if (last === undefined) throw new Error("The peer's response contains none of the requested signatures.");
       for (const attestation of own) await this.adopt(attestation);
       this.heardTo.set(peer.publicUrl, last.header.sourceBlock);
     }

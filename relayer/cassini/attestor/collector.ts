@@ -13,7 +13,7 @@ import { readTarget } from "../deliverer/targetView";
 
 /** Longest time that a peer may hold a request. */
 const WAIT_MS = 20_000;
-/** Minimum interval between requests after an empty answer. */
+/** Minimum interval between requests after an empty response. */
 const EMPTY_MS = 250;
 /** Interval at which a peer is asked from the beginning, in case it signed out of order or restarted. */
 const REWIND_MS = 30_000;
@@ -23,7 +23,7 @@ const REWIND_MS = 30_000;
  */
 const UNVERIFIED_HEADERS = 1_024;
 
-/** Most epochs per answer whose sets are looked up: a peer may name any number. */
+/** Maximum number of epochs per response whose sets are looked up: a peer may name any number. */
 const EPOCHS_PER_PAGE = 4;
 
 /** Collects one peer's signatures for one lane and verifies each. */
@@ -44,7 +44,7 @@ export class Collector {
     },
   ) {}
 
-  /** Requests one page; throws if the answer was useless, so that misbehaving peers are asked less often. */
+  /** Requests one page; throws if the response was useless, so that misbehaving peers are asked less often. */
   async step(signal: AbortSignal): Promise<void> {
     const { emit } = this.deps;
     this.after ??= await this.settled(signal);
@@ -70,8 +70,8 @@ export class Collector {
       emit({ kind: "collected", lane: this.lane, peer: this.peer.publicUrl, signatures, newest });
       this.deps.onCollected();
     }
-    if (!moved) throw new Error("the peer's answer holds nothing that was asked for");
-    if (signatures === 0) throw new Error("the peer signs headers that are false, or this relayer is far behind");
+    if (!moved) throw new Error("The peer's response contains none of the requested attestations.");
+    if (signatures === 0) throw new Error("Either the peer is signing invalid lane headers, or this relayer is far behind the source chain.");
   }
 
   /** Block of the last header that the target has fully processed; older ones are useless. */
@@ -110,7 +110,7 @@ export class Collector {
         misbehaved("wrong_signature");
         continue;
       }
-      // Each epoch may need a call: the rest is checked with the next answer.
+      // Each epoch may need a call: the rest is checked with the next response.
       if (epochs.add(header.epoch).size > EPOCHS_PER_PAGE) break;
       // Not a fault: an operator that left the set may go on signing for a while.
       const set = await sets.ofAny([sourceOf(this.lane), target], header.epoch, signal);
@@ -147,7 +147,7 @@ export class Collector {
   }
 }
 
-/** Splits an answer wherever it contradicts itself: the store finds an equivocation only against what it has. */
+/** Splits a response wherever it contradicts itself: the store finds an equivocation only against what it has. */
 function* consistentParts(attestations: readonly Attestation[]): Generator<readonly Attestation[]> {
   const [part, contents] = [[] as Attestation[], new Map<string, string>()];
   for (const attestation of attestations) {

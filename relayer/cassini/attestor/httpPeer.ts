@@ -5,13 +5,13 @@ import type { Attestation, AttestationPeer, RotationAttestation } from "../../..
 import { peerUrl, PEER_TIMEOUT_MS, type PeerRequest } from "../../role/peerRequest";
 import { WAIT_LIMIT_MS, parseAttestations, parseRotations } from "./peerMessages";
 
-/** Largest answer that is read, in bytes; a full page is smaller. */
+/** Largest response that is read, in bytes; a full page is smaller. */
 const MAX_RESPONSE_BYTES = 1_048_576;
 
 type Query = Readonly<Record<string, bigint | number | string | undefined>>;
 
 /**
- * Attestation endpoint of another operator over HTTP. Only the format of answers is checked here; callers verify the
+ * Attestation endpoint of another operator over HTTP. Only the format of responses is checked here; callers verify the
  * signatures.
  */
 export class HttpPeer implements AttestationPeer {
@@ -50,7 +50,7 @@ export class HttpPeer implements AttestationPeer {
       });
     } catch (error) {
       if (signal.aborted) throw signal.reason;
-      throw new RelayerError("ENDPOINT_UNAVAILABLE", "a peer did not answer", {
+      throw new RelayerError("ENDPOINT_UNAVAILABLE", "The peer did not respond.", {
         retriable: true,
         context: { peer: this.publicUrl, path },
         cause: error,

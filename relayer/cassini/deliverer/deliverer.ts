@@ -178,7 +178,7 @@ export class Deliverer {
   private async accBefore(view: TargetView): Promise<string> {
     if (view.inSeq === 0n) return messageSeed(this.lane);
     const [message] = await this.deps.store.blocks.messages(this.lane, view.inSeq, view.inSeq);
-    if (message === undefined) throw new Error(`message ${view.inSeq}, which the target has executed, is not stored`);
+    if (message === undefined) throw new Error(`Message ${view.inSeq} was executed on the target chain but is missing from the relayer's database.`);
     return message.acc;
   }
 

@@ -63,12 +63,12 @@ function cutPayload(data: string): { readonly payload: string; readonly rest: Ui
   const rest = Buffer.from(data.slice(2), "hex");
   const wordAt = (position: number): number => {
     const word = BigInt(`0x${rest.toString("hex", position, position + 32) || "0"}`);
-    if (word > BigInt(rest.length)) throw new RangeError("a log that ends within its payload");
+    if (word > BigInt(rest.length)) throw new RangeError("log data ends before the end of its payload");
     return Number(word);
   };
   const start = wordAt(PAYLOAD_WORD * 32) + 32;
   const length = wordAt(start - 32);
-  if (start + length > rest.length) throw new RangeError("a log that ends within its payload");
+  if (start + length > rest.length) throw new RangeError("log data ends before the end of its payload");
   const payload = `0x${rest.toString("hex", start, start + length)}`;
   rest.fill(0, start - 32, start);
   return { payload, rest };
@@ -81,7 +81,7 @@ function messageOf(lane: LaneEnds, log: ChainLog): Message {
   const seq = messageIdSeq(id);
   const { sourceChainId, targetChainId, sourceGateway } = lane;
   if (id !== messageId({ sourceChainId, targetChainId, sourceGateway, seq })) {
-    throw new RangeError(`message id of another gateway: ${id}`);
+    throw new RangeError(`message ID belongs to a different gateway: ${id}`);
   }
   const recipient = parseInteroperableAddress(args.recipient);
   if (recipient.chainId !== targetChainId)

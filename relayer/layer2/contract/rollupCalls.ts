@@ -104,7 +104,7 @@ function segmentsOf(input: string): Uint8Array {
   const position = SELECTOR + 2 * Number(wordAt(SELECTOR + (HEAD_WORDS - 1) * WORD));
   const start = position + WORD;
   const end = start + 2 * Number(wordAt(position));
-  if (end > input.length) throw new RangeError("the segments reach beyond the call");
+  if (end > input.length) throw new RangeError("The segments extend past the end of the calldata.");
   return hexToBytes(`0x${input.slice(start, end)}`);
 }
 

@@ -99,14 +99,14 @@ export class Follower {
       ({ hash, number }) => {
         if (hash === this.found?.batch.hash || replica.find(hash) !== undefined) return true;
         if (number > min) return false;
-        throw new RelayerError("STATE_ROLLED_BACK", `batch ${min} is not the one that this node began with`, {
+        throw new RelayerError("STATE_ROLLED_BACK", `Batch ${min} on chain differs from the batch that this node started from.`, {
           alert: true,
           context: { number, hash, min },
         });
       },
       signal,
     );
-    // A false batch has no valid successors.
+    // An invalid batch has no valid successors.
     if (from === this.found?.batch.hash) return;
     this.found = undefined;
     const base = replica.find(from);

@@ -12,8 +12,8 @@ type Logged = Exclude<Progress, Gauged>;
 
 const LINES: LogLines<Logged["kind"]> = {
   batch_applied: ["debug", "batch re-executed"],
-  batch_invalid: ["error", "false batch found"],
-  invalid_batch_final: ["error", "false batch became final"],
+  batch_invalid: ["error", "invalid batch found"],
+  invalid_batch_final: ["error", "invalid batch became final"],
   rolled_back: ["warn", "batches rolled back by layer 1"],
   frozen: ["error", "rollup frozen"],
   proof_committed: ["warn", "fraud proof committed"],
@@ -22,7 +22,7 @@ const LINES: LogLines<Logged["kind"]> = {
   reward_withdrawn: ["info", "reward withdrawn"],
   freeze_sent: ["warn", "abandoned rollup frozen"],
   certificate_signed: ["info", "batch certified"],
-  certifying_rejected: ["error", "batch not certified: this key certified another one"],
+  certifying_rejected: ["error", "batch not certified: conflicts with an earlier signature"],
   certificates_collected: ["debug", "certificates collected"],
   peer_misbehaved: ["warn", "peer misbehaved"],
   certified: ["info", "certificate sent"],

@@ -125,7 +125,7 @@ export class QueueReader {
       (await this.fromBodies(expected, blocks, signal)) ??
       (await this.fromPeers(number, expected, signal));
     if (found !== undefined) return found;
-    throw new RelayerError("DATA_UNAVAILABLE", `no endpoint and no peer has entry ${number} of the queue`, {
+    throw new RelayerError("DATA_UNAVAILABLE", `L1 queue entry ${number} could not be fetched from any RPC endpoint or peer.`, {
       retriable: true,
       alert: true,
       context: { rollup: this.rollup.rollup, number, queuedAt: expected.queuedAt },

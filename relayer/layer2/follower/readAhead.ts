@@ -43,7 +43,8 @@ export async function* readAhead(
   const ready = async (parentQueue: Promise<bigint>, reading: Promise<PostedBatch>): Promise<ReadyBatch> => {
     const [consumed, posted] = await Promise.all([parentQueue, reading]);
     const { time, state, segments } = posted.batch;
-    // A false batch may claim the whole queue, but is charged only for its segments. The last may read one entry more.
+    // An invalid batch may claim the whole queue, but is charged only for its segments.
+    // The last segment may read one more entry.
     const max = consumed + BigInt(segments * MAX_IN_SEGMENT + 1);
     const to = state.queue < max ? state.queue : max;
     const [entries, movesHalt] = await Promise.all([queue.entries(consumed, to, block, until), haltAt(time)]);
@@ -63,7 +64,7 @@ export async function* readAhead(
     }
     for (const each of started) yield await each;
   } finally {
-    controller.abort(new Error("nobody waits for these batches any more"));
+    controller.abort(new Error("The prefetched batches are no longer needed."));
     unlink();
   }
 }

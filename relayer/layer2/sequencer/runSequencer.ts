@@ -103,7 +103,7 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
   };
 }
 
-/** Reads the rollup's constants, however long the chain does not answer. */
+/** Reads the rollup's constants, however long the chain does not respond. */
 function domainOf(
   { config, txManager, runner, clock, emit }: SequencerRunDeps,
   signal: AbortSignal,
@@ -143,7 +143,7 @@ async function requireBlobs(market: GasMarket, signal: AbortSignal): Promise<voi
   if ((await market.prices(signal)).blobGas !== undefined) return;
   throw new RelayerError(
     "BLOBS_NOT_TAKEN",
-    "the blocks of this chain have no blobs (EIP-4844): set rollup.sequencer.mode to calldata, or to cheapest",
+    "This chain does not support blobs (EIP-4844). Set rollup.sequencer.mode to calldata or cheapest.",
     { alert: true },
   );
 }

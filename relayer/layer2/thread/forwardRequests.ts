@@ -6,7 +6,7 @@ import { enableCors } from "../sequencer/api/cors";
 
 /** A request costs one unit, and one more for each of these in its body. */
 const UNIT_BYTES = 4_096;
-/** Most units that wait for the thread's answer, in total (128 MB) and per network address. */
+/** Maximum units that wait for the thread's response, in total (128 MB) and per IP address. */
 const MAX_WAITING = 32_768;
 const MAX_PER_IP = 1_024;
 
@@ -58,7 +58,7 @@ export function forwardRequests(
 }
 
 function restarting(): never {
-  throw new HttpError(503, "BUSY", "the sequencer is restarting: send the same request again in a few seconds");
+  throw new HttpError(503, "BUSY", "The sequencer is restarting. Send the same request again in a few seconds.");
 }
 
 /** Bounds the requests that a busy thread has not answered yet. A client that leaves frees nothing before that. */
@@ -69,9 +69,9 @@ class WaitingRequests {
   /** Counts a request until the returned function is called; throws an HttpError if too many wait. */
   add(client: string, units: number): () => void {
     if ((this.byClient.get(client) ?? 0) + units > MAX_PER_IP) {
-      throw new HttpError(429, "TOO_MANY_REQUESTS", "too many requests of this address wait: await their answers");
+      throw new HttpError(429, "TOO_MANY_REQUESTS", "Too many requests from this IP address are pending. Wait for their responses.");
     }
-    if (this.total + units > MAX_WAITING) throw new HttpError(503, "BUSY", "too many requests wait: try again soon");
+    if (this.total + units > MAX_WAITING) throw new HttpError(503, "BUSY", "Too many requests are pending. Try again shortly.");
     this.count(client, units);
     return () => this.count(client, -units);
   }

@@ -220,7 +220,7 @@ async function claim(
     .where("number", "=", number)
     .executeTakeFirstOrThrow();
   if (signed === batchHash) return;
-  throw new RelayerError("SIGNING_CONFLICT", "this key has certified another batch of this number", {
+  throw new RelayerError("SIGNING_CONFLICT", "This key has already certified a different batch with the same number.", {
     alert: true,
     context: { signer, rollup: address, number, signed, rejected: batchHash },
   });

@@ -39,12 +39,16 @@ export async function claim(
 }
 
 const ANOTHER_CONTENT =
-  "this key has signed another content for the same position, and signing a second one would forfeit the deposit: run `relayer doctor`, " +
-  "and compare the chain's endpoints; either one of them lied, or a final block has changed";
+  "This key has already signed different content for the same position, and signing both would get the " +
+      "validator slashed. Run `relayer doctor` " +
+  "and compare the chain's RPC endpoints. Either one of them returned incorrect data, or a finalized block " +
+      "has changed.";
 
 const ANOTHER_GATEWAY =
-  "this key has signed for another gateway of the source chain, and signing another content would forfeit the deposit: name the record of that gateway " +
-  "(signedGateway) in chains[].deployment again; one that replaces it needs a new gateway at the lane's other end too";
+  "This key has already signed for a different gateway on the source chain, and signing conflicting content " +
+      "would get the validator slashed. Restore the deployment file of that gateway " +
+  "(signedGateway) in chains[].deployment. Replacing a gateway also requires a new gateway at the other end " +
+      "of the lane.";
 
 /**
  * Records the positions of a signed header; the error names the conflicting gateway if it was signed for another

@@ -45,7 +45,7 @@ export class BlockData implements BodyReader, BlobReader {
         });
       }, signal);
     } catch (error) {
-      throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `no body of block ${number}`, [
+      throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `Could not fetch the body of block ${number}`, [
         "DATA_UNAVAILABLE",
       ]);
     }
@@ -62,7 +62,7 @@ export class BlockData implements BodyReader, BlobReader {
           const blobs = await blobsOf((method, params) => endpoint.ask(method, params, abort), transaction);
           const found = blobs && (await accept(blobs));
           if (found !== undefined) return found;
-          const reason = blobs === undefined ? "are not there any more" : "do not match their hashes";
+          const reason = blobs === undefined ? "are no longer available" : "do not match their hashes";
           throw new RelayerError("DATA_UNAVAILABLE", `the blobs of ${transaction} ${reason}`, { retriable: true });
         },
         signal,
@@ -70,7 +70,7 @@ export class BlockData implements BodyReader, BlobReader {
         true,
       );
     } catch (error) {
-      throw endpointsFailed(error, this.chainId, "DATA_UNAVAILABLE", `no blobs of ${transaction}`);
+      throw endpointsFailed(error, this.chainId, "DATA_UNAVAILABLE", `Could not fetch the blobs of ${transaction}`);
     }
   }
 }

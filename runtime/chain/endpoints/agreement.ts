@@ -60,7 +60,7 @@ export class Agreement {
       if (result !== undefined) return result;
     } finally {
       unlink();
-      rest.abort(new Error("the others agreed"));
+      rest.abort(new Error("cancelled because the other endpoints reached a quorum"));
     }
     const code = disagree()
       ? "ENDPOINT_DISAGREEMENT"

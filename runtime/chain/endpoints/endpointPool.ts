@@ -126,7 +126,7 @@ export class NoResponseError extends RelayerError {
   /** @param errors One for each endpoint, with its own error as the cause. */
   constructor(readonly errors: readonly Error[]) {
     const said = errors.map(({ message }) => message);
-    super("ENDPOINT_UNAVAILABLE", `no endpoint answered: ${said.join("; ")}`, { retriable: true, context: { said } });
+    super("ENDPOINT_UNAVAILABLE", `All RPC endpoints failed: ${said.join("; ")}`, { retriable: true, context: { said } });
   }
 }
 
@@ -137,7 +137,7 @@ export class EndpointPool {
   readonly hedgeMs: number;
 
   constructor(options: EndpointPoolOptions) {
-    if (options.endpoints.length === 0) throw new RelayerError("CONFIG_INVALID", "a chain needs an endpoint");
+    if (options.endpoints.length === 0) throw new RelayerError("CONFIG_INVALID", "Each chain needs at least one RPC endpoint.");
     this.hedgeMs = options.hedgeMs ?? 500;
     this.observe = options.observe ?? (() => undefined);
     this.endpoints = options.endpoints.map((given, index) => {
@@ -221,7 +221,7 @@ export class EndpointPool {
     } finally {
       clearTimeout(hedge);
       unlink();
-      losers.abort(new Error("another endpoint answered"));
+      losers.abort(new Error("cancelled because another endpoint responded first"));
     }
   }
 

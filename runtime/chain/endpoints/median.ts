@@ -2,6 +2,6 @@
 export function median(values: readonly bigint[]): bigint {
   const descending = [...values].sort((a, b) => (a > b ? -1 : a < b ? 1 : 0));
   const middle = descending[Math.floor(descending.length / 2)];
-  if (middle === undefined) throw new TypeError("there is no median of nothing");
+  if (middle === undefined) throw new TypeError("Cannot compute the median of an empty list.");
   return middle;
 }

@@ -12,7 +12,7 @@ export function endpointObserver(
     if (event.kind === "endpoint_recovered") return log.info(fields, "endpoint recovered");
     metrics.endpointErrors.inc({ chain: `${chain.chainId}`, code: event.kind });
     if (event.kind === "endpoint_disagreed") return log.error(fields, "endpoint disagrees with the others");
-    if (event.kind === "endpoint_paused" && event.pauses === 1) return log.warn(fields, "endpoint does not answer");
+    if (event.kind === "endpoint_paused" && event.pauses === 1) return log.warn(fields, "endpoint unavailable");
     return log.debug(fields, "endpoint request failed");
   };
 }

@@ -4,7 +4,7 @@ import { RelayerError } from "../../errors";
 const QUANTITY = /^0x[0-9a-f]{1,64}$/i;
 
 function malformed(what: string, value: unknown): RelayerError {
-  return new RelayerError("ENDPOINT_UNAVAILABLE", `malformed answer: ${what}`, {
+  return new RelayerError("ENDPOINT_UNAVAILABLE", `malformed RPC response: ${what}`, {
     retriable: true,
     context: { value: String(value).slice(0, 80) },
   });

@@ -69,7 +69,7 @@ export class RpcClient {
     private readonly timeoutMs: number,
   ) {
     if (!URL.canParse(url) || !/^https?:/i.test(url)) {
-      throw new RelayerError("CONFIG_INVALID", "an endpoint is not an HTTP URL");
+      throw new RelayerError("CONFIG_INVALID", "An RPC URL is invalid. It must be an HTTP or HTTPS URL.");
     }
     this.name = redactUrl(url);
     this.url = new URL(url);
@@ -113,14 +113,14 @@ export class RpcClient {
     } catch {
       throw this.unavailable(
         method,
-        status === 200 ? `the answer is not JSON-RPC: ${this.redactor.first(text)}` : said(),
+        status === 200 ? `the response is not JSON-RPC: ${this.redactor.first(text)}` : said(),
         status,
       );
     }
     // Errors have no id if the endpoint could not parse the request.
     const isError = reply.error !== undefined && reply.error !== null;
     if (reply.id !== id && !(isError && (reply.id ?? null) === null)) {
-      throw this.unavailable(method, status === 200 ? "the answer belongs to another request" : said(), status);
+      throw this.unavailable(method, status === 200 ? "the response ID does not match the request ID" : said(), status);
     }
     if (isError) {
       // Rate limits and rejected keys often come without a code.
@@ -134,7 +134,7 @@ export class RpcClient {
       throw error;
     }
     if (status !== 200) throw this.unavailable(method, said(), status);
-    if (!("result" in reply)) throw this.unavailable(method, `the answer has no result: ${this.redactor.first(text)}`);
+    if (!("result" in reply)) throw this.unavailable(method, `the response has no result: ${this.redactor.first(text)}`);
     return reply.result;
   }
 

@@ -12,7 +12,7 @@ function isHashOf(header: RpcHeader, hash: string): boolean {
   try {
     return hashesTo(header, hash);
   } catch (cause) {
-    throw new RelayerError("ENDPOINT_UNAVAILABLE", `malformed answer: ${(cause as Error).message}`, {
+    throw new RelayerError("ENDPOINT_UNAVAILABLE", `malformed RPC response: ${(cause as Error).message}`, {
       retriable: true,
       cause,
     });
@@ -27,7 +27,7 @@ export function verifyHeader(raw: unknown): VerifiedHeader {
   const header = fields(raw, "block header");
   const claimed = bytes(header.hash, "block hash", 32);
   if (!isHashOf(header, claimed)) {
-    throw new RelayerError("HEADER_HASH_MISMATCH", "a block header does not hash to its hash", {
+    throw new RelayerError("HEADER_HASH_MISMATCH", "the block header does not match the block hash that the endpoint reported", {
       retriable: true,
       alert: true,
       context: { number: String(header.number), claimed, computed: headerHash(header) },

@@ -49,7 +49,8 @@ const EPOCHS_AT_ONCE = 16;
 /** Headers in which a start looks for votes: more than the turn of a validator that leaves them out. */
 const LOOK_BACK = 20n;
 const COMPARE =
-  "compare a new one at two independent places (relayer doctor says which), and give its hash as votes.trustedBlock";
+  "Set votes.trustedBlock to the hash of a recent block, after checking that hash with two independent " +
+    "sources. Run relayer doctor to see which block to use.";
 /** Cached verified votes: several endpoints return the same ones. */
 const CACHED_VOTES = 64;
 /** Age of a final block up to which no other endpoint is asked for a newer one. */
@@ -127,7 +128,7 @@ export class VotedBlocks implements FinalBlocks {
       this.blocks.set(number, header);
       return header;
     } catch (error) {
-      throw endpointsFailed(error, chainId, "FINALITY_UNPROVEN", `no proof that block ${number} is final`, [
+      throw endpointsFailed(error, chainId, "FINALITY_UNPROVEN", `Could not prove that block ${number} is final`, [
         "TRUST_EXPIRED",
       ]);
     }
@@ -153,7 +154,7 @@ export class VotedBlocks implements FinalBlocks {
     if (final === undefined || BigInt(final.number) < (this.last?.number ?? 0n)) return;
     if (final.hash === this.last?.hash) return;
     const header = endpointHeader(endpoint, await endpoint.ask("eth_getBlockByHash", [final.hash, false], signal));
-    if (header.hash !== final.hash) throw new Error(`answered with block ${header.hash}`);
+    if (header.hash !== final.hash) throw new Error(`the endpoint returned the wrong block, ${header.hash}`);
     // Another endpoint may have returned a later block meanwhile.
     if (this.last !== undefined && header.number < this.last.number) return;
     // Two final blocks of the same height: a third of the validators is dishonest. Stop until an operator has
@@ -229,7 +230,7 @@ export class VotedBlocks implements FinalBlocks {
     const known = await memory.load();
     const hash = known?.trustedBlock === trustedBlock ? known.hash : trustedBlock;
     const response = await endpoint.ask("eth_getBlockByHash", [hash, false], signal);
-    if (response === null) throw new Error(`it does not have the trusted block ${hash}`);
+    if (response === null) throw new Error(`the endpoint does not have the trusted block ${hash}`);
     const header = fields(response, "block header");
     const rules = { ...BSC_RULES, ...(epochLength !== undefined && { epochLength }) };
     try {
@@ -247,7 +248,8 @@ export class VotedBlocks implements FinalBlocks {
     if (seconds <= TRUST_SECONDS) return;
     throw new RelayerError(
       "TRUST_EXPIRED",
-      `the last block whose validators are known, ${number}, is ${Math.floor(seconds / 86_400)} days old, and can be trusted for 5 at most: ${COMPARE}`,
+      `Block ${number}, the last block with a known validator set, is ${Math.floor(seconds / 86_400)} ` +
+        `days old and can be trusted for at most 5 days. ${COMPARE}`,
       { alert: true, retriable: true, context: { number, hash } },
     );
   }
@@ -255,10 +257,10 @@ export class VotedBlocks implements FinalBlocks {
 
 async function headerOf(endpoint: Endpoint, at: bigint | "latest", signal: AbortSignal): Promise<RpcHeader> {
   const response = await endpoint.ask("eth_getBlockByNumber", [at === "latest" ? at : toQuantity(at), false], signal);
-  if (response === null) throw new Error(`it has no block ${at}`);
+  if (response === null) throw new Error(`the endpoint does not have block ${at}`);
   const header = fields(response, "block header");
   // Votes prove that a header is final, not that it is the one that was asked for.
-  if (at !== "latest" && quantity(header.number, "block number") !== at) throw new Error(`its block ${at} is another`);
+  if (at !== "latest" && quantity(header.number, "block number") !== at) throw new Error(`the endpoint returned another block instead of block ${at}`);
   return header;
 }
 
@@ -283,7 +285,7 @@ async function provenBy(
 
 /** Error for a block whose validators are older than the first known set: it cannot be proven. */
 function forgotten(number: bigint, first: bigint): RelayerError {
-  return new RelayerError("FINALITY_UNPROVEN", `block ${number} has no proof: validators are known from ${first} on`, {
+  return new RelayerError("FINALITY_UNPROVEN", `Cannot prove that block ${number} is final, because validator sets are known only from block ${first} on.`, {
     retriable: true,
     alert: true,
     context: { number, first },
@@ -299,7 +301,8 @@ const isUnknownSet = (error: unknown): boolean =>
 function brokenOff(epoch: bigint): RelayerError {
   return new RelayerError(
     "TRUST_EXPIRED",
-    `the validators changed after block ${epoch}, while too few of them voted to prove it; the last known block proves no new one: ${COMPARE}`,
+    `The validator set changed after block ${epoch}, but too few validators voted to prove the change, ` +
+      `so no newer block can be verified. ${COMPARE}`,
     { alert: true, retriable: true, context: { number: epoch } },
   );
 }

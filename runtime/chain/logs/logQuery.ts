@@ -19,7 +19,7 @@ export function parseLogs(response: unknown, filter: LogFilter, from: bigint, to
       logIndex: Number(quantity(entry.logIndex, "log index")),
     };
     if (!matches(log, filter) || log.blockNumber < from || log.blockNumber > to) {
-      throw new RelayerError("LOGS_INCOMPLETE", "an answer contains a log outside the filter", {
+      throw new RelayerError("LOGS_INCOMPLETE", "the endpoint returned a log that does not match the filter", {
         retriable: true,
         alert: true,
         context: { address: log.address, blockNumber: log.blockNumber, logIndex: log.logIndex },

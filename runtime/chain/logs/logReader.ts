@@ -171,7 +171,7 @@ async function chainBelow(
     const header = endpointHeader(endpoint, response);
     const child = headers[0] as VerifiedHeader;
     if (header.hash !== child.parentHash) {
-      throw new RelayerError("HEADER_HASH_MISMATCH", `block ${header.number} is not the parent of the next`, {
+      throw new RelayerError("HEADER_HASH_MISMATCH", `block ${header.number} does not match the parent hash of the next block`, {
         retriable: true,
         context: { number: header.number, hash: header.hash, expected: child.parentHash },
       });
@@ -193,7 +193,7 @@ function checkedLogs(
     const logs = parseLogs(response, filter, from, to);
     const stray = logs.find((log) => blockHash !== undefined && log.blockHash !== blockHash);
     if (stray === undefined) return logs;
-    throw new RelayerError("LOGS_INCOMPLETE", `a log of block ${stray.blockHash} in an answer for ${blockHash}`, {
+    throw new RelayerError("LOGS_INCOMPLETE", `the endpoint returned a log from block ${stray.blockHash} for a query of block ${blockHash}`, {
       retriable: true,
       alert: true,
     });

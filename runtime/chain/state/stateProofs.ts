@@ -48,7 +48,7 @@ export class StateProofs {
         }
       }, signal);
     } catch (error) {
-      const subject = `no proof of ${account} at block ${block.number}`;
+      const subject = `Could not get a state proof for ${account} at block ${block.number}`;
       throw endpointsFailed(error, this.chainId, "PROOF_UNAVAILABLE", subject, ["PROOF_INVALID"]);
     }
   }
@@ -61,12 +61,12 @@ export class StateProofs {
       const code = await this.pool.first(async (endpoint, abort) => {
         const found = hexToBytes(bytes(await endpoint.ask("eth_getCode", [account, "latest"], abort), "eth_getCode"));
         if (keccak256(found) === codeHash) return found;
-        throw new RelayerError("PROOF_INVALID", `the code of ${account} is not the proven one`, { retriable: true });
+        throw new RelayerError("PROOF_INVALID", `the code of ${account} does not match its proven code hash`, { retriable: true });
       }, signal);
       this.codes.set(codeHash, code);
       return code;
     } catch (error) {
-      throw endpointsFailed(error, this.chainId, "PROOF_UNAVAILABLE", `no code of ${account}`, ["PROOF_INVALID"]);
+      throw endpointsFailed(error, this.chainId, "PROOF_UNAVAILABLE", `Could not fetch the code of ${account}`, ["PROOF_INVALID"]);
     }
   }
 }

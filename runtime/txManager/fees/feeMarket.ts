@@ -76,7 +76,8 @@ export class FeeMarket implements GasMarket {
     if (price <= cap) return;
     throw new RelayerError(
       "BLOB_FEE_TOO_HIGH",
-      `blob gas costs ${price} wei, and at most ${cap} is offered: a quarter of maxBlobGasPriceGwei, since replacements double it`,
+      `The blob gas price is ${price} wei, above the limit of ${cap} wei. ` +
+        "The limit is a quarter of maxBlobGasPriceGwei, because each replacement doubles the price.",
       { retriable: true, alert: true, context: { price, cap } },
     );
   }
@@ -92,7 +93,7 @@ export class FeeMarket implements GasMarket {
     if (takesBlobs) return this.blobGas.get(signal);
     throw new RelayerError(
       "BLOBS_NOT_TAKEN",
-      "the blocks of this chain have no blobs (EIP-4844): set rollup.sequencer.mode to calldata",
+      "This chain does not support blobs (EIP-4844). Set rollup.sequencer.mode to calldata.",
       { alert: true },
     );
   }

@@ -56,7 +56,8 @@ export class NonceGaps {
     if (age < limits.rebroadcastMs) return;
     if (age >= TIMEOUT_MULTIPLIER * limits.stuckMs && !this.gap.isTold) {
       this.gap.isTold = true;
-      const reason = `no transaction with nonce ${nonce} is mined, and all later ones wait: check whether the endpoints are behind, and whether this database belongs to this chain`;
+      const reason = `No transaction with nonce ${nonce} has been mined, which blocks all later transactions. ` +
+        "Check whether the RPC endpoints are behind, and whether this database belongs to this chain.";
       observe({ kind: "gap_stays", alert: true, nonce, reason });
     }
     // A foreign transaction may be pending there; after a while it is outbid.

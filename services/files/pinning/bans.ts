@@ -58,4 +58,4 @@ export class Bans {
 }
 
 export const blocked = (name: string): HttpError =>
-  new HttpError(410, "BLOCKED", `${name} is blocked by a ruling, or on this host's denylist: see /file-server`);
+  new HttpError(410, "BLOCKED", `${name} is blocked by a moderation ruling or by this server's denylist. See /file-server for details.`);

@@ -121,7 +121,7 @@ export class Peers {
     const upload = async (): Promise<true> => {
       const file = await buffer(this.store.read((await this.store.leavesOf(cid)) ?? []));
       await uploadFiles(peer, [file], namedBy, { signal, pausesMs: [] }).catch((error: unknown): never => {
-        this.log.info({ error, peer, cid }, "owner's file not uploaded");
+        this.log.info({ error, peer, cid }, "failed to upload owner's file to peer");
         throw error;
       });
       return true;

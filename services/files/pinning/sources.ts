@@ -86,7 +86,7 @@ async function jsonAt(url: string, milliseconds: number, signal: AbortSignal, re
     return [response.status, await readResponseText(response, MAX_RESPONSE_BYTES)] as const;
   });
   if (status === 200) return JSON.parse(text);
-  if (status !== 429 || retries === 0) throw new Error(`${url} answers ${status}`);
+  if (status !== 429 || retries === 0) throw new Error(`${url} returned HTTP status ${status}`);
   await delay(1_000, undefined, { signal });
   return jsonAt(url, milliseconds, signal, retries - 1);
 }
@@ -149,8 +149,8 @@ export interface Endpoint {
 
 export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
   const unavailable = (error: unknown): never => {
-    log.warn({ error }, "chain not read");
-    throw new HttpError(503, "RPC_UNAVAILABLE", "the chain does not answer: try again");
+    log.warn({ error }, "failed to read chain");
+    throw new HttpError(503, "RPC_UNAVAILABLE", "The chain's RPC endpoint is unavailable. Try again later.");
   };
   const request = (method: string, first: unknown) =>
     endpoint.request(method, [first, "latest"], AbortSignal.timeout(READ_MS)) as Promise<string>;

@@ -11,7 +11,7 @@ import { PRIORITY, hasSize, keyOf, wrongBytes, type Want } from "./want";
 /** Time for which a file stays after nothing names it. */
 export const GRACE_MS = 7 * 86_400_000;
 const UNWANTED = "state/unwanted";
-const NO_ROOM = "pledge more COS and list the file, or ask the operator to list your game";
+const NO_ROOM = "Stake more COS and list the file, or ask the operator to list your game.";
 
 /** All that the chain names. @property banned CIDs that banned parcels and works name. */
 export interface Named {
@@ -67,7 +67,7 @@ export class Space {
   /** Stores a file, and evicts worse ones for it. Throws WRONG_BYTES and FULL. */
   async pin(want: Want, bytes: Uint8Array): Promise<void> {
     const blocks = blocksOf(bytes);
-    if (blocks.at(-1)?.cid !== want.cid) throw wrongBytes("these bytes have another CID");
+    if (blocks.at(-1)?.cid !== want.cid) throw wrongBytes("The uploaded content does not match the CID.");
     const sizes = new Map(blocks.map((block) => [block.cid, spaceOf(block.bytes.length)]));
     const lacking = (): number =>
       [...sizes].reduce((sum, [cid, size]) => sum + (this.store.sizes.has(cid) ? 0 : size), 0);

@@ -25,5 +25,5 @@ export function wantOf(wants: readonly Want[], { cid, size }: FileId, remedy: st
   const named = wants.filter((want) => want.cid === cid);
   const found = named.find((want) => hasSize(want, size));
   if (found !== undefined) return found;
-  throw named.length === 0 ? new HttpError(403, "NOT_NAMED", remedy) : wrongBytes("the file has another size");
+  throw named.length === 0 ? new HttpError(403, "NOT_NAMED", remedy) : wrongBytes("The file's size does not match its declared size.");
 }

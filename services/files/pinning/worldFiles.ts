@@ -15,9 +15,11 @@ import { PRIORITY, wantOf, type Want } from "./want";
 const CACHED_BYTES = 32_000_000;
 
 const REMEDY = {
-  parcel: "this parcel does not name the file: build first, and upload the scene before its models of at most 4 MiB",
-  creation: "this work does not name the file: publish first, and upload the metadata before model and picture",
-  account: "this account does not list the file: call Files.keep first",
+  parcel: "This parcel does not reference the file. Build on the parcel first, and upload the scene before its " +
+    "models (at most 4 MiB).",
+  creation: "This creation does not reference the file. Publish it first, and upload the metadata before the model " +
+    "and image.",
+  account: "This account does not list the file. Call Files.pin first.",
 } as const;
 
 /** The files that parcels, works and accounts name, each with its priority. */
@@ -55,14 +57,14 @@ export class WorldFiles {
     }
     if ("creation" in namedBy) {
       const creation = await this.catalog.confirmCreation(`${namedBy.creation}`);
-      if (creation && this.isBanned(creation)) throw blocked(`work ${creation.id}`);
+      if (creation && this.isBanned(creation)) throw blocked(`creation ${creation.id}`);
       if (creation?.cid) await this.store.sizeOf(creation.cid);
       return wantOf(creation ? await this.ofCreation(creation) : [], file, REMEDY.creation);
     }
     const listed = await this.catalog.confirmListing(namedBy.account, file.cid);
     const wants = listed ? this.ofAccount(namedBy.account) : [];
     if (listed && !wants.some(({ cid }) => cid === file.cid))
-      throw new HttpError(403, "OVER_PLEDGE", "a pledge gives 1 MiB for each COS: pledge more, or drop a file");
+      throw new HttpError(403, "OVER_PLEDGE", "The account's storage quota of 1 MiB per staked COS is used up. Stake more COS, or unpin a file.");
     return wantOf(wants, file, REMEDY.account);
   }
 

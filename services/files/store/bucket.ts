@@ -19,4 +19,4 @@ export interface Bucket {
   delete(path: string): Promise<void>;
 }
 
-export const full = (remedy: string): HttpError => new HttpError(507, "FULL", `this host has no room: ${remedy}`);
+export const full = (remedy: string): HttpError => new HttpError(507, "FULL", `This file server is out of space. ${remedy}`);

@@ -32,7 +32,7 @@ export function diskBucket(root: string): Bucket {
       } catch (error) {
         await rm(partial, { force: true });
         throw ["ENOSPC", "EDQUOT"].includes(`${(error as NodeJS.ErrnoException).code}`)
-          ? full("tell its operator that the disk is full")
+          ? full("Tell its operator that the disk is full.")
           : error;
       }
     },

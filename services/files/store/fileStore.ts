@@ -8,7 +8,7 @@ import type { Bucket } from "./bucket";
 /** Time for which a list of the bucket is believed: other sites may write to it. */
 const LIST_MS = 60_000;
 
-export const missing = (cid: string): HttpError => notFound("UNKNOWN", `this host does not have ${cid}`);
+export const missing = (cid: string): HttpError => notFound("UNKNOWN", `This file server does not have ${cid}.`);
 
 /** Files as their blocks in a bucket. A file exists once all its blocks do. */
 export class FileStore {

@@ -41,10 +41,10 @@ export function s3Bucket({ url, ...credentials }: S3Settings, log: ErrorLog): Bu
       if (response.ok) return { bytes, size: Number(response.headers.get("content-length")) };
       const code = element(`${bytes}`, "Code");
       if (response.status === 404 && code !== "NoSuchBucket") return undefined;
-      throw new Error(`files.s3 answers ${response.status} ${code ?? ""}: check its url, region and keys`);
+      throw new Error(`files.s3 returned HTTP status ${response.status} ${code ?? ""}. Check its url, region and keys.`);
     } catch (error) {
       log.error({ error }, "object store failed");
-      throw new HttpError(503, "STORE_UNAVAILABLE", "this host's object store does not answer: try again");
+      throw new HttpError(503, "STORE_UNAVAILABLE", "This file server's object store is unavailable. Try again later.");
     }
   }
   return {

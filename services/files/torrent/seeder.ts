@@ -54,7 +54,7 @@ function readerOf(socket: Socket): (length: number) => Promise<Buffer> {
   return async (length) => {
     while (held.length < length) {
       const { done, value } = await chunks.next();
-      if (done) throw new Error("the peer has left");
+      if (done) throw new Error("the peer disconnected");
       held = Buffer.concat([held, value as Buffer]);
     }
     const bytes = held.subarray(0, length);

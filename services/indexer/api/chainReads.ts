@@ -2,7 +2,7 @@ import * as z from "zod";
 import { PARAMETER } from "./route";
 
 const { address, hash } = PARAMETER;
-const block = z.string().regex(/^(0x[0-9a-f]{1,14}|latest)$/, "give a block number in hex, or latest");
+const block = z.string().regex(/^(0x[0-9a-f]{1,14}|latest)$/, "expected a block number in hex, or latest");
 
 /** Requests that a proof needs of a chain. Each is cheap for the endpoint, and the client checks its answer. */
 export const chainReadSchema = z.discriminatedUnion("method", [

@@ -41,14 +41,14 @@ export function addEventStream(app: FastifyInstance, indexer: Indexer, allowance
     const keys =
       given ?? (await Promise.all(chains.map(async (chain) => (await newestEvent(store, { chain }))?.key ?? "0")));
     if (keys.length !== chains.length || !keys.every((key) => /^[0-9a-f]{1,27}$/.test(key))) {
-      throw new HttpError(400, "BAD_REQUEST", "Last-Event-ID: give the id of an event of this stream");
+      throw new HttpError(400, "BAD_REQUEST", "Last-Event-ID: expected the ID of an event from this stream");
     }
     const client = clientIp(request.ip);
     if (
       listeners.size >= MAX_STREAMS.all ||
       [...listeners].filter((each) => each.client === client).length >= MAX_STREAMS.perIp
     ) {
-      throw new HttpError(429, "RATE_LIMITED", "too many streams are open: close one, or poll /api/events");
+      throw new HttpError(429, "RATE_LIMITED", "Too many streams are open. Close one, or poll /api/events instead.");
     }
     const response = reply.hijack().raw;
     response.writeHead(200, {
@@ -63,7 +63,7 @@ export function addEventStream(app: FastifyInstance, indexer: Indexer, allowance
   const retryOptions = {
     clock,
     maxBackoffMs: 10_000,
-    onError: (error: unknown) => log.warn({ error }, "events not streamed"),
+    onError: (error: unknown) => log.warn({ error }, "failed to stream events"),
   };
   const sending = repeat(
     async () => clock.sleep((await send(indexer, chains, listeners, allowance)) ? BEHIND_MS : config.pollMs, closing),

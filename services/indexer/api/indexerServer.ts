@@ -48,7 +48,7 @@ export function buildIndexerApi(indexer: Indexer, log: Log): FastifyInstance {
   const charge = (client: string, text: string): void => rate.charge(client, text.length / CHARACTERS_PER_REQUEST);
   registerErrorHandlers(app, log);
   app.setNotFoundHandler(async (_request, reply) =>
-    sendHttpError(reply, notFound("NOT_FOUND", "no such route: see /openapi.json")),
+    sendHttpError(reply, notFound("NOT_FOUND", "Unknown route. See /openapi.json for the available routes.")),
   );
   app.addHook("onRequest", async (request, reply) => {
     reply.headers({
@@ -91,9 +91,9 @@ async function lagsOf({ config, store, clock }: Indexer): Promise<readonly strin
   const cursors = await store.entitiesUnder("cursor");
   return config.chains.flatMap(({ name, chainId, finalWithinSeconds = Infinity }) => {
     const cursor = cursors.get(`${chainId}`);
-    if (cursor === undefined) return [`${name} is not read yet`];
+    if (cursor === undefined) return [`${name} is not indexed yet`];
     const age = Math.floor(clock.now() / 1_000) - cursor.time;
-    return age > finalWithinSeconds + LAG_SECONDS ? [`${name} is read up to block ${cursor.block}, ${age} s ago`] : [];
+    return age > finalWithinSeconds + LAG_SECONDS ? [`${name} is indexed only up to block ${cursor.block}, which is ${age} s old`] : [];
   });
 }
 
@@ -127,7 +127,7 @@ class RouteDispatcher {
     const { waiting } = this;
     const client = clientIp(request.ip);
     if (waiting.length >= MAX_REMOTE.all || waiting.filter((each) => each === client).length >= MAX_REMOTE.perIp) {
-      throw new HttpError(503, "BUSY", "too many requests wait for the chains: try again");
+      throw new HttpError(503, "BUSY", "Too many requests are waiting for RPC responses. Try again later.");
     }
     waiting.push(client);
     try {
@@ -136,7 +136,7 @@ class RouteDispatcher {
       if (!isRetriable(error) && !this.closing.aborted) throw error;
       // The error names the operator's endpoints.
       this.log.debug({ error }, "request to a chain failed");
-      throw new HttpError(503, "RPC_UNAVAILABLE", "no endpoint of the chain answers this request: try again");
+      throw new HttpError(503, "RPC_UNAVAILABLE", "No RPC endpoint of the chain could serve this request. Try again later.");
     } finally {
       waiting.splice(waiting.indexOf(client), 1);
     }

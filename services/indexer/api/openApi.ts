@@ -7,9 +7,9 @@ const schemaOf = (schema: z.ZodType): object => ({ ...z.toJSONSchema(schema, { i
 const json = (schema: z.ZodType): object => ({ "application/json": { schema: schemaOf(schema) } });
 
 const responses = (content: object): object => ({
-  200: { description: "The answer.", content },
+  200: { description: "Successful response.", content },
   default: {
-    description: "400: a wrong parameter. 404: unknown. 409: not possible now. 429, 503: try again later.",
+    description: "400: invalid parameter. 404: not found. 409: not possible in the current state. 429, 503: try again later.",
     content: json(z.object({ error: z.string(), message: z.string() })),
   },
 });
@@ -19,7 +19,7 @@ export const isList = ({ input }: Route): boolean => "limit" in input;
 
 function operationOf(route: Route): object {
   const { path, summary, input, output } = route;
-  const format = z.literal("csv").optional().describe("Up to 1,000 rows as CSV; a `Link` header names the next ones.");
+  const format = z.literal("csv").optional().describe("Returns up to 1,000 rows as CSV. The `Link` header points to the next page.");
   const { properties = {}, required = [] } = z.toJSONSchema(z.object({ ...input, ...(isList(route) && { format }) }), {
     io: "input",
   });
@@ -38,9 +38,10 @@ export function openApiOf(routes: readonly Route[]): object {
   return {
     openapi: "3.1.0",
     info: {
-      title: "COS GameNet index",
+      title: "COS GameNet indexer API",
       version: "1",
-      description: "Final blocks of all chains, and layer 2. Hex is lowercase. No key is needed.",
+      description: "Data from layer 2 and from the finalized blocks of all chains. " +
+        "Hex strings are lowercase. No API key is required.",
     },
     paths: {
       ...Object.fromEntries(
@@ -49,21 +50,24 @@ export function openApiOf(routes: readonly Route[]): object {
       "/api/stream": {
         get: {
           summary:
-            "Server-sent events: each new event once, in the order of its chain; from now, or after Last-Event-ID",
+            "Stream new events as server-sent events, once each and in order per chain. " +
+              "Starts now, or after Last-Event-ID",
           parameters: [{ name: "Last-Event-ID", in: "header", schema: text }],
           responses: responses({ "text/event-stream": { schema: schemaOf(eventSchema) } }),
         },
       },
       "/api/orders": {
         post: {
-          summary: "Keeps a signed ask for coins while it can be filled: the file that the task market:list writes",
+          summary: "Submit a signed sell order priced in the native token, as written by the market:list task. " +
+            "It is stored while it can be filled",
           requestBody: { required: true, content: json(z.looseObject({ format: z.string() })) },
           responses: responses(json(z.object({ hash: z.string() }))),
         },
       },
       "/api/chains/{chainId}/rpc": {
         post: {
-          summary: "A header, proof or code from one of the chain's endpoints, unverified",
+          summary: "Fetch a block header, state proof or contract code from one of the chain's RPC endpoints. " +
+            "The result is not verified",
           parameters: [{ name: "chainId", in: "path", required: true, schema: text }],
           requestBody: { required: true, content: json(chainReadSchema) },
           responses: responses(json(z.object({ result: z.unknown() }))),

@@ -55,25 +55,25 @@ export function route<Input extends z.ZodRawShape, Output extends z.ZodType>(
 const matching = (pattern: RegExp, wanted: string) => z.string().regex(pattern, wanted).toLowerCase();
 const whole = z
   .string()
-  .regex(/^\d{1,15}$/, "give a whole number")
+  .regex(/^\d{1,15}$/, "expected a whole number")
   .transform(Number);
 
 export const PARAMETER = {
   whole,
-  hash: matching(/^0x[0-9a-fA-F]{64}$/, "give 0x and 64 hex digits"),
-  address: matching(/^0x[0-9a-fA-F]{40}$/, "give an address"),
-  item: matching(/^[1-9]\d{0,77}$/, "give an item's id, decimal"),
-  lane: matching(/^\d{1,20}-\d{1,20}$/, "give the chain ids of source and target, such as 56-204"),
-  key: matching(/^[0-9a-fA-F]{1,27}$/, "give the key of an event"),
-  batch: matching(/^(\d{1,15}|0x[0-9a-fA-F]{64})$/, "give a batch's number or hash"),
+  hash: matching(/^0x[0-9a-fA-F]{64}$/, "expected 0x and 64 hex digits"),
+  address: matching(/^0x[0-9a-fA-F]{40}$/, "expected an address"),
+  item: matching(/^[1-9]\d{0,77}$/, "expected an item ID in decimal digits"),
+  lane: matching(/^\d{1,20}-\d{1,20}$/, "expected the source and target chain IDs, such as 56-204"),
+  key: matching(/^[0-9a-fA-F]{1,27}$/, "expected the key of an event"),
+  batch: matching(/^(\d{1,15}|0x[0-9a-fA-F]{64})$/, "expected a batch's number or hash"),
 };
 
 export const PAGING = {
   before: z
     .string()
-    .regex(/^[\w:]{1,100}$/, "give the `next` of a page")
+    .regex(/^[\w:]{1,100}$/, "expected the `next` value of the previous page")
     .optional(),
-  limit: whole.refine((limit) => limit >= 1 && limit <= 100, "give 1 to 100").prefault("25"),
+  limit: whole.refine((limit) => limit >= 1 && limit <= 100, "expected 1 to 100").prefault("25"),
 };
 
 export interface Paging {
@@ -89,7 +89,7 @@ export function paged<Row>(found: readonly Row[], limit: number, keyOf: (row: Ro
 
 /** Returns a value; throws a 404 that names `what` if there is none. */
 export function known<Value>(value: Value | undefined, what: string): Value {
-  if (value === undefined) throw notFound("UNKNOWN", `this index knows no ${what}`);
+  if (value === undefined) throw notFound("UNKNOWN", `The indexer has no ${what}.`);
   return value;
 }
 
@@ -107,7 +107,7 @@ export async function chainTime({ store, home }: Indexer): Promise<number> {
 /** Refuses filters that no index of the database serves together. */
 export function requireOne(filters: Readonly<Record<string, unknown>>): void {
   const given = Object.keys(filters).filter((name) => filters[name] !== undefined);
-  if (given.length > 1) throw new HttpError(400, "BAD_REQUEST", `${given.join(", ")}: give only one of these`);
+  if (given.length > 1) throw new HttpError(400, "BAD_REQUEST", `${given.join(", ")}: specify only one of these`);
 }
 
 /** Paging of a list whose keys are numbers. */

@@ -44,7 +44,7 @@ export async function readAttestations(
     }
   });
   const failure = responses.find((response) => response.status === "rejected");
-  if (failure !== undefined) log.warn({ error: failure.reason }, "attestation not read");
+  if (failure !== undefined) log.warn({ error: failure.reason }, "failed to read attestation");
   return waiting.length === AT_ONCE;
 }
 

@@ -71,7 +71,7 @@ export class ChainSource {
       const query = { address, topics, from, to, attempt: endpoints.length + index };
       responses.push({ operator, page: await this.reader.logs(query, controller.signal) });
       const agreed = responses.find(({ page }) => isAgreed(page));
-      if (agreed === undefined) throw new Error(`too few others confirm endpoint ${index + 1}`);
+      if (agreed === undefined) throw new Error(`too few other endpoints confirm the logs from endpoint ${index + 1}`);
       return agreed.page;
     });
     try {
@@ -84,7 +84,7 @@ export class ChainSource {
       });
     } finally {
       unlink();
-      controller.abort(new Error("the others agreed"));
+      controller.abort(new Error("cancelled because the other endpoints reached a quorum"));
     }
   }
 }

@@ -70,7 +70,7 @@ function wordsOf(type: ParamType): number {
 
 function sizeAt(hex: string, at: number): number {
   const size = Number.parseInt(hex.slice(at, at + WORD), 16);
-  if (!(2 * size <= hex.length)) throw new RangeError("a log ends within an argument");
+  if (!(2 * size <= hex.length)) throw new RangeError("The log data ends in the middle of an argument.");
   return size;
 }
 
@@ -85,7 +85,7 @@ function readAll(types: readonly ParamType[], hex: string, addresses: string[]):
 }
 
 function read(type: ParamType, hex: string, addresses: string[]): unknown {
-  if (hex.length < WORD) throw new RangeError("a log ends within an argument");
+  if (hex.length < WORD) throw new RangeError("The log data ends in the middle of an argument.");
   if (type.isTuple()) return named(type.components, readAll(type.components, hex, addresses));
   if (type.isArray()) {
     const [length, items] = type.arrayLength < 0 ? [sizeAt(hex, 0), hex.slice(WORD)] : [type.arrayLength, hex];

@@ -42,7 +42,8 @@ export function messageOf(args: IndexedFields<GatewayAbi, "MessageSent">, sent: 
 }
 
 function missing({ chainId, block }: Occurrence, what: string): RelayerError {
-  const message = `the endpoints of chain ${chainId} left out ${what} before block ${block}: if this lasts, rebuild the index with others`;
+  const message = `The RPC endpoints of chain ${chainId} omitted ${what} before block ${block}. ` +
+    "If this persists, rebuild the indexer's database with other endpoints.";
   return new RelayerError("LOGS_INCOMPLETE", message, { retriable: true, alert: true });
 }
 
@@ -61,7 +62,8 @@ export const LANE_HANDLERS: Handlers<GatewayAbi> = {
   LaneAdded({ changes, chainId, emitter, gateways, number, text }) {
     const [remote, targetGateway] = [number("chainId"), text("gateway")];
     if ((gateways.get(remote) ?? targetGateway) !== targetGateway) {
-      const message = `the lane of chain ${chainId} leads to the gateway ${targetGateway}: name that deployment of chain ${remote}`;
+      const message = `The lane from chain ${chainId} points to the gateway ${targetGateway}. ` +
+        `Configure the deployment of chain ${remote} that contains this gateway.`;
       throw new RelayerError("CONFIG_INVALID", message, { alert: true });
     }
     const ends = {

@@ -78,7 +78,8 @@ export async function recordBatch(
     if ((await inner.entity("head", ONLY)) !== (at.batch.number === 0n ? undefined : at.hash)) {
       // Another process has passed a false batch that layer 1 dropped.
       if (invalidSegment !== undefined) return;
-      const message = `batch ${batch.number} does not follow the last indexed one: restart, and if this lasts rebuild the index`;
+      const message = `Batch ${batch.number} does not follow the last indexed batch. ` +
+        "Restart the indexer. If this persists, rebuild its database.";
       throw new RelayerError("STORE_INCOMPATIBLE", message, { alert: true });
     }
     await changes.write(inner);

@@ -44,7 +44,7 @@ export async function followLayer2(
     storage: await notAheadOf(store, file),
     // A snapshot would skip transactions.
     peers: () => [],
-    emit: (event) => event.kind === "failed" && log.warn({ part: event.part, error: event.error }, "layer 2 not read"),
+    emit: (event) => event.kind === "failed" && log.warn({ part: event.part, error: event.error }, "failed to read layer 2"),
     beforeBatch: (...batch) => recordBatch({ store, blobProver, clock, config, readers: runner.readers }, ...batch),
   });
   return [(signal) => runner.run(signal)];

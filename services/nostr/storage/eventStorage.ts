@@ -19,11 +19,11 @@ const [MIN_BYTES, MAX_LOOKUPS] = [2_048, 8];
 const KEY_BYTES = 256;
 /** Seconds by which a profile may be ahead of the relay's clock. A later one could never be replaced. */
 const AHEAD_SECONDS = 86_400;
-const LIMITED = "rate-limited: too many stored events: wait";
-const FAILED = "error: the relay's database or sequencer does not answer: try again";
+const LIMITED = "rate-limited: too many stored events, try again later";
+const FAILED = "error: the relay's database or the sequencer is unavailable, try again later";
 const REJECTIONS = {
-  old: "invalid: the relay has a newer event in this place: read it first",
-  full: "blocked: the recipient keeps no more messages of strangers: ask it to add you",
+  old: "invalid: the relay has a newer version of this event, fetch it first",
+  full: "blocked: the recipient cannot receive more messages from unknown senders, ask them to add you as a friend",
 } as const;
 
 /** A connection that has proved a key. */
@@ -151,13 +151,13 @@ export class EventStorage {
   private async checkProfile(event: NostrEvent): Promise<string | undefined> {
     const account = accountOf(event, this.deps.realm);
     if (account === undefined) return "invalid: a profile needs an i tag with its account's signature";
-    if (event.created_at > this.deps.clock.now() / 1_000 + AHEAD_SECONDS) return "invalid: set this device's clock";
+    if (event.created_at > this.deps.clock.now() / 1_000 + AHEAD_SECONDS) return "invalid: the event's timestamp is in the future, check this device's clock";
     return (await this.deps.hasAccount(account)) ? undefined : "restricted: open an account on layer 2 first";
   }
 
   private async checkKeys({ key }: Reader, event: NostrEvent): Promise<string | undefined> {
     const { store } = this.deps;
-    if (!(await store.hasProfile(key))) return "restricted: bind this key to an account by a profile first";
+    if (!(await store.hasProfile(key))) return "restricted: publish a profile that links this key to an account first";
     if (event.kind !== wrap || (await store.hasProfile(tagOf(event, "p") as string))) return undefined;
     return "mute: the recipient has no profile here";
   }
@@ -225,14 +225,14 @@ function faultOf(key: string, event: NostrEvent, bytes: number): string | undefi
   const areKeys = named.every((each) => hex32.safeParse(each).success);
   if (event.kind === wrap) {
     const isOne = named.length === 1 && named[0] === tagOf(event, "p");
-    return isOne && areKeys ? undefined : "invalid: name one recipient in a p tag";
+    return isOne && areKeys ? undefined : "invalid: the event must have exactly one recipient in a p tag";
   }
-  if (event.pubkey !== key) return "restricted: publish under the key of this connection";
+  if (event.pubkey !== key) return "restricted: events must be signed by this connection's authenticated key";
   if (isTeam(event)) {
     const fits = areKeys && named.length <= CHAT_LIMITS.members && bytes <= CHAT_LIMITS.teamBytes;
     return fits ? undefined : "invalid: a team has at most ten members and 4 KiB";
   }
-  if (event.kind === set && tagOf(event, "d") !== FRIENDS) return "restricted: sets are friends, and team-0 to team-9";
+  if (event.kind === set && tagOf(event, "d") !== FRIENDS) return "restricted: the only supported sets are friends and team-0 to team-9";
   const isPublic = event.kind === profile || event.kind === relays;
   return isPublic && bytes > CHAT_LIMITS.profileBytes ? "invalid: a profile has at most 2 KiB" : undefined;
 }

@@ -13,7 +13,7 @@ export async function openEventStorage(
   log: Log,
   { clock, hasAccount }: Pick<EventStorageDeps, "hasAccount"> & { readonly clock: Pick<Clock, "now" | "monotonic"> },
 ): Promise<{ readonly storage: EventStorage; close(): Promise<void> }> {
-  const onError = (error: unknown): void => log.warn({ error: String(error) }, "stored events failed");
+  const onError = (error: unknown): void => log.warn({ error: String(error) }, "event storage failed");
   const engine = openEngine<EventTables>(config.store, onError);
   try {
     const store = await EventStore.open(engine, clock);

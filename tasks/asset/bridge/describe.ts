@@ -6,14 +6,14 @@ import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit } from "../../transactions/submit";
 import { openBridge } from "./openBridge";
 
-withCommonParams(task("asset:describe", "Copies an item's URI and royalty to another chain, for wallets and markets"))
-  .addParam("item", "Id of the item")
-  .addParam("chain", "Id of the other chain")
+withCommonParams(task("asset:describe", "Copies an item's URI and royalty to another chain, so that wallets and marketplaces there can read them"))
+  .addParam("item", "Item ID")
+  .addParam("chain", "ID of the target chain")
   .setAction(async (args: CommonArgs & Readonly<Record<"item" | "chain", string>>, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const [chainId, id] = [parseChainId("chain", args.chain), parseWhole("item", args.item)];
     const { address, end } = await openBridge(session, "at home");
     const value = await withExplainedErrors(session, () => end.describeFee(chainId, id));
     const call = { to: address, data: end.interface.encodeFunctionData("describe", [chainId, id]), value };
-    await submit(session, `Describe item ${id} on chain ${chainId}, for a fee of ${formatEther(value)}`, call);
+    await submit(session, `Copy the URI and royalty of item ${id} to chain ${chainId}, for a fee of ${formatEther(value)}`, call);
   });

@@ -10,17 +10,17 @@ interface LimitArgs extends RoleArgs {
   readonly limit?: string;
 }
 
-withRoleParams(task("asset:limit", "Shows or raises how many pieces of an item may arrive from a chain in a day"))
-  .addParam("chain", "Id of the chain that they come from")
-  .addParam("item", "Id of the item")
-  .addOptionalParam("limit", "A higher limit, which can never be lowered; set the same one on that chain")
+withRoleParams(task("asset:limit", "Shows or raises the daily limit on the quantity of an item that can be bridged from another chain"))
+  .addParam("chain", "ID of the source chain")
+  .addParam("item", "Item ID")
+  .addOptionalParam("limit", "New daily limit. It can never be lowered. Set the same limit on the other chain")
   .setAction(async (args: LimitArgs, hre) => {
     const session = await openSession(hre, args);
     const [chainId, id] = [parseChainId("chain", args.chain), parseWhole("item", args.item)];
     const { deploymentFile, address, end } = await openBridge(session);
     const { capacity, available } = await end.inboundLimit(chainId, id);
-    session.say(`${capacity} pieces a day may arrive from chain ${chainId}, and ${available} now`);
+    session.say(`Daily limit from chain ${chainId}: ${capacity} items, of which ${available} are available now`);
     if (args.limit === undefined) return { capacity, available };
     const data = end.interface.encodeFunctionData("raiseLimit", [chainId, id, parseItemAmount("limit", args.limit)]);
-    return actForRole({ session, args, deploymentFile }, `Raise that limit to ${args.limit}`, { to: address, data });
+    return actForRole({ session, args, deploymentFile }, `Raise the daily limit to ${args.limit}`, { to: address, data });
   });

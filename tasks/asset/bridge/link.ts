@@ -19,10 +19,10 @@ interface LinkArgs extends RoleArgs {
   readonly target?: string;
 }
 
-withRoleParams(task("asset:link", "Lets items cross from the home chain to another one, for good"))
-  .addParam("chain", "Id of the other chain")
-  .addOptionalParam("otherDeployment", "Record of its deployment; default: that of the configured network with this id")
-  .addOptionalParam("salt", "DEPLOYMENT_SALT of that deployment", DEFAULT_SALT)
+withRoleParams(task("asset:link", "Permanently links the home chain's item bridge to a remote chain"))
+  .addParam("chain", "ID of the remote chain")
+  .addOptionalParam("otherDeployment", "Path of the remote chain's deployment file (default: the file of the configured network with that chain ID)")
+  .addOptionalParam("salt", "DEPLOYMENT_SALT of the remote deployment", DEFAULT_SALT)
   .addOptionalParam("target", TARGET_HELP)
   .setAction(async (args: LinkArgs, hre): Promise<RoleOutcome> => {
     const session = await openSession(hre, args);
@@ -30,7 +30,7 @@ withRoleParams(task("asset:link", "Lets items cross from the home chain to anoth
     const { deploymentFile, address, end } = await openBridge(session, "at home");
     const { gateway } = await openDeployment(session);
     if (!(await gateway.laneChainIds()).includes(chainId)) {
-      throw new TaskError(`--chain ${chainId}: open its lane first (qcp:add-lane)`);
+      throw new TaskError(`--chain ${chainId}: there is no lane to this chain. Open one with qcp:add-lane first.`);
     }
     const other = await (args.otherDeployment
       ? fileDeploymentStore(args.otherDeployment).load()
@@ -39,7 +39,8 @@ withRoleParams(task("asset:link", "Lets items cross from the home chain to anoth
     const values = `COMMERCE=items ITEM_LOCKBOX=${session.chainId}:${address}`;
     if (other === undefined || counterpart === undefined || manager === undefined) {
       throw new TaskError(
-        `no record of chain ${chainId} has BridgedItems: deploy it with ${values}, or give --other-deployment`,
+        `No deployment file with BridgedItems was found for chain ${chainId}. Deploy that chain with ` +
+          `${values}, or pass its file as --other-deployment.`,
       );
     }
     // The same code from another constructor could hold pieces or links already. The address vouches for both.
@@ -48,12 +49,13 @@ withRoleParams(task("asset:link", "Lets items cross from the home chain to anoth
     const initCode = joinHex(bytecode, interfaceOf(abi).encodeDeploy(wanted));
     if (create2Address(saltOf(id(args.salt), other.deployer, "BridgedItems"), initCode) !== counterpart.address) {
       throw new TaskError(
-        `${counterpart.address} is not this build's BridgedItems for --salt, the lane's gateway and ${values}`,
+        `${counterpart.address} is not this build's BridgedItems contract: its address does not match the one ` +
+          `derived from --salt, the lane's gateway and ${values}. Check these values.`,
       );
     }
     const code = await onTarget(session, chainId, args.target, (provider) => provider.getCode(counterpart.address));
     if (code === "0x")
-      throw new TaskError(`chain ${chainId} has no contract at ${counterpart.address}: check its record`);
+      throw new TaskError(`Chain ${chainId} has no contract at ${counterpart.address}. Check that chain's deployment file.`);
     const call = { to: address, data: end.interface.encodeFunctionData("link", [chainId, counterpart.address]) };
     return actForRole(
       { session, args, deploymentFile },

@@ -10,7 +10,7 @@ import type { Session } from "../../session";
 import { TaskError } from "../../taskError";
 
 export const TARGET_HELP =
-  "That chain, which is asked first: a network of hardhat.config.ts, or the URL of an endpoint";
+  "The other chain, which is checked before sending: a network name from hardhat.config.ts or an RPC URL";
 
 /** Opens this chain's end of the bridge for items. Both ends have the lockbox's functions of `IItemBridge`. */
 export async function openBridge(session: Session, only?: "at home") {
@@ -18,9 +18,9 @@ export async function openBridge(session: Session, only?: "at home") {
   const { ItemLockbox, BridgedItems } = deploymentFile.contracts;
   const address = (ItemLockbox ?? BridgedItems)?.address;
   if (address === undefined) {
-    throw new TaskError(`${session.network} has no bridge for items: its deployment's COMMERCE lacks items`);
+    throw new TaskError(`${session.network} has no item bridge, because it was deployed without "items" in COMMERCE.`);
   }
-  if (only && ItemLockbox === undefined) throw new TaskError(`run this on the home chain, not on ${session.network}`);
+  if (only && ItemLockbox === undefined) throw new TaskError(`Run this command on the home chain, not on ${session.network}.`);
   return { deploymentFile, address, end: await connect("ItemLockbox", address, session.provider, session.artifacts) };
 }
 
@@ -32,13 +32,13 @@ export function onTarget<Result>(
   action: (provider: Provider) => Promise<Result>,
 ): Promise<Result> {
   const named = target ?? networkOf(session, chainId);
-  if (named === undefined) throw new TaskError(`no network has the id ${chainId}: name an endpoint by --target`);
+  if (named === undefined) throw new TaskError(`No configured network has chain ID ${chainId}. Pass an RPC URL as --target.`);
   return onOtherChain(session, { key: "target", named, chainId }, action);
 }
 
 export function parseItemAmount(key: string, value: string): bigint {
   const amount = parseWhole(key, value);
-  if (amount >> 64n !== 0n) throw new TaskError(`--${key} ${value}: the bridge counts fewer than 2^64 pieces`);
+  if (amount >> 64n !== 0n) throw new TaskError(`--${key} ${value}: the bridge only supports quantities below 2^64.`);
   return amount;
 }
 

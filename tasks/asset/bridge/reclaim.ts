@@ -12,16 +12,17 @@ interface ReclaimArgs extends CommonArgs {
   readonly to?: string;
 }
 
-withCommonParams(task("asset:reclaim", "Gives pieces that another chain has refused back to their sender"))
-  .addParam("sent", "Hash of the transaction that sent them")
-  .addOptionalParam("id", "Id of their message, if that transaction sent several")
-  .addOptionalParam("to", "Another receiver, which only their sender may name")
+withCommonParams(task("asset:reclaim", "Returns items to their sender after a bridge transfer has failed on the target chain"))
+  .addParam("sent", "Hash of the transaction that sent the items")
+  .addOptionalParam("id", "Message ID, if that transaction made several transfers")
+  .addOptionalParam("to", "Recipient of the items (default: their sender). Only the sender can choose another recipient")
   .setAction(async (args: ReclaimArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const { address, end } = await openBridge(session);
     const receipt = isHexString(args.sent, 32) ? await session.provider.getTransactionReceipt(args.sent) : null;
     const sent = receipt && sentIn(receipt, end).find(({ sendId }) => sendId === (args.id ?? sendId));
-    if (!sent) throw new TaskError(`--sent ${args.sent}: no such transaction has sent items from ${session.network}`);
+    if (!sent) throw new TaskError(`--sent ${args.sent}: no matching item transfer was found on ${session.network}. Check the transaction ` +
+      "hash, --id and --network.");
     const { sendId, from, chainId, id, amount } = sent;
     const receiver = args.to === undefined ? from : await session.account("to", args.to);
     const data = end.interface.encodeFunctionData("reclaim", [sendId, from, chainId, id, amount, receiver]);

@@ -22,16 +22,16 @@ interface SendArgs extends CommonArgs, Readonly<Record<"item" | "chain" | "amoun
 const isContract = async (provider: Provider, account: string): Promise<boolean> =>
   !/^0x($|ef0100)/.test(await provider.getCode(account));
 
-withCommonParams(task("asset:bridge", "Moves pieces of an item from the home chain to another one, or back"))
-  .addParam("item", "Id of the item, or of a unique piece")
-  .addParam("chain", "Chain id to move them to")
-  .addOptionalParam("amount", "How many pieces", "1")
-  .addOptionalParam("to", "Who receives them there; default: the account that sends")
-  .addOptionalParam("deadline", "Unix seconds, or +seconds from now, after which it fails and can be reclaimed")
-  .addOptionalParam("gas", "Gas for their release there, with the receiver's hook", `${ITEM_GAS}`)
+withCommonParams(task("asset:bridge", "Bridges items from the home chain to a remote chain, or back"))
+  .addParam("item", "Item ID. For a unique item, the ID of the individual token")
+  .addParam("chain", "ID of the target chain")
+  .addOptionalParam("amount", "Quantity to bridge", "1")
+  .addOptionalParam("to", "Recipient on the target chain (default: the sender)")
+  .addOptionalParam("deadline", "Time after which the transfer fails and can be reclaimed: Unix seconds, or +seconds from now")
+  .addOptionalParam("gas", "Gas limit for the delivery on the target chain, including the recipient's hook", `${ITEM_GAS}`)
   .addOptionalParam("target", TARGET_HELP)
-  .addFlag("unchecked", "Send without asking that chain")
-  .addOptionalParam("wait", "Seconds to wait until this chain knows that they have arrived", "0")
+  .addFlag("unchecked", "Skip the recipient check and the delivery simulation on the target chain")
+  .addOptionalParam("wait", "Seconds to wait for the delivery to be acknowledged on this chain", "0")
   .setAction(async (args: SendArgs, hre): Promise<{ readonly id: string; readonly transaction: string }> => {
     const session = await openSession(hre, args);
     const [chainId, id] = [parseChainId("chain", args.chain), parseWhole("item", args.item)];
@@ -41,15 +41,16 @@ withCommonParams(task("asset:bridge", "Moves pieces of an item from the home cha
     const to = args.to === undefined ? from : await session.account("to", args.to);
     const { deploymentFile, address, end } = await openBridge(session);
     const counterpart = await end.counterpartOn(chainId);
-    if (counterpart === ZeroAddress) throw new TaskError(`--chain ${chainId}: it is not linked for items (asset:link)`);
+    if (counterpart === ZeroAddress) throw new TaskError(`--chain ${chainId}: the item bridge is not linked to this chain. Link it with asset:link first.`);
     const { GameAssets } = deploymentFile.contracts;
     const assets = await connect("GameAssets", GameAssets?.address ?? address, session.provider, session.artifacts);
     const free = await (GameAssets ? assets.transferableOf(from, id) : assets.balanceOf(from, id));
-    if (amount > free) throw new TaskError(`--amount: ${from} can send ${free} pieces: bound and worn ones stay`);
+    if (amount > free) throw new TaskError(`--amount: ${from} can bridge at most ${free} of this item. Bound and equipped items cannot be bridged.`);
     if (args.unchecked !== true) {
       await onTarget(session, chainId, args.target, async (provider) => {
         if ((await isContract(session.provider, to)) && !(await isContract(provider, to))) {
-          throw new TaskError(`--to ${to} is a contract that chain ${chainId} does not have: the pieces would be lost`);
+          throw new TaskError(`--to ${to} is a contract that chain ${chainId} does not have, so the items would be lost. Choose ` +
+            "another recipient.");
         }
         const there = await connect("ItemLockbox", counterpart, provider, session.artifacts);
         const delivery = itemDelivery(session.chainId, address, { from, to, id, amount });
@@ -64,15 +65,15 @@ withCommonParams(task("asset:bridge", "Moves pieces of an item from the home cha
     if (GameAssets && !(await assets.isApprovedForAll(from, address))) {
       await requireApprovalAlone(session, call);
       const approval = assets.interface.encodeFunctionData("setApprovalForAll", [address, true]);
-      await submit(session, "Let the lockbox take the items that you send", { to: GameAssets.address, data: approval });
+      await submit(session, "Approve the lockbox to transfer your items", { to: GameAssets.address, data: approval });
     }
     const what = `Move ${amount} of item ${id} to ${to} on chain ${chainId}, for a fee of ${formatEther(value)}`;
     const receipt = await submit(session, what, call);
     const [sent] = sentIn(receipt, end);
-    if (sent === undefined) throw new TaskError(`the transaction ${receipt.hash} moved nothing`);
-    session.say(`  follow it: npx hardhat qcp:status --network ${session.network} --id ${sent.sendId}`);
+    if (sent === undefined) throw new TaskError(`Transaction ${receipt.hash} did not emit an ItemSent event, so no items were bridged.`);
+    session.say(`  track the transfer: npx hardhat qcp:status --network ${session.network} --id ${sent.sendId}`);
     const reclaim = `npx hardhat asset:reclaim --network ${session.network} --sent ${receipt.hash}`;
     if (wait > 0n) await requireArrived(session, reclaim, sent.sendId, Number(wait));
-    else session.say(`  if it fails there: ${reclaim}`);
+    else session.say(`  if the delivery fails, reclaim the items: ${reclaim}`);
     return { id: sent.sendId, transaction: receipt.hash };
   });

@@ -23,8 +23,8 @@ export interface ChainDataArgs {
   readonly node?: string;
 }
 
-export const RPC_URLS_HELP = "URLs to read the chain from, of which most must agree; default: the network's";
-export const NODE_HELP = "A rollup node to begin with the final state of; default: at the beginning";
+export const RPC_URLS_HELP = "Comma-separated RPC URLs to read layer 1 from. A majority must agree (default: the network's RPC URL)";
+export const NODE_HELP = "URL of a rollup node to download the latest final state from (default: re-execute from the first batch)";
 
 const POLL_MS = 500;
 
@@ -83,5 +83,5 @@ function endpointsOf({ hre, network }: Session, given: string | undefined): read
   }
   const { config } = hre.network;
   if ("url" in config && config.url !== undefined) return [config.url];
-  throw new TaskError(`the network ${network} has no endpoint to read it from: name some by --rpc-urls`);
+  throw new TaskError(`The network ${network} has no RPC URL. Pass one or more as --rpc-urls.`);
 }

@@ -43,13 +43,13 @@ interface Range {
 }
 
 withCommonParams(
-  task("layer2:challenge", "Re-executes layer 2 from chain data alone, and proves a batch false that is false"),
+  task("layer2:challenge", "Re-executes layer 2 from layer 1 data, and submits a fraud proof if a batch is invalid"),
 )
-  .addOptionalParam("batch", "Up to this batch; default: every one that can still be challenged")
+  .addOptionalParam("batch", "Last batch to check (default: check every batch that can still be challenged)")
   .addOptionalParam("rpcUrls", RPC_URLS_HELP)
   .addOptionalParam("node", NODE_HELP)
-  .addOptionalParam("to", "Where the reward goes; default: the account that sends")
-  .addFlag("dryRun", "Send nothing: only say which batch is false")
+  .addOptionalParam("to", "Recipient of the reward (default: the sender)")
+  .addFlag("dryRun", "Report an invalid batch without sending any transaction")
   .setAction(async (args: ChallengeArgs, hre): Promise<Challenged> => {
     const session = await openSession(hre, args);
     const contracts = await openRollup(session);
@@ -59,7 +59,7 @@ withCommonParams(
     if (prover !== undefined) await withdrawEarlier(session, contracts, prover, payout);
     if (range === undefined) return { validUpTo: undefined, found: undefined, isProven: false, reward: 0n };
 
-    session.say(`Re-executing layer 2 up to batch ${range.upTo ?? range.latest}, from what layer 1 has of it`);
+    session.say(`Re-executing layer 2 up to batch ${range.upTo ?? range.latest} from layer 1 data`);
     const { reexecuted, reward } = await reexecute(session, contracts, range, args, prover, payout);
     const { validUpTo, found, end } = reexecuted;
     say(session, reexecuted, prover !== undefined);
@@ -81,13 +81,13 @@ async function openRange(
   const upTo = batch === undefined ? undefined : parseNumber("batch", batch);
   const { number: latest, postedAt, frozen } = await rollup.head();
   const [window, now] = [await rollup.CHALLENGE_SECONDS(), await session.time()];
-  if (upTo !== undefined && upTo > latest) throw new TaskError(`--batch ${upTo}: the latest is batch ${latest}`);
-  if (frozen) throw new TaskError("layer 2 has ended: its last batch is final, and no proof is taken any more");
+  if (upTo !== undefined && upTo > latest) throw new TaskError(`--batch ${upTo}: this batch does not exist. The latest is batch ${latest}.`);
+  if (frozen) throw new TaskError("Layer 2 is frozen. Its last batch is final, so fraud proofs are no longer accepted.");
   const isFinal = (posted: bigint): boolean => posted + window <= now;
   if (latest > 0n && !isFinal(postedAt)) return { latest, upTo, isFinal };
   const since = formatTime(postedAt + window);
-  if (upTo !== undefined) throw new TaskError(`--batch ${upTo} is final since ${since} or longer: no proof is taken`);
-  const why = latest === 0n ? "no batch has been posted" : `batch ${latest}, the latest, is final since ${since}`;
+  if (upTo !== undefined) throw new TaskError(`--batch ${upTo} has been final since ${since} or earlier, so it can no longer be challenged.`);
+  const why = latest === 0n ? "no batch has been posted" : `the latest batch, ${latest}, has been final since ${since}`;
   session.say(`Nothing can be challenged: ${why}`);
   return undefined;
 }
@@ -102,7 +102,7 @@ async function withdrawEarlier(
   const owed = await rollup.owed(prover, ZeroAddress);
   if (owed === 0n) return;
   const data = rollup.interface.encodeFunctionData("withdraw", [ZeroAddress, payout]);
-  const what = `Withdraw ${formatEther(owed)} BNB, the reward of earlier proofs, to ${payout}`;
+  const what = `Withdraw ${formatEther(owed)} BNB of rewards from earlier fraud proofs to ${payout}`;
   await submit(session, what, { to: await rollup.getAddress(), data });
 }
 
@@ -127,8 +127,9 @@ async function reexecute(
 
 function say({ say: tell, network }: Session, reexecuted: Reexecuted, sends: boolean): void {
   const { validUpTo, found, transactions, end } = reexecuted;
-  if (found === undefined) return tell(`Every batch up to ${validUpTo} is true: ${transactions} transactions`);
+  if (found === undefined) return tell(`Every batch up to ${validUpTo} is valid (${transactions} transactions)`);
   const { number } = found.batch.batch;
-  if (end === "overtaken") return tell(`Batch ${number} is gone: somebody else has proven it false before`);
-  if (!sends) tell(`Nothing was sent: without --dry-run, on ${network}, this proves it for half of the poster's bond`);
+  if (end === "overtaken") return tell(`Batch ${number} has been removed, because someone else proved it invalid first`);
+  if (!sends) tell(`Nothing was sent. Run this command on ${network} without --dry-run to submit the fraud proof and earn ` +
+    "half of the poster's bond.");
 }

@@ -29,24 +29,25 @@ export interface Escaped {
 }
 
 withCommonParams(
-  task("layer2:escape", "Pays what an account has on a layer 2 that nobody serves any more, from chain data alone"),
+  task("layer2:escape", "Recovers funds when layer 2 has stopped (the escape hatch). Freezes the rollup if needed, and uses " +
+    "only layer 1 data"),
 )
-  .addOptionalParam("account", "Whose leaves are paid, from whoever sends; default: those of the account that sends")
-  .addFlag("all", "Pay everybody, and the earnings of games and markets")
+  .addOptionalParam("account", "Owner whose funds are paid out. Anyone can send the transactions (default: the sender)")
+  .addFlag("all", "Pay out all accounts, and the earnings of games and markets")
   .addOptionalParam("rpcUrls", RPC_URLS_HELP)
   .addOptionalParam("node", NODE_HELP)
-  .addFlag("dryRun", "Send nothing: only say what would be paid")
+  .addFlag("dryRun", "Show what would be paid without sending any transaction")
   .setAction(async (args: EscapeArgs, hre): Promise<Escaped> => {
     const session = await openSession(hre, args);
     const contracts = await openRollup(session);
-    if (args.all === true && args.account !== undefined) throw new TaskError("name --account or --all, not both");
+    if (args.all === true && args.account !== undefined) throw new TaskError("Specify either --account or --all, not both.");
     const named = args.account === undefined ? undefined : await session.account("account", args.account);
     const owner = args.all === true ? undefined : (named ?? (await session.signer()).address);
     await requireEnd(session, contracts);
     const { Reexecution } = load("./reexecution") as typeof reexecutionModule;
     const { end, payLeaves, refund } = load("./escapePayments") as typeof escapePaymentsModule;
     return withChainData(session, contracts, args, async (deps) => {
-      session.say("Re-executing layer 2 from what layer 1 has of it");
+      session.say("Re-executing layer 2 from layer 1 data");
       const { number: latest } = await contracts.rollup.head();
       const plan = {
         upTo: undefined,
@@ -58,9 +59,9 @@ withCommonParams(
       };
       const reexecution = new Reexecution({ ...deps, provesFinal: true }, plan);
       const { found } = await withExplainedErrors(session, () => reexecution.run());
-      if (found !== undefined) throw new TaskError("prove that batch false first: layer2:challenge");
+      if (found !== undefined) throw new TaskError("Cannot escape while an invalid batch is posted. Prove it invalid with layer2:challenge first.");
       const { replica } = reexecution;
-      if (replica === undefined) throw new TypeError("nothing was re-executed");
+      if (replica === undefined) throw new TypeError("The re-execution produced no layer 2 state");
       const sends = args.dryRun !== true;
       if (sends) await end(session, contracts, replica);
       const scene = { session, contracts, replica, owner };
@@ -68,7 +69,7 @@ withCommonParams(
       const { queue, queueLength } = await contracts.rollup.head();
       const waiting = await deps.store.rollup.entries(deps.rollup, queue, queueLength);
       const entries = await refund(scene, waiting, sends);
-      if (leaves.length + entries.length === 0) session.say(`Nothing is left there${owner ? ` for ${owner}` : ""}`);
+      if (leaves.length + entries.length === 0) session.say(`Nothing is left to recover${owner ? ` for ${owner}` : ""}`);
       return { leaves, entries };
     });
   });
@@ -78,10 +79,11 @@ async function requireEnd(session: Session, { rollup }: RollupContracts): Promis
   const head = await rollup.head();
   if (head.frozen) return;
   const since = await servedAt(head, rollup);
-  if (since === undefined) throw new TaskError("layer 2 is not launched: it has taken no deposit yet");
+  if (since === undefined) throw new TaskError("Layer 2 has not launched and has accepted no deposits, so there is nothing to recover.");
   const from = since + (await rollup.OPEN_SECONDS()) + (await rollup.CHALLENGE_SECONDS());
   if ((await session.time()) >= from) return;
   throw new TaskError(
-    `layer 2 goes on: leave it by layer2:withdraw. Where nobody serves it, it can be ended ${formatTime(from)}`,
+    "Layer 2 is not frozen, so use layer2:withdraw instead. If no more batches are posted, it can be " +
+      `frozen from ${formatTime(from)}.`,
   );
 }

@@ -33,14 +33,14 @@ export async function end(session: Session, { rollup }: RollupContracts, replica
     const ignored = firstBatch({ number: 0n, timestamp: 0n });
     const batches = [abiBatch(last.batch), abiBatch(next?.batch ?? ignored)];
     const data = rollup.interface.encodeFunctionData("freeze", batches as never);
-    await submit(session, `End layer 2 for ever at batch ${last.batch.number}, the last final one`, {
+    await submit(session, `Permanently freeze layer 2 at batch ${last.batch.number}, the last final batch`, {
       to: await rollup.getAddress(),
       data,
     });
   }
   const { number } = await rollup.head();
   if (number !== last.batch.number || (await rollup.batchHashOf(number)) !== last.hash) {
-    throw new TaskError(`layer 2 has ended at batch ${number}, which is not final on layer 1 yet: try again later`);
+    throw new TaskError(`Layer 2 was frozen at batch ${number}, which is not final on layer 1 yet. Try again later.`);
   }
 }
 
@@ -69,7 +69,7 @@ function read({ replica }: Scene, index: number): (ProvenLeaf & { readonly conte
 /** A leaf that another one names. */
 function named<Kind extends Leaf["kind"]>(scene: Scene, index: number, kind: Kind) {
   const found = read(scene, index);
-  if (found?.content.kind !== kind) throw new TypeError(`leaf ${index} is no ${kind}`);
+  if (found?.content.kind !== kind) throw new TypeError(`Expected leaf ${index} to be of kind ${kind}`);
   return found as ProvenLeaf & { readonly content: Extract<Leaf, { readonly kind: Kind }> };
 }
 
@@ -101,7 +101,7 @@ async function paymentOf(scene: Scene, index: number): Promise<Payment | undefin
       const game = named(scene, content.game, "Game");
       const players = [seats.map(proofOf), accounts.map(proofOf)];
       const data = abi.encodeFunctionData("escapeSession", [batch, leaf, proofOf(game), ...players] as never);
-      return { what: `pay the ${content.joined} players of a session, as its rules say`, data };
+      return { what: `pay the ${content.joined} players of a session according to the game's rules`, data };
     }
     case "Game":
     case "FeeExit":
@@ -111,7 +111,7 @@ async function paymentOf(scene: Scene, index: number): Promise<Payment | undefin
       if (amount === 0n || scene.owner !== undefined) return undefined;
       const { show } = await assetOf(scene.session, contracts, content.asset);
       const data = abi.encodeFunctionData("claimFees", [batch, leaf] as never);
-      return { what: `pass on ${show(amount)} that ${earner} has earned`, data };
+      return { what: `pay out ${show(amount)} that ${earner} has earned`, data };
     }
     case "Exit":
     case "ItemExit": {
@@ -152,7 +152,7 @@ export async function refund(
     if (entry === undefined || !("to" in entry)) continue;
     const to = getAddress(hexlify(entry.to));
     if ((scene.owner !== undefined && scene.owner !== to) || (await vault.isRefunded(number))) continue;
-    const what = `Entry ${number}: give back to ${to} what it brought`;
+    const what = `L1 queue entry ${number}: refund the deposit to ${to}`;
     const data = vault.interface.encodeFunctionData("refund", [number, bytes]);
     if (sends) await submit(session, what, { to: await vault.getAddress(), data });
     else session.say(what);

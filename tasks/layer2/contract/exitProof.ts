@@ -18,34 +18,35 @@ const EXITS: ReadonlySet<string> = new Set(["0x07", "0x08"]);
 
 withSequencer(
   withCommonParams(
-    task("layer2:exit-proof", "Fetches the proof of a leaf, checks it, and shows the call that pays it"),
+    task("layer2:exit-proof", "Fetches and checks the Merkle proof of a layer 2 withdrawal, and prints the call that claims it"),
   ),
 )
-  .addParam("leaf", "Number of the leaf: an exit")
-  .addOptionalParam("at", "Against which state: `final`, which pays, or `posted`", "final")
-  .addOptionalParam("out", "Write it to this file, as JSON")
+  .addParam("leaf", "Leaf index of the withdrawal")
+  .addOptionalParam("at", "State to prove against: `final`, which can be claimed now, or `posted`", "final")
+  .addOptionalParam("out", "Path of a file to write the proof to, as JSON")
   .setAction(async (args: ExitProofArgs, hre): Promise<LeafEvidence> => {
     const session = await openSession(hre, args);
     const { contracts, sequencer } = await openLayer2(session, args);
     const { at } = args;
-    if (at !== "final" && at !== "posted") throw new TaskError(`--at ${at}: "final" or "posted"`);
+    if (at !== "final" && at !== "posted") throw new TaskError(`--at ${at}: expected "final" or "posted".`);
     const leaf = parseLeaf("leaf", args.leaf);
     const evidence = await onLayer2(() => sequencer.proof(leaf, at));
-    if (evidence === undefined) throw new TaskError(`leaf ${leaf} is in no ${at} batch yet`);
+    if (evidence === undefined) throw new TaskError(`Leaf ${leaf} is not in a ${at} batch yet. Try again later.`);
     const { batch, hash, siblings } = evidence;
     const canonical = await contracts.rollup.batchHashOf(batch.number);
-    if (canonical !== hash) throw new TaskError(`layer 1 has another batch ${batch.number}: ${canonical}, not ${hash}`);
-    session.say(`Leaf ${leaf} of batch ${batch.number}, whose state has the root ${batch.state.root}`);
+    if (canonical !== hash) throw new TaskError(`The sequencer's proof does not match layer 1, where batch ${batch.number} has the hash ${canonical}, ` +
+      `not ${hash}.`);
+    session.say(`Leaf ${leaf} of batch ${batch.number}, state root ${batch.state.root}`);
     if (await contracts.vault.isClaimed(leaf)) {
-      session.say("  it is paid");
+      session.say("  this leaf has already been paid");
     } else if (EXITS.has(evidence.leaf.slice(0, 4))) {
       const proof = [batch, { index: leaf, leaf: evidence.leaf, siblings }] as const;
       const data = contracts.vault.interface.encodeFunctionData("claimExit", proof as never);
       const when =
-        at === "final" ? "Anyone may send this call, which pays it" : "Once that batch is final, this pays it";
+        at === "final" ? "Anyone can send this call to pay out the withdrawal" : "When the batch is final, this call pays out the withdrawal";
       session.say(`  ${when}:\n  to ${await contracts.vault.getAddress()}\n  data ${data}`);
     } else {
-      session.say("  it is no exit: nothing is paid for it while layer 2 runs");
+      session.say("  this leaf is not a withdrawal, so it cannot be claimed while layer 2 is running");
     }
     if (args.out !== undefined) {
       const text = JSON.stringify(evidence, (_, value: unknown) => (typeof value === "bigint" ? `${value}` : value), 2);

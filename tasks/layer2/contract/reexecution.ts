@@ -93,9 +93,9 @@ export class Reexecution {
         else if (!this.isProven && this.runner.node?.fraud === undefined) this.finish("overtaken");
         return;
       case "proof_rejected":
-        return this.fail(new TaskError(`layer 1 refuses the proof of batch ${event.number}: ${event.reason}`));
+        return this.fail(new TaskError(`The rollup contract rejected the fraud proof for batch ${event.number}: ${event.reason}`));
       case "snapshot_rejected":
-        return plan.say(`  ${event.source} gave no state to begin with (${event.reason})`);
+        return plan.say(`  could not load a state snapshot from ${event.source} (${event.reason})`);
       case "failed":
         return this.failed(event.error, event.retryInMs !== undefined);
       default:
@@ -119,12 +119,12 @@ export class Reexecution {
     const { batch, segments, hash } = proof.batch;
     this.found = proof;
     const segment = segments.length === 1 ? "segment" : `segment ${proof.segment} of 0 to ${segments.length - 1}`;
-    say(`Batch ${batch.number} is FALSE: its ${segment} does not lead to the state that it claims`);
+    say(`Batch ${batch.number} is INVALID: its ${segment} does not produce the claimed state`);
     say(`  ${hash}`);
     const poster = getAddress(hexlify(batch.poster));
     say(`  posted ${formatTime(batch.postedAt)} in block ${batch.blockNumber} by ${poster}`);
     if (isFinal(batch.postedAt)) {
-      return this.fail(new TaskError(`batch ${batch.number} is false, and final: no proof is taken any more`));
+      return this.fail(new TaskError(`Batch ${batch.number} is invalid, but it is already final and can no longer be challenged.`));
     }
     if (txManager === undefined) this.finish("checked");
   }
@@ -134,7 +134,7 @@ export class Reexecution {
     const description = `${error.code}: ${error.message}`;
     this.failures += 1;
     const { code } = error;
-    const advice = code === "DATA_UNAVAILABLE" ? ": a node that has it, or a later state, is named by --node" : "";
+    const advice = code === "DATA_UNAVAILABLE" ? ". Use --node to specify a rollup node that has this data or a later state." : "";
     // What never answered is the wrong endpoint, rather than one with a bad moment.
     const maxRetries = this.runner.node === undefined ? 0 : MAX_RETRIES;
     if (!error.retriable || this.failures > maxRetries)

@@ -56,14 +56,14 @@ export class SignerTxManager implements TxManager {
   private tell(log: { readonly topics: readonly string[]; readonly data: string }): void {
     const { say } = this.session;
     const parsed = ROLLUP.parseLog(log);
-    if (parsed?.name === "ProofCommitted") say("  it can be proven two blocks later");
+    if (parsed?.name === "ProofCommitted") say("  the proof can be submitted two blocks later");
     if (parsed?.name === "PayoutWithdrawn") say(`  paid ${formatEther(parsed.args.amount)} BNB to ${parsed.args.to}`);
     if (parsed?.name !== "FraudProven") return;
     const { number, poster, prover, reward } = parsed.args;
     this.earned += reward as bigint;
-    say(`  batch ${number} is gone, with all on top of it: layer 2 goes on from batch ${number - 1n}`);
-    say(`  ${poster} has lost its bond: ${formatEther(reward)} BNB are owed to ${prover}, the rest is burned`);
-    if (reward > 0n) say("  what is owed is withdrawn next; where that fails, running this again withdraws it");
+    say(`  batch ${number} and all later batches were removed. Layer 2 continues from batch ${number - 1n}`);
+    say(`  ${poster} has lost its bond: ${formatEther(reward)} BNB is owed to ${prover}, and the rest is burned`);
+    if (reward > 0n) say("  the reward is withdrawn next. If that fails, run this command again to withdraw it");
   }
 
   /** A local node without traffic makes no block by itself, and a commitment ages in blocks. */
@@ -80,14 +80,14 @@ function describeRollupCall(data: string): string {
   const call = ROLLUP.parseTransaction({ data });
   switch (call?.name) {
     case "commitProof":
-      return "Commit to the proof, so that nobody who sees it can take it over";
+      return "Commit to the fraud proof, so that nobody can front-run it";
     case "proveFraud": {
       const { batch, segment } = call.args[0];
-      return `Prove segment ${segment} of batch ${batch.number} false`;
+      return `Prove that segment ${segment} of batch ${batch.number} is invalid`;
     }
     case "withdraw":
       return `Withdraw the reward to ${call.args[1]}`;
     default:
-      throw new TaskError(`a challenger does not call ${call?.name ?? hexlify(data).slice(0, 10)}`);
+      throw new TaskError(`The challenger requested an unexpected call: ${call?.name ?? hexlify(data).slice(0, 10)}`);
   }
 }

@@ -28,9 +28,9 @@ export interface RollupStatus {
   readonly frozen: boolean;
 }
 
-withCommonParams(task("layer2:status", "Shows where layer 2 stands: launch, batches, queue, posting, bonds"))
-  .addOptionalParam("sequencer", "URL of a sequencer to ask as well; default: SEQUENCER_URL, or none")
-  .addOptionalParam("poster", "Show this account's bond; default: that of the account that sends, if there is one")
+withCommonParams(task("layer2:status", "Shows the status of layer 2: launch, latest batch, L1 queue and sequencer bond"))
+  .addOptionalParam("sequencer", "URL of a sequencer to query as well (default: SEQUENCER_URL, if set)")
+  .addOptionalParam("poster", "Account whose bond to show (default: the sender, if one is configured)")
   .setAction(async (args: StatusArgs, hre): Promise<RollupStatus> => {
     const session = await openSession(hre, args);
     const { rollup, vault } = await openRollup(session);
@@ -44,16 +44,16 @@ withCommonParams(task("layer2:status", "Shows where layer 2 stands: launch, batc
     const say = session.say;
 
     say(`Rollup ${await rollup.getAddress()}, vault ${await vault.getAddress()}`);
-    if (head.frozen) say("  FROZEN: everyone leaves against the state of this batch");
+    if (head.frozen) say("  FROZEN: funds can only be recovered with layer2:escape, from the state of this batch");
     if (opensAt === undefined) {
-      say("  not launched: it waits for its sequencer's first batch, and takes no deposit or listing before");
+      say("  not launched: deposits and listings are rejected until the sequencer posts its first batch");
     } else {
       say(`  latest batch ${head.number}, posted ${formatTime(head.postedAt)} in block ${head.blockNumber}`);
-      say(`  final from ${formatTime(head.postedAt + window)} on; its clock stands at ${formatTime(head.time)}`);
-      if (!head.frozen) say(`  without another batch, every bond may post from ${formatTime(opensAt)} on`);
+      say(`  final from ${formatTime(head.postedAt + window)}; layer 2 time is ${formatTime(head.time)}`);
+      if (!head.frozen) say(`  if no further batch is posted, any bonded account can post from ${formatTime(opensAt)}`);
     }
-    say(`  queue: ${head.queueLength} entries, ${waiting} of them waiting; backlog ${backlog} s`);
-    say(`  an entry costs ${formatEther(price)} BNB; a backlog above a minute raises that`);
+    say(`  L1 queue: ${head.queueLength} entries, ${waiting} of them waiting; backlog ${backlog} s`);
+    say(`  an entry costs ${formatEther(price)} BNB; the price rises when the backlog exceeds one minute`);
 
     const poster =
       args.poster === undefined
@@ -61,9 +61,9 @@ withCommonParams(task("layer2:status", "Shows where layer 2 stands: launch, batc
         : await session.account("poster", args.poster);
     if (poster !== undefined) {
       const { bond, leavingAt, sequencer } = await rollup.posterOf(poster);
-      const role = sequencer ? "a sequencer" : "no sequencer";
+      const role = sequencer ? "a sequencer" : "not a sequencer";
       say(`  ${poster}: ${role}, bond ${formatEther(bond)} of ${formatEther(await rollup.BOND())} BNB`);
-      if (leavingAt !== 0n) say(`    leaving; its bond is free ${formatTime(leavingAt + window)}`);
+      if (leavingAt !== 0n) say(`    leaving; the bond can be withdrawn from ${formatTime(leavingAt + window)}`);
     }
 
     const baseUrl = sequencerUrl(args);

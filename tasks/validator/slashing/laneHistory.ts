@@ -16,7 +16,10 @@ import { TaskError } from "../../taskError";
 /** Messages between two accumulators that a gateway stores. */
 const CHECKPOINT_INTERVAL = 256n;
 
-/** The messages and results of one lane of the home gateway, from its logs: the evidence against a false header. */
+/**
+ * The messages and results of one lane of the home gateway, read from its logs. They are the evidence against an
+ * invalid lane header.
+ */
 export class LaneHistory {
   private readonly leaves: string[] = [];
   private readonly records: ResultRecord[] = [];
@@ -42,7 +45,8 @@ export class LaneHistory {
       return [];
     });
     if (served === undefined)
-      throw new TaskError("this proof needs an endpoint that serves the logs since the deployment");
+      throw new TaskError("Cannot build this proof because the RPC endpoint does not serve all logs since the deployment. Use " +
+          "another RPC URL.");
   }
 
   /** Returns `HeadEvidence` of `ISlashing`. */

@@ -46,7 +46,7 @@ export async function* proofsOf(
   for (const statement of ofHome) {
     const { header, target } = statement;
     const history = historyOf(target);
-    // The first reading may take so long that the lane has moved on.
+    // The first read can take so long that the lane has advanced, so read again.
     await history.catchUp();
     await history.catchUp();
     yield ["proveInvalidHead", target, statement, history.head(header.toSeq)];

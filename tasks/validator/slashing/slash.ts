@@ -13,15 +13,15 @@ import { proofsOf, type Proof } from "./proofs";
 import { readStatements, type EvidenceArgs } from "./statements";
 
 withCommonParams(
-  task("validator:slash", "Slashes each validator whose key has signed something false or contradictory"),
+  task("validator:slash", "Slashes every validator whose key signed an invalid statement or two conflicting ones"),
 )
-  .addOptionalParam("transaction", "Hash of a forged delivery or rotation, or of the certificate of a refuted batch")
+  .addOptionalParam("transaction", "Hash of a transaction with a forged delivery or rotation, or with the certificate of a batch proven invalid")
   .addOptionalParam(
     "file",
-    "Lines of evidence: a logged equivocation, an answer of /attestations, a call's input in hex",
+    "File with one piece of evidence per line: a logged equivocation, a response from /attestations, or hex calldata",
   )
-  .addOptionalParam("chain", "Id of the chain on which the transaction or call was made; default: this one")
-  .addOptionalParam("rpc", "Network or URL of that chain; default: the configured one")
+  .addOptionalParam("chain", "ID of the chain on which the transaction or call was made (default: this chain)")
+  .addOptionalParam("rpc", "Network name or RPC URL of that chain (default: its configured network)")
   .setAction(async (args: CommonArgs & EvidenceArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
     await withExplainedErrors(session, () => slashAll(session, args));
@@ -33,7 +33,7 @@ withCommonParams(
 
 async function pauseLanes(session: Session): Promise<void> {
   const { registry, address } = await openRegistry(session);
-  if (!(await registry.pauseDue())) throw new TaskError("no pause is due: only the guardian can pause lanes now");
+  if (!(await registry.pauseDue())) throw new TaskError("The automatic pause is not due, so only the guardian can pause lanes now.");
   const data = registry.interface.encodeFunctionData("pauseLanes");
   await submit(session, "Pause all lanes: a third of the set is slashed", { to: address, data });
 }
@@ -41,7 +41,7 @@ async function pauseLanes(session: Session): Promise<void> {
 async function slashAll(session: Session, args: EvidenceArgs): Promise<void> {
   const [{ registry }, deployment] = [await openRegistry(session), await openDeployment(session)];
   const statements = await readStatements(session, deployment, args);
-  if (statements.length === 0) throw new TaskError("name the evidence: --transaction, --file, or both");
+  if (statements.length === 0) throw new TaskError("The evidence is missing. Pass --transaction, --file, or both.");
   const historyOf = await historiesOf(session, deployment);
   const spared: string[] = [];
   for (const signer of new Set(statements.map((each) => each.signer))) {
@@ -54,19 +54,19 @@ async function slashAll(session: Session, args: EvidenceArgs): Promise<void> {
       const rejection = await slash(session, deployment, operator, proofsOf(own, session.chainId, historyOf));
       if (rejection !== undefined) spared.push(`${operator}: ${rejection}`);
     }
-    // A slash succeeds without the gas for its pause, so an estimate may leave that out.
+    // A slash succeeds even if it lacks the gas to pause the lanes, so the gas estimate may not cover the pause.
     const canPause = await registry.pauseLanes.staticCall().then(
       () => true,
       () => false,
     );
     if (canPause) await pauseLanes(session);
   }
-  // A pause that fails is reported last: it must spare no signer.
+  // Report a failed pause last, so that it cannot prevent any signer from being slashed.
   if (await registry.pauseDue()) await pauseLanes(session);
-  if (spared.length > 0) throw new TaskError(`not slashed: ${spared.join("; ")}`);
+  if (spared.length > 0) throw new TaskError(`Some signers were not slashed: ${spared.join("; ")}`);
 }
 
-/** Sends the first proof that holds; returns the reasons if none does. */
+/** Sends the first valid proof. Returns the revert reasons if none is valid. */
 async function slash(
   session: Session,
   { slashing, rollup }: DeployedContracts,
@@ -85,10 +85,10 @@ async function slash(
       reasons.set(name, `${name}: ${error.message}`);
       continue;
     }
-    await submit(session, `Slash ${operator} by ${name}: it loses its deposit for good`, call);
+    await submit(session, `Slash ${operator} with ${name}: it permanently loses its collateral`, call);
     return undefined;
   }
-  return [...reasons.values()].join(", ") || "a header of another chain counts only beside one that contradicts it";
+  return [...reasons.values()].join(", ") || "a header from another chain is evidence only together with a header that contradicts it";
 }
 
 /** Returns a function that keeps one history for each lane. */

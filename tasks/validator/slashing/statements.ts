@@ -47,8 +47,9 @@ export async function readStatements(
       return isHexString(line) ? ofCall(concat([line, ZeroHash]), target) : ofJson(line);
     } catch (error) {
       throw new TaskError(
-        `${line.slice(0, 40)}…: neither a call of deliver, rotate or certify, nor JSON with attestations. If a contract ` +
-          "has made the call, copy its input from the transaction's trace into --file",
+        `Cannot parse the evidence that starts with ${line.slice(0, 40)}…. Expected calldata for deliver, rotate ` +
+          "or certify, or JSON with attestations. If a contract made the call, copy the calldata from the " +
+          "transaction's trace into --file.",
         error,
       );
     }
@@ -58,12 +59,13 @@ export async function readStatements(
 async function inputOf(session: Session, chainId: bigint, hash: string, rpc: string | undefined): Promise<string> {
   const read = async (provider: Provider): Promise<string> => {
     const found = isHexString(hash, 32) ? await provider.getTransaction(hash) : null;
-    if (found === null) throw new TaskError(`--transaction ${hash}: chain ${chainId} has none; name its --chain`);
+    if (found === null) throw new TaskError(`Transaction ${hash} was not found on chain ${chainId}. Check the hash, or set --chain to the chain on which ` +
+        "it was sent.");
     return found.data;
   };
   if (chainId === session.chainId) return read(session.provider);
   const named = rpc ?? networkOf(session, chainId);
-  if (named === undefined) throw new TaskError(`--rpc is missing: name an endpoint of chain ${chainId}`);
+  if (named === undefined) throw new TaskError(`--rpc is missing. Set it to an RPC URL of chain ${chainId}.`);
   return onOtherChain(session, { key: "rpc", named, chainId }, read);
 }
 

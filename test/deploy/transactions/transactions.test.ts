@@ -42,7 +42,7 @@ describe("a transaction of a deployment", () => {
     }
     const underfunded = rejecting(new Error("insufficient funds for gas * price + value"));
     expect((await rejection(sendAndWait(await sendingAs(underfunded), "a step", call))).message).to.contain(
-      "send the deployer",
+      "Fund the deployer",
     );
   });
 

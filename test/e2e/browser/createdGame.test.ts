@@ -49,7 +49,7 @@ describe("A game that is made with the packed SDK", () => {
     // Each edit waits for the compiler.
     page.setDefaultTimeout(SLOW.timeout);
     await page.goto(await start("dev", "--port", "0").said(/^Open (.*)/));
-    await see(page, "build/LastStone.json cannot be read");
+    await see(page, "Cannot read build/LastStone.json");
     edit("contracts/LastStone.sol", (text) =>
       text
         .replace("    function _isOver(", WITH_ITEMS)

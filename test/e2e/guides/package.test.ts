@@ -83,7 +83,7 @@ describe("The SDK's package", () => {
     expect(run(game, "npm", "test"))
       .to.contain("fail 0")
       .and.contain("ConnectFour");
-    expect(run(game, "npm", "run", "check")).to.contain("build/ConnectFour.json is admitted");
+    expect(run(game, "npm", "run", "check")).to.contain("build/ConnectFour.json passed the rules check");
   });
 
   it("writes no game over another, and none with a name that npm refuses", () => {

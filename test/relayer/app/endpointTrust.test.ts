@@ -17,9 +17,9 @@ function trustOf({ chainId = 9_700, ...chain }: Readonly<Record<string, unknown>
 
 describe("whom a relayer believes about a chain", () => {
   it("are the operators of its endpoints, or their number that must agree", () => {
-    expect(trustOf({})).to.equal("endpoints, 2 operators of which must agree (one, two)");
+    expect(trustOf({})).to.equal("RPC providers, of which 2 must agree (one, two)");
     const own = [{ ...ENDPOINTS[0], own: true }];
-    expect(trustOf({ rpcUrls: own })).to.equal("own nodes alone (one)");
+    expect(trustOf({ rpcUrls: own })).to.equal("only your own nodes (one)");
   });
 
   it("is nobody where that is proven, and on a local chain", () => {

@@ -40,7 +40,7 @@ describe("a relayer process without roles", () => {
     const error = await start(endpoint.url, folder, Number(new URL(endpoint.url).port)).catch(
       (thrown: Error) => thrown,
     );
-    expect(error).to.have.property("message").that.contains("is in use: change api.port");
+    expect(error).to.have.property("message").that.contains("is in use. Change api.port");
     const { closables } = await start(endpoint.url, folder);
     for (const { close } of closables) await close();
     await endpoint.stop();

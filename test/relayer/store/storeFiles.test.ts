@@ -31,7 +31,7 @@ describe("the files of a SQLite store", () => {
     it("are not made", async () => {
       const folder = temporaryFolder("store-none-");
       const sqlite = join(folder, "data", "relayer.sqlite");
-      expect(await inspectStore({ sqlite })).to.equal("made by the relayer when it starts");
+      expect(await inspectStore({ sqlite })).to.equal("will be created when the relayer starts");
       const store = await Store.openReadOnly({ sqlite });
       expect(await store.lanes.cursor(LANE)).to.equal(undefined);
       await store.close();

@@ -21,7 +21,7 @@ describe("within", () => {
   it("ends what takes too long, and says so", async () => {
     const { signal } = new AbortController();
     const failure = await within(20, signal, forever).catch((error: unknown) => error);
-    expect(failure).to.have.property("message", "no answer in 20 ms");
+    expect(failure).to.have.property("message", "timed out after 20 ms without a response");
   });
 
   it("ends with the caller's signal, for its reason", async () => {

@@ -62,7 +62,7 @@ describe("cos-gamenet check", () => {
   });
 
   it("refuses files that are missing or no artifact", async () => {
-    expect(await rejection("{")).to.contain("no JSON");
+    expect(await rejection("{")).to.contain("not valid JSON");
     await rejectionOf(checkRules(join(file, "none")));
   });
 });

@@ -46,7 +46,7 @@ describe("playTrials", () => {
     const untried = async (changes: Partial<Rules>): Promise<readonly string[]> => {
       const { fault, summary } = await playTrials(rulesThat(() => false, changes));
       expect(fault).to.equal(undefined);
-      return summary.split("\n").filter((line) => line.includes("test yourself"));
+      return summary.split("\n").filter((line) => line.includes("add your own test"));
     };
     expect(await untried({})).to.deep.equal([]);
     expect(await untried({ expire: async () => undefined })).to.have.length(1);

@@ -163,7 +163,7 @@ describe("The index of a whole home chain", () => {
       };
       const open = () => caughtUp().then(() => indexer.get<api.IndexedOrder[]>(`/items/${item}/orders`));
       await assets.connect(seller).setApprovalForAll(market, true);
-      expect(await post(5n)).to.contain("lacks the piece");
+      expect(await post(5n)).to.contain("does not own the item");
       await assets.connect(maker).mint(seller, item, 2);
       expect(await post(5n, buyer)).to.contain("BAD_ORDER");
       for (let price = 24n; price >= 5n; price--) expect(await post(price)).to.contain("hash");

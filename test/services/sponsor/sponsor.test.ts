@@ -131,7 +131,7 @@ describe("The sponsor", () => {
   });
 
   it("names its account while it is empty, then lists its games and fills its purse, once", async () => {
-    await until(async () => (await readiness()).reasons.join().includes(`it is empty: send ${key.address}`));
+    await until(async () => (await readiness()).reasons.join().includes(`balance is too low: send ${key.address}`));
     expect(await post("fund", { address: Wallet.createRandom().address })).to.equal("SPONSOR_BALANCE_LOW");
     await setBalance(key.address, parseEther("100"));
     await restart();

@@ -116,7 +116,7 @@ describe("The start of a site", () => {
     const cutOff = await site(fixture.file, { rpcUrls: [liar.url] });
     await prepareSite({ ...cutOff, directory: config.directory }, false, () => undefined);
     const other = { ...config, rollup: { ...config.rollup, address: sponsor.address } };
-    expect(await rejection(other)).to.contain("give this deployment a new one");
+    expect(await rejection(other)).to.contain("Use a new directory for this deployment");
   });
 
   it("names a port that is taken, a wrong record and an unfunded key, and sends nothing", async () => {
@@ -135,7 +135,7 @@ describe("The start of a site", () => {
     const underfunded = await rejection(config).finally(() => setBalance(SEQUENCER.address, balance));
     expect(underfunded).to.contain(`send ${SEQUENCER.address}`);
     await setBalance(sponsor.address, 0);
-    expect(await rejection(config)).to.contain(`send ${sponsor.address}`);
+    expect(await rejection(config)).to.contain(`Send native tokens to ${sponsor.address}`);
   });
 
   it("has a status that fails without a supervisor, a reserve of the quorum, and on an overdue rollup", async () => {

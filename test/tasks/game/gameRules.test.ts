@@ -44,7 +44,7 @@ describe("game:check [gas]", () => {
       .to.contain("TIMESTAMP (0x42) at offset 2")
       .and.contain("expire");
     await setCode(CODE_AT, "0x5b0c");
-    expect(await errorMessageOf(check(CODE_AT))).to.contain("no instruction (0x0c) at offset 1");
+    expect(await errorMessageOf(check(CODE_AT))).to.contain("UNKNOWN (0x0c) at offset 1");
   });
 
   it("tells metadata from code", async () => {
@@ -77,7 +77,7 @@ describe("likelyCause", () => {
   it("has a cause for every instruction that is refused", () => {
     for (let opcode = 0; opcode < 256; ++opcode) {
       if (isAdmitted(opcode) || opcodeName(opcode) === undefined) continue;
-      expect(likelyCause(Uint8Array.of(0x5b, opcode), 1, opcode), opcodeName(opcode)).to.not.contain("do not need");
+      expect(likelyCause(Uint8Array.of(0x5b, opcode), 1, opcode), opcodeName(opcode)).to.not.contain("not allowed to use");
     }
   });
 

@@ -208,8 +208,8 @@ describe("tasks of games", () => {
     const { file } = await loadFixture(begun);
     const rejected = (args: Readonly<Record<string, unknown>>): Promise<string> =>
       errorMessageOf(run(file, "game:play", { from: CAROL, ...args }));
-    expect(await rejected({})).to.contain("name --game to open");
-    expect(await rejected({ game: "1", session: "1" })).to.contain("name --game to open");
+    expect(await rejected({})).to.contain("either --game to open");
+    expect(await rejected({ game: "1", session: "1" })).to.contain("either --game to open");
     expect(await rejected({ session: "0" })).to.contain("--session 0");
     expect(await rejected({ session: "99" })).to.contain("there is no such session");
     expect(await rejected({ game: "99" })).to.contain("Unknown game (gameId 99)");

@@ -178,12 +178,12 @@ describe("tasks of assets and the market", () => {
 
   it("cancel one order, or all", async () => {
     const { file, games, potion, out } = await listed();
-    expect(await errorMessageOf(run(file, "market:cancel", { from: OTHER, order: out }))).to.contain("made it, not");
+    expect(await errorMessageOf(run(file, "market:cancel", { from: OTHER, order: out }))).to.contain("it was created by");
     await run(file, "market:cancel", { from: SELLER, order: out });
     expect(await errorMessageOf(run(file, "market:buy", { from: BUYER, order: out }))).to.contain(
       "filled or cancelled",
     );
-    expect(await errorMessageOf(run(file, "market:cancel", { from: SELLER, order: out }))).to.contain("nothing of it");
+    expect(await errorMessageOf(run(file, "market:cancel", { from: SELLER, order: out }))).to.contain("already filled or cancelled");
     await run(file, "market:list", { from: SELLER, id: String(potion), price: "0.25", out });
     await run(file, "market:cancel", { from: SELLER, all: true });
     expect(await games.marketplace.counterOf(await account(SELLER))).to.equal(1n);
@@ -207,27 +207,27 @@ describe("tasks of assets and the market", () => {
     const { file, potion, hero, out } = await listed();
     const list = (args: Readonly<Record<string, unknown>>): Promise<string> =>
       errorMessageOf(run(file, "market:list", { from: SELLER, id: String(potion), price: "1", ...args }));
-    expect(await list({ amount: "6" })).to.contain("can move 5");
+    expect(await list({ amount: "6" })).to.contain("can transfer only 5");
     expect(await list({ amount: "0" })).to.contain("--amount 0");
     expect(await list({ price: "0" })).to.contain("--price 0");
     expect(await list({ price: "a lot" })).to.contain("--price a lot");
-    expect(await list({ id: String(hero + 1n) })).to.contain("can move 0");
+    expect(await list({ id: String(hero + 1n) })).to.contain("can transfer only 0");
     expect(await list({ id: "7" })).to.contain("Unknown asset");
     expect(await list({ token: "NONE" })).to.contain("--token NONE");
     expect(await list({ expiry: "1" })).to.contain("--expiry 1");
     expect(await list({ taker: await account(SELLER) })).to.contain("--taker");
     const buy = (args: Readonly<Record<string, unknown>>): Promise<string> =>
       errorMessageOf(run(file, "market:buy", { from: BUYER, order: out, ...args }));
-    expect(await buy({ amount: "4" })).to.contain("1 to 3 are left");
-    expect(await buy({ amount: "0" })).to.contain("1 to 3 are left");
+    expect(await buy({ amount: "4" })).to.contain("a quantity from 1 to 3");
+    expect(await buy({ amount: "0" })).to.contain("a quantity from 1 to 3");
     expect(await buy({ order: `${out}.none` })).to.contain("cannot be read");
     const text = await readFile(out, "utf8");
     await writeFile(out, text.replace(/"chainId": "\d+"/, '"chainId": "56"'));
-    expect(await buy({})).to.contain("on chain 56, not of this one");
+    expect(await buy({})).to.contain("on chain 56. Check --network");
     await writeFile(out, text.replace("0.", "").replace('"amount": "3"', '"amount": "300"'));
     expect(await buy({})).to.contain("Order not signed");
     await writeFile(out, "{}");
-    expect(await buy({})).to.contain("not a file of market:list");
+    expect(await buy({})).to.contain("not an order file created by market:list");
   });
 
   it("refuse an order that nobody could fill, and an approval for one that is void", async () => {
@@ -238,7 +238,7 @@ describe("tasks of assets and the market", () => {
     const foreign = await (await ethers.deployContract("HostileERC20Mock")).getAddress();
     const list = (args: Readonly<Record<string, unknown>>): Promise<string> =>
       errorMessageOf(run(file, "market:list", { from: OTHER, price: "1", bid: true, ...args }));
-    expect(await list({ id: String(itemId) })).to.contain("never changes hands");
+    expect(await list({ id: String(itemId) })).to.contain("is not transferable");
     expect(await list({ id: String(potion), token: foreign })).to.contain(`--token ${foreign}`);
 
     const bid = { from: BUYER, id: String(potion), price: "0.1", bid: true, out };

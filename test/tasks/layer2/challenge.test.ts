@@ -56,7 +56,7 @@ describe("layer2:challenge", () => {
     expect(await ethers.provider.getBalance(PAYOUT)).to.equal(half);
     expect((await ethers.provider.getBalance(BURNED)) - burned).to.equal(half);
     const told = lines.join("\n");
-    expect(told).to.contain("Batch 3 is FALSE: its segment 1 of 0 to 1").and.contain(lie.hash);
+    expect(told).to.contain("Batch 3 is INVALID: its segment 1 of 0 to 1").and.contain(lie.hash);
     expect(told)
       .to.contain(`${await sequencer.getAddress()} has lost its bond`)
       .and.contain(`BNB to ${PAYOUT}`);
@@ -98,22 +98,22 @@ describe("layer2:challenge", () => {
     const window = await rollup.CHALLENGE_SECONDS();
     await time.increase(window);
     await layer2.post(await layer2.draft([bodyOf(layer2, 0)]));
-    expect(await errorMessageOf(challenge(file))).to.contain("batch 3 is false, and final");
+    expect(await errorMessageOf(challenge(file))).to.contain("Batch 3 is invalid, but it is already final");
     await time.increase(window);
     const nothing = { validUpTo: undefined, found: undefined, isProven: false, reward: 0n };
     expect(await challenge(file)).to.deep.equal(nothing);
-    expect(await errorMessageOf(challenge(file, { batch: "4" }))).to.contain("--batch 4 is final since");
+    expect(await errorMessageOf(challenge(file, { batch: "4" }))).to.contain("--batch 4 has been final since");
   });
 
   it("refuses a batch that is none, an account that is none, and endpoints that do not answer", async () => {
     const { file } = await loadPosted();
-    expect(await errorMessageOf(challenge(file, { batch: "3" }))).to.contain("--batch 3: the latest is batch 2");
+    expect(await errorMessageOf(challenge(file, { batch: "3" }))).to.contain("--batch 3: this batch does not exist. The latest is batch 2");
     expect(await errorMessageOf(challenge(file, { batch: "0" }))).to.contain("--batch 0");
     expect(await errorMessageOf(challenge(file, { batch: "one" }))).to.contain("--batch one: not a whole number");
     expect(await errorMessageOf(challenge(file, { from: "99" }))).to.contain("--from 99");
     expect(await errorMessageOf(challenge(file, { to: "0x1" }))).to.contain("--to 0x1: not an address");
     expect(await errorMessageOf(challenge(file, { rpcUrls: "here" }))).to.contain("--rpc-urls here: not a URL");
-    expect(await errorMessageOf(challenge(file, { rpcUrls: undefined }))).to.contain("has no endpoint");
+    expect(await errorMessageOf(challenge(file, { rpcUrls: undefined }))).to.contain("has no RPC URL");
     expect(await errorMessageOf(challenge(file, { node: "ftp://node" }))).to.contain("--node ftp://node: not a URL");
     expect(await errorMessageOf(run(file, "layer2:challenge", { deployment: "nowhere.json" }))).to.contain(
       "nowhere.json",

@@ -140,7 +140,7 @@ describe("layer2:escape", () => {
 
   it("refuses while layer 2 is served, and says from when on it helps", async () => {
     const { file, rollup, user } = await loadFixture(unavailable);
-    expect(await errorMessageOf(escape(file))).to.contain("layer 2 goes on: leave it by layer2:withdraw");
+    expect(await errorMessageOf(escape(file))).to.contain("Layer 2 is not frozen, so use layer2:withdraw");
     expect(await errorMessageOf(escape(file, { account: user, all: true }))).to.contain("--account or --all, not both");
     expect(await errorMessageOf(escape(file, { account: "0x1" }))).to.contain("--account 0x1: not an address");
     expect((await rollup.head()).frozen).to.equal(false);
@@ -151,7 +151,7 @@ describe("layer2:escape", () => {
     const block = await ethers.provider.getBlockNumber();
     const { lines, ...found } = await recordingSay(() => escape(file, { account: user, dryRun: true, quiet: false }));
     expect(found).to.deep.equal({ leaves: [2, 6, 7], entries: [6n] });
-    expect(lines.join("\n")).to.contain(`Leaf 2: pay `).and.contain(`BNB to ${user}`).and.contain("Entry 6: give back");
+    expect(lines.join("\n")).to.contain(`Leaf 2: pay `).and.contain(`BNB to ${user}`).and.contain("L1 queue entry 6: refund");
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
     expect((await rollup.head()).frozen).to.equal(false);
   });

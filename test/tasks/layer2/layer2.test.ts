@@ -105,7 +105,7 @@ describe("tasks of layer 2", () => {
       expect(await rejected("layer2:deposit", ALICE, { amount: "1", asset: "NONE" })).to.contain("NONE");
       expect(await rejected("layer2:deposit", ALICE, { amount: "1", to: "bob" })).to.contain("--to bob");
       expect(await rejected("layer2:deposit", ALICE, { amount: "1", wait: "long" })).to.contain("--wait");
-      expect(await rejected("layer2:deposit", ALICE, { amount: "1000000" })).to.contain("not enough native coin");
+      expect(await rejected("layer2:deposit", ALICE, { amount: "1000000" })).to.contain("insufficient funds for the gas and the value");
       expect(await rejected("layer2:deposit", "99", { amount: "1" })).to.contain("--from 99");
       expect(await (accounts[Number(ALICE)] as Signer).getNonce()).to.equal(nonce);
     });
@@ -120,7 +120,7 @@ describe("tasks of layer 2", () => {
       );
       const { file } = await running();
       const foreign = errorMessageOf(run(file, "layer2:deposit", { from: ALICE, sequencer: layer2.url, amount: "1" }));
-      expect(await foreign).to.contain("is of the rollup");
+      expect(await foreign).to.contain("serves the rollup");
     });
   });
 
@@ -203,7 +203,7 @@ describe("tasks of layer 2", () => {
       const table = (await api.session(session))!;
       expect(table).to.deep.include({ moveSeconds: 60, guests: opened(terms.guests), items: [0n] });
       expect(table.startBy - (await client.time())).to.be.within(400n, 600n);
-      expect(await errorMessageOf(play(CAROL, session, { fast: true }))).to.contain("its seats are kept");
+      expect(await errorMessageOf(play(CAROL, session, { fast: true }))).to.contain("its seats are reserved");
       expect(await errorMessageOf(play(BOB, session, {}))).to.contain("--fast");
     });
 
@@ -360,7 +360,7 @@ describe("tasks of layer 2", () => {
       const [exit] = exits;
       expect(await api.leaf(exit as number)).to.include({ kind: "Exit", amount: parseEther("0.5") });
       const early = await rejected("layer2:withdraw", ALICE, { claim: `${exit}` });
-      expect(early).to.contain("final").and.contain(`exit ${exit}`);
+      expect(early).to.contain("final").and.contain(`withdrawal ${exit}`);
       expect(await rejected("layer2:exit-proof", ALICE, { leaf: `${exit}` })).to.contain("final");
       expect(await ask<Withdrawn>("layer2:withdraw", ALICE, { claim: "all" })).to.deep.equal({ exits: [] });
 
@@ -373,7 +373,7 @@ describe("tasks of layer 2", () => {
       const vaultHad = await ethers.provider.getBalance(vault);
       expect(await ask<Withdrawn>("layer2:withdraw", ALICE, { claim: "all" })).to.deep.equal({ exits });
       expect(vaultHad - (await ethers.provider.getBalance(vault))).to.equal(parseEther("0.5"));
-      expect(await rejected("layer2:withdraw", ALICE, { claim: `${exit}` })).to.contain("is paid");
+      expect(await rejected("layer2:withdraw", ALICE, { claim: `${exit}` })).to.contain("has already been paid");
       expect(await ask<Withdrawn>("layer2:withdraw", ALICE, { claim: "all" })).to.deep.equal({ exits: [] });
     });
 
@@ -421,7 +421,7 @@ describe("tasks of layer 2", () => {
       expect(await rejected("layer2:withdraw", ALICE, { amount: "1000" })).to.contain("BNB");
       expect(await rejected("layer2:withdraw", DAVE, { amount: "1" })).to.contain("layer2:deposit");
       expect(await rejected("layer2:withdraw", ALICE, { claim: "0" })).to.contain("--claim 0");
-      expect(await rejected("layer2:withdraw", ALICE, { claim: "1" })).to.contain("is no exit");
+      expect(await rejected("layer2:withdraw", ALICE, { claim: "1" })).to.contain("is not a withdrawal");
       expect(await rejected("layer2:exit-proof", ALICE, { leaf: "4000000" })).to.contain("4000000");
       expect(await rejected("layer2:exit-proof", ALICE, { leaf: "no" })).to.contain("--leaf no");
       expect(await rejected("layer2:exit-proof", ALICE, { leaf: "1", at: "once" })).to.contain("--at once");

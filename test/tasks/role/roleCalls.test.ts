@@ -174,7 +174,7 @@ describe("role:call", () => {
 
     expect(await errorMessageOf(run(file, "role:call", { ...SETTER, safe }))).to.contain("has this call already");
     const guarded = { contract: "Gateway", function: "pauseLane", args: "56", safe };
-    expect(await errorMessageOf(run(file, "role:call", guarded))).to.contain("name another file");
+    expect(await errorMessageOf(run(file, "role:call", guarded))).to.contain("Use another file");
   });
 
   it("computes the checksum that the builder itself computes, whatever the name of the batch is", () => {
@@ -202,8 +202,8 @@ describe("role:call", () => {
     expect(all.map(nameOf)).to.include.members(["Gateway.addLane", "Gateway.pauseAll"]);
     const rejected = (change: Readonly<Record<string, string>>): Promise<string> =>
       errorMessageOf(run(file, "role:call", { ...SETTER, ...change }));
-    expect(await rejected({ contract: "Market" })).to.contain("there are AccessManager, Rollup");
-    expect(await rejected({ function: "buy" })).to.contain("there are Marketplace.setFee");
+    expect(await rejected({ contract: "Market" })).to.contain("Choose one of: AccessManager, Rollup");
+    expect(await rejected({ function: "buy" })).to.contain("Choose one of: Marketplace.setFee");
     expect(await rejected({ args: "" })).to.contain("setFee(uint16 bps)");
     expect(await rejected({ args: "70000" })).to.contain("setFee(uint16 bps)");
     expect(await rejected({ cancel: true as unknown as string })).to.contain("nothing is scheduled");
@@ -228,6 +228,6 @@ describe("role:import-tx", () => {
     expect(await errorMessageOf(run(file, "role:import-tx", { transaction: "0x12" }))).to.contain("32 bytes");
     expect(await errorMessageOf(run(file, "role:import-tx", { transaction: ZeroHash }))).to.contain("does not know");
     const creation = deployment.deploymentFile.contracts.COSToken?.transaction;
-    expect(await errorMessageOf(run(file, "role:import-tx", { transaction: creation }))).to.contain("decided nothing");
+    expect(await errorMessageOf(run(file, "role:import-tx", { transaction: creation }))).to.contain("nothing to import");
   });
 });

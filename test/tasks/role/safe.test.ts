@@ -92,7 +92,7 @@ describe("a deployment under a Safe", () => {
 
     // As the builder leaves it: whoever executes a file there still has it.
     await writeFile(batch, executed);
-    expect(await errorMessageOf(run(file, "role:call", { ...fee, safe: batch }))).to.contain("name another file");
+    expect(await errorMessageOf(run(file, "role:call", { ...fee, safe: batch }))).to.contain("Use another file");
     expect(await readFile(batch, "utf8")).to.equal(executed);
     const next = join(dirname(batch), "next.json");
     await run(file, "role:call", { ...fee, safe: next });
@@ -111,7 +111,7 @@ describe("a deployment under a Safe", () => {
         data: "0x",
       },
     );
-    expect(await errorMessageOf(added)).to.contain("is no Safe");
+    expect(await errorMessageOf(added)).to.contain("is not a Safe");
   });
 
   it("lists scheduled calls whose arguments are cut short or padded, each with a call that cancels it", async () => {

@@ -83,7 +83,7 @@ describe("accounts of tasks", () => {
       expect(await errorMessageOf(live({ SIGNER_RPC: endpoint.url }, 97n))).to.contain("is on chain 31337");
       const gone = await startInProcessEndpoint();
       await gone.stop();
-      expect(await errorMessageOf(live({ SIGNER_RPC: gone.url }))).to.contain("does not answer");
+      expect(await errorMessageOf(live({ SIGNER_RPC: gone.url }))).to.contain("did not respond");
     });
   });
 
@@ -108,7 +108,7 @@ describe("accounts of tasks", () => {
         const [account] = await live({ SIGNER_RPC: signer.url });
         const request = { to, value: 1n, gasLimit: 100_000n, data: `0x${"12".repeat(10_000)}` };
         expect(await errorMessageOf(account?.sendTransaction(request) ?? Promise.resolve())).to.equal(
-          "the wallet refuses: request denied",
+          "The wallet rejected the request: request denied",
         );
       });
 
@@ -133,7 +133,7 @@ describe("accounts of tasks", () => {
       const [account] = await live({ SIGNER_RPC: signer.url });
       const before = await ethers.provider.getTransactionCount(wallet.address);
       expect(await errorMessageOf(account?.sendTransaction({ to, value: 1n }) ?? Promise.resolve())).to.contain(
-        "another transaction",
+        "a different transaction",
       );
       expect(await ethers.provider.getTransactionCount(wallet.address)).to.equal(before);
     });

@@ -53,6 +53,6 @@ describe("an approval before a payment", () => {
 
   it("is not paid for where the payment fails for another reason", async () => {
     const words = await errorMessageOf(allowanceAfter(REASONS.encodeErrorResult("OrderExhausted", [1n, 0n])));
-    expect(words).to.contain("Order exhausted").and.to.contain("somebody else was faster");
+    expect(words).to.contain("Order exhausted").and.to.contain("the order has already been filled");
   });
 });

@@ -348,9 +348,9 @@ describe("the audit of processes", () => {
   it("finds whoever ended for another reason, an alert, and a transaction that hangs", () => {
     const deaths = ["sequencer"];
     expect(processes({ deaths, invalidBatches: 1 })).to.deep.equal(["sequencer ended by itself"]);
-    const errors = new Map([["operator-1: header not signed: this key signed another content SIGNING_CONFLICT", 2]]);
+    const errors = new Map([["operator-1: header not signed: conflicts with an earlier signature SIGNING_CONFLICT", 2]]);
     expect(processes({ errors })).to.deep.equal([
-      "unexplained, 2 times: operator-1: header not signed: this key signed another content SIGNING_CONFLICT",
+      "unexplained, 2 times: operator-1: header not signed: conflicts with an earlier signature SIGNING_CONFLICT",
     ]);
     expect(processes({ open: ["operator-1 31337 key"] })).to.deep.equal([
       "a transaction was never settled: operator-1 31337 key",

@@ -29,7 +29,7 @@ export const MESSAGES = {
   disagrees: "endpoint disagrees with the others",
   needsOperator: "transaction needs the operator",
   laneStuck: "lane stuck: the target rejects every delivery",
-  invalidBatch: "false batch found",
+  invalidBatch: "invalid batch found",
   threadEnded: "layer 2 thread ended, replacing it",
   requestFailed: "request failed",
 } as const;

@@ -4,7 +4,7 @@ import { address, uint64, lowercaseHex, wholeNumber } from "../../../../runtime/
 
 /** Messages between rollup nodes: JSON with integers as decimal strings, parsed on both sides. */
 
-/** Most certificates or entries per answer. */
+/** Maximum number of certificates or L1 queue entries per response. */
 export const NODE_PAGE = 256;
 /** Longest entry of the queue. */
 export const MAX_ENTRY_BYTES = 1_024;
@@ -13,7 +13,7 @@ const [bytes32, signature] = [lowercaseHex(32), lowercaseHex(64)];
 const hex = z
   .string()
   .max(2 + 2 * MAX_ENTRY_BYTES)
-  .refine((value) => isHexBytes(value) && value.length > 2, "give bytes of hex");
+  .refine((value) => isHexBytes(value) && value.length > 2, "Expected bytes of hex");
 
 export const certificatesPage = z.object({
   certificates: z
@@ -30,7 +30,7 @@ export const certificatesQuery = z.strictObject({ after: uint64.default(0n) });
 export const entriesQuery = z.strictObject({
   from: uint64,
   limit: wholeNumber(NODE_PAGE)
-    .refine((limit) => limit > 0, "give at least 1")
+    .refine((limit) => limit > 0, "Expected at least 1")
     .default(NODE_PAGE),
 });
 

@@ -14,10 +14,10 @@ import type { CertificatePeer } from "../../certifier/certificateCollector";
 import type { L1QueuePeer } from "../queueReader";
 import { certificatesPage, entriesPage } from "./nodeMessages";
 
-/** Largest answer that is read, in bytes; full pages are smaller. */
+/** Largest response that is read, in bytes; full pages are smaller. */
 const MAX_RESPONSE_BYTES = 1_048_576;
 
-/** Another rollup node over HTTP. Only the format of answers is checked here; callers verify the content. */
+/** Another rollup node over HTTP. Only the format of responses is checked here; callers verify the content. */
 export class NodePeer implements CertificatePeer, L1QueuePeer {
   /** @param request The default reaches any host: give `peerRequest` for an endpoint of the registry. */
   constructor(
@@ -49,13 +49,13 @@ export class NodePeer implements CertificatePeer, L1QueuePeer {
     const text = await within(PEER_TIMEOUT_MS, signal, async (limited) => {
       const response = await this.get(path, limited);
       return readResponseText(response, MAX_RESPONSE_BYTES).catch((error: unknown) => {
-        throw error instanceof ResponseTooLargeError ? this.unusable("too long an answer", error) : error;
+        throw error instanceof ResponseTooLargeError ? this.unusable("an oversized response", error) : error;
       });
     });
     try {
       return page.parse(JSON.parse(text));
     } catch (error) {
-      throw this.unusable("a malformed answer", error);
+      throw this.unusable("a malformed response", error);
     }
   }
 
@@ -73,7 +73,7 @@ export class NodePeer implements CertificatePeer, L1QueuePeer {
   }
 
   private unusable(reason: string, cause?: unknown): RelayerError {
-    return new RelayerError("ENDPOINT_UNAVAILABLE", `a rollup node gave ${reason}`, {
+    return new RelayerError("ENDPOINT_UNAVAILABLE", `A rollup peer returned ${reason}`, {
       retriable: true,
       context: { peer: this.publicUrl },
       cause,

@@ -9,7 +9,7 @@ import type { Store } from "../../../store/store";
 import type { SnapshotFiles } from "../snapshots/snapshotFiles";
 import { NODE_PAGE, certificatesQuery, entriesQuery, type RollupProgress } from "./nodeMessages";
 
-/** Concurrent snapshot downloads, in total and per network address. */
+/** Concurrent snapshot downloads, in total and per IP address. */
 const MAX_READERS = 64;
 const MAX_READERS_PER_IP = 8;
 
@@ -26,7 +26,7 @@ export interface NodeRoutesDeps {
 export function nodeRoutes(app: FastifyInstance, { rollup, store, snapshots, progress }: NodeRoutesDeps): void {
   app.get("/rollup/progress", async () => {
     const found = await progress?.();
-    if (found === undefined) throw notFound("NOT_FOLLOWED", "the rollup is not re-executed here, or not yet");
+    if (found === undefined) throw notFound("NOT_FOLLOWED", "This node does not follow the rollup, or has not started following it yet.");
     return toJson(found);
   });
 
@@ -50,14 +50,14 @@ export function nodeRoutes(app: FastifyInstance, { rollup, store, snapshots, pro
       throw new HttpError(
         429,
         "TOO_MANY_REQUESTS",
-        "too many snapshot downloads: ask another node, or try again later",
+        "Too many snapshot downloads are in progress. Use another node, or try again later.",
       );
     }
     const reader = { client };
     readers.add(reader);
     reply.raw.once("close", () => readers.delete(reader));
     const found = await snapshots?.newest();
-    if (found === undefined) throw notFound("NO_SNAPSHOT", "this node has no snapshot: ask another one");
+    if (found === undefined) throw notFound("NO_SNAPSHOT", "This node has no snapshot. Use another node.");
     return reply.type("application/octet-stream").send(Readable.from(found));
   });
 }

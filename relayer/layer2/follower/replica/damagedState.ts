@@ -4,8 +4,9 @@ import { RelayerError } from "../../../../runtime/errors";
 export function damagedState(reason: string, cause?: unknown): RelayerError {
   return new RelayerError(
     "STATE_DAMAGED",
-    `the state in rollup.directory is damaged (${reason}): stop the relayer, check the disk and delete that folder; ` +
-      "its content comes again from a snapshot or the chain",
+    `The state in rollup.directory is damaged (${reason}). Stop the relayer, check the disk and delete that ` +
+      `folder. ` +
+      "The relayer will rebuild the state from a snapshot or from the chain.",
     { alert: true, cause },
   );
 }

@@ -62,7 +62,7 @@ export function changedLeaves(changes: Uint8Array, side: "before" | "after", pre
     let number = 0;
     for (let factor = 1; ; factor *= 128) {
       const byte = changes[at++];
-      if (byte === undefined) throw damagedState("the changes of a batch are cut short");
+      if (byte === undefined) throw damagedState("the stored changes of a batch are truncated");
       number += (byte % 128) * factor;
       if (byte < 128) return number;
     }
@@ -80,7 +80,7 @@ export function changedLeaves(changes: Uint8Array, side: "before" | "after", pre
     const [from, to] = side === "after" ? [before, after] : [after, before];
     const value = present(index) ?? EMPTY;
     if (Buffer.compare(value.subarray(start, value.length - end), from) !== 0) {
-      throw damagedState(`leaf ${index} is not as a batch left it`);
+      throw damagedState(`leaf ${index} does not match the value that the batch wrote`);
     }
     found.set(index, joined(value.subarray(0, start), to, value.subarray(value.length - end)));
   }

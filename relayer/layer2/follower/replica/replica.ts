@@ -61,7 +61,7 @@ export interface ProvenLeaf extends KnownBatch {
 }
 
 /** Error of a ledger whose root is not the one of its batch. */
-const wrongRoot = (ledger: string): Error => damagedState(`the ledger of the ${ledger} state has another root`);
+const wrongRoot = (ledger: string): Error => damagedState(`the ledger of the ${ledger} state has an unexpected root`);
 
 /**
  * The ledger at a canonical batch, by re-execution. Non-final batches can be rolled back. Not reentrant: wait for
@@ -182,7 +182,7 @@ export class Replica {
   /** Rolls back every batch above `number`; throws if one of them is final. */
   rollBack(number: bigint): void {
     const first = this.final.batch.number;
-    if (number < first) throw new RangeError(`batch ${first} is final: nothing below it is kept`);
+    if (number < first) throw new RangeError(`batch ${first} is final, and earlier batches are not stored`);
     while (this.at.batch.number > number) {
       undoBatch(this.journal, this.at.batch.number, this.ledger);
       this.journal.pop();

@@ -81,7 +81,7 @@ export class ReplicaDatabase implements PageRows {
   /** Opens or creates the file of a rollup. Throws if another process has it, or if it is damaged or another rollup's. */
   static open(directory: string, rollup: RollupTarget, checkpoints: OwnCheckpoints): ReplicaDatabase {
     const lock = FileLock.take(join(directory, "lock.sqlite"), (cause) => {
-      const message = "another process uses rollup.directory: stop it, or give each process its own";
+      const message = "Another process is using rollup.directory. Stop it, or give each process its own directory.";
       return new RelayerError("STORE_LOCKED", message, { context: { directory }, cause });
     });
     const path = join(directory, "state.sqlite");
@@ -244,7 +244,7 @@ function requireState(database: LibsqlDatabase.Database, path: string, { chainId
         : "another version of this program";
   throw new RelayerError(
     "STORE_INCOMPATIBLE",
-    `${path} belongs to ${owner}: set rollup.directory to another folder, or delete this one if nothing uses it`,
+    `${path} belongs to ${owner}. Set rollup.directory to another folder, or delete this one if nothing uses it.`,
     { context: { path } },
   );
 }

@@ -107,7 +107,7 @@ export class ReplicaFile implements ReplicaStorage {
 function standAt(ledger: Ledger, { batch }: KnownBatch): void {
   const { nextLeaf, queue, gas, root } = batch.state;
   ledger.revert({ leaves: new Map(), nextLeaf, queue, gas });
-  if (Buffer.compare(ledger.state().root, root) !== 0) throw damagedState(`batch ${batch.number} has another root`);
+  if (Buffer.compare(ledger.state().root, root) !== 0) throw damagedState(`batch ${batch.number} has an unexpected root`);
 }
 
 class FileJournal implements Journal {

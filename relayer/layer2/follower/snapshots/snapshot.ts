@@ -62,7 +62,7 @@ export interface Snapshot extends SnapshotHeader {
 }
 
 const reject = (reason: string, cause?: unknown): RelayerError =>
-  new RelayerError("SNAPSHOT_REJECTED", `the snapshot is refused: ${reason}`, { retriable: true, cause });
+  new RelayerError("SNAPSHOT_REJECTED", `The snapshot was rejected: ${reason}`, { retriable: true, cause });
 
 /** Encodes a snapshot in pieces. The ledger must not change until the last one. */
 function* snapshotBytes(
@@ -146,7 +146,7 @@ class Pieces {
     let found = this.buffer.length;
     while (found < length) {
       const next = await this.iterator.next();
-      if (next.done === true) throw reject("it is cut short");
+      if (next.done === true) throw reject("it is truncated");
       parts.push(Buffer.from(next.value));
       found += next.value.length;
     }
@@ -206,7 +206,7 @@ async function readAll(
 
 async function readHeader(input: Pieces): Promise<SnapshotHeader> {
   const head = await input.take(MAGIC.length + 4);
-  if (!head.subarray(0, MAGIC.length).equals(MAGIC)) throw reject("it has another format");
+  if (!head.subarray(0, MAGIC.length).equals(MAGIC)) throw reject("its format is not supported");
   const length = head.readUInt32BE(MAGIC.length);
   if (length > MAX_HEADER_BYTES) throw reject(`its header has ${length} bytes`);
   try {

@@ -148,7 +148,7 @@ export class Layer2Socket implements SocketHandler {
       return {
         id,
         error: "BAD_REQUEST",
-        message: "give a JSON message as documented in relayer/layer2/sequencer/DESIGN.md",
+        message: "Expected a JSON message as documented in relayer/layer2/sequencer/DESIGN.md",
       };
     }
   }
@@ -157,7 +157,7 @@ export class Layer2Socket implements SocketHandler {
     this.change(client, topics, "add");
     if (topicsOf(client) <= MAX_TOPICS) return;
     this.change(client, topics, "delete");
-    throw new HttpError(429, "TOO_MANY_TOPICS", `at most ${MAX_TOPICS} topics: these are not subscribed`);
+    throw new HttpError(429, "TOO_MANY_TOPICS", `The subscription was rejected because a connection can have at most ${MAX_TOPICS} topics.`);
   }
 
   private change(client: Client, topics: Topics, way: "add" | "delete"): void {

@@ -33,6 +33,6 @@ function lenderOf(domain: TypedDataDomain, loan: Loan, signature: string): strin
   try {
     return verifyTypedData(domain, LOAN_TYPES, loan, signature).toLowerCase();
   } catch {
-    throw new HttpError(400, "BAD_REQUEST", "signature: give an EIP-712 signature over the loan");
+    throw new HttpError(400, "BAD_REQUEST", "signature: Expected an EIP-712 signature over the loan");
   }
 }

@@ -68,7 +68,7 @@ export class ReplicaArchive implements ChainArchive {
       return { batch, hash: getBytes(hash), index, leaf: bytes, siblings };
     }
     // The node is executing a batch.
-    throw new HttpError(503, "BUSY", "a batch is being executed: try again in a second");
+    throw new HttpError(503, "BUSY", "A batch is being executed. Try again in a second.");
   }
 
   batch(number: bigint): KnownBatch | undefined {
@@ -83,7 +83,7 @@ export class ReplicaArchive implements ChainArchive {
     const before = this.read.get(hash);
     if (before !== undefined) return before;
     if (!this.rate.allows("everybody")) {
-      throw new HttpError(429, "RATE_LIMITED", "few batches are read again here: ask in ten seconds, or read layer 1");
+      throw new HttpError(429, "RATE_LIMITED", "Requests for past batches are rate limited. Try again in ten seconds, or read the batch from layer 1.");
     }
     const reading = batches
       .read({ number, hash, blockNumber: batch.blockNumber }, signal)

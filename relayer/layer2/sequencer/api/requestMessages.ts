@@ -11,28 +11,28 @@ export const MAX_BODY_BYTES = 131_072;
 export const MAX_REQUEST_BYTES = 2 * MAX_BODY_BYTES + 4_096;
 /** Settings of the WebSocket. */
 export const SOCKET = { path: "/rollup/ws", maxBytes: MAX_REQUEST_BYTES } as const;
-/** Most leaves per answer. */
+/** Maximum number of leaves per response. */
 export const PAGE = 256;
 
 const hex = z
   .string()
-  .refine((value) => isHexString(value) && value.length % 2 === 0, "give bytes as hex, 0x-prefixed")
+  .refine((value) => isHexString(value) && value.length % 2 === 0, "Expected bytes as hex, 0x-prefixed")
   .transform((value) => getBytes(value));
 
 const addressBytes = z
   .string()
-  .refine((value) => isHexString(value, 20), "give a 20-byte address, 0x-prefixed")
+  .refine((value) => isHexString(value, 20), "Expected a 20-byte address, 0x-prefixed")
   .transform((value) => getBytes(value.toLowerCase()));
 
 export const hash = z
   .string()
-  .refine((value) => isHexString(value, 32), "give 32 bytes of hex, 0x-prefixed")
+  .refine((value) => isHexString(value, 32), "Expected 32 bytes of hex, 0x-prefixed")
   .transform((value) => getBytes(value));
 
 const transactions = z
   .array(hex)
-  .min(1, "give at least one transaction")
-  .max(MAX_SUBMITTED, `give at most ${MAX_SUBMITTED}`);
+  .min(1, "Expected at least one transaction")
+  .max(MAX_SUBMITTED, `Expected at most ${MAX_SUBMITTED}`);
 
 export const submission = z.strictObject({ transactions });
 
@@ -44,26 +44,26 @@ export const page = z.strictObject({ after: leafIndex.default(0), limit: wholeNu
 export const nonceQuery = z.strictObject({ slot: wholeNumber(MAX_KEYS).default(0) });
 const itemId = z
   .string()
-  .regex(/^[0-9]{1,78}$/, "give a decimal integer")
+  .regex(/^[0-9]{1,78}$/, "Expected a decimal integer")
   .transform((value) => BigInt(value));
 export const offersQuery = page.extend({ id: itemId });
 export const marketsQuery = z.strictObject({ id: itemId });
-export const proofQuery = z.strictObject({ at: z.enum(["posted", "final"], "give posted or final").default("final") });
+export const proofQuery = z.strictObject({ at: z.enum(["posted", "final"], "Expected posted or final").default("final") });
 
 export const signedLoan = z
   .strictObject({
     borrower: z
       .string()
-      .regex(/^0x[0-9a-fA-F]{40}$/, "give a 20-byte address, 0x-prefixed")
+      .regex(/^0x[0-9a-fA-F]{40}$/, "Expected a 20-byte address, 0x-prefixed")
       .toLowerCase(),
     gameId: uint64,
-    shareBps: z.int("give basis points").min(1, "give at least 1").max(10_000, "give at most 10000"),
+    shareBps: z.int("Expected basis points").min(1, "Expected at least 1").max(10_000, "Expected at most 10000"),
     until: uint64,
-    signature: z.string().max(132, "give 64 or 65 bytes of hex"),
+    signature: z.string().max(132, "Expected 64 or 65 bytes of hex"),
   })
   .refine(
     ({ borrower, gameId }) => (borrower === ZeroAddress) !== (gameId === 0n),
-    "give either a borrower or a gameId, and zero for the other",
+    "Set either borrower or gameId, and set the other to zero.",
   );
 
 export const batchParams = z.strictObject({ number: uint64 });

@@ -29,7 +29,7 @@ function pageOf(
 export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "intake" | "state">): void {
   const leafAt = (index: number): Leaf => {
     const leaf = stateOf(sequencer).leaf(index);
-    if (leaf === undefined) throw notFound("EMPTY_LEAF", `there is nothing at leaf ${index}`);
+    if (leaf === undefined) throw notFound("EMPTY_LEAF", `Leaf ${index} is empty.`);
     return leaf;
   };
 
@@ -42,7 +42,7 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
   api.get("/rollup/accounts/:index/nonce", async (request) => {
     const { index } = parseRequest(indexParams, request.params);
     const leaf = leafAt(index);
-    if (leaf.kind !== "Account") throw notFound("NOT_AN_ACCOUNT", `leaf ${index} is no account but ${leaf.kind}`);
+    if (leaf.kind !== "Account") throw notFound("NOT_AN_ACCOUNT", `Leaf ${index} is not an account. Its kind is ${leaf.kind}.`);
     const { slot } = parseRequest(nonceQuery, request.query);
     const current = (slot === 0 ? leaf : leaf.keys[slot - 1])?.nonce ?? 0n;
     return { account: index, slot, nonce: sequencer.intake.nextNonce(counterOf(index, slot), current).toString() };
@@ -51,7 +51,7 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
   api.get("/rollup/accounts/:index", async (request) => {
     const { index } = parseRequest(indexParams, request.params);
     const account = accountJson(stateOf(sequencer), index, PAGE);
-    if (account === undefined) throw notFound("NOT_AN_ACCOUNT", `leaf ${index} is no account`);
+    if (account === undefined) throw notFound("NOT_AN_ACCOUNT", `Leaf ${index} is not an account.`);
     return account;
   });
 

@@ -5,7 +5,7 @@ import { RateLimit } from "../../../../runtime/http/rateLimit";
 /** Length of a transfer in a message, in hex: any text costs as much as transfers of its length. */
 const CHARACTERS_PER_TRANSACTION = 200;
 
-/** Limits the transactions submitted per network address. */
+/** Limits the transactions submitted per IP address. */
 export class SubmissionRate {
   private readonly limit: RateLimit;
 
@@ -24,7 +24,7 @@ export class SubmissionRate {
       throw new HttpError(
         429,
         "RATE_LIMITED",
-        `at most ${this.perSecond} transactions a second from one address: wait`,
+        `Each IP address can submit at most ${this.perSecond} transactions per second. Wait and try again.`,
       );
     }
   }

@@ -24,7 +24,7 @@ export function transactionRoutes(
     const transactions =
       body instanceof Uint8Array ? splitTransactions(body) : parseRequest(submission, body).transactions;
     if (transactions.reduce((sum, { length }) => sum + length, 0) > MAX_BODY_BYTES) {
-      throw new HttpError(413, "OVERSIZED", `at most ${MAX_BODY_BYTES} bytes of transactions`);
+      throw new HttpError(413, "OVERSIZED", `A request can contain at most ${MAX_BODY_BYTES} bytes of transactions.`);
     }
     rate.require(client, transactions.length);
     const results = await intake.submit(client, transactions);
@@ -35,7 +35,7 @@ export function transactionRoutes(
     const { hash } = parseRequest(hashParams, request.params);
     const receipt = receipts.get(hash);
     if (receipt !== undefined) return receiptJson(receipt, statusOf);
-    throw notFound("UNKNOWN_TRANSACTION", "no receipt of this transaction: it was never accepted, or long ago");
+    throw notFound("UNKNOWN_TRANSACTION", "No receipt was found. The transaction was never accepted, or its receipt is too old to be stored.");
   });
 }
 
@@ -47,10 +47,10 @@ function splitTransactions(bytes: Uint8Array): readonly Uint8Array[] {
     const start = reader.offset;
     if (readSigned(reader) === undefined || found.length === MAX_SUBMITTED) {
       const problem = found.length === MAX_SUBMITTED ? `more than ${MAX_SUBMITTED} transactions` : "no transaction";
-      throw new HttpError(400, "BAD_REQUEST", `${problem} at byte ${start}: none was accepted`);
+      throw new HttpError(400, "BAD_REQUEST", `${problem} at byte ${start}. No transactions were accepted.`);
     }
     found.push(bytes.subarray(start, reader.offset));
   }
-  if (found.length === 0) throw new HttpError(400, "BAD_REQUEST", "give at least one transaction");
+  if (found.length === 0) throw new HttpError(400, "BAD_REQUEST", "Expected at least one transaction");
   return found;
 }

@@ -90,7 +90,7 @@ export class Batcher {
     if (head.frozen) {
       if (!(await this.chain.settled(signal)).frozen)
         throw retriableError("an endpoint reports the rollup as frozen, which is not final yet");
-      throw new RelayerError("POSTING_REJECTED", "the rollup is frozen: nothing can be posted any more", {
+      throw new RelayerError("POSTING_REJECTED", "The rollup is frozen, so no more batches can be posted.", {
         alert: true,
       });
     }
@@ -100,7 +100,7 @@ export class Batcher {
     this.budget.update(await this.chain.work(signal));
     const next = this.sealed.get(head.number + 1n);
     if (next === undefined) return false;
-    if (next.header.time + STALE_SECONDS < head.now) throw new RebaseNeeded("a clock is too old to be posted");
+    if (next.header.time + STALE_SECONDS < head.now) throw new RebaseNeeded("the next batch's timestamp is too old to be posted");
     // An estimate cannot tell this for blobs, and a transaction that reverts is paid.
     if (this.budget.isEarly(next.header.number)) return false;
     const outcome = await this.chain.post(next, head, signal);
@@ -191,7 +191,8 @@ export function notFinal(number: bigint): RelayerError {
 function provenInvalid(number: bigint, hash: Uint8Array): RelayerError {
   return new RelayerError(
     "POSTING_REJECTED",
-    `batch ${number} of this sequencer was proven false, and its bond is lost: this program and layer 1 execute differently`,
+    `This sequencer's batch ${number} was proven invalid, and the sequencer bond is lost. The sequencer and ` +
+      `the layer 1 contracts executed the batch differently.`,
     { alert: true, context: { number, hash: hexlify(hash) } },
   );
 }

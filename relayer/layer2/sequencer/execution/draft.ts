@@ -56,7 +56,7 @@ export class Draft implements LedgerView {
     }
     for (let index = this.first; index < this.next; index++) {
       const after = this.changed.get(index);
-      if (after === undefined) throw new TypeError(`leaf ${index} was made and emptied at once`);
+      if (after === undefined) throw new TypeError(`leaf ${index} was both created and emptied by one change`);
       this.base.append(after);
       changes.push({ index, before: undefined, after });
     }

@@ -35,30 +35,35 @@ export interface RejectedTransaction {
 
 /** Remedies by code. */
 export const REMEDIES: Readonly<Record<RejectionCode, string>> = {
-  MALFORMED: "these bytes are no signed transaction: encode it again",
-  OVERSIZED: "it is longer than any transaction: submit transactions one by one, or several as a batch",
+  MALFORMED: "The data is not a valid signed transaction. Encode it again.",
+  OVERSIZED: "The data exceeds the maximum transaction size. Submit transactions one at a time, or as a batch.",
   FORGED:
-    "neither the account's owner nor its session key signed this for the current leaves: read them, and sign with the right key",
-  NONCE_USED: "this nonce was used: sign again with the next one",
-  NONCE_AHEAD: "a transaction with an earlier nonce is missing or was refused: sign again with the next one",
-  KEY_EXPIRED: "the session key has expired: grant a new one, or let the owner sign",
+    "The signature is not from the account's owner or its session key, or it was made for outdated leaves. " +
+      "Fetch the current leaves and sign with the right key.",
+  NONCE_USED: "This nonce has already been used. Sign again with the account's next nonce.",
+  NONCE_AHEAD: "A transaction with an earlier nonce is missing or was rejected. Sign again with the account's next nonce.",
+  KEY_EXPIRED: "The session key has expired. Grant a new one, or sign with the owner's key.",
   WRONG_SCOPE:
-    "the session key may not do this: grant one with this scope and game, give it the seat, or let the owner sign",
-  OVER_BUDGET: "the session key's budget is too small, or in another asset: let the owner grant it again",
-  UNKNOWN_LEAF: "a named leaf is missing, or has the wrong kind, asset or account: read it again",
-  UNDERFUNDED: "there is less than this amount: read the balance again",
-  WRONG_AMOUNT: "the amount must be above zero",
-  OVERFLOW: "the receiver can hold no such sum",
-  TREE_FULL: "layer 2 has no capacity for another leaf",
-  WRONG_TERMS: "the terms are out of range, or not those of the offer or the session: see contracts/layer2/DESIGN.md",
-  WRONG_PHASE: "the session is not in the phase for this, or there is no such player: read it again",
-  WRONG_TIME: "it is too late for this, or too early",
-  RULES_REJECTED: "the game's rules refuse it, or the game is not over",
-  GAME_RETIRED: "the game is retired, and takes no new stakes",
-  STAKE_TOO_HIGH: "this sequencer takes no such stake at a fast table: stake less, or give each move an hour",
-  TABLES_FULL: "no further table can be promised its moves now: wait, give each move more time, or stake COS",
-  RATE_LIMITED: "the quota is used up: wait, or stake COS; a seat has a move again within half a turn",
-  BUSY: "nothing can be accepted right now: try again in a second",
+    "The session key is not authorized for this action. Grant a key with this scope and game, assign the seat " +
+      "to it, or sign with the owner's key.",
+  OVER_BUDGET: "The session key's budget is too small or is in a different asset. The owner must grant the key again.",
+  UNKNOWN_LEAF: "The transaction refers to a leaf that is missing or has the wrong kind, asset or account. Fetch the leaf " +
+      "again.",
+  UNDERFUNDED: "The balance is too low for this amount. Check the current balance.",
+  WRONG_AMOUNT: "The amount must be greater than zero.",
+  OVERFLOW: "The amount would overflow the recipient's balance.",
+  TREE_FULL: "The layer 2 state tree is full, so no new leaf can be created.",
+  WRONG_TERMS: "The terms are out of range or do not match the offer or session. See contracts/layer2/DESIGN.md.",
+  WRONG_PHASE: "The session's current phase does not allow this action, or the player does not exist. Fetch the session again.",
+  WRONG_TIME: "It is too early or too late for this action.",
+  RULES_REJECTED: "The game's rules rejected this action, or the game is not over yet.",
+  GAME_RETIRED: "The game is retired and accepts no new wagers.",
+  STAKE_TOO_HIGH: "The wager exceeds this sequencer's limit for fast tables. Lower the wager, or allow at least an hour per move.",
+  TABLES_FULL: "The sequencer cannot reserve capacity for another table right now. Wait, allow more time per move, or " +
+      "stake COS.",
+  RATE_LIMITED: "The transaction quota is used up. Wait, or stake COS to raise it. A seated player can move again within " +
+      "half a turn.",
+  BUSY: "The sequencer cannot accept transactions right now. Try again in a second.",
 };
 
 export function rejected(code: RejectionCode, nonce?: bigint): RejectedTransaction {

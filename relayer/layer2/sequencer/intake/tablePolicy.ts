@@ -23,7 +23,8 @@ export function tableOf(
 }
 
 /**
- * Applies the sequencer's own conditions for a seat, beyond the ledger's. Returns why an opening or a join is refused, or
+ * Applies the sequencer's own conditions for a seat, beyond the ledger's.
+ * Returns why an opening or a join is rejected, or
  * the reservation to book if it applies; undefined if it needs none.
  * @param fastStakes Highest stake of a fast table, by asset.
  */
@@ -36,14 +37,14 @@ export function admitSeat(
   if (transaction.kind !== "SessionOpen" && transaction.kind !== "SessionJoin") return undefined;
   const table = tableOf(state, transaction);
   const game = table && state.leaf(table.game);
-  // The ledger refuses these.
+  // The ledger rejects these.
   if (table === undefined || game?.kind !== "Game" || table.moveSeconds < MIN_MOVE_SECONDS) return undefined;
   if (table.moveSeconds < PROTECTED_MOVE_SECONDS && table.stake > (fastStakes.get(game.asset) ?? 0n))
     return rejected("STAKE_TOO_HIGH");
   if (table.startBy > state.clock + MAX_WAIT_SECONDS) {
     return {
       code: "WRONG_TERMS",
-      message: "this sequencer lets a table wait for a day at most: give an earlier startBy",
+      message: "This sequencer lets a table wait for at most one day. Set an earlier startBy.",
     };
   }
   if (transaction.kind === "SessionJoin" && state.reservations.has(transaction.session)) return undefined;

@@ -143,7 +143,7 @@ export class Layer1 implements QueueSource, PostingChain {
     if (!(await this.call("isProvenInvalid", [hexlify(hash)], signal))) return false;
     const { block } = await this.final(signal);
     if (await this.deps.view.isProvenInvalid(hexlify(hash), block, signal)) return true;
-    throw retriableError("an endpoint reports a batch of this sequencer as proven false, which is not final yet");
+    throw retriableError("an endpoint reports a batch of this sequencer as proven invalid, which is not final yet");
   }
 
   prepare(sealed: SealedBatch): void {

@@ -59,9 +59,9 @@ export class Shares {
   /** Stores a loan that `lender` has signed; throws an `HttpError` with the remedy if it is not taken. */
   async lend(lender: string, { borrower, gameId, shareBps, until }: Loan): Promise<void> {
     const now = this.clock.now() / 1_000;
-    if (until <= now || until > now + MAX_LOAN_SECONDS) throw rejection("give an end within the next year");
+    if (until <= now || until > now + MAX_LOAN_SECONDS) throw rejection("The quota delegation must end within the next year.");
     const share = await this.stakes.readShare(lender);
-    if (share === 0) throw rejection(`the signer ${lender} has no staked COS: stake some, or sign again`);
+    if (share === 0) throw rejection(`The signer ${lender} has no staked COS. Stake COS, or sign again with an account that has.`);
     const to = gameId === 0n ? borrower.toLowerCase() : `game-${gameId}`;
     const name = `${lender}-${to}-${shareBps}-${until}.json`;
     const loan = { name, lender, to, shareBps, until: Number(until), size: (share * shareBps) / BPS };
@@ -73,13 +73,14 @@ export class Shares {
     if (this.loans.has(loan.name)) return;
     const lent = this.running(`from ${loan.lender}`);
     if (lent.length >= MAX_OF_PARTY || sumOfShares(lent) + loan.shareBps > BPS) {
-      throw rejection(`a staker lends at most all of its share, in ${MAX_OF_PARTY} loans: wait until one has ended`);
+      throw rejection(`A staker can delegate at most 100% of its quota, in at most ${MAX_OF_PARTY} delegations. Wait until one ` +
+      `has ended.`);
     }
     const borrowed = this.running(loan.to);
     const rivals =
       borrowed.length >= MAX_OF_PARTY ? borrowed : this.loans.size >= MAX_LOANS ? [...this.loans.values()] : [];
     const smallest = rivals.reduce((a, b) => (b.size < a.size ? b : a), loan);
-    if (rivals.length > 0 && smallest === loan) throw rejection("there are too many larger loans: lend more");
+    if (rivals.length > 0 && smallest === loan) throw rejection("There are too many larger quota delegations. Delegate a larger share.");
     if (rivals.length > 0) await this.remove(smallest);
     const path = join(this.directory, loan.name);
     await writeFile(`${path}.new`, JSON.stringify(loan), { flush: true });

@@ -26,7 +26,7 @@ export class ChainStates implements StateSource {
 
   private async copy(node: Follower): Promise<ChainState> {
     if (node.fraud !== undefined) {
-      throw new RelayerError("POSTING_REJECTED", "the latest batch on layer 1 is false: no batch may follow it", {
+      throw new RelayerError("POSTING_REJECTED", "The latest batch on layer 1 is invalid, so the sequencer cannot build on it.", {
         retriable: true,
         alert: true,
         context: { number: node.fraud.batch.batch.number },
@@ -49,4 +49,4 @@ export class ChainStates implements StateSource {
   }
 }
 
-const behind = (): Error => retriableError("the chain is not re-executed up to its latest batch yet");
+const behind = (): Error => retriableError("This node has not yet re-executed the rollup up to its latest batch.");

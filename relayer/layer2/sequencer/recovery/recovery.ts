@@ -315,8 +315,10 @@ function lagsQueue({ open }: Engine): boolean {
 function postedElsewhere(number: bigint, hash: Uint8Array): RelayerError {
   return new RelayerError(
     "FOREIGN_BATCH",
-    `batch ${number} on layer 1 is from this account, but not from this log: another process has the key, or this log is an old copy. ` +
-      "Stop the other one, then start with rollup.sequencer.takeOver: true, which continues from the chain and keeps the transactions acknowledged here",
+    `Batch ${number} on layer 1 was posted by this account but is missing from the write-ahead log. Either ` +
+      `another process has the key, or the log is an old copy. ` +
+      "Stop any other process, then start with rollup.sequencer.takeOver: true. The sequencer will continue from " +
+      "the chain and keep the transactions that it has acknowledged.",
     { alert: true, context: { number, hash: hexlify(hash) } },
   );
 }

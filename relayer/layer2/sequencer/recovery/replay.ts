@@ -41,7 +41,8 @@ function checkpointFor(log: WriteAheadLog, number: bigint): Checkpoint {
   if (found !== undefined) return found;
   throw new RelayerError(
     "LOG_DIVERGED",
-    "layer 1 rolled back beyond this log: move its directory away, and start from the chain",
+    "Layer 1 rolled back past the oldest checkpoint of the write-ahead log. Move the log's directory elsewhere " +
+      "and restart to recover from the chain.",
     { alert: true, context: { number, oldest: log.checkpoints[0]?.batch } },
   );
 }
@@ -160,7 +161,7 @@ class Replaying {
 
   private diverge(number: bigint): void {
     if (number <= this.head.number) {
-      throw new RelayerError("LOG_DIVERGED", "this log gives another result for a batch on layer 1", {
+      throw new RelayerError("LOG_DIVERGED", "Replaying the write-ahead log gives a result that differs from the batch on layer 1.", {
         alert: true,
         context: { number },
       });
@@ -191,6 +192,6 @@ export async function transactionsBehind(
 export function prepare(bytes: Uint8Array, { crypto }: { readonly crypto: LedgerCrypto }): Prepared {
   const reader = new WireReader(bytes);
   const signed = readSigned(reader);
-  if (signed === undefined || reader.left !== 0) throw new RangeError("these bytes are no signed transaction");
+  if (signed === undefined || reader.left !== 0) throw new RangeError("The data is not a valid signed transaction.");
   return { signed, bytes, hash: crypto.keccak256(signed.at === undefined ? bytes : bytes.subarray(AT_BYTES)) };
 }

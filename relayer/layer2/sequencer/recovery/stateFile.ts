@@ -63,7 +63,8 @@ function* chunksOf({ ledger, number, time }: StoredState): Generator<Uint8Array>
 export async function readState(path: string, crypto: LedgerCrypto): Promise<StoredState> {
   const bytes = await readFile(path);
   const corrupt = (): RelayerError =>
-    new RelayerError("LOG_CORRUPT", "a checkpoint is damaged: restore its directory, or start from the chain", {
+    new RelayerError("LOG_CORRUPT", "A sequencer checkpoint is damaged. Restore its directory from a backup, or use an empty directory to " +
+      "recover from the chain.", {
       alert: true,
       context: { path },
     });

@@ -72,7 +72,8 @@ export class WriteAheadLog {
     if (manifest.scope !== scope) {
       throw new RelayerError(
         "LOG_CORRUPT",
-        "this log belongs to another rollup: use an empty directory, or the log's rollup",
+        "The write-ahead log belongs to another rollup. Use an empty directory, or configure the rollup that the " +
+      "log belongs to.",
         {
           alert: true,
           context: { directory, found: manifest.scope, expected: scope },
@@ -207,7 +208,7 @@ export class WriteAheadLog {
       await handle.datasync();
     } catch (error) {
       // After a failed sync the disk's content is unknown: acknowledge nothing any more.
-      this.failure = new RelayerError("LOG_FAILED", "the log cannot be written: check the disk", {
+      this.failure = new RelayerError("LOG_FAILED", "The write-ahead log cannot be written. Check the disk.", {
         alert: true,
         context: { directory: this.directory, file: this.tail.name },
         cause: error,
@@ -273,7 +274,8 @@ async function readLogFile(
   const bytes = await readFile(join(directory, name));
   const salt = readFileHead(bytes);
   const corrupt = (offset: number): RelayerError =>
-    new RelayerError("LOG_CORRUPT", "a part of the log that was durable is damaged: restore this directory", {
+    new RelayerError("LOG_CORRUPT", "A part of the write-ahead log that was already flushed to disk is damaged. Restore the directory from a " +
+      "backup.", {
       alert: true,
       context: { directory, file: name, offset },
     });

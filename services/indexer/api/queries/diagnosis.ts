@@ -132,10 +132,10 @@ export async function deliveryCall(
   signal: AbortSignal,
 ): Promise<DeliveryCall> {
   const leg = message.status === "seen" ? undefined : openLeg(message);
-  const { reason = "nothing waits", signed } = (leg && (await obstacleOf(indexer, leg, signal))) ?? {};
+  const { reason = "nothing is waiting for delivery", signed } = (leg && (await obstacleOf(indexer, leg, signal))) ?? {};
   const proof = signed && proofOf(signed);
   const rejection = (why: string): HttpError =>
-    new HttpError(409, "NOT_DELIVERABLE", `nothing can be delivered now: ${why}`);
+    new HttpError(409, "NOT_DELIVERABLE", `Nothing can be delivered now: ${why}`);
   if (reason !== "AWAITING_DELIVERY" || !leg || !signed || !proof) throw rejection(reason);
   const header = headerOf(signed.header);
   const waiting = await backlogOf(indexer, leg, Number(leg.leg === "message" ? header.toSeq : header.ackSeq));

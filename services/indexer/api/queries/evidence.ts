@@ -14,7 +14,7 @@ const HANDOVER_BLOCKS = 200;
 /** Names the last indexed block of a chain, and the newest validator set that leads to it. */
 export async function anchorOf({ store, home }: Indexer, chain: ChainSource, signal: AbortSignal): Promise<Anchor> {
   const { chainId, name, epochLength } = chain.config;
-  const { block } = known(await store.entity("cursor", chainId), `block of ${name} yet`);
+  const { block } = known(await store.entity("cursor", chainId), `indexed block of ${name}`);
   const anchor = { chainId, name, gateway: chain.gateway, block, hasRegistry: chain === home };
   if (epochLength === undefined) return anchor;
   const number = Math.max(0, Math.floor((block - Math.min(HANDOVER_BLOCKS, epochLength)) / epochLength) * epochLength);

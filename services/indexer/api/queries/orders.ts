@@ -37,22 +37,22 @@ export async function addOrder(
 ): Promise<{ readonly hash: string }> {
   const bad = (why: string): HttpError => new HttpError(400, "BAD_ORDER", why);
   const given = readOrderFile(JSON.stringify(file));
-  if (given === undefined) throw bad("give an order's file, as the task market:list writes it");
-  if (given.order.side !== SIDE.ask || given.order.token !== ZeroAddress) throw bad("only asks for coins are kept");
-  if (given.order.taker !== ZeroAddress) throw bad("only orders that anybody may take are kept");
-  if (given.order.expiry < (await chainTime(indexer)) + MIN_SECONDS) throw bad("it expires too soon");
+  if (given === undefined) throw bad("expected an order file, as written by the market:list task");
+  if (given.order.side !== SIDE.ask || given.order.token !== ZeroAddress) throw bad("only sell orders priced in the native token are accepted");
+  if (given.order.taker !== ZeroAddress) throw bad("only orders that anyone can fill are accepted");
+  if (given.order.expiry < (await chainTime(indexer)) + MIN_SECONDS) throw bad("the order expires too soon");
   const fields = Object.entries(given.order).map(([name, value]) => [name, `${value}`.toLowerCase()]);
   const order = { ...Object.fromEntries(fields), side: SIDE.ask } as IndexedOrder["order"];
   const signed = { hash: orderHash(given.order, venueOf(indexer)), order, signature: given.signature.toLowerCase() };
-  if (!isSignedByKey(signed)) throw bad("its maker's key has not signed it");
+  if (!isSignedByKey(signed)) throw bad("the order is not signed by its maker's key");
   const checkedAt = await lastChange(indexer, order.maker);
   const rejection = await rejectionOf(indexer, signed, signal);
-  if (rejection !== undefined) throw bad(`the market would refuse it: ${rejection}`);
+  if (rejection !== undefined) throw bad(`the marketplace would reject the order: ${rejection}`);
   await ordersBy(indexer, order.maker, signal);
   await indexer.store.write(async (store) => {
     const made = await store.entitiesUnder("made", `${order.maker}:`);
     if (made.size >= MAX_ORDERS.maker && !made.has(signed.hash))
-      throw new HttpError(409, "TOO_MANY_ORDERS", `a maker has ${MAX_ORDERS.maker} orders here: cancel one`);
+      throw new HttpError(409, "TOO_MANY_ORDERS", `This maker has reached the limit of ${MAX_ORDERS.maker} orders. Cancel one first.`);
     await change(new Changes(), signed, { ...signed, checkedAt }).write(store);
   });
   return { hash: signed.hash };
@@ -140,7 +140,7 @@ async function rejectionOf(indexer: Indexer, { order, signature }: IndexedOrder,
   const error = await indexer.home?.ask("eth_call", [call, "latest"], signal).catch((thrown: unknown) => thrown);
   if (!(error instanceof ContractRevert)) throw error;
   const name = MARKETPLACE.errorName(error.data);
-  return name === "PaymentMismatch" ? undefined : (name ?? "its maker lacks the piece, or has not approved the market");
+  return name === "PaymentMismatch" ? undefined : (name ?? "the maker does not own the item or has not approved the marketplace");
 }
 
 function venueOf({ home }: Indexer) {

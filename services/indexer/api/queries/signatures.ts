@@ -178,7 +178,7 @@ export async function certifiersOf(
   const call = ROLLUP.parseTransaction({ data: await inputOf(home, transaction, signal) });
   const signatures = known(
     call?.name === "certify" ? call.args[3] : undefined,
-    "signatures of a certificate that a contract sent",
+    "signatures for this certificate, which was submitted through a contract",
   );
   const target = { chainId: BigInt(chainId), rollup: known(contracts.Rollup, "rollup").address };
   const digest = certificateDigest({ batchHash: hash, number: BigInt(number), epoch: BigInt(epoch) }, target);

@@ -57,7 +57,7 @@ export async function statementsOf(
   const isProof =
     keccak256(concat([first, second])) === evidence &&
     statements.every(({ digest, signature }) => ofMembers(indexer, [signer], digest, [signature]).length === 1);
-  return known(isProof ? statements : undefined, "statements of a proof that a contract sent").map(
+  return known(isProof ? statements : undefined, "signed statements for this proof, which was submitted through a contract").map(
     ({ content, signature }) => ({ content: jsonOf(content) as Record<string, unknown>, signature }),
   );
 }

@@ -35,27 +35,28 @@ async function shownWhere(indexer: Indexer, rest: string, parameters: readonly (
 export const EAS_ROUTES: readonly Route[] = [
   route({
     path: "/attestations",
-    summary: "Steps by named writers, notices, and credit and identity records that have their subject's consent",
+    summary: "List EAS attestations: trace steps by the specified writers, notices, and credit and identity " +
+      "attestations that have their subject's consent",
     cost: "live",
     input: {
       kind: z
-        .enum(ATTESTATION_KINDS, `give one of ${ATTESTATION_KINDS.join(", ")}`)
+        .enum(ATTESTATION_KINDS, `expected one of ${ATTESTATION_KINDS.join(", ")}`)
         .optional()
-        .describe("Default: all but consents."),
+        .describe("Defaults to all kinds except consents."),
       lot: z
         .string()
         .max(ATTESTATION_LIMITS.lotBytes)
-        .regex(/^[^\0]+$/, "give a lot's name")
+        .regex(/^[^\0]+$/, "expected a lot's name")
         .transform(tidyText)
         .optional(),
       origin: PARAMETER.address.optional(),
-      depth: PARAMETER.whole.optional().describe("The number of a step in its line; 1 finds the beginnings of traces."),
+      depth: PARAMETER.whole.optional().describe("The position of a step in its trace. Use 1 to find the first step of each trace."),
       writer: PARAMETER.address.optional(),
       subject: PARAMETER.address.optional(),
       document: PARAMETER.hash.optional(),
       refersTo: PARAMETER.hash.optional(),
-      writers: z.enum(["all", "certified"], "give all or certified").default("all"),
-      order: z.enum(["newest", "oldest"], "give newest or oldest").default("newest"),
+      writers: z.enum(["all", "certified"], "expected all or certified").default("all"),
+      order: z.enum(["newest", "oldest"], "expected newest or oldest").default("newest"),
       ...PAGING,
     },
     output: attestationPageSchema,
@@ -87,11 +88,11 @@ export const EAS_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/attestations/:uid",
-    summary: "One record, if the list shows it",
+    summary: "Get an EAS attestation, if it is visible in the list",
     cost: "live",
     input: { uid: PARAMETER.hash },
     output: attestationSchema,
     handler: async (indexer, { uid }) =>
-      known((await shownWhere(indexer, "uid = ?", [uid]))[0], "such record").attestation,
+      known((await shownWhere(indexer, "uid = ?", [uid]))[0], "such attestation").attestation,
   }),
 ];

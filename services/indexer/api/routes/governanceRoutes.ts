@@ -47,7 +47,7 @@ async function dueVotes(indexer: Indexer, account: string): Promise<api.DueVotes
 
 const simulated = {
   to: PARAMETER.address,
-  data: z.string().regex(/^0x([0-9a-f]{2}){4,2048}$/, "give 4 to 2,048 bytes in lowercase hex"),
+  data: z.string().regex(/^0x([0-9a-f]{2}){4,2048}$/, "expected 4 to 2,048 bytes in lowercase hex"),
 };
 
 /** Makes a call as `execute` would: through the access manager if the governor has its role, and directly otherwise. */
@@ -78,7 +78,7 @@ async function simulate({ home }: Indexer, given: z.output<z.ZodObject<typeof si
 export const GOVERNANCE_ROUTES: readonly Route[] = [
   route({
     path: "/proposals",
-    summary: "All proposals, newest first",
+    summary: "List all proposals, newest first",
     cost: "stored",
     input: PAGING,
     output: pageOf(api.proposalSchema),
@@ -90,7 +90,7 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/proposals/:id",
-    summary: "A proposal with its description and calls. Its events have the subject `proposal:<id>`",
+    summary: "Get a proposal with its description and calls. Its events have the subject `proposal:<id>`",
     cost: "stored",
     input: { id: z.string().regex(/^\d{1,78}$/, "expected a proposal ID in decimal digits") },
     output: api.wholeProposalSchema,
@@ -104,7 +104,7 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/open-proposals",
-    summary: `The ${MAX_OPEN} proposals with the most votes for them, of those that are not closed or expired`,
+    summary: `List the ${MAX_OPEN} open proposals with the most votes in favor`,
     cost: "shared",
     input: {},
     output: api.openProposalsSchema,
@@ -112,7 +112,7 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/voters/:account",
-    summary: "The number of running votes in which an account has weight, and has not voted",
+    summary: "Count the active proposals on which an account has voting power and has not voted yet",
     cost: "live",
     input: { account: PARAMETER.address },
     output: api.dueVotesSchema,
@@ -120,7 +120,8 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/governor/simulation",
-    summary: "The outcome of one call without a value, if a proposal made it now; one endpoint's word",
+    summary: "Simulate one call, without value, as if a proposal executed it now. " +
+      "The result comes from one RPC endpoint and is not verified",
     cost: "remote",
     input: simulated,
     output: api.simulationSchema,

@@ -7,7 +7,7 @@ const MAX_ROWS = 100;
 export const ITEM_BRIDGE_ROUTES: readonly Route[] = [
   route({
     path: "/bridged-items",
-    summary: "An account's items on other chains, and its transfers of items between chains",
+    summary: "Get an account's items on other chains and its item bridge transfers",
     cost: "stored",
     input: { account: PARAMETER.address },
     output: bridgedItemsSchema,

@@ -13,7 +13,7 @@ const batchOf = async ({ store }: Indexer, id: string) => known(await findBatch(
 export const LAYER2_ROUTES: readonly Route[] = [
   route({
     path: "/batches",
-    summary: "Batches of layer 2, newest first",
+    summary: "List layer 2 batches, newest first",
     cost: "live",
     input: PAGING,
     output: api.pageOf(api.batchSchema),
@@ -24,7 +24,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/batches/:id",
-    summary: "A batch by its number or hash",
+    summary: "Get a batch by number or hash",
     cost: "live",
     input: { id: batch },
     output: api.batchSchema,
@@ -32,7 +32,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/batches/:id/certifiers",
-    summary: "The signers of a batch's certificate",
+    summary: "Get the signers of a batch's certificate",
     cost: "remote",
     input: { id: batch },
     output: api.certifiersSchema,
@@ -40,7 +40,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/batches/:id/replay",
-    summary: "A recent batch with the leaves that it reads, for executing it again",
+    summary: "Get the data needed to re-execute a recent batch, including the state leaves that it reads",
     cost: "remote",
     input: { id: batch },
     output: api.replaySchema,
@@ -48,7 +48,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
       const { posted, hash } = await batchOf(indexer, id);
       const data = known(
         await indexer.store.entity("replay", replayId(posted.time, hash)),
-        `data of this batch: it keeps them for ${indexer.config.replayDays} days`,
+        `replay data for this batch. Replay data is kept for ${indexer.config.replayDays} days`,
       );
       const home = known(indexer.home, "rollup");
       return {
@@ -60,7 +60,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/leaves/:leaf",
-    summary: "An account, balance, item, session or exit of layer 2",
+    summary: "Get a layer 2 state leaf: an account, balance, item, session or withdrawal",
     cost: "stored",
     input: { leaf: whole },
     output: api.leafSchema,
@@ -68,7 +68,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/addresses/:address/leaves",
-    summary: "Accounts, balances, items and exits of an address on layer 2",
+    summary: "List the layer 2 accounts, balances, items and withdrawals of an address",
     cost: "stored",
     input: { address, ...BY_NUMBER },
     output: api.pageOf(api.leafSchema),

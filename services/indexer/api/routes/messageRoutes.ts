@@ -12,7 +12,7 @@ const messageOf = async (indexer: Indexer, id: string) => known(await findMessag
 export const MESSAGE_ROUTES: readonly Route[] = [
   route({
     path: "/lanes",
-    summary: "Lanes with their traffic",
+    summary: "List cross-chain lanes with their traffic statistics",
     cost: "shared",
     input: {},
     output: z.array(api.laneSchema),
@@ -20,7 +20,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/lanes/:lane/deliveries",
-    summary: "Deliveries of a lane, newest first",
+    summary: "List a lane's deliveries, newest first",
     cost: "stored",
     input: { lane, ...BY_NUMBER },
     output: api.pageOf(api.deliverySchema),
@@ -31,7 +31,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/messages",
-    summary: "Messages of final blocks, newest first",
+    summary: "List cross-chain messages from finalized blocks, newest first",
     cost: "stored",
     input: { lane: lane.optional(), address: address.optional(), ...PAGING },
     output: api.pageOf(api.messageSchema),
@@ -42,7 +42,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/seen",
-    summary: "Messages of blocks that are not final; a reorg removes them",
+    summary: "List messages from blocks that are not finalized yet. A reorg can remove them",
     cost: "live",
     input: {},
     output: z.array(api.messageSchema),
@@ -50,7 +50,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/messages/:id",
-    summary: "A message with its progress",
+    summary: "Get a message and its delivery status",
     cost: "live",
     input: { id: hash },
     output: api.wholeMessageSchema,
@@ -58,7 +58,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/messages/:id/diagnosis",
-    summary: "The reason for which a message waits or fails, and its signatures",
+    summary: "Explain why a message is pending or failing, and list its signatures",
     cost: "remote",
     input: { id: hash },
     output: api.diagnosisSchema,
@@ -66,7 +66,8 @@ export const MESSAGE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/messages/:id/delivery",
-    summary: "The transaction that delivers a message, or its result; `payout` earns the fees of the messages",
+    summary: "Build the transaction that delivers a message or its acknowledgment. " +
+      "The `payout` address receives the message fees",
     cost: "remote",
     input: { id: hash, payout: address },
     output: api.deliveryCallSchema,
@@ -75,7 +76,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/messages/:id/evidence",
-    summary: "The hashes and signatures that prove a message",
+    summary: "Get the hashes and signatures that prove a message",
     cost: "remote",
     input: { id: hash },
     output: api.evidenceSchema,

@@ -6,14 +6,14 @@ import { PAGING, PARAMETER, known, paged, route, type Route } from "../route";
 
 const accounts = z
   .string()
-  .regex(/^0x[0-9a-fA-F]{40}(,0x[0-9a-fA-F]{40}){0,99}$/, "give 1 to 100 addresses, with commas between them")
+  .regex(/^0x[0-9a-fA-F]{40}(,0x[0-9a-fA-F]{40}){0,99}$/, "expected 1 to 100 comma-separated addresses")
   .toLowerCase();
 
 /** The GET routes of names. */
 export const NAME_ROUTES: readonly Route[] = [
   route({
     path: "/names",
-    summary: "The names that up to 100 accounts show",
+    summary: "Get the display names of up to 100 accounts",
     cost: "stored",
     input: { accounts },
     output: shownNamesSchema,
@@ -21,16 +21,16 @@ export const NAME_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/names/:name",
-    summary: "A name's holder, and an older name that looks like it",
+    summary: "Get a name's owner, and any older name that looks similar",
     cost: "stored",
     input: { name: z.string() },
     output: indexedNameSchema,
     handler: async (indexer, { name }) =>
-      known(await findName(indexer, name), "such name: give one like ada or ada@dice"),
+      known(await findName(indexer, name), "such name. Names look like ada or ada@dice"),
   }),
   route({
     path: "/players/:owner/names",
-    summary: "The names that an account holds",
+    summary: "List the names that an account owns",
     cost: "stored",
     input: { owner: PARAMETER.address, ...PAGING },
     output: pageOf(indexedNameSchema),

@@ -8,7 +8,7 @@ import { PAGING, PARAMETER, route, type Route } from "../route";
 export const PAYMENT_ROUTES: readonly Route[] = [
   route({
     path: "/payments",
-    summary: "Payments in COS to a shop, newest first",
+    summary: "List COS payments to a shop, newest first",
     cost: "stored",
     input: { payee: PARAMETER.address, minAmount: minPaymentSchema.default("0"), ...PAGING },
     output: pageOf(paymentSchema),

@@ -17,15 +17,15 @@ const MAX_QUESTS = 20;
 export const PLAY_ROUTES: readonly Route[] = [
   route({
     path: "/results/:table",
-    summary: "The result of a table of layer 2, by its name in links",
+    summary: "Get the result of a layer 2 table by the ID in its link",
     cost: "stored",
-    input: { table: z.string().regex(/^\d{1,10}-\w{1,13}$/, "give the end of a table's link, such as 26-3k9f1") },
+    input: { table: z.string().regex(/^\d{1,10}-\w{1,13}$/, "expected the table ID from the end of its link, such as 26-3k9f1") },
     output: api.resultSchema,
     handler: async ({ store }, { table }) => known(await store.entity("result", table), `result of table ${table}`),
   }),
   route({
     path: "/players/:address",
-    summary: "A player's ratings, by game",
+    summary: "Get a player's rating in each game",
     cost: "stored",
     input: { address },
     output: api.playerSchema,
@@ -36,7 +36,7 @@ export const PLAY_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/players/:address/results",
-    summary: "A player's games on layer 2, newest first",
+    summary: "List a player's layer 2 games, newest first",
     cost: "stored",
     input: { address, ...PAGING },
     output: api.pageOf(api.resultSchema),
@@ -48,7 +48,7 @@ export const PLAY_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/games/:gameId/ranking",
-    summary: `A game's players with ${MIN_OPPONENTS} different opponents, highest rating first`,
+    summary: `List a game's players who have had at least ${MIN_OPPONENTS} different opponents, highest rating first`,
     cost: "stored",
     input: { gameId: whole, ...PAGING },
     output: api.pageOf(api.ratingSchema),
@@ -57,7 +57,8 @@ export const PLAY_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/games/:gameId/points",
-    summary: `Points of a game's first ${TOURNAMENT.games} free tables that were posted between two Unix seconds, most first`,
+    summary: `Get tournament points, highest first, from a game's first ${TOURNAMENT.games} free tables posted ` +
+      "between two Unix timestamps",
     cost: "remote",
     input: { gameId: whole, from: whole, until: whole },
     output: z.array(api.scoreSchema),
@@ -76,7 +77,7 @@ export const PLAY_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/games/:gameId/quests",
-    summary: `A game's newest ${MAX_QUESTS} quests, and what a player has got`,
+    summary: `List a game's ${MAX_QUESTS} newest quests with a player's progress`,
     cost: "stored",
     input: { gameId: whole, player: address.optional() },
     output: api.questsSchema,
@@ -92,7 +93,7 @@ export const PLAY_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/items/:id/orders",
-    summary: `The ${MAX_ORDERS.item} cheapest signed orders for an item on layer 1`,
+    summary: `List the ${MAX_ORDERS.item} cheapest signed orders for an item on layer 1`,
     cost: "remote",
     input: { id: PARAMETER.item },
     output: z.array(api.orderSchema),
@@ -100,7 +101,7 @@ export const PLAY_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/addresses/:address/orders",
-    summary: "A maker's signed orders",
+    summary: "List a maker's signed orders",
     cost: "remote",
     input: { address },
     output: z.array(api.orderSchema),

@@ -9,7 +9,7 @@ const CONDITIONS = { own: "own = 1", known: `own = 0 and ${IS_KNOWN}`, strangers
 export const POLL_ROUTES: readonly Route[] = [
   route({
     path: "/polls",
-    summary: "One list of an account's secret polls, newest first",
+    summary: "List an account's secret polls in one category, newest first",
     cost: "stored",
     input: { account: PARAMETER.address, list: pollListSchema, ...PAGING },
     output: pageOf(listedPollSchema),

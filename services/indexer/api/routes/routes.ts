@@ -68,7 +68,7 @@ async function operationsOf(indexer: Indexer): Promise<api.Condition[]> {
 export const ROUTES: readonly Route[] = [
   route({
     path: "/chains",
-    summary: "Chains, their contracts and signers, and how far each is read",
+    summary: "List the chains with their contracts, signers and indexing progress",
     cost: "shared",
     input: {},
     output: z.array(api.chainSchema),
@@ -76,7 +76,7 @@ export const ROUTES: readonly Route[] = [
   }),
   route({
     path: "/chains/:chainId/rotations/:epoch",
-    summary: "A signer set with the signatures that relayers published for a gateway",
+    summary: "Get a signer set with the signatures that relayers published for a gateway",
     cost: "remote",
     input: { chainId: whole, epoch: whole },
     output: api.rotationSchema,
@@ -84,7 +84,7 @@ export const ROUTES: readonly Route[] = [
   }),
   route({
     path: "/search",
-    summary: "Everything that an address, a hash, a number or a name may mean",
+    summary: "Search by address, hash, number or name",
     cost: "live",
     input: { q: z.string().trim().min(1).max(100) },
     output: z.array(api.matchSchema),
@@ -92,7 +92,7 @@ export const ROUTES: readonly Route[] = [
   }),
   route({
     path: "/events",
-    summary: "Events of all chains and transactions of layer 2, newest first",
+    summary: "List events from all chains and layer 2 transactions, newest first",
     cost: "stored",
     input: {
       address: address.optional(),
@@ -100,12 +100,12 @@ export const ROUTES: readonly Route[] = [
         .string()
         .regex(
           /^(batch|club|clubmoney|exit|game|item|leaf|proposal|attestation|session|table):(0x)?[0-9a-f]{1,78}$/,
-          "give a kind and an id, such as leaf:7",
+          "expected a kind and an id, such as leaf:7",
         )
         .optional(),
       name: z
         .string()
-        .regex(/^\w{1,64}$/, "give the name of an event")
+        .regex(/^\w{1,64}$/, "expected the name of an event")
         .optional(),
       transaction: hash.optional(),
       chainId: whole.optional(),
@@ -120,7 +120,7 @@ export const ROUTES: readonly Route[] = [
   }),
   route({
     path: "/addresses/:address/balances",
-    summary: "Tokens of an address on all chains",
+    summary: "Get an address's token balances on all chains",
     cost: "stored",
     input: { address, ...PAGING },
     output: api.pageOf(api.balanceSchema),
@@ -128,7 +128,7 @@ export const ROUTES: readonly Route[] = [
   }),
   route({
     path: "/addresses/:address/positions",
-    summary: "Nodes, pledges and delegations of an address",
+    summary: "Get an address's node stakes, staking positions and delegations",
     cost: "stored",
     input: { address, ...PAGING },
     output: api.pageOf(api.positionSchema),
@@ -136,7 +136,7 @@ export const ROUTES: readonly Route[] = [
   }),
   route({
     path: "/tokens",
-    summary: "Tokens, each with its supply over all chains",
+    summary: "List tokens with their supply across all chains",
     cost: "shared",
     input: {},
     output: z.array(api.supplySchema),
@@ -144,7 +144,7 @@ export const ROUTES: readonly Route[] = [
   }),
   route({
     path: "/tokens/:chainId/:address/distribution",
-    summary: "Allocations with which a token was created on its home chain, and their locks",
+    summary: "Get a token's initial allocations on its origin chain, and their locks",
     cost: "stored",
     input: { chainId: PARAMETER.whole, address },
     output: distributionSchema,
@@ -155,7 +155,7 @@ export const ROUTES: readonly Route[] = [
   }),
   route({
     path: "/revenue",
-    summary: "Revenue that nodes and pledges have got",
+    summary: "Get the revenue distributed to node stakes and staking positions",
     cost: "shared",
     input: {},
     output: z.array(api.revenueSchema),
@@ -164,7 +164,7 @@ export const ROUTES: readonly Route[] = [
   }),
   route({
     path: "/roles",
-    summary: "Roles, their holders and delays, and scheduled calls",
+    summary: "List roles with their members and delays, and scheduled calls",
     cost: "shared",
     input: {},
     output: z.array(api.rolesSchema),
@@ -172,7 +172,7 @@ export const ROUTES: readonly Route[] = [
   }),
   route({
     path: "/operations",
-    summary: "All that is halted, late or low",
+    summary: "List current problems: anything that is halted, delayed or running low",
     cost: "shared",
     input: {},
     output: z.array(api.conditionSchema),

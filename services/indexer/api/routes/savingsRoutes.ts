@@ -30,7 +30,8 @@ async function scheduledTxsOf(
 export const SAVINGS_ROUTES: readonly Route[] = [
   route({
     path: "/savers/:account",
-    summary: `The savings in which an account is key or partner, at most ${MAX_SAFES} of each kind`,
+    summary: `List the savings Safes in which an account is the key or the recovery partner, at most ${MAX_SAFES} ` +
+      "of each kind",
     cost: "live",
     input: { account: PARAMETER.address },
     output: saverSchema,
@@ -45,7 +46,7 @@ export const SAVINGS_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/savings/:safe/scheduled-txs",
-    summary: `The ${MAX_SCHEDULED_TXS} newest open plans of a Safe, those that administer first`,
+    summary: `List a Safe's ${MAX_SCHEDULED_TXS} newest open scheduled transactions, with administrative ones first`,
     cost: "stored",
     input: { safe: PARAMETER.address },
     output: openScheduledTxsSchema,
@@ -60,7 +61,8 @@ export const SAVINGS_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/scheduled-txs",
-    summary: "The due plans of genuine Safes that have a tip, by Safe and number. `before` is `<safe>:<txId>`",
+    summary: "List due scheduled transactions that pay a tip, for verified Safes, ordered by Safe and ID. " +
+      "`before` is `<safe>:<txId>`",
     cost: "live",
     input: PAGING,
     output: pageOf(scheduledTxSchema),

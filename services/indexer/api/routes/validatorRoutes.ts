@@ -11,7 +11,7 @@ const slashingAt = async ({ store }: Indexer, at: string) => known(await findSla
 export const VALIDATOR_ROUTES: readonly Route[] = [
   route({
     path: "/validators",
-    summary: "Validators, and the spread of nodes and signers",
+    summary: "List validators, with the distribution of node stakes and signers",
     cost: "live",
     input: {},
     output: api.validatorsSchema,
@@ -19,7 +19,7 @@ export const VALIDATOR_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/slashings",
-    summary: "Proven offences of validators with their cost, newest first",
+    summary: "List validator slashings with their penalties, newest first",
     cost: "stored",
     input: PAGING,
     output: api.pageOf(api.slashingSchema),
@@ -30,7 +30,7 @@ export const VALIDATOR_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/slashings/:key",
-    summary: "A proven offence",
+    summary: "Get a slashing",
     cost: "stored",
     input: { key },
     output: api.slashingSchema,
@@ -38,7 +38,7 @@ export const VALIDATOR_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/slashings/:key/statements",
-    summary: "The signed statements that proved an offence",
+    summary: "Get the signed statements that proved a slashed offense",
     cost: "remote",
     input: { key },
     output: api.statementsSchema,

@@ -10,7 +10,7 @@ import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type P
 const { whole, address, hash } = PARAMETER;
 const coordinate = z
   .string()
-  .regex(/^-?\d{1,3}$/, "give a coordinate, such as -3")
+  .regex(/^-?\d{1,3}$/, "expected a coordinate, such as -3")
   .transform(Number);
 
 /** Returns a page of facts, newest first: all, or those whose ids stand under `owner` in a fact of the kind `by`. */
@@ -30,11 +30,11 @@ async function newest<Kind extends "creation" | "complaint">(
 export const WORLD_ROUTES: readonly Route[] = [
   route({
     path: "/parcels",
-    summary: "The claimed parcels in a square around a place",
+    summary: "List the claimed parcels in a square around a position",
     cost: "live",
     input: {
       ...{ x: coordinate.prefault("0"), y: coordinate.prefault("0") },
-      radius: whole.refine((radius) => radius <= GRID_RADIUS, `give 0 to ${GRID_RADIUS}`).prefault("2"),
+      radius: whole.refine((radius) => radius <= GRID_RADIUS, `expected 0 to ${GRID_RADIUS}`).prefault("2"),
     },
     output: z.array(api.parcelSchema),
     async handler(indexer, { x, y, radius }) {
@@ -49,7 +49,7 @@ export const WORLD_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/land",
-    summary: "All claimed parcels, from the centre outwards",
+    summary: "List all claimed parcels, from the center outward",
     cost: "live",
     input: PAGING,
     output: pageOf(api.parcelSchema),
@@ -60,7 +60,7 @@ export const WORLD_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/creations",
-    summary: "Works, newest first",
+    summary: "List creations, newest first",
     cost: "stored",
     input: { creator: address.optional(), ...PAGING },
     output: pageOf(api.indexedCreationSchema),
@@ -77,12 +77,12 @@ export const WORLD_ROUTES: readonly Route[] = [
     output: api.indexedCreationSchema,
     async handler(indexer, { id }) {
       const creation = await indexer.store.entity("creation", creationId(id));
-      return known((await shownCreations(indexer, creation?.id === id ? [creation] : []))[0], `work ${id}`);
+      return known((await shownCreations(indexer, creation?.id === id ? [creation] : []))[0], `creation ${id}`);
     },
   }),
   route({
     path: "/files",
-    summary: "Listed files, in the order of their listing, also blocked ones",
+    summary: "List pinned files in the order in which they were listed, including blocked files",
     cost: "stored",
     input: { account: address.optional(), ...PAGING },
     output: pageOf(api.listedFileSchema),
@@ -91,7 +91,8 @@ export const WORLD_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/blocked",
-    summary: "Files, parcels and works that are blocked now. A page before the last may be short, or empty",
+    summary: "List currently blocked files, parcels and creations. Any page may be short or empty, even if more " +
+      "pages follow",
     cost: "stored",
     input: PAGING,
     output: pageOf(api.blockedSchema),
@@ -102,7 +103,7 @@ export const WORLD_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/complaints",
-    summary: "Complaints with their rulings, newest first",
+    summary: "List complaints with their rulings, newest first",
     cost: "stored",
     input: { subject: hash.optional(), ...PAGING },
     output: pageOf(api.complaintSchema),
@@ -113,7 +114,7 @@ export const WORLD_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/complaints/:id",
-    summary: "A complaint with its ruling",
+    summary: "Get a complaint with its ruling",
     cost: "stored",
     input: { id: whole },
     output: api.complaintSchema,
@@ -124,7 +125,7 @@ export const WORLD_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/complaints/:id/responses",
-    summary: "The answers to a complaint, oldest first",
+    summary: "List the responses to a complaint, oldest first",
     cost: "stored",
     input: { id: whole, ...PAGING },
     output: pageOf(api.complaintResponseSchema),

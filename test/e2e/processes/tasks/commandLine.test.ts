@@ -26,12 +26,12 @@ describe("npx hardhat", () => {
     const first = await hardhat(["deploy", "--no-compile", ...common], environment);
     expect(first.code, first.output).to.equal(0);
     expect(first.output).to.match(/Gateway\s+0x[0-9a-fA-F]{40}/);
-    const [, announced, paid] = /at most \d+ gas: ([\d.]+) coins[^]* ([\d.]+) coins paid/.exec(first.output) ?? [];
+    const [, announced, paid] = /at most \d+ gas: ([\d.]+) native tokens[^]* ([\d.]+) native tokens paid/.exec(first.output) ?? [];
     expect(Number(paid)).to.be.above(0).and.at.most(Number(announced));
 
     const second = await hardhat(["deploy", "--no-compile", ...common], environment);
     expect(second.code, second.output).to.equal(0);
-    expect(second.output).to.contain("create Gateway: done before").and.not.contain(" gas, ");
+    expect(second.output).to.contain("create Gateway: already done").and.not.contain(" gas, ");
 
     const state = await hardhat(["verify:state", "--no-compile", ...common], environment);
     expect(state.code, state.output).to.equal(0);
@@ -48,7 +48,7 @@ describe("npx hardhat", () => {
     const round = ["--tree", tree, "--from", "1", "--start", "1", "--end", `${Number(timestamp) + 50}`];
     const early = await hardhat(["airdrop:open", ...common, ...round], environment);
     expect(early.code, early.output).to.equal(1);
-    expect(early.output).to.contain("when it could be executed, this fails: Invalid window");
+    expect(early.output).to.contain("when its delay ends: Invalid window");
     // Nor is the vault's approval scheduled, which the opening needs.
     const pending = await hardhat(["role:pending", ...common], environment);
     expect(pending.output).to.contain("nothing is scheduled");
@@ -76,7 +76,7 @@ describe("npx hardhat", () => {
 
     const unasked = await hardhat(args, environment);
     expect(unasked.code).to.equal(1);
-    expect(unasked.output.split("add --yes to go on")).to.have.lengthOf(2);
+    expect(unasked.output.split("To continue, add --yes")).to.have.lengthOf(2);
     expect(unasked.output).not.to.match(/^ +at /m);
 
     const done = await hardhat([...args, "--yes"], environment);

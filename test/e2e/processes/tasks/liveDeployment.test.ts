@@ -83,14 +83,14 @@ describe("npx hardhat on a chain with BSC's rules", () => {
 
     const underfunded = await task("deploy");
     expect(underfunded.code, underfunded.output).to.equal(1);
-    expect(underfunded.output).to.contain(`${deployer.address} holds 0.0 coins`);
+    expect(underfunded.output).to.contain(`${deployer.address} holds 0.0 in native tokens`);
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
 
     await node.rpc("anvil_setBalance", [deployer.address, toQuantity(parseEther("10"))]);
     const underpriced = await task("deploy", undefined, { BSC_TESTNET_RPC: strict.url, GAS_PRICE: "0.1" });
     expect(underpriced.code, underpriced.output).to.equal(1);
     expect(underpriced.output).to.contain(
-      "GAS_PRICE: create AccessManager: the endpoint refuses (transaction gas price below minimum",
+      "GAS_PRICE: create AccessManager: the RPC endpoint rejected the transaction (transaction gas price below minimum",
     );
     expect(strict.rejected).to.have.lengthOf(1);
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
@@ -98,7 +98,7 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     responses = 0;
     const moreExpensive = await task("deploy", undefined, { BSC_TESTNET_RPC: strict.url });
     expect(moreExpensive.code, moreExpensive.output).to.equal(1);
-    expect(moreExpensive.output).to.contain("GAS_PRICE: the endpoint suggests 2.0 gwei by now, more than the 1.0 gwei");
+    expect(moreExpensive.output).to.contain("GAS_PRICE: the RPC endpoint now suggests 2.0 gwei, more than the 1.0 gwei");
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
 
     const killed = await task("deploy", "create AccessManager: ");
@@ -152,7 +152,7 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     const message = ["--deployment", file, "--yes", "--chain", "56", "--to", account("recipient")];
     const sent = await hardhat(["qcp:send", "--network", "bscTestnet", ...message], environment);
     expect(sent.code, sent.output).to.equal(0);
-    expect(sent.output).to.match(/its gas costs at most 0\.0000\d+ coins/);
+    expect(sent.output).to.match(/its gas costs at most 0\.0000\d+ in the native token/);
 
     const strictly = { BSC_TESTNET_RPC: strict.url };
     const fees = ["--deployment", file, "--contract", "Gateway", "--function", "setFees", "--args", "56,[1,2,3]"];

@@ -78,7 +78,7 @@ describe("relayer doctor", () => {
     const config = configured({}, { deployment: writeDeploymentFile(31339) });
     const found = of(await findings(config), "left", /chain id/);
     expect(found.ok).to.equal(false);
-    expect(found.detail).to.equal("chain 31337, the record is of 31339");
+    expect(found.detail).to.equal("chain 31337, but the deployment file is for chain 31339");
     expect(found.remedy).to.include("deployment");
   });
 
@@ -105,15 +105,15 @@ describe("relayer doctor", () => {
     const endpoints = unavailable.map(({ operator, port }) => ({ url: `http://127.0.0.1:${port}`, operator }));
     const without = { roles: {}, signer: undefined, sender: undefined };
     const all = await findings(configured(without, { deployment: writeDeploymentFile(9_700), rpcUrls: endpoints }));
-    const trusted = all.filter(({ check }) => check === "is trusted to");
+    const trusted = all.filter(({ check }) => check === "relies on");
     expect(trusted.map(({ subject, ok }) => [subject, ok])).to.deep.equal([["left", true]]);
-    expect(trusted[0]?.detail).to.include("2 operators").and.include("two, one");
+    expect(trusted[0]?.detail).to.include("2 must agree").and.include("two, one");
   });
 
   it("says nothing of a chain that no endpoint serves, but that", async () => {
     const all = await findings(configured({}, { rpcUrls: [right.url] }));
     const wrong = all.filter(({ subject, ok }) => subject.startsWith("left") && !ok);
-    expect(wrong.map(({ detail }) => detail)).to.deep.equal(["chain 31338, the record is of 31337"]);
+    expect(wrong.map(({ detail }) => detail)).to.deep.equal(["chain 31338, but the deployment file is for chain 31337"]);
   });
 
   it("tells a public endpoint that leads nowhere and a keystore that is missing", async () => {
@@ -121,7 +121,7 @@ describe("relayer doctor", () => {
     const all = await findings(
       configured({ api: { publicUrl }, signer: { keystore: "none.json", passwordFile: "none" } }),
     );
-    expect(of(all, "api", /public endpoint/).ok).to.equal(false);
+    expect(of(all, "api", /public URL/).ok).to.equal(false);
     expect(of(all, "signer", /opened/).remedy).to.include("signer.keystore");
     expect(all.filter(({ check }) => check.includes("current epoch"))).to.deep.equal([]);
   });

@@ -74,7 +74,7 @@ describe("relayer doctor about a registration", () => {
     const [, wrong] = await findings({ status, publicUrl: "https://old.example.org" });
     expect(wrong).to.include({
       ok: false,
-      detail: `it announces https://old.example.org, configured is ${PUBLIC_URL}`,
+      detail: `the registry lists https://old.example.org, but api.publicUrl is ${PUBLIC_URL}`,
     });
     const access = await findings({ status, publicUrl: `${PUBLIC_URL}/` });
     expect(access[1].ok).to.equal(true);
@@ -108,13 +108,13 @@ describe("relayer doctor about peers and disks", () => {
   it("finds as many peers as make a quorum with this operator to be enough", async () => {
     const found = await peersOf([SIGNER, OTHER, OPERATOR].slice(0, 2));
     expect(found.ok).to.equal(true);
-    expect(found.detail).to.match(/^1 of 2 answer, 1 are needed; silent: http:\/\/127\.0\.0\.1:\d+$/);
+    expect(found.detail).to.match(/^1 of 2 responded, 1 needed; unreachable: http:\/\/127\.0\.0\.1:\d+$/);
   });
 
   it("tells that too few answer for a quorum", async () => {
     const found = await peersOf([SIGNER, OTHER, OPERATOR, REGISTRY]);
     expect(found.ok).to.equal(false);
-    expect(found.detail).to.match(/^1 of 2 answer, 2 are needed/);
+    expect(found.detail).to.match(/^1 of 2 responded, 2 needed/);
     expect(found.remedy).to.include("peers.static");
   });
 

@@ -81,20 +81,20 @@ describe("relayer doctor about a rollup", () => {
       "can be written": join(directory, "snapshots"),
     };
     for (const [check, detail] of Object.entries(details)) expect(of(check)).to.include({ ok: true, detail });
-    expect(of("began in its start block").ok).to.equal(true);
+    expect(of("was deployed in the configured block").ok).to.equal(true);
   });
 
   it("says that a rollup without a batch waits for its sequencer, however long", async () => {
     const fixture = await loadFixture(deployRollup);
     await time.increase(9n * DAY);
-    const { ok, detail } = (await findings(fixture))("is served");
+    const { ok, detail } = (await findings(fixture))("is neither overdue nor frozen");
     expect(ok).to.equal(true);
     expect(detail).to.contain("waits for its sequencer");
   });
 
   it("fails on a rollup that is overdue, and on one that is frozen", async () => {
     const fixture = await loadFixture(posted);
-    const served = async () => (await findings(fixture))("is served");
+    const served = async () => (await findings(fixture))("is neither overdue nor frozen");
     expect((await served()).ok).to.equal(true);
     await time.increase(DAY);
     expect(await served())
@@ -118,7 +118,7 @@ describe("relayer doctor about a rollup", () => {
   it("tells a start block in which it did not begin", async () => {
     const fixture = await loadFixture(posted);
     const of = await findings(fixture, { record: { block: Number(fixture.beginning.blockNumber) + 1 } });
-    expect(of("began in its start block")).to.include({ ok: false }).and.property("remedy").contains("Rollup.block");
+    expect(of("was deployed in the configured block")).to.include({ ok: false }).and.property("remedy").contains("Rollup.block");
     expect(of("is a rollup of this chain").ok).to.equal(true);
   });
 
@@ -130,7 +130,7 @@ describe("relayer doctor about a rollup", () => {
       const of = await findings(await loadFixture(posted), { url: pruned.url });
       expect(of("has its latest batch in a block")).to.include({
         ok: false,
-        remedy: "use an endpoint that serves bodies of blocks",
+        remedy: "Use an RPC endpoint that serves full block bodies.",
       });
     } finally {
       await pruned.stop();
@@ -174,20 +174,20 @@ describe("relayer doctor about a rollup", () => {
     }
   }
 
-  const BLOBS = "can post blobs as its mode says";
+  const BLOBS = "supports the configured posting mode";
   const SERVED = "serves the blobs of batches";
   it("finds blobs on a chain whose blocks have them", async () => {
     for (const mode of ["blobs", "cheapest"]) {
-      expect((await withBlobs("0x0", mode))(BLOBS)).to.include({ ok: true, detail: "its blocks have blobs" });
+      expect((await withBlobs("0x0", mode))(BLOBS)).to.include({ ok: true, detail: "the chain supports blobs" });
     }
   });
 
   it("tells a chain without blobs where nothing but blobs is to be posted, and says what happens where either may be", async () => {
-    const remedy = "set rollup.sequencer.mode to calldata, or cheapest";
+    const remedy = "Set rollup.sequencer.mode to calldata or cheapest.";
     expect((await withBlobs(null, "blobs"))(BLOBS)).to.include({ ok: false, remedy });
     expect((await withBlobs(null, "cheapest"))(BLOBS)).to.include({
       ok: true,
-      detail: "it has no blobs: batches are posted in calldata",
+      detail: "the chain does not support blobs, so batches are posted in calldata",
     });
   });
 
@@ -214,7 +214,7 @@ describe("relayer doctor about a rollup", () => {
     );
     try {
       const of = await findings(fixture, { roles, url: older.url });
-      expect(of(SERVED)).to.include({ ok: true, detail: "its blocks have no blobs" });
+      expect(of(SERVED)).to.include({ ok: true, detail: "the chain does not support blobs" });
     } finally {
       await older.stop();
     }

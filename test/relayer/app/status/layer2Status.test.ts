@@ -106,9 +106,9 @@ describe("relayer status about a rollup", () => {
     const all = await lines(fixture, { sender: STRANGER, roles: { sequencer: true } });
     expect(all).to.include(`  sequencer ${accountOf(STRANGER).address}: not admitted, bond 0.0 of 1.0 BNB`);
     expect(needs(all)).to.include.members([
-      "! batch 1 of layer 2 is false (docs/OPERATING.md, InvalidBatch)",
-      "! the sequencer is not admitted: ROLLUP_ADMIN admits it (setSequencer)",
-      `! the sequencer's bond is not paid in full: ${PAY_BOND}`,
+      "! batch 1 of layer 2 is invalid. See InvalidBatch in docs/OPERATING.md.",
+      "! the sequencer is not admitted. Ask ROLLUP_ADMIN to call setSequencer.",
+      `! the sequencer's bond is not paid in full. Run ${PAY_BOND}`,
     ]);
   });
 

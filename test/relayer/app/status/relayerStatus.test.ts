@@ -29,8 +29,8 @@ describe("relayer status where nothing answers", () => {
     );
     expect(lines.find((line) => line.startsWith("chain-1: sender"))).to.match(/open transactions 0$/);
     expect(lines.filter((line) => line.startsWith("! "))).to.deep.equal([
-      "! the relayer does not answer: start it if it does not run, otherwise it is overloaded (see its log)",
-      "! a transaction waits on chain-2 since 2026-01-02T03:04:05Z",
+      "! the relayer is not responding. Start it, or check its log for overload if it is already running.",
+      "! a transaction has been pending on chain-2 since 2026-01-02T03:04:05Z",
     ]);
     expect(lines.join("\n")).not.to.include("rollup");
   });
