@@ -1,11 +1,15 @@
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { gzipSync } from "node:zlib";
 import { expect } from "chai";
 import { lastPacked } from "../../../deploy/build/packedArtifacts";
 import { createGame, openStudio, run, type Studio } from "../../support/processes/studio";
 
 const ROOT = resolve(__dirname, "../../..");
-const MOST_BYTES = 180_000;
+/** Limit on the package's gzipped size without its documentation, which may be as long as it needs to be. */
+const MAX_CODE_BYTES = 138_000;
+/** Matches TSDoc and NatSpec comments. */
+const DOC_COMMENTS = /\/\*\*[^]*?\*\/\n?|^ *\/\/\/.*\n/gm;
 
 /** Compiler options of Vite's template `vanilla-ts`; the package's own types are checked, too. */
 const TEMPLATE = {
@@ -36,8 +40,16 @@ describe("The SDK's package", () => {
     ({ folder } = studio);
   });
 
-  it("is small", () => {
-    expect(statSync(studio.tarball).size).to.be.below(MOST_BYTES);
+  it("is small, not counting its documentation", () => {
+    const installed = join(folder, "node_modules/cos-gamenet");
+    const contents = readdirSync(installed, { recursive: true, encoding: "utf8" })
+      .filter((file) => !/^node_modules|\.md$/.test(file) && statSync(join(installed, file)).isFile())
+      .sort()
+      .map((file) => {
+        const bytes = readFileSync(join(installed, file));
+        return /\.(d\.ts|sol)$/.test(file) ? Buffer.from(bytes.toString().replace(DOC_COMMENTS, "")) : bytes;
+      });
+    expect(gzipSync(Buffer.concat(contents)).length).to.be.below(MAX_CODE_BYTES);
   });
 
   it("needs no other packages than those that its design gives a reason for", () => {
