@@ -44,7 +44,10 @@ export function readGovernance(read: EnvironmentReader): GovernorRules {
   const { threshold, quorum, wait, vote, delay } = given;
   const areDays = [wait, vote, delay].every((days) => days >= 1n && days <= 30n);
   if (!areDays || threshold === 0n || threshold > quorum || quorum * COS > MOST_QUORUM) {
-    refuse("GOVERNOR_RULES", "give 0 < threshold <= quorum <= 300000000 COS, and 1 to 30 days for wait, vote and delay");
+    refuse(
+      "GOVERNOR_RULES",
+      "give 0 < threshold <= quorum <= 300000000 COS, and 1 to 30 days for wait, vote and delay",
+    );
   }
   return {
     ...GOVERNANCE,

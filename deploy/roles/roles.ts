@@ -120,8 +120,7 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: TREASURER_ROLE,
     name: "TREASURER",
-    purpose:
-      "spends from the vaults, opens airdrop rounds, and names the receivers of the platform's income",
+    purpose: "spends from the vaults, opens airdrop rounds, and names the receivers of the platform's income",
     functions: {
       EcosystemVault: ["approve", "fund", "transfer"],
       AirdropVault: ["approve", "fund", "transfer"],

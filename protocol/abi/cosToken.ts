@@ -4,11 +4,9 @@ import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 export const COS_TOKEN = new ContractAbi<COSTokenAbi>([
   "constructor((address vault, uint256 amount)[5] table)",
   "error AllocationSumMismatch(uint256 sum, uint256 supply)",
-  "error CheckpointUnorderedInsertion()",
   "error ECDSAInvalidSignature()",
   "error ECDSAInvalidSignatureLength(uint256 length)",
   "error ECDSAInvalidSignatureS(bytes32 s)",
-  "error ERC20ExceededSafeSupply(uint256 increasedSupply, uint256 cap)",
   "error ERC20InsufficientAllowance(address spender, uint256 allowance, uint256 needed)",
   "error ERC20InsufficientBalance(address sender, uint256 balance, uint256 needed)",
   "error ERC20InvalidApprover(address approver)",
@@ -17,36 +15,21 @@ export const COS_TOKEN = new ContractAbi<COSTokenAbi>([
   "error ERC20InvalidSpender(address spender)",
   "error ERC2612ExpiredSignature(uint256 deadline)",
   "error ERC2612InvalidSigner(address signer, address owner)",
-  "error ERC5805FutureLookup(uint256 timepoint, uint48 clock)",
   "error InvalidAccountNonce(address account, uint256 currentNonce)",
   "error InvalidShortString()",
-  "error SafeCastOverflowedUintDowncast(uint8 bits, uint256 value)",
   "error StringTooLong(string str)",
-  "error VotesExpiredSignature(uint256 expiry)",
   "event Approval(address indexed owner, address indexed spender, uint256 value)",
-  "event DelegateChanged(address indexed delegator, address indexed fromDelegate, address indexed toDelegate)",
-  "event DelegateVotesChanged(address indexed delegate, uint256 previousVotes, uint256 newVotes)",
   "event EIP712DomainChanged()",
   "event Transfer(address indexed from, address indexed to, uint256 value)",
-  "function CLOCK_MODE() pure returns (string)",
   "function DOMAIN_SEPARATOR() view returns (bytes32)",
   "function SUPPLY() view returns (uint256)",
   "function allowance(address owner, address spender) view returns (uint256)",
   "function approve(address spender, uint256 value) returns (bool)",
   "function balanceOf(address account) view returns (uint256)",
-  "function checkpoints(address account, uint32 pos) view returns ((uint48 _key, uint208 _value))",
-  "function clock() view returns (uint48)",
   "function decimals() view returns (uint8)",
-  "function delegate(address delegatee)",
-  "function delegateBySig(address delegatee, uint256 nonce, uint256 expiry, uint8 v, bytes32 r, bytes32 s)",
-  "function delegates(address account) view returns (address)",
   "function eip712Domain() view returns (bytes1 fields, string name, string version, uint256 chainId, address verifyingContract, bytes32 salt, uint256[] extensions)",
-  "function getPastTotalSupply(uint256 timepoint) view returns (uint256)",
-  "function getPastVotes(address account, uint256 timepoint) view returns (uint256)",
-  "function getVotes(address account) view returns (uint256)",
   "function name() view returns (string)",
   "function nonces(address owner) view returns (uint256)",
-  "function numCheckpoints(address account) view returns (uint32)",
   "function permit(address owner, address spender, uint256 value, uint256 deadline, uint8 v, bytes32 r, bytes32 s)",
   "function symbol() view returns (string)",
   "function totalSupply() view returns (uint256)",
@@ -56,25 +39,15 @@ export const COS_TOKEN = new ContractAbi<COSTokenAbi>([
 
 export interface COSTokenAbi {
   functions: {
-    CLOCK_MODE: { args: readonly []; outputs: readonly [string] };
     DOMAIN_SEPARATOR: { args: readonly []; outputs: readonly [Bytes] };
     SUPPLY: { args: readonly []; outputs: readonly [Integer] };
     allowance: { args: readonly [owner: string, spender: string]; outputs: readonly [Integer] };
     approve: { args: readonly [spender: string, value: Integer]; outputs: readonly [boolean] };
     balanceOf: { args: readonly [account: string]; outputs: readonly [Integer] };
-    checkpoints: { args: readonly [account: string, pos: Integer]; outputs: readonly [{ _key: Integer; _value: Integer }] };
-    clock: { args: readonly []; outputs: readonly [Integer] };
     decimals: { args: readonly []; outputs: readonly [Integer] };
-    delegate: { args: readonly [delegatee: string]; outputs: readonly [] };
-    delegateBySig: { args: readonly [delegatee: string, nonce: Integer, expiry: Integer, v: Integer, r: Bytes, s: Bytes]; outputs: readonly [] };
-    delegates: { args: readonly [account: string]; outputs: readonly [string] };
     eip712Domain: { args: readonly []; outputs: readonly [fields: Bytes, name: string, version: string, chainId: Integer, verifyingContract: string, salt: Bytes, extensions: readonly Integer[]]; named: { fields: Bytes; name: string; version: string; chainId: Integer; verifyingContract: string; salt: Bytes; extensions: readonly Integer[] } };
-    getPastTotalSupply: { args: readonly [timepoint: Integer]; outputs: readonly [Integer] };
-    getPastVotes: { args: readonly [account: string, timepoint: Integer]; outputs: readonly [Integer] };
-    getVotes: { args: readonly [account: string]; outputs: readonly [Integer] };
     name: { args: readonly []; outputs: readonly [string] };
     nonces: { args: readonly [owner: string]; outputs: readonly [Integer] };
-    numCheckpoints: { args: readonly [account: string]; outputs: readonly [Integer] };
     permit: { args: readonly [owner: string, spender: string, value: Integer, deadline: Integer, v: Integer, r: Bytes, s: Bytes]; outputs: readonly [] };
     symbol: { args: readonly []; outputs: readonly [string] };
     totalSupply: { args: readonly []; outputs: readonly [Integer] };
@@ -83,18 +56,14 @@ export interface COSTokenAbi {
   };
   events: {
     Approval: { owner: string; spender: string; value: Integer };
-    DelegateChanged: { delegator: string; fromDelegate: string; toDelegate: string };
-    DelegateVotesChanged: { delegate: string; previousVotes: Integer; newVotes: Integer };
     EIP712DomainChanged: Record<never, never>;
     Transfer: { from: string; to: string; value: Integer };
   };
   errors: {
     AllocationSumMismatch: readonly [sum: Integer, supply: Integer];
-    CheckpointUnorderedInsertion: readonly [];
     ECDSAInvalidSignature: readonly [];
     ECDSAInvalidSignatureLength: readonly [length: Integer];
     ECDSAInvalidSignatureS: readonly [s: Bytes];
-    ERC20ExceededSafeSupply: readonly [increasedSupply: Integer, cap: Integer];
     ERC20InsufficientAllowance: readonly [spender: string, allowance: Integer, needed: Integer];
     ERC20InsufficientBalance: readonly [sender: string, balance: Integer, needed: Integer];
     ERC20InvalidApprover: readonly [approver: string];
@@ -103,11 +72,8 @@ export interface COSTokenAbi {
     ERC20InvalidSpender: readonly [spender: string];
     ERC2612ExpiredSignature: readonly [deadline: Integer];
     ERC2612InvalidSigner: readonly [signer: string, owner: string];
-    ERC5805FutureLookup: readonly [timepoint: Integer, clock: Integer];
     InvalidAccountNonce: readonly [account: string, currentNonce: Integer];
     InvalidShortString: readonly [];
-    SafeCastOverflowedUintDowncast: readonly [bits: Integer, value: Integer];
     StringTooLong: readonly [str: string];
-    VotesExpiredSignature: readonly [expiry: Integer];
   };
 }

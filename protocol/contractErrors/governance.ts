@@ -5,7 +5,7 @@ export const GOVERNANCE_ERRORS: ErrorCatalogue = {
   InvalidValidator: ["the validators are not ascending, or include the voter", "sort them, and leave the voter out"],
   NoVotes: ["the account had no votes at the snapshot", "name its validators, or lock COS for later proposals"],
   ProposalTooLarge: ["a proposal has at most 32 calls and 16,384 bytes", "shorten it, or split it"],
-  RulesFixed: ["a governor's rules never change", "deploy another governor, and propose to give it the roles"],
+  RulesFixed: ["a governor's rules never change", "deploy another governor, and have ADMIN give it the roles"],
   InvalidRules: ["a governor needs a voting period and an execution delay above 0", "correct its rules"],
   GovernorAlreadyCastVote: ["the account has voted on this proposal", "a vote cannot be changed"],
   GovernorAlreadyQueuedProposal: ["the proposal is queued already", "execute it after its delay"],

@@ -45,12 +45,7 @@ export class ProposalKeeper {
   }
 
   /** Takes a step. Resolves to `over` if the chain has no use for it. */
-  private async attempt(
-    key: string,
-    step: "queue" | "execute",
-    { id }: IndexedProposal,
-    signal: AbortSignal,
-  ) {
+  private async attempt(key: string, step: "queue" | "execute", { id }: IndexedProposal, signal: AbortSignal) {
     const { governor: to, ask, request, sender, log } = this.deps;
     const state = await request(
       "eth_call",

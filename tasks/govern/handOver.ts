@@ -18,7 +18,9 @@ import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { openGovernor, type Governed } from "./proposals";
 
-withSafeParam(task("govern:hand-over", "Hands a role of the multisig over to the governor; run it again after the delay"))
+withSafeParam(
+  task("govern:hand-over", "Hands a role of the multisig over to the governor; run it again after the delay"),
+)
   .addParam("roles", "The role to hand over: parameters or arbitration")
   .setAction(async (args: SafeArgs & { readonly roles: string }, hre): Promise<readonly RoleOutcome["outcome"][]> => {
     if (!Object.hasOwn(HANDOVERS, args.roles))

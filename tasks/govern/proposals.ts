@@ -36,21 +36,21 @@ export async function openGovernor(session: Session): Promise<Governed> {
 
 /** Reads all proposals from the logs, oldest first. */
 export async function proposalsOf(session: Session, { governor, record }: Governed): Promise<readonly Proposal[]> {
-    const logs = await inWords(session, () =>
-      eventsSince(session.provider, record.contracts.StakeGovernor?.block ?? 0, (from, to) =>
-        governor.queryFilter(governor.filters.ProposalCreated(), from, to),
-      ),
+  const logs = await inWords(session, () =>
+    eventsSince(session.provider, record.contracts.StakeGovernor?.block ?? 0, (from, to) =>
+      governor.queryFilter(governor.filters.ProposalCreated(), from, to),
+    ),
+  );
+  if (logs === undefined) {
+    throw new TaskError(
+      `the endpoint of ${session.network} does not serve the logs since the deployment, which alone have a ` +
+        "proposal's calls: name another one (.env.example), or use a site's page /govern",
     );
-    if (logs === undefined) {
-      throw new TaskError(
-        `the endpoint of ${session.network} does not serve the logs since the deployment, which alone have a ` +
-          "proposal's calls: name another one (.env.example), or use a site's page /govern",
-      );
-    }
-    return logs.map(({ data, blockNumber: block }) => {
-      const { calls, description, descriptionHash } = contentOf(data);
-      const text = descriptionText(description).replace(/[^\P{C}\n]/gu, " ");
-      return { governor, id: BigInt(data.slice(0, 66)), block, calls, text, descriptionHash };
+  }
+  return logs.map(({ data, blockNumber: block }) => {
+    const { calls, description, descriptionHash } = contentOf(data);
+    const text = descriptionText(description).replace(/[^\P{C}\n]/gu, " ");
+    return { governor, id: BigInt(data.slice(0, 66)), block, calls, text, descriptionHash };
   });
 }
 

@@ -1,11 +1,6 @@
 import { id as hashOf } from "ethers";
 import { task } from "hardhat/config";
-import {
-  callArguments,
-  proposalIdOf,
-  signedDescription,
-  type ProposalCall,
-} from "../../protocol/governance/proposal";
+import { callArguments, proposalIdOf, signedDescription, type ProposalCall } from "../../protocol/governance/proposal";
 import { timeInWords } from "../explain";
 import { parseWhole, parseAmount } from "../parseValues";
 import { callOf } from "../role/functions";

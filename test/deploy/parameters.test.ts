@@ -289,11 +289,7 @@ describe("deployment parameters of a live network", () => {
     ["a market's fee that is no number", "MARKET_FEE_BPS", { MARKET_FEE_BPS: "2.5" }],
     ["names for nothing", "NAME_PRICES", { NAME_PRICES: "9:8:0" }],
     ["a governor without a delay", "GOVERNOR_RULES", { GOVERNOR_RULES: "1:2:3:4:0" }],
-    [
-      "a quorum that nobody can hand over to",
-      "GOVERNOR_RULES",
-      { GOVERNOR_RULES: "1:300000001:3:4:5" },
-    ],
+    ["a quorum that nobody can hand over to", "GOVERNOR_RULES", { GOVERNOR_RULES: "1:300000001:3:4:5" }],
     ["two prices of names", "NAME_PRICES", { NAME_PRICES: "9:8" }],
     ["a poll without time to register", "POLL_SECONDS", { POLL_SECONDS: "3599:3600" }],
     ["a commission above 10 %", "MINING_COMMISSION_BPS", { MINING_COMMISSION_BPS: "1001" }],

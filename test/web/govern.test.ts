@@ -144,9 +144,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
 
   it("simulate a call with the governor's rights", async () => {
     const errorOf = async ({ to, data }: ProposalCall) => {
-      const { succeeds, error } = await scene.index.get<Simulation>(
-        `/governor/simulation?to=${to}&data=${data}`,
-      );
+      const { succeeds, error } = await scene.index.get<Simulation>(`/governor/simulation?to=${to}&data=${data}`);
       return succeeds || error;
     };
     expect(await errorOf(call("Marketplace.setFee", 300))).to.equal(true);

@@ -36,8 +36,7 @@ describe("StakeGovernor", () => {
   beforeEach(async () => void (f = await loadFixture(locked)));
 
   const setting = (treasury = 1): ProposalCall => callTo(f.delegation, "setTreasury", toBeHex(treasury, 20));
-  const stateOf = async ({ id }: { id: string }) =>
-    PROPOSAL_STATES[Number(await f.governor.state(id))];
+  const stateOf = async ({ id }: { id: string }) => PROPOSAL_STATES[Number(await f.governor.state(id))];
   const tallyOf = async ({ id }: { id: string }) =>
     (await f.governor.proposalVotes(id)).map((votes) =>
       votes % millions(1) === 0n ? Number(votes / millions(1)) : votes,
@@ -76,10 +75,7 @@ describe("StakeGovernor", () => {
 
     it("need a voting period and an execution delay", async () => {
       for (const rule of ["voteSeconds", "delaySeconds"]) {
-        const deploying = ethers.deployContract("StakeGovernor", [
-          ...f.parts,
-          { ...GOVERNANCE, [rule]: 0 },
-        ]);
+        const deploying = ethers.deployContract("StakeGovernor", [...f.parts, { ...GOVERNANCE, [rule]: 0 }]);
         await expect(deploying, rule).to.be.revertedWithCustomError(f.governor, "InvalidRules");
       }
     });
@@ -224,9 +220,7 @@ describe("StakeGovernor", () => {
     ] as const;
     for (const [title, [against, inFavour, abstain], more, state] of CASES) {
       it(title, async () => {
-        expect(await outcomeOf(millions(against), millions(inFavour) + more, millions(abstain))).to.equal(
-          state,
-        );
+        expect(await outcomeOf(millions(against), millions(inFavour) + more, millions(abstain))).to.equal(state);
       });
     }
   });

@@ -277,7 +277,6 @@ describe("Lockbox", function () {
   });
 
   describe("locked tokens", function () {
-
     it("are out of reach of every role: a holder of all has only limits, pauses and roles", async function () {
       const { lockbox } = await loadFixture(deployCOSBridge);
       const mutators: string[] = [];

@@ -102,7 +102,6 @@ describe("COSStaking", () => {
     it("reverts for a term of more than six years", () =>
       refused({ termSeconds: [2_190n * DAY + 1n] }, "TermTooLong", [2_190n * DAY + 1n, 2_190n * DAY]));
 
-
     it("gives the longest possible term a multiplier of ten", async () => {
       const { pool } = await deployCOSPool([2_190n * DAY]);
       expect(await pool.termOf(0)).to.deep.equal([2_190n * DAY, 100_000n]);
@@ -542,9 +541,7 @@ describe("COSStaking", () => {
     });
   });
 
-
   describe("votes", () => {
-
     it("go to a delegate that was chosen before staking", async () => {
       const { pool, alice, carol } = await loadFixture(funded);
       await pool.connect(alice).delegate(carol);
@@ -594,7 +591,6 @@ describe("COSStaking", () => {
         expect(await pool.getPastTotalSupply(end)).to.equal(MINIMUM);
       });
     }
-
 
     it("are checkpointed by timestamp", async () => {
       const { pool } = await loadFixture(funded);

@@ -60,9 +60,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
         [NOBODY, await vault.getAddress()],
         [await cos.getAddress(), NOBODY],
       ] as const) {
-        await expect(construct(token, ecosystem))
-          .to.be.revertedWithCustomError(pool, "NotAContract")
-          .withArgs(NOBODY);
+        await expect(construct(token, ecosystem)).to.be.revertedWithCustomError(pool, "NotAContract").withArgs(NOBODY);
       }
     });
   });

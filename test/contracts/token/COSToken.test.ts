@@ -76,7 +76,6 @@ describe("COSToken", function () {
         .withArgs(ZeroAddress);
     });
 
-
     it("mints a billion to the five vaults, once", async function () {
       const rows = await table();
       const token: COSToken = await ethers.deployContract("COSToken", [rows]);
@@ -96,12 +95,6 @@ describe("COSToken", function () {
       (fragment): fragment is FunctionFragment =>
         fragment.type === "function" && !(fragment as FunctionFragment).constant,
     );
-    expect(mutators.map(({ name }) => name)).to.have.members([
-      "approve",
-      "permit",
-      "transfer",
-      "transferFrom",
-    ]);
+    expect(mutators.map(({ name }) => name)).to.have.members(["approve", "permit", "transfer", "transferFrom"]);
   });
-
 });

@@ -65,7 +65,10 @@ describe("A holder with an installed wallet", () => {
       await mined(manager.schedule(gateway, data, 0));
       const due = (await local.network.home.deployment.cosStaking!.clock()) + parameters.delays.lanes;
       return async () => {
-        await until("the delay of the fee", async () => (await local.network.home.deployment.cosStaking!.clock()) > due);
+        await until(
+          "the delay of the fee",
+          async () => (await local.network.home.deployment.cosStaking!.clock()) > due,
+        );
         return mined(manager.execute(gateway, data));
       };
     };

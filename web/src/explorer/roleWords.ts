@@ -13,9 +13,7 @@ export const ROLE_WORDS: Readonly<Record<string, string>> = {
     "Can resume a lane, and name new signers once a set has ended. With over a third of the old signers it could then forge messages.",
   ),
   CERTIFIER: t("Can allow somebody to create tokens."),
-  TREASURER: t(
-    "Can spend the ecosystem’s and the airdrop’s COS, and redirect the treasury’s income.",
-  ),
+  TREASURER: t("Can spend the ecosystem’s and the airdrop’s COS, and redirect the treasury’s income."),
   CREDITOR: t("Divides a game’s revenue. Only contracts should have it."),
   GAME_CREDITOR: t("Passes on what games have earned. Only contracts should have it."),
   ROLLUP_ADMIN: t(

@@ -43,9 +43,7 @@ function Grants({ site }: SiteProps) {
       <Section title={t("The budget")}>
         {budget === undefined ? <Skeleton /> : <p class="price">{cos(budget)}</p>}
         <p>
-          {t(
-            "A vote pays a grant from it, at once or over time. The treasurer refills it from the ecosystem’s vault.",
-          )}
+          {t("A vote pays a grant from it, at once or over time. The treasurer refills it from the ecosystem’s vault.")}
         </p>
         <a class="button primary" href="/govern/propose">
           {t("Propose a grant")}

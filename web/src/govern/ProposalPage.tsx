@@ -111,11 +111,7 @@ function Details({ site, id }: SiteProps & Pick<Proposal, "id">) {
         {content === undefined ? (
           <p class="problem">{UNREADABLE}</p>
         ) : (
-          <Calls
-            site={site}
-            calls={content.calls}
-            isSimulated={nextChange(proposal) !== undefined}
-          />
+          <Calls site={site} calls={content.calls} isSimulated={nextChange(proposal) !== undefined} />
         )}
         <div class="row">
           {steps.map((step) => (

@@ -35,10 +35,8 @@ const GUARDIAN_ROLE = 2;
 export type Rules = Returned<StakeGovernorAbi, "rules">;
 type Key = Pick<IndexedProposal, "id">;
 
-const governorOf = (site: Site) =>
-  site.contract("StakeGovernor", STAKE_GOVERNOR, ACCESS_CHECKS, COS_TOKEN);
-export const rulesOf = (site: Site): Promise<Rules> =>
-  site.constant(governorOf(site), "rules");
+const governorOf = (site: Site) => site.contract("StakeGovernor", STAKE_GOVERNOR, ACCESS_CHECKS, COS_TOKEN);
+export const rulesOf = (site: Site): Promise<Rules> => site.constant(governorOf(site), "rules");
 export const pathOf = ({ id }: Key): string => `/govern/${id}`;
 
 export const stateOf = async (site: Site, { id }: Key): Promise<ProposalState> =>
@@ -158,8 +156,7 @@ export async function stepsOf(site: Site, proposal: Proposal, account?: string):
   const { content, state, eta, now, proposer } = proposal;
   if (content === undefined || !["pending", "active", "succeeded", "queued"].includes(state)) return [];
   const manager = site.contract("AccessManager", ACCESS_CHECKS);
-  const isGuardian =
-    account !== undefined && (await manager.read("hasRole", [GUARDIAN_ROLE, account]))[0];
+  const isGuardian = account !== undefined && (await manager.read("hasRole", [GUARDIAN_ROLE, account]))[0];
   const possible = [
     [state === "succeeded", "queue", t("Queue it")],
     [state === "queued" && eta <= now, "execute", t("Execute it")],
@@ -183,11 +180,7 @@ export async function isGoverned(site: Site, { to, data }: Pick<ProposalCall, "t
 }
 
 /** Makes a proposal, and returns its key. Throws HolderError. */
-export async function propose(
-  holder: Holder,
-  calls: readonly ProposalCall[],
-  text: string,
-): Promise<Key> {
+export async function propose(holder: Holder, calls: readonly ProposalCall[], text: string): Promise<Key> {
   const { site, address } = holder;
   const [{ threshold }, { pledges, pool }] = await Promise.all([rulesOf(site), weightOf(site, address)]);
   if (pledges + pool < threshold) {

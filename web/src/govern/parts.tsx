@@ -49,8 +49,7 @@ export const useGoverned = <Value,>(
   key: string,
   read: () => Promise<Value>,
   everyMs: (value: Value | undefined) => number | undefined = () => undefined,
-): Reading<Value> =>
-  useReading(key, read, { topics: [contracts.StakeGovernor], everyMs });
+): Reading<Value> => useReading(key, read, { topics: [contracts.StakeGovernor], everyMs });
 
 /** Each state's name, and the word that has its colour. */
 const STATES: Readonly<Record<ProposalState, readonly [name: string, colour: string]>> = {

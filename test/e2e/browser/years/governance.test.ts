@@ -70,11 +70,7 @@ describe("A holder who governs", () => {
     await audit(page, "govern-ballot");
     await act(button(page, "For"));
     await see(page, "You have voted “For”.");
-    expect([...(await governor!.proposalVotes(id))]).to.deep.equal([
-      parseEther("8000"),
-      parseEther("10000"),
-      0n,
-    ]);
+    expect([...(await governor!.proposalVotes(id))]).to.deep.equal([parseEther("8000"), parseEther("10000"), 0n]);
 
     await passSeconds(rules.voteSeconds + rules.answerSeconds);
     await until("the keeper's queueing", async () => (await governor!.proposalEta(id)) !== 0n);

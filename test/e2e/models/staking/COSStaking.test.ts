@@ -144,8 +144,6 @@ class COSRun extends ModelRun<COSStaking> {
     if (!this.delegates.has(owner)) this.delegates.set(owner, owner);
   }
 
-  /** Delegates chosen at the token before the first pledge. */
-
   private async leave(pledge: Pledge): Promise<void> {
     const caller = this.ownerOr(pledge);
     let expected: string | undefined;
