@@ -1,7 +1,6 @@
 import { expect } from "chai";
 import { MaxUint256, Interface, ZeroAddress, parseEther, type FunctionFragment } from "ethers";
 import { artifacts, ethers } from "hardhat";
-import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import type { COSToken } from "../../../typechain-types";
 import type { COSAllocationStruct } from "../../../typechain-types/contracts/token/COSToken";
 import { type ERC20Subject, shouldBehaveLikeERC20 } from "../../support/contracts/behaviors/erc20";
