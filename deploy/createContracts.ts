@@ -27,7 +27,7 @@ export async function createContracts(run: Run): Promise<void> {
       const changed = await changedArguments(run, name, recorded.args, values);
       throw new DeploymentError(
         `${name} is recorded at ${recorded.address}, but the current parameters, code and deployer would ` +
-        `deploy it at ${address}` +
+          `deploy it at ${address}` +
           `${changed.map((each) => `, ${each}`).join("")}. Restore the original parameters, code and deployer. ` +
           "To start a separate deployment instead, set DEPLOYMENT_SALT and remove the deployment file.",
       );
@@ -91,7 +91,8 @@ async function create(
     receipt = await run.send(step, call, async () => (await run.provider.getCode(address)) !== "0x");
   }
   const code = await run.provider.getCode(address);
-  if (code === "0x") throw new DeploymentError(`${name} was not created at ${address}. Check transaction ${receipt?.hash}.`);
+  if (code === "0x")
+    throw new DeploymentError(`${name} was not created at ${address}. Check transaction ${receipt?.hash}.`);
   const created: ContractDeployment = {
     address,
     block: receipt?.blockNumber ?? (await creationBlock(run, address)),

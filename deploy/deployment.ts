@@ -96,7 +96,7 @@ async function addLane(run: Run, lane: LaneParameters): Promise<void> {
     if (remoteGateway !== lane.gateway) {
       throw new DeploymentError(
         `The lane to chain ${lane.chainId} already points to gateway ${remoteGateway}, not ${lane.gateway}. A ` +
-        `lane's gateway cannot be changed.`,
+          `lane's gateway cannot be changed.`,
         { key: "LANES" },
       );
     }

@@ -57,7 +57,9 @@ export class Run {
     if (provider === null) throw new DeploymentError("The deployer's signer is not connected to a provider.");
     const { chainId } = await provider.getNetwork();
     if (chainId !== parameters.chainId) {
-      throw new DeploymentError(`The RPC endpoint serves chain ${chainId}, not ${parameters.chainId}. Check the RPC URL.`);
+      throw new DeploymentError(
+        `The RPC endpoint serves chain ${chainId}, not ${parameters.chainId}. Check the RPC URL.`,
+      );
     }
     const empty: DeploymentFile = {
       network: parameters.network,
@@ -80,7 +82,7 @@ export class Run {
     if (deploymentFile.chainId !== empty.chainId) {
       throw new DeploymentError(
         `The deployment file is for chain ${deploymentFile.chainId}, but this is chain ${empty.chainId}. Use a ` +
-        `different deployment file for this chain.`,
+          `different deployment file for this chain.`,
       );
     }
     if (Object.keys(deploymentFile.contracts).length === 0) {
@@ -89,7 +91,7 @@ export class Run {
     } else if (deploymentFile.deployer !== this.deployer && !deploymentFile.handedOver) {
       throw new DeploymentError(
         `This deployment was started by ${deploymentFile.deployer}, but you are using ${this.deployer}. Resume ` +
-        `it with the original deployer's key.`,
+          `it with the original deployer's key.`,
         {
           key: "DEPLOYER_KEY",
         },

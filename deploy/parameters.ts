@@ -257,7 +257,10 @@ export function parametersOf(
 function readGenesis(read: EnvironmentReader): Rotation {
   return {
     epoch: read.integer("GENESIS_EPOCH", "the number of the home chain's current epoch"),
-    validUntil: read.integer("GENESIS_VALID_UNTIL", "the Unix timestamp, in seconds, at which the home chain's current epoch expires"),
+    validUntil: read.integer(
+      "GENESIS_VALID_UNTIL",
+      "the Unix timestamp, in seconds, at which the home chain's current epoch expires",
+    ),
     signers: sortSigners(read.addresses("GENESIS_SIGNERS", "the signers of the home chain's current epoch")),
   };
 }

@@ -67,7 +67,9 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
   validateParameters(parameters, deployer);
   const { chainId } = await provider.getNetwork();
   if (chainId !== parameters.chainId) {
-    throw new DeploymentError(`The RPC endpoint serves chain ${chainId}, not ${parameters.chainId}. Check the RPC URL.`);
+    throw new DeploymentError(
+      `The RPC endpoint serves chain ${chainId}, not ${parameters.chainId}. Check the RPC URL.`,
+    );
   }
   await requireMultisig(provider, parameters);
   await checkExternal(provider, parameters.commerce);
@@ -123,7 +125,10 @@ function encodeArguments(name: ContractName, { abi }: ContractArtifact, args: re
     return interfaceOf(abi).encodeDeploy(args);
   } catch (cause) {
     if (!isError(cause, "INVALID_ARGUMENT")) throw cause;
-    throw new DeploymentError(`Cannot deploy ${name}: ${String(cause.value)} is not a valid value for ${cause.argument}.`, { cause });
+    throw new DeploymentError(
+      `Cannot deploy ${name}: ${String(cause.value)} is not a valid value for ${cause.argument}.`,
+      { cause },
+    );
   }
 }
 
@@ -138,7 +143,8 @@ async function isAdmin(
 }
 
 function requireAtMost(name: ContractName, what: string, bytes: number, limit: number): void {
-  if (bytes > limit) throw new DeploymentError(`Cannot deploy: the ${what} of ${name} has ${bytes} bytes, but the limit is ${limit}.`);
+  if (bytes > limit)
+    throw new DeploymentError(`Cannot deploy: the ${what} of ${name} has ${bytes} bytes, but the limit is ${limit}.`);
 }
 
 /** Requires the multisig to exist on this chain. Roles granted to an address that nobody controls are lost. */
@@ -167,5 +173,7 @@ async function requireValidGenesis(provider: Provider, { registry, genesis }: De
 
 async function requireProxy(provider: Provider, live: boolean): Promise<void> {
   if (!live || (await provider.getCode(CREATE2_PROXY)) !== "0x") return;
-  throw new DeploymentError(`This chain has no deterministic deployment proxy at ${CREATE2_PROXY}. Deploy the proxy first.`);
+  throw new DeploymentError(
+    `This chain has no deterministic deployment proxy at ${CREATE2_PROXY}. Deploy the proxy first.`,
+  );
 }

@@ -88,7 +88,8 @@ async function selectorsOf(
   const contract = interfaceOf(abi);
   return functions.map((wanted) => {
     const found = contract.getFunction(wanted);
-    if (found === null) throw new DeploymentError(`${name} has no function ${wanted}. Correct the entry in deploy/roles/roles.ts.`);
+    if (found === null)
+      throw new DeploymentError(`${name} has no function ${wanted}. Correct the entry in deploy/roles/roles.ts.`);
     return found.selector;
   });
 }

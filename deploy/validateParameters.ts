@@ -19,7 +19,10 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   accounts.require("MULTISIG", multisig);
   accounts.require("GUARDIAN", guardian);
   if (live && minSigners < MIN_LIVE_SIGNERS) {
-    throwInvalid("MIN_SIGNERS", `must be at least ${MIN_LIVE_SIGNERS} to tolerate one faulty signer, but is ${minSigners}.`);
+    throwInvalid(
+      "MIN_SIGNERS",
+      `must be at least ${MIN_LIVE_SIGNERS} to tolerate one faulty signer, but is ${minSigners}.`,
+    );
   }
   if (registry === undefined) {
     if (genesis.epoch === 0n)
@@ -51,7 +54,8 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
     throwInvalid("HOME_CHAIN", "the rollup and games must be deployed together.");
   if ((parameters.world === undefined) !== (games === undefined))
     throwInvalid("HOME_CHAIN", "land and games must be deployed together.");
-  if (parameters.people !== undefined && token === undefined) throwInvalid("HOME_CHAIN", "the name service cannot be deployed without COS.");
+  if (parameters.people !== undefined && token === undefined)
+    throwInvalid("HOME_CHAIN", "the name service cannot be deployed without COS.");
   if (parameters.governance !== undefined && token === undefined)
     throwInvalid("HOME_CHAIN", "the governor cannot be deployed without COS.");
   if (delegation !== undefined) validateDelegation(delegation, accounts);
@@ -64,9 +68,9 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
     throwInvalid("ITEM_LOCKBOX", "is set, but COMMERCE does not include items. Add items, or remove this value.");
   const reached = new Set<bigint>();
   for (const { chainId } of parameters.lanes) {
-    if (chainId === parameters.chainId) throwInvalid("LANES", `cannot include chain ${chainId}, because that is the chain being deployed.`);
-    if (reached.has(chainId))
-      throwInvalid("LANES", `lists chain ${chainId} twice. Each chain can have only one lane.`);
+    if (chainId === parameters.chainId)
+      throwInvalid("LANES", `cannot include chain ${chainId}, because that is the chain being deployed.`);
+    if (reached.has(chainId)) throwInvalid("LANES", `lists chain ${chainId} twice. Each chain can have only one lane.`);
     reached.add(chainId);
   }
 }

@@ -61,8 +61,10 @@ async function inspect(config: RelayerConfig, words: readonly string[]): Promise
   const { Store } = await import("./store/store");
   const found = findMessage(config, words);
   if (found === undefined) {
-    out("No configured lane matches these arguments. Pass a message ID, or a source chain, a target chain and a " +
-      "sequence number.");
+    out(
+      "No configured lane matches these arguments. Pass a message ID, or a source chain, a target chain and a " +
+        "sequence number.",
+    );
     return 1;
   }
   const store = await Store.openReadOnly(config.store);
@@ -78,7 +80,10 @@ async function newPassword(passwordFile: string | undefined): Promise<string> {
   if (passwordFile !== undefined) return readFileSync(passwordFile, "utf8").replace(/\r?\n$/, "");
   const prompt = terminalPrompt();
   if (prompt === undefined) {
-    throw new RelayerError("KEYSTORE_INVALID", "Cannot prompt for a password because there is no terminal. Pass --password-file instead.");
+    throw new RelayerError(
+      "KEYSTORE_INVALID",
+      "Cannot prompt for a password because there is no terminal. Pass --password-file instead.",
+    );
   }
   const password = await prompt("Password: ");
   if (password !== (await prompt("Repeat password: "))) {
@@ -92,7 +97,10 @@ async function importedKey(keyFile: string | undefined): Promise<string> {
   const given = keyFile !== undefined ? readFileSync(keyFile, "utf8") : await prompt?.("Private key: ");
   const key = given?.trim();
   if (key === undefined || !isHexString(key, 32)) {
-    throw new RelayerError("KEYSTORE_INVALID", "The private key is missing or invalid. Enter 32 bytes of 0x-prefixed hex at the prompt, or pass --key-file.");
+    throw new RelayerError(
+      "KEYSTORE_INVALID",
+      "The private key is missing or invalid. Enter 32 bytes of 0x-prefixed hex at the prompt, or pass --key-file.",
+    );
   }
   return key;
 }
@@ -120,7 +128,10 @@ function keysCommand(): Command {
         out(await writeKeystore(path, await keyOf(options), password, { light: options.light === true }));
       });
   keys.addCommand(
-    write(new Command("new").description("generate a random key, save it in a keystore and print its address"), async () => hexlify(randomBytes(32))),
+    write(
+      new Command("new").description("generate a random key, save it in a keystore and print its address"),
+      async () => hexlify(randomBytes(32)),
+    ),
   );
   keys.addCommand(
     write(
@@ -152,17 +163,23 @@ function initCommand(): Command {
 
 const exit = (code: number): void => void (process.exitCode = code);
 
-const program = new Command("relayer").description("Signs and delivers cross-chain messages, and runs the layer 2 and watchtower roles.");
+const program = new Command("relayer").description(
+  "Signs and delivers cross-chain messages, and runs the layer 2 and watchtower roles.",
+);
 program.addCommand(initCommand());
-withConfig(program.command("run").description("start the relayer with the roles that the configuration enables")).action(
-  async (options: { readonly config: string }) => exit(await run(configOf(options))),
-);
-withConfig(program.command("doctor").description("check the RPC endpoints, contracts, keys, peers and storage, and suggest a fix for each problem")).action(
-  async (options: { readonly config: string }) => exit(await doctor(configOf(options))),
-);
-withConfig(program.command("status").description("show lanes, signers, balances, layer 2 batches and any problems that need attention")).action(
-  async (options: { readonly config: string }) => exit(await status(configOf(options))),
-);
+withConfig(
+  program.command("run").description("start the relayer with the roles that the configuration enables"),
+).action(async (options: { readonly config: string }) => exit(await run(configOf(options))));
+withConfig(
+  program
+    .command("doctor")
+    .description("check the RPC endpoints, contracts, keys, peers and storage, and suggest a fix for each problem"),
+).action(async (options: { readonly config: string }) => exit(await doctor(configOf(options))));
+withConfig(
+  program
+    .command("status")
+    .description("show lanes, signers, balances, layer 2 batches and any problems that need attention"),
+).action(async (options: { readonly config: string }) => exit(await status(configOf(options))));
 withConfig(
   program
     .command("inspect")

@@ -8,7 +8,9 @@ import { loadSiteConfig, type SiteConfig } from "./supervisor/siteConfig";
 
 // Entry point of `npm run site`.
 
-const program = new Command("site").description("Runs the public services of a site: the web app and its backend. They need no validator key.");
+const program = new Command("site").description(
+  "Runs the public services of a site: the web app and its backend. They need no validator key.",
+);
 const { signal } = new AbortController();
 const out = (line: string): void => void process.stdout.write(`${line}\n`);
 

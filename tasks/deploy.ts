@@ -76,10 +76,15 @@ withSessionParams(
     const different = left.rows.filter(({ verdict }) => verdict !== "same");
     if (different.length > 0) {
       const list = different.map(({ verdict, role, ability, member }) => `${verdict}: ${role}, ${ability}, ${member}`);
-      throw new TaskError(`The roles on chain differ from deploy/roles/roles.ts and the parameters:\n${list.join("\n")}`);
+      throw new TaskError(
+        `The roles on chain differ from deploy/roles/roles.ts and the parameters:\n${list.join("\n")}`,
+      );
     }
-    if (!left.complete) say("This RPC endpoint does not serve logs. Run `roles` and `verify:state` with one that does.");
-    say(`${used} gas used, ${formatEther(paid)} native tokens paid. Deployer ${deploymentFile.deployer} holds no role.`);
+    if (!left.complete)
+      say("This RPC endpoint does not serve logs. Run `roles` and `verify:state` with one that does.");
+    say(
+      `${used} gas used, ${formatEther(paid)} native tokens paid. Deployer ${deploymentFile.deployer} holds no role.`,
+    );
     say(forgotten ? "Not saved: the in-process chain is temporary" : `Deployment saved to ${session.deploymentPath}`);
     await session.said();
     return deploymentFile;

@@ -17,8 +17,11 @@ withCommonParams(task("fund", "Funds the new keys of an operator or a site with 
     const wanted = await readFile(args.list, "utf8")
       .then((text) => listSchema.parse(JSON.parse(text)))
       .catch((error: unknown) => {
-        throw new TaskError(`--list ${args.list}: cannot read a funding list from this file. Use the file that \`init\` wrote ` +
-          "after the deployment.", error);
+        throw new TaskError(
+          `--list ${args.list}: cannot read a funding list from this file. Use the file that \`init\` wrote ` +
+            "after the deployment.",
+          error,
+        );
       });
     const session = await openSession(hre, args);
     const { provider } = session;

@@ -37,7 +37,8 @@ export class NamedAccounts {
           "name:show prints on the home chain.",
       );
     }
-    if (holder === ZeroAddress) throw new TaskError(`--${key} ${value}: not an address, and the name is not registered. Check the spelling.`);
+    if (holder === ZeroAddress)
+      throw new TaskError(`--${key} ${value}: not an address, and the name is not registered. Check the spelling.`);
     this.say(`${value} resolves to ${holder}`);
     this.holders.set(name, this.holders.get(name) ?? holder);
     return holder;
@@ -47,8 +48,11 @@ export class NamedAccounts {
   async requireUnchanged(): Promise<void> {
     for (const [name, before] of this.holders) {
       const now = await this.holderOf(name);
-      if (now !== before) throw new TaskError(`The name ${name} has just moved from ${before} to ${now}, so the transaction was not sent. Check the ` +
-        "address before you try again.");
+      if (now !== before)
+        throw new TaskError(
+          `The name ${name} has just moved from ${before} to ${now}, so the transaction was not sent. Check the ` +
+            "address before you try again.",
+        );
     }
   }
 

@@ -46,7 +46,8 @@ export async function openDeployment(session: Session): Promise<DeployedContract
 /** COS and what gives it out, on the home chain. */
 export async function openCOS(session: Session): Promise<TokenContracts> {
   const { token } = await openDeployment(session);
-  if (token === undefined) throw new TaskError(`COS is on the home chain, not on ${session.network}. Set --network to the home chain.`);
+  if (token === undefined)
+    throw new TaskError(`COS is on the home chain, not on ${session.network}. Set --network to the home chain.`);
   return token;
 }
 
@@ -56,7 +57,9 @@ export async function openPledges(
 ): Promise<{ readonly pool: ContractTypes["COSStaking"]; readonly cos: ContractTypes["COSToken"] }> {
   const { cosStaking, token } = await openDeployment(session);
   if (cosStaking === undefined || token === undefined) {
-    throw new TaskError(`COS staking is on the home chain, not on ${session.network}. Set --network to the home chain.`);
+    throw new TaskError(
+      `COS staking is on the home chain, not on ${session.network}. Set --network to the home chain.`,
+    );
   }
   return { pool: cosStaking, cos: token.cos };
 }
@@ -67,7 +70,9 @@ export async function openNodes(
 ): Promise<{ readonly pool: ContractTypes["NodeStaking"]; readonly cos: ContractTypes["COSToken"] }> {
   const { nodeStaking, token } = await openDeployment(session);
   if (nodeStaking === undefined || token === undefined) {
-    throw new TaskError(`Node staking is on the home chain, not on ${session.network}. Set --network to the home chain.`);
+    throw new TaskError(
+      `Node staking is on the home chain, not on ${session.network}. Set --network to the home chain.`,
+    );
   }
   return { pool: nodeStaking, cos: token.cos };
 }

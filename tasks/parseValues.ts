@@ -9,7 +9,10 @@ export function parseUrl(key: string, url: string): string {
 }
 
 export function parseAccount(key: string, value: string): string {
-  if (!isAddress(value)) throw new TaskError(`--${key} ${value}: not an address. Check that it has 40 hex digits and a valid checksum (letter case).`);
+  if (!isAddress(value))
+    throw new TaskError(
+      `--${key} ${value}: not an address. Check that it has 40 hex digits and a valid checksum (letter case).`,
+    );
   return getAddress(value);
 }
 
@@ -23,7 +26,9 @@ export function parseTime(key: string, value: string): bigint {
   if (/^\d{1,11}$/.test(value)) return BigInt(value);
   const milliseconds = /^\d{4}-\d{2}-\d{2}T.*(Z|[+-]\d{2}:\d{2})$/.test(value) ? Date.parse(value) : Number.NaN;
   if (Number.isNaN(milliseconds)) {
-    throw new TaskError(`--${key} ${value}: not a valid time. Use Unix seconds or a time with a zone, such as 2027-01-31T12:00:00Z.`);
+    throw new TaskError(
+      `--${key} ${value}: not a valid time. Use Unix seconds or a time with a zone, such as 2027-01-31T12:00:00Z.`,
+    );
   }
   return BigInt(Math.floor(milliseconds / 1_000));
 }
@@ -31,7 +36,8 @@ export function parseTime(key: string, value: string): bigint {
 /** A chain id that fits the formats. */
 export function parseChainId(key: string, value: string): bigint {
   const chainId = parseWhole(key, value);
-  if (chainId === 0n || chainId >= 1n << 64n) throw new TaskError(`--${key} ${value}: a chain ID must be between 1 and 2^64 - 1.`);
+  if (chainId === 0n || chainId >= 1n << 64n)
+    throw new TaskError(`--${key} ${value}: a chain ID must be between 1 and 2^64 - 1.`);
   return chainId;
 }
 
@@ -52,7 +58,8 @@ export function parseBps(key: string, value: string, max = 10_000n): bigint {
 
 /** "12.5" of a token with its decimals. */
 export function parseAmount(key: string, value: string, decimals: bigint | number): bigint {
-  if (!/^\d+(\.\d+)?$/.test(value)) throw new TaskError(`--${key} ${value}: not an amount. Use a decimal number, such as 12.5.`);
+  if (!/^\d+(\.\d+)?$/.test(value))
+    throw new TaskError(`--${key} ${value}: not an amount. Use a decimal number, such as 12.5.`);
   try {
     return parseUnits(value, decimals);
   } catch (cause) {

@@ -21,8 +21,10 @@ import { parseAccount } from "./parseValues";
 export function acceptWithoutLogs({ network, say }: Session, { withoutLogs }: LogArgs, unseen: string): void {
   const reason = `the RPC endpoint of ${network} does not serve logs back to the deployment, so ${unseen} cannot be detected`;
   if (withoutLogs !== true) {
-    throw new TaskError(`The check is incomplete: ${reason}. Use an endpoint that serves these logs, or add --without-logs to ` +
-      "accept an incomplete check.");
+    throw new TaskError(
+      `The check is incomplete: ${reason}. Use an endpoint that serves these logs, or add --without-logs to ` +
+        "accept an incomplete check.",
+    );
   }
   say(reason);
 }
@@ -115,8 +117,11 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
 }
 
 async function askToSend(hre: HardhatRuntimeEnvironment, chainId: bigint): Promise<void> {
-  if (!process.stdin.isTTY) throw new TaskError(`${hre.network.name} is a live network, and there is no terminal to ask for confirmation. To continue, ` +
-    "add --yes.");
+  if (!process.stdin.isTTY)
+    throw new TaskError(
+      `${hre.network.name} is a live network, and there is no terminal to ask for confirmation. To continue, ` +
+        "add --yes.",
+    );
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
   const response = await terminal.question(`Send this to ${hre.network.name} (chain ${chainId})? [y/N] `);
   terminal.close();
@@ -135,8 +140,8 @@ export async function openBuildSession(hre: HardhatRuntimeEnvironment, args: Bui
 function otherNonce(account: string, expected: number, next: number): string {
   return next > expected
     ? `--nonce ${expected}: ${account} has already used this nonce, so the earlier transaction stands and ` +
-      "nothing was sent now. If that transaction was only a preliminary step, such as an approval, run this " +
-      "command again without --nonce."
+        "nothing was sent now. If that transaction was only a preliminary step, such as an approval, run this " +
+        "command again without --nonce."
     : `--nonce ${expected}: the next nonce of ${account} is ${next}, so nothing was sent. Check --nonce and --from.`;
 }
 
@@ -168,18 +173,24 @@ function chooseSigner(
   from: string | undefined,
 ): TaskSigner {
   const first = signers[0];
-  if (first === undefined) throw new TaskError(`The network ${hre.network.name} has no account to send from. Configure one as described in .env.example.`);
+  if (first === undefined)
+    throw new TaskError(
+      `The network ${hre.network.name} has no account to send from. Configure one as described in .env.example.`,
+    );
   if (from === undefined) return first;
   if (/^\d+$/.test(from)) {
     const found = signers[Number(from)];
     if (found === undefined)
-      throw new TaskError(`--from ${from}: there is no account with this index. The network has ${signers.length} accounts, ` +
-        "numbered from 0.");
+      throw new TaskError(
+        `--from ${from}: there is no account with this index. The network has ${signers.length} accounts, ` +
+          "numbered from 0.",
+      );
     return found;
   }
   const wanted = parseAccount("from", from);
   const found = signers.find((signer) => signer.address === wanted);
-  if (found === undefined) throw new TaskError(`--from ${wanted}: no key is configured for this account on this network.`);
+  if (found === undefined)
+    throw new TaskError(`--from ${wanted}: no key is configured for this account on this network.`);
   return found;
 }
 

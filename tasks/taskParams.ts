@@ -52,5 +52,8 @@ export function withSessionParams(definition: ConfigurableTaskDefinition): Confi
 
 /** Adds the parameter of {@link LogArgs} to a task. */
 export function withLogParam(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
-  return definition.addFlag("withoutLogs", "Continue if the RPC endpoint does not serve logs. Unexpected accounts are then not detected");
+  return definition.addFlag(
+    "withoutLogs",
+    "Continue if the RPC endpoint does not serve logs. Unexpected accounts are then not detected",
+  );
 }

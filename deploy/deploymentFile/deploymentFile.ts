@@ -116,7 +116,9 @@ export function fileDeploymentStore(path: string): DeploymentStore {
       try {
         return JSON.parse(text) as DeploymentFile;
       } catch (cause) {
-        throw new DeploymentError(`The deployment file ${path} is not valid JSON. Restore it from version control.`, { cause });
+        throw new DeploymentError(`The deployment file ${path} is not valid JSON. Restore it from version control.`, {
+          cause,
+        });
       }
     },
     async save(deploymentFile) {

@@ -27,13 +27,20 @@ export class AccountRules {
   require(key: string, account: string): void {
     if (account === ZeroAddress) throwInvalid(key, "must not be the zero address.");
     if (account === this.deployer)
-      throwInvalid(key, `must not be the deployer ${account}, which keeps no roles or funds from the deployment. Use another account.`);
+      throwInvalid(
+        key,
+        `must not be the deployer ${account}, which keeps no roles or funds from the deployment. Use another account.`,
+      );
     this.requireSecret(key, account);
   }
 
   /** Refuses an account whose key everybody knows. */
   requireSecret(key: string, account: string): void {
-    if (this.known.has(account)) throw new DeploymentError(`${account} is a development account whose private key is public. Use another account.`, { key });
+    if (this.known.has(account))
+      throw new DeploymentError(
+        `${account} is a development account whose private key is public. Use another account.`,
+        { key },
+      );
   }
 
   requireSecretDeployer(): void {

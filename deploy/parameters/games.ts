@@ -43,9 +43,12 @@ export function validateGames(games: GameParameters, live: boolean): void {
     throw new DeploymentError(`must add up to 10000 basis points, but add up to ${whole}.`, { key: "GAME_SHARES" });
   }
   if (games.marketFeeBps > MAX_MARKET_FEE_BPS) {
-    throw new DeploymentError(`must be at most ${MAX_MARKET_FEE_BPS} basis points (10%), but is ${games.marketFeeBps}.`, {
-      key: "MARKET_FEE_BPS",
-    });
+    throw new DeploymentError(
+      `must be at most ${MAX_MARKET_FEE_BPS} basis points (10%), but is ${games.marketFeeBps}.`,
+      {
+        key: "MARKET_FEE_BPS",
+      },
+    );
   }
   if (live && games.samples.length > 0) {
     throw new DeploymentError("sample games cannot be deployed on a live network.", { key: "games.samples" });

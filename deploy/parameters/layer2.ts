@@ -72,7 +72,8 @@ export function readRollup(read: EnvironmentReader, multisig: string): RollupPar
 /** Refuses a rollup behind which nothing stands, or that the contracts would refuse. */
 export function validateRollup(rollup: RollupParameters, accounts: AccountRules): void {
   const { bond, challengeSeconds, l1QueueGasPrice, sequencer, repaid, repaymentBps } = rollup;
-  if (bond === 0n) throwInvalid("SEQUENCER_BOND", "must be above 0, or posting an invalid batch would carry no penalty.");
+  if (bond === 0n)
+    throwInvalid("SEQUENCER_BOND", "must be above 0, or posting an invalid batch would carry no penalty.");
   if (bond > MAX_BOND) {
     throwInvalid(
       "SEQUENCER_BOND",
@@ -80,9 +81,13 @@ export function validateRollup(rollup: RollupParameters, accounts: AccountRules)
     );
   }
   if (challengeSeconds > MAX_CHALLENGE_SECONDS) {
-    throwInvalid("CHALLENGE_DAYS", `must be at most ${MAX_CHALLENGE_SECONDS / DAY} days, but is ${challengeSeconds / DAY}.`);
+    throwInvalid(
+      "CHALLENGE_DAYS",
+      `must be at most ${MAX_CHALLENGE_SECONDS / DAY} days, but is ${challengeSeconds / DAY}.`,
+    );
   }
-  if (challengeSeconds === 0n) throwInvalid("CHALLENGE_DAYS", "must be above 0, or nobody could challenge an invalid batch.");
+  if (challengeSeconds === 0n)
+    throwInvalid("CHALLENGE_DAYS", "must be above 0, or nobody could challenge an invalid batch.");
   if (l1QueueGasPrice > MAX_L1_QUEUE_GAS_PRICE)
     throwInvalid("L1_QUEUE_GAS_PRICE", `must be at most ${MAX_L1_QUEUE_GAS_PRICE} wei, but is ${l1QueueGasPrice}.`);
   if (repaymentBps > MAX_REPAYMENT_BPS) {

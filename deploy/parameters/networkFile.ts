@@ -105,7 +105,8 @@ function readValues(file: string): Readonly<Record<string, string>> {
     return reject("must consist of KEY: value pairs.");
   const values: Record<string, string> = {};
   for (const [key, value] of Object.entries(content)) {
-    if (!NETWORK_KEYS.includes(key)) reject(`${key} is not a setting that a network file can contain. Check its spelling.`);
+    if (!NETWORK_KEYS.includes(key))
+      reject(`${key} is not a setting that a network file can contain. Check its spelling.`);
     if (typeof value === "string") values[key] = value.trim();
     else if (Array.isArray(value) && value.every((entry) => typeof entry === "string")) values[key] = value.join(",");
     else reject(`${key} must be a single value or a list of values.`);

@@ -100,8 +100,11 @@ export function validateToken({ vesting, release }: TokenParameters, accounts: A
       throwInvalid(`${key}_VESTING`, `must last at most ${MAX_DURATION / DAY} days, but lasts ${duration / DAY} days.`);
     }
     if (duration === 0n || cliff > duration) {
-      throwInvalid(`${key}_VESTING`, `has a cliff of ${cliff} s and a duration of ${duration} s. The duration must be above 0 and at least ` +
-        `as long as the cliff.`);
+      throwInvalid(
+        `${key}_VESTING`,
+        `has a cliff of ${cliff} s and a duration of ${duration} s. The duration must be above 0 and at least ` +
+          `as long as the cliff.`,
+      );
     }
   }
   const { budget, start } = release;

@@ -160,7 +160,10 @@ export function validateRegistry(registry: RegistryParameters, minSigners: bigin
   if (nodes.coreCap < count)
     throwInvalid("CORE_CAP", `must be at least ${count}, the number of genesis operators, but is ${nodes.coreCap}.`);
   if (admissionBps < MIN_ADMISSION_BPS || admissionBps > MAX_ADMISSION_BPS) {
-    throwInvalid("ADMISSION_BPS", `must be from ${MIN_ADMISSION_BPS} to ${MAX_ADMISSION_BPS} basis points, but is ${admissionBps}.`);
+    throwInvalid(
+      "ADMISSION_BPS",
+      `must be from ${MIN_ADMISSION_BPS} to ${MAX_ADMISSION_BPS} basis points, but is ${admissionBps}.`,
+    );
   }
 }
 
@@ -170,10 +173,14 @@ export function validateNodeTerms({ cellularPrice, minTakenBps }: NodeParameters
   const min = chainId === BSC_CHAIN_ID ? max : MIN_PRICE;
   if (cellularPrice < min || cellularPrice > max) {
     const range = min === max ? `${max}` : `${min} to ${max}`;
-    throw new DeploymentError(`must be ${range} wei on chain ${chainId}, but is ${cellularPrice}.`, { key: "CELLULAR_PRICE" });
+    throw new DeploymentError(`must be ${range} wei on chain ${chainId}, but is ${cellularPrice}.`, {
+      key: "CELLULAR_PRICE",
+    });
   }
   if (minTakenBps > 10_000n) {
-    throw new DeploymentError(`must be at most 10000 basis points (100%), but is ${minTakenBps}.`, { key: "MIN_TAKEN_BPS" });
+    throw new DeploymentError(`must be at most 10000 basis points (100%), but is ${minTakenBps}.`, {
+      key: "MIN_TAKEN_BPS",
+    });
   }
 }
 

@@ -137,9 +137,12 @@ async function responseIn(response: Response): Promise<ExplorerResponse> {
 /** Error that ends the whole run: requests for the next contract would wait as long, in vain. */
 function unreached({ origin }: URL, error: Error): DeploymentError {
   const reason = error.cause instanceof Error ? error.cause.message : error.message;
-  return new DeploymentError(`Cannot reach ${origin} (${reason}). Check your network connection, then run the command again.`, {
-    key: "ETHERSCAN_API_URL",
-  });
+  return new DeploymentError(
+    `Cannot reach ${origin} (${reason}). Check your network connection, then run the command again.`,
+    {
+      key: "ETHERSCAN_API_URL",
+    },
+  );
 }
 
 function unavailable(reason: string): ExplorerResponse {

@@ -121,7 +121,9 @@ async function submissionOf(
   const compilation: Compilation = await compilations(contract);
   if (!isCodeOf(await provider.getCode(address), compilation)) {
     const from = commit === undefined ? "the commit that was deployed" : `commit ${commit}`;
-    throw new DeploymentError(`The code at ${address} does not match this build. Check out ${from}, then run the command again.`);
+    throw new DeploymentError(
+      `The code at ${address} does not match this build. Check out ${from}, then run the command again.`,
+    );
   }
   const { abi, qualifiedName, compiler, input } = compilation;
   return { address, qualifiedName, compiler, input, constructorArgs: interfaceOf(abi).encodeDeploy([...args]) };

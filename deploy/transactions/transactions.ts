@@ -52,7 +52,7 @@ export async function awaitPending({ signer, provider, pollMs }: Sending): Promi
       return sent <= mined ? true : undefined;
     },
     `${account} still has pending transactions after 10 minutes. Run the command again once they are mined ` +
-        `or replaced.`,
+      `or replaced.`,
   );
 }
 
@@ -70,8 +70,9 @@ async function until<Result>(pollMs: number, look: () => Promise<Result | undefi
 const REJECTIONS: readonly { readonly said: RegExp; readonly key?: string; readonly advice: string }[] = [
   {
     said: /nonce too low|nonce has already been used|already known|replacement/i,
-    advice: "Another transaction from this account used the same nonce. Make sure that no other deployment is " +
-        "running, then try again.",
+    advice:
+      "Another transaction from this account used the same nonce. Make sure that no other deployment is " +
+      "running, then try again.",
   },
   {
     said: /underpriced|gas price too low|below (the )?minimum/i,
@@ -86,7 +87,10 @@ function rejectionOf(step: string, error: unknown): DeploymentError | undefined 
   const known = REJECTIONS.find(({ said }) => said.test(reason));
   if (known === undefined) return undefined;
   const options = { cause: error, ...(known.key === undefined ? {} : { key: known.key }) };
-  return new DeploymentError(`${step}: the RPC endpoint rejected the transaction (${reason}). ${known.advice}`, options);
+  return new DeploymentError(
+    `${step}: the RPC endpoint rejected the transaction (${reason}). ${known.advice}`,
+    options,
+  );
 }
 
 /** Extracts the node's original error message, which libraries wrap in their own errors. */

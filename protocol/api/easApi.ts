@@ -13,15 +13,19 @@ export const attestationSchema = z.object({
   subject: address.optional().describe("The next writer of a trace, or the account that the attestation is about."),
   refersTo: hash
     .optional()
-    .describe("The previous step, or the attestation that a consent refers to. Two steps with the same value, or " +
-        "with none, form a fork."),
+    .describe(
+      "The previous step, or the attestation that a consent refers to. Two steps with the same value, or " +
+        "with none, form a fork.",
+    ),
   origin: address
     .optional()
     .describe("The first writer of a trace. Anybody can use a lot's name, so both name a trace."),
   lot: z.string().optional(),
   text: z.string().optional(),
   document: hash.optional().describe("SHA-256 of a file."),
-  validFrom: time.optional().describe("Stated by the writer and not verified. A notice never applies before its `time`."),
+  validFrom: time
+    .optional()
+    .describe("Stated by the writer and not verified. A notice never applies before its `time`."),
   expires: time.optional(),
   revoked: time.optional(),
 });

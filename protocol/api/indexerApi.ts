@@ -26,7 +26,9 @@ export interface Page<Row> {
 
 export const eventSchema = place
   .extend({
-    key: z.string().describe("Sort key that orders events by time. It is the same on every indexer of the same chains."),
+    key: z
+      .string()
+      .describe("Sort key that orders events by time. It is the same on every indexer of the same chains."),
     chainId,
     contract: z.string(),
     emitter: address,
@@ -100,7 +102,10 @@ export const diagnosisSchema = z.object({
     })
     .optional(),
   isExpired: z.boolean().describe("True if the deadline has passed on the target before the message executed."),
-  revert: z.string().optional().describe("Why the recipient currently reverts on this message, according to a simulation."),
+  revert: z
+    .string()
+    .optional()
+    .describe("Why the recipient currently reverts on this message, according to a simulation."),
   signed: signedHeader.optional(),
 });
 export type Diagnosis = z.infer<typeof diagnosisSchema>;
@@ -165,7 +170,9 @@ export const laneSchema = z.object({
   acknowledged: count,
   fee: amount.describe("Price of an empty message with the default gas."),
   pausedSince: time.optional(),
-  waitingSince: time.optional().describe("Time of the oldest message that has not been acknowledged on its source chain."),
+  waitingSince: time
+    .optional()
+    .describe("Time of the oldest message that has not been acknowledged on its source chain."),
   lastDelivery: place.optional(),
   lastMinute: count,
   hours: z.array(count).describe("Messages in each of the last 24 hours, the present one last."),
@@ -310,9 +317,7 @@ export const slashingSchema = place.extend({
 export type IndexedSlashing = z.infer<typeof slashingSchema>;
 export const statementsSchema = z
   .array(z.object({ content: values, signature: hex }))
-  .describe(
-    "One invalid statement, or two conflicting ones. `content` also identifies the contract that it is for.",
-  );
+  .describe("One invalid statement, or two conflicting ones. `content` also identifies the contract that it is for.");
 export type Statements = z.infer<typeof statementsSchema>;
 
 export const rolesSchema = z.object({

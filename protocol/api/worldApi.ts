@@ -14,7 +14,9 @@ export const parcelSchema = z
     holder: address.optional().describe("The vault while the parcel is on layer 2. Absent if it was burned."),
     scene: file.optional().describe("Absent if it is empty, burned or blocked."),
     isBlocked: z.boolean().describe("True while a ruling blocks the parcel, or the file of its scene."),
-    isForSale: z.boolean().describe("True if this indexer has a sell order from its owner that is not expired or canceled."),
+    isForSale: z
+      .boolean()
+      .describe("True if this indexer has a sell order from its owner that is not expired or canceled."),
   })
   .describe("A claimed parcel of land.");
 export type IndexedParcel = z.infer<typeof parcelSchema>;

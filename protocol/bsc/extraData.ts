@@ -53,7 +53,9 @@ export function parseExtraData(
     const { announcement, rest } = parseAnnouncement(content);
     return { announcement, votes: parseVotes(rest) };
   } catch (cause) {
-    throw new FinalityError("MALFORMED", `the extra data of block ${Number(header.number)} is not in BSC's format`, { cause });
+    throw new FinalityError("MALFORMED", `the extra data of block ${Number(header.number)} is not in BSC's format`, {
+      cause,
+    });
   }
 }
 

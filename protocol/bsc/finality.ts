@@ -106,7 +106,10 @@ export class BscFinality {
   prove(header: RpcHeader, carrier: RpcHeader, descendants: readonly RpcHeader[] = []): string {
     const final = this.finalBy(carrier);
     if (final.number < numberOf(header)) {
-      throw new FinalityError("EARLIER_BLOCK", `the votes in block ${numberOf(carrier)} only finalize blocks up to ${final.number}`);
+      throw new FinalityError(
+        "EARLIER_BLOCK",
+        `the votes in block ${numberOf(carrier)} only finalize blocks up to ${final.number}`,
+      );
     }
     const chain = [header, ...descendants.filter((descendant) => numberOf(descendant) <= final.number)];
     // Each header must be the parent that the next one names; the last one is named by the votes.
@@ -149,7 +152,10 @@ export class BscFinality {
     if (votes === undefined) throw new FinalityError("NO_VOTES", `block ${number} contains no votes`);
     const { source, target } = votes;
     if (target.number !== source.number + this.rules.voteInterval) {
-      throw new FinalityError("NOT_ADJACENT", `the votes finalize no block, because blocks ${source.number} and ${target.number} are not adjacent`);
+      throw new FinalityError(
+        "NOT_ADJACENT",
+        `the votes finalize no block, because blocks ${source.number} and ${target.number} are not adjacent`,
+      );
     }
     return votes;
   }
@@ -176,16 +182,23 @@ export class BscFinality {
 
   private verify({ bits, signature, target, digest }: Votes): void {
     const { keys, size } = this.setFor(target.number);
-    if (bits >> BigInt(size) !== 0n) throw new FinalityError("MALFORMED", "the votes include a validator that is not in the set");
+    if (bits >> BigInt(size) !== 0n)
+      throw new FinalityError("MALFORMED", "the votes include a validator that is not in the set");
     const voters = keys.usable.flatMap((usable, member) =>
       usable && ((bits >> BigInt(member)) & 1n) === 1n ? [member] : [],
     );
     const needed = Math.ceil((2 * size) / 3);
     if (voters.length < needed) {
-      throw new FinalityError("TOO_FEW_VOTES", `only ${voters.length} of ${size} validators voted, but ${needed} are required`);
+      throw new FinalityError(
+        "TOO_FEW_VOTES",
+        `only ${voters.length} of ${size} validators voted, but ${needed} are required`,
+      );
     }
     if (!keys.verify(voters, getBytes(digest), signature)) {
-      throw new FinalityError("SIGNATURE_INVALID", `the aggregate vote signature for block ${target.number} is invalid`);
+      throw new FinalityError(
+        "SIGNATURE_INVALID",
+        `the aggregate vote signature for block ${target.number} is invalid`,
+      );
     }
   }
 }

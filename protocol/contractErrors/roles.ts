@@ -2,7 +2,10 @@ import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of OpenZeppelin's `AccessManager` and `AccessControl`. */
 export const ROLE_ERRORS: ErrorCatalogue = {
-  AccessManagedUnauthorized: ["the account does not have the role that this function requires", "see the table of roles in deploy/DESIGN.md"],
+  AccessManagedUnauthorized: [
+    "the account does not have the role that this function requires",
+    "see the table of roles in deploy/DESIGN.md",
+  ],
   AccessControlUnauthorizedAccount: [
     "the account does not have the required role on this token",
     "the token's admin can grant the role",

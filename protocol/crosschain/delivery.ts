@@ -49,7 +49,8 @@ export function decodeDelivery(packed: string): Delivery {
   const length = dataLength(packed);
   let cursor = 0;
   const take = (count: number): string => {
-    if (cursor + count > length) throw new RangeError(`the delivery is truncated: it has ${length} bytes, expected at least ${cursor + count}`);
+    if (cursor + count > length)
+      throw new RangeError(`the delivery is truncated: it has ${length} bytes, expected at least ${cursor + count}`);
     cursor += count;
     return `0x${packed.slice(2 + 2 * (cursor - count), 2 + 2 * cursor)}`;
   };

@@ -7,7 +7,8 @@ export const MAX_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000,
 /** No sign that turns the direction of what follows: a name stands before a price, or before its game's number. */
 const ONE_WAY = /^[^\u202a-\u202e\u2066-\u2069]*$/;
 
-const text = (max: number) => z.string().trim().min(1).max(max).regex(ONE_WAY, "must not contain bidirectional control characters");
+const text = (max: number) =>
+  z.string().trim().min(1).max(max).regex(ONE_WAY, "must not contain bidirectional control characters");
 const file = (max: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(max) });
 
 /** A URL without a fragment, with TLS or on the visitor's own machine. */

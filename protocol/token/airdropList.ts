@@ -42,7 +42,12 @@ export function parseAirdropList(text: string): ParsedList {
   }
   if (bad.length > 0) return { bad };
   if (entries.length === 0) return { bad: [{ line: 1, reason: "the list has no entries" }] };
-  if (total > MAX_TOTAL) return { bad: [{ line: lines.length, reason: `the amounts sum to ${formatUnits(total)}, which exceeds the maximum total` }] };
+  if (total > MAX_TOTAL)
+    return {
+      bad: [
+        { line: lines.length, reason: `the amounts sum to ${formatUnits(total)}, which exceeds the maximum total` },
+      ],
+    };
   return { entries };
 }
 

@@ -27,7 +27,10 @@ const entrySchema = z
       .transform(Number)
       .default(1),
   })
-  .refine(({ share, amount }) => (share === undefined) !== (amount === undefined), "set either share or amount, but not both")
+  .refine(
+    ({ share, amount }) => (share === undefined) !== (amount === undefined),
+    "set either share or amount, but not both",
+  )
   .refine(({ cliffDays, vestDays }) => cliffDays <= vestDays, "cliffDays must be at most vestDays")
   .refine(({ phases, vestDays }) => phases === 1 || vestDays > 0, "set vestDays to the length of one phase");
 type Entry = z.infer<typeof entrySchema>;
@@ -57,7 +60,9 @@ export function parseDistribution(content: unknown, decimals: number, now: numbe
   if (start <= 0) throw new RangeError("start: must be a time after 1970");
   const allocations = file.allocations.flatMap((entry) => phasesOf(entry, amountOf(entry, supply, decimals), start));
   if (allocations.length > MAX_ALLOCATIONS)
-    throw new RangeError(`there are ${allocations.length} allocations, counting each phase, but the maximum is ${MAX_ALLOCATIONS}`);
+    throw new RangeError(
+      `there are ${allocations.length} allocations, counting each phase, but the maximum is ${MAX_ALLOCATIONS}`,
+    );
   for (const { label, amount } of allocations) {
     if (amount === 0n) throw new RangeError(`${label}: the amount is 0, so increase or remove this allocation`);
     if (toUtf8Bytes(label).length > MAX_LABEL_BYTES)
@@ -80,7 +85,10 @@ function unitsOf(key: string, text: string, decimals: number): bigint {
 function amountOf({ label, share = "", amount }: Entry, supply: bigint, decimals: number): bigint {
   if (amount !== undefined) return unitsOf(label, amount, decimals);
   const product = supply * parseUnits(share.replace(/ ?%/, ""), SHARE_DECIMALS);
-  if (product % WHOLE !== 0n) throw new RangeError(`${label}: ${share} of the supply is not a whole number of base units, so set an amount instead`);
+  if (product % WHOLE !== 0n)
+    throw new RangeError(
+      `${label}: ${share} of the supply is not a whole number of base units, so set an amount instead`,
+    );
   return product / WHOLE;
 }
 

@@ -75,7 +75,7 @@ function requireTrustedBlocks({ roles, chains }: RelayerConfig): void {
     throw new RelayerError(
       "CONFIG_INVALID",
       `chains[${name}].votes.trustedBlock is missing. Run \`relayer doctor\` to get a recent BSC block hash, ` +
-      `verify it independently, and set it there.`,
+        `verify it independently, and set it there.`,
     );
   }
 }

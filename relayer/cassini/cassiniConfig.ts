@@ -6,8 +6,11 @@ const requiresSigner = requires("attestor", { signer: "Configure the validator's
 export const validateCassini: ConfigRule = (document, addIssue) => {
   const { lanes, hasRegistry, roles, send, sender } = document;
   if ((roles.attestor || roles.deliverer) && lanes.length === 0 && !hasRegistry) {
-    addIssue(["lanes"], "The attestor and deliverer roles need a lane or a validator registry. Add the home chain to chains, or " +
-      "add a pair of chains to lanes.");
+    addIssue(
+      ["lanes"],
+      "The attestor and deliverer roles need a lane or a validator registry. Add the home chain to chains, or " +
+        "add a pair of chains to lanes.",
+    );
   }
   requiresSigner(document, addIssue);
   if (roles.deliverer && send && sender === undefined) {

@@ -20,7 +20,8 @@ export const requires =
   (document, addIssue) => {
     if (!document.roles[role]) return;
     for (const [key, remedy] of Object.entries(needs)) {
-      if (!document[key as keyof Needs]) addIssue([key], `roles.${role} is enabled and requires this setting. ${remedy}`);
+      if (!document[key as keyof Needs])
+        addIssue([key], `roles.${role} is enabled and requires this setting. ${remedy}`);
     }
   };
 
@@ -29,8 +30,11 @@ export function validateConflicts(value: ConfigDocument, addIssue: AddIssue): vo
   validateChains(value, addIssue);
   validateLanes(value, addIssue);
   if (value.peers.fromRegistry && !value.hasRegistry) {
-    addIssue(["peers", "fromRegistry"], "No deployment file contains a validator registry. Add the home chain, or list the peers in peers.static " +
-      "instead.");
+    addIssue(
+      ["peers", "fromRegistry"],
+      "No deployment file contains a validator registry. Add the home chain, or list the peers in peers.static " +
+        "instead.",
+    );
   }
   rejectRawKeys(value, addIssue);
 }
@@ -39,14 +43,18 @@ function validateChains({ chains }: ConfigDocument, addIssue: AddIssue): void {
   chains.forEach((chain, index) => {
     const earlier = chains.slice(0, index);
     const inChain: AddIssue = (path, message) => addIssue(["chains", index, ...path], message);
-    if (isNamed(earlier, chain.name)) inChain(["name"], `The name ${chain.name} is already in use. Give each chain a unique name.`);
+    if (isNamed(earlier, chain.name))
+      inChain(["name"], `The name ${chain.name} is already in use. Give each chain a unique name.`);
     if (earlier.some(({ chainId }) => chainId === chain.chainId)) {
       inChain(["deployment"], `Chain ${chain.chainId} is already listed. Use another chain's deployment file.`);
     }
     validateChain(chain, inChain);
   });
   if (chains.filter(({ contracts }) => contracts.ValidatorRegistry !== undefined).length > 1) {
-    addIssue(["chains"], "More than one deployment file contains a validator registry. Use files from the same network.");
+    addIssue(
+      ["chains"],
+      "More than one deployment file contains a validator registry. Use files from the same network.",
+    );
   }
 }
 
@@ -54,7 +62,8 @@ function validateChain(chain: Chains[number], addIssue: AddIssue): void {
   const min = chain.minGasPriceGwei ?? defaultMinGasPrice(chain.chainId);
   // Leave headroom for replacements: two bumps of an eighth each.
   if (64n * chain.maxGasPriceGwei < 81n * min) {
-    const message = `The value is too low. The minimum gas price on this chain is ${formatUnits(min, "gwei")} gwei. Set at ` +
+    const message =
+      `The value is too low. The minimum gas price on this chain is ${formatUnits(min, "gwei")} gwei. Set at ` +
       `least 27% more, so that stuck transactions can be replaced.`;
     addIssue(["maxGasPriceGwei"], message);
   }
@@ -72,7 +81,11 @@ function validateLanes({ chains, lanes }: ConfigDocument, addIssue: AddIssue): v
     });
     if (pair[0] === pair[1]) addIssue(["lanes", index], "A lane must connect two different chains.");
     const sorted = [...pair].sort().join(" ");
-    if (pairs.has(sorted)) addIssue(["lanes", index], "This pair of chains is listed twice. One entry covers both directions, so remove the other.");
+    if (pairs.has(sorted))
+      addIssue(
+        ["lanes", index],
+        "This pair of chains is listed twice. One entry covers both directions, so remove the other.",
+      );
     pairs.add(sorted);
   });
 }
@@ -85,7 +98,7 @@ function rejectRawKeys(value: ConfigDocument, addIssue: AddIssue): void {
     addIssue(
       [name, "privateKey"],
       "Raw private keys are only allowed on local chains (1337, 31337 to 31399). Create a keystore with " +
-      "`relayer keys import`.",
+        "`relayer keys import`.",
     );
   }
 }

@@ -31,19 +31,24 @@ const port = z
   .max(65_535, "Expected a port from 0 to 65535");
 
 const milliseconds = (min: number, max: number): z.ZodInt =>
-  z.int("Expected a whole number of milliseconds").min(min, `Expected at least ${min} ms`).max(max, `Expected at most ${max} ms`);
+  z
+    .int("Expected a whole number of milliseconds")
+    .min(min, `Expected at least ${min} ms`)
+    .max(max, `Expected at most ${max} ms`);
 
 /** Parses gwei, as a number or decimal string, into wei. */
-const gwei = z.union([z.number(), z.string()], "Expected an amount in gwei, such as 0.05").transform((value, context) => {
-  try {
-    const wei = parseUnits(`${value}`, "gwei");
-    if (wei > 0n) return wei;
-  } catch {
-    // Reported below.
-  }
-  context.addIssue({ code: "custom", message: "Expected more than 0 gwei with at most 9 decimals" });
-  return z.NEVER;
-});
+const gwei = z
+  .union([z.number(), z.string()], "Expected an amount in gwei, such as 0.05")
+  .transform((value, context) => {
+    try {
+      const wei = parseUnits(`${value}`, "gwei");
+      if (wei > 0n) return wei;
+    } catch {
+      // Reported below.
+    }
+    context.addIssue({ code: "custom", message: "Expected more than 0 gwei with at most 9 decimals" });
+    return z.NEVER;
+  });
 
 const keystore = z.strictObject({
   keystore: z.string("Expected the path of an encrypted JSON keystore (relayer keys new)").min(1),
@@ -60,13 +65,19 @@ const chain = z.strictObject({
   name: chainName,
   deployment: z.string("Expected the path of a deployment file, such as deploy/deployments/bsc.json").min(1),
   rpcUrls: z.array(endpoint).min(1, "Expected at least one RPC endpoint"),
-  quorum: z.int("Expected the number of RPC providers that must agree").positive("Expected the number of RPC providers that must agree").optional(),
+  quorum: z
+    .int("Expected the number of RPC providers that must agree")
+    .positive("Expected the number of RPC providers that must agree")
+    .optional(),
   finality: z.enum(["finalized", "safe", "latest"], "Expected finalized, safe or latest").default("finalized"),
   votes: z
     .strictObject({
       trustedBlock: z
         .string()
-        .regex(/^0x[0-9a-f]{64}$/, "Expected the hash of a BSC epoch block (lowercase hex), verified with two independent sources"),
+        .regex(
+          /^0x[0-9a-f]{64}$/,
+          "Expected the hash of a BSC epoch block (lowercase hex), verified with two independent sources",
+        ),
       epochLength: z.int("Expected a number of blocks").min(2, "Expected at least 2 blocks").optional(),
     })
     .optional(),
@@ -77,7 +88,10 @@ const chain = z.strictObject({
   maxGasPriceGwei: gwei.default(parseUnits("5", "gwei")),
   maxBlobGasPriceGwei: gwei.default(parseUnits("5", "gwei")),
   payout: address.optional(),
-  finalWithinSeconds: z.int("Expected a positive whole number of seconds").positive("Expected a positive whole number of seconds").optional(),
+  finalWithinSeconds: z
+    .int("Expected a positive whole number of seconds")
+    .positive("Expected a positive whole number of seconds")
+    .optional(),
 });
 
 const whole = (min: number, max: number): z.ZodInt =>
@@ -134,7 +148,11 @@ const rollup = z.strictObject({
   directory: z.string().min(1).default("data/rollup"),
   cacheMegabytes: whole(16, 1_048_576).default(512),
   snapshots: z.string().min(1).optional(),
-  snapshotHours: z.int("Expected a whole number of hours").min(1, "Expected at least 1 hour").max(8_760, "Expected at most 8760").default(24),
+  snapshotHours: z
+    .int("Expected a whole number of hours")
+    .min(1, "Expected at least 1 hour")
+    .max(8_760, "Expected at most 8760")
+    .default(24),
   peers: z.array(httpUrl).default([]),
   payout: address.optional(),
   freeze: z.boolean("Expected true or false").default(true),

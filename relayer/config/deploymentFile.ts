@@ -29,11 +29,14 @@ export function readDeploymentFile(path: string, key: string): Deployed {
   try {
     deploymentFile = deploymentFileSchema.parse(JSON.parse(readFileSync(path, "utf8")));
   } catch (error) {
-    const problem = error instanceof z.ZodError || error instanceof SyntaxError ? "is not a valid deployment file" : "cannot be read";
+    const problem =
+      error instanceof z.ZodError || error instanceof SyntaxError ? "is not a valid deployment file" : "cannot be read";
     throw rejected(`${problem}. Use the file that the deploy task wrote: deploy/deployments/<network>.json`, error);
   }
   // Contracts may be missing, and with them the roles that are on by default.
   if (!deploymentFile.handedOver)
-    throw rejected("describes an unfinished deployment. The deployer must run `npx hardhat deploy` again to finish it.");
+    throw rejected(
+      "describes an unfinished deployment. The deployer must run `npx hardhat deploy` again to finish it.",
+    );
   return deploymentFile;
 }

@@ -1,6 +1,9 @@
 import { NEEDS_ROLLUP, requires, type ConfigRule } from "../config/configConflicts";
 
-const requiresForCertifier = requires("certifier", { rollup: NEEDS_ROLLUP, signer: "Configure the validator's signing key." });
+const requiresForCertifier = requires("certifier", {
+  rollup: NEEDS_ROLLUP,
+  signer: "Configure the validator's signing key.",
+});
 
 const requiresForChallenger = requires("challenger", {
   rollup: NEEDS_ROLLUP,

@@ -47,7 +47,8 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
   const thread = new Layer2Thread(settings, calls, context, () => sockets?.disconnect());
   await within(START_MS, NEVER, (signal) => thread.open(signal)).catch((error: unknown) => {
     if (!(error instanceof TimedOut)) throw error;
-    const message = `Chain ${settings.chain.name} has not responded for ten minutes. Run \`relayer doctor\` to check its RPC ` +
+    const message =
+      `Chain ${settings.chain.name} has not responded for ten minutes. Run \`relayer doctor\` to check its RPC ` +
       `endpoints.`;
     throw new RelayerError("ENDPOINT_UNAVAILABLE", message, { cause: error });
   });

@@ -28,9 +28,13 @@ export async function migrate(
     await sql`create table if not exists schema_version (version bigint primary key, name text not null)`.execute(tx);
     const from = await appliedVersion(tx);
     if (from > migrations.length) {
-      throw new RelayerError("STORE_INCOMPATIBLE", "The database was written by a newer version of this program. Upgrade to that version.", {
-        context: { storeVersion: from, programVersion: migrations.length },
-      });
+      throw new RelayerError(
+        "STORE_INCOMPATIBLE",
+        "The database was written by a newer version of this program. Upgrade to that version.",
+        {
+          context: { storeVersion: from, programVersion: migrations.length },
+        },
+      );
     }
     for (const [offset, migration] of migrations.slice(from).entries()) {
       for (const statement of migration.statements) await sql.raw(statement).execute(tx);

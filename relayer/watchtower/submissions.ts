@@ -74,7 +74,11 @@ export class Submissions {
   async submit(body: unknown, from: string, signal: AbortSignal): Promise<StoredVersion> {
     try {
       if (!this.rate.allows(from)) {
-        throw new HttpError(429, "TOO_MANY_REQUESTS", `Each IP address can submit at most ${PER_SECOND} states per second.`);
+        throw new HttpError(
+          429,
+          "TOO_MANY_REQUESTS",
+          `Each IP address can submit at most ${PER_SECOND} states per second.`,
+        );
       }
       return await this.accept(parseRequest(submissionCodec, body), signal);
     } catch (error) {
@@ -102,21 +106,35 @@ export class Submissions {
     const id = channelId(channel, chain);
     const state: ChannelState = { channelId: id, ...given };
     const { version } = state;
-    if (version === 0n) throw new HttpError(422, "NOTHING_TO_KEEP", "Version 0 is the initial state. It needs no signatures, so the watchtower does not store it.");
+    if (version === 0n)
+      throw new HttpError(
+        422,
+        "NOTHING_TO_KEEP",
+        "Version 0 is the initial state. It needs no signatures, so the watchtower does not store it.",
+      );
     throwIfFault(channelFault(channel) ?? stateFault(channel, chain, state));
 
     const known = await store.channels.find(chain, id);
     if (known !== undefined && known.version > version) {
-      throw new HttpError(409, "STATE_NOT_NEWER", `The watchtower already has version ${known.version} of this channel.`);
+      throw new HttpError(
+        409,
+        "STATE_NOT_NEWER",
+        `The watchtower already has version ${known.version} of this channel.`,
+      );
     }
     if (known !== undefined && known.responses >= MAX_CACHE_ENTRIES) {
-      const message = `The watchtower has already responded ${known.responses} times for this channel. Respond to further ` +
-      `challenges yourself.`;
+      const message =
+        `The watchtower has already responded ${known.responses} times for this channel. Respond to further ` +
+        `challenges yourself.`;
       throw new HttpError(409, "RESPONSE_LIMIT_REACHED", message);
     }
     const max = this.deps.maxChannels ?? MAX_CHANNELS;
     if (known === undefined && (await store.channels.count(chain)) >= max) {
-      throw new HttpError(503, "WATCHTOWER_FULL", `This watchtower has reached its limit of ${max} channels. Use another watchtower.`);
+      throw new HttpError(
+        503,
+        "WATCHTOWER_FULL",
+        `This watchtower has reached its limit of ${max} channels. Use another watchtower.`,
+      );
     }
     throwIfFault(signaturesFault(channel, stateDigest(state, channelDomain(chain)), signatures));
     await this.requireGuard(chainId);
@@ -131,7 +149,8 @@ export class Submissions {
       { channelId: id, version, challengeSeconds, response },
       clock.now(),
     );
-    if (!wasStored) throw new HttpError(409, "STATE_NOT_NEWER", "A newer state of this channel was submitted at the same time.");
+    if (!wasStored)
+      throw new HttpError(409, "STATE_NOT_NEWER", "A newer state of this channel was submitted at the same time.");
     emit({ kind: "state_stored", chainId, channelId: id, version });
     return { channelId: id, version };
   }
@@ -140,7 +159,11 @@ export class Submissions {
   private async requireGuard(chainId: bigint): Promise<void> {
     const { isGuarded } = this.deps;
     if (isGuarded === undefined || (await isGuarded(chainId))) return;
-    throw new HttpError(503, "NO_WATCHTOWER", "No watchtower is currently running for this chain on this server. Use another watchtower.");
+    throw new HttpError(
+      503,
+      "NO_WATCHTOWER",
+      "No watchtower is currently running for this chain on this server. Use another watchtower.",
+    );
   }
 
   /** Requires a funded channel for which a newer state still counts. */
@@ -158,7 +181,8 @@ export class Submissions {
 
   private chainOf(chainId: bigint): WatchedChain {
     const chain = this.chains.get(chainId);
-    if (chain === undefined) throw notFound("UNKNOWN_CHAIN", `This watchtower does not watch channels on chain ${chainId}.`);
+    if (chain === undefined)
+      throw notFound("UNKNOWN_CHAIN", `This watchtower does not watch channels on chain ${chainId}.`);
     return chain;
   }
 }

@@ -16,7 +16,10 @@ export const validateWatchtower: ConfigRule = (document, addIssue) => {
   }
   if (!api.channels) return;
   if (Object.values(roles).some(Boolean)) {
-    addIssue(["api", "channels"], "This setting is only for a process without roles. Remove it: roles.watchtower already accepts channel states.");
+    addIssue(
+      ["api", "channels"],
+      "This setting is only for a process without roles. Remove it: roles.watchtower already accepts channel states.",
+    );
   }
   if (!hasChannels) {
     addIssue(["chains"], "api.channels is enabled. Add a chain whose deployment file contains StateChannels.");

@@ -90,8 +90,11 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     this.pool = new EndpointPool(options);
     const operators = countOperators(this.pool.endpoints);
     if (!Number.isInteger(quorum) || quorum < 1 || quorum > operators) {
-      throw new RelayerError("CONFIG_INVALID", `Invalid RPC quorum ${quorum}. It must be an integer from 1 to the number of RPC providers ` +
-        `(${operators}).`);
+      throw new RelayerError(
+        "CONFIG_INVALID",
+        `Invalid RPC quorum ${quorum}. It must be an integer from 1 to the number of RPC providers ` +
+          `(${operators}).`,
+      );
     }
     this.agreement = new Agreement(chainId, this.pool, quorum);
     this.data = new BlockData(chainId, this.pool);
@@ -171,7 +174,12 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     try {
       return await this.logReader.page(query, signal);
     } catch (error) {
-      throw endpointsFailed(error, this.chainId, "LOGS_INCOMPLETE", `Could not fetch the logs of blocks ${query.from} to ${query.to}`);
+      throw endpointsFailed(
+        error,
+        this.chainId,
+        "LOGS_INCOMPLETE",
+        `Could not fetch the logs of blocks ${query.from} to ${query.to}`,
+      );
     }
   }
 

@@ -43,13 +43,19 @@ export function validateEndpoints(chain: GivenChain, addIssue: AddIssue): void {
     addIssue(["rpcUrls"], "an RPC URL is listed twice. Remove the duplicate.");
   }
   if (quorum > operators) {
-    addIssue(["quorum"], `a quorum of ${quorum} cannot be reached with ${operators} RPC providers. ` +
-      "Lower the quorum, or add endpoints from other providers.");
+    addIssue(
+      ["quorum"],
+      `a quorum of ${quorum} cannot be reached with ${operators} RPC providers. ` +
+        "Lower the quorum, or add endpoints from other providers.",
+    );
   }
   if (isLocalChain(chain.chainId)) return;
   endpoints.forEach(({ url }, index) => {
     if (!PLACEHOLDER.test(url)) return;
-    addIssue(["rpcUrls", index], "this URL is a placeholder. Replace it with an RPC endpoint that supports eth_getProof and eth_getLogs.");
+    addIssue(
+      ["rpcUrls", index],
+      "this URL is a placeholder. Replace it with an RPC endpoint that supports eth_getProof and eth_getLogs.",
+    );
   });
   if (chain.votes === undefined) requireIndependentEndpoints(chain, quorum, addIssue);
 }
@@ -71,7 +77,10 @@ function requireIndependentEndpoints({ chainId, rpcUrls }: GivenChain, quorum: n
     const { host } = new URL(given.url);
     const known = byHost.get(host) ?? given.operator;
     if (known !== given.operator)
-      addIssue(["rpcUrls", index], `${host} is also listed under ${known}. All URLs of one host must have the same operator.`);
+      addIssue(
+        ["rpcUrls", index],
+        `${host} is also listed under ${known}. All URLs of one host must have the same operator.`,
+      );
     byHost.set(host, known);
   });
   const named = rpcUrls.filter((given) => typeof given !== "string");
@@ -86,5 +95,8 @@ function requireIndependentEndpoints({ chainId, rpcUrls }: GivenChain, quorum: n
   }
   const remedy = "Add an endpoint from another provider, or add your own node with own: true.";
   const orVotes = isBsc(chainId) ? " Alternatively, set votes.trustedBlock so that no endpoint has to be trusted." : "";
-  addIssue(["rpcUrls"], `${named[0]?.operator} alone could forge the data that this relayer signs. ${remedy}${orVotes}`);
+  addIssue(
+    ["rpcUrls"],
+    `${named[0]?.operator} alone could forge the data that this relayer signs. ${remedy}${orVotes}`,
+  );
 }

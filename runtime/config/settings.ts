@@ -6,7 +6,10 @@ import { RelayerError, describeError } from "../errors";
 /** CONFIG_INVALID error that lists every problem. */
 export function configError(problems: readonly string[], cause?: unknown): RelayerError {
   const lines = problems.map((each) => `  ${each}`).join("\n");
-  return new RelayerError("CONFIG_INVALID", `The configuration is invalid:\n${lines}`, { context: { problems }, cause });
+  return new RelayerError("CONFIG_INVALID", `The configuration is invalid:\n${lines}`, {
+    context: { problems },
+    cause,
+  });
 }
 
 /** Reads a settings file. Throws CONFIG_INVALID and points to `example` if there is none. */
@@ -14,7 +17,10 @@ export function readSettings(path: string, example: string): string {
   try {
     return readFileSync(path, "utf8");
   } catch (error) {
-    throw configError([`(file): ${path} cannot be read. Copy ${example}, or select another file with --config.`], error);
+    throw configError(
+      [`(file): ${path} cannot be read. Copy ${example}, or select another file with --config.`],
+      error,
+    );
   }
 }
 

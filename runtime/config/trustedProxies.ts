@@ -7,6 +7,9 @@ export const trustedProxies = z
   .array(
     z
       .union([z.ipv4(), z.ipv6(), z.cidrv4(), z.cidrv6()], WANTED)
-      .refine((range) => !range.endsWith("/0"), "a /0 range would let any client spoof its IP address. Use a narrower range."),
+      .refine(
+        (range) => !range.endsWith("/0"),
+        "a /0 range would let any client spoof its IP address. Use a narrower range.",
+      ),
   )
   .default([]);

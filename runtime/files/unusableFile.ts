@@ -19,7 +19,8 @@ export function whyNot(what: "read" | "write", path: string): string | undefined
     accessSync(there, what === "read" ? constants.R_OK : constants.W_OK);
     return undefined;
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "EROFS") return `${there} is on a read-only disk. Mount the disk as writable.`;
+    if ((error as NodeJS.ErrnoException).code === "EROFS")
+      return `${there} is on a read-only disk. Mount the disk as writable.`;
     const { uid } = statSync(there);
     const own = process.getuid?.();
     // Windows has no numeric users, and no chmod or chown.
@@ -28,8 +29,10 @@ export function whyNot(what: "read" | "write", path: string): string | undefined
     if (uid === own)
       return `${there} may not be ${what === "read" ? "read" : "written"} by its owner. Run: chmod u+rw ${there}`;
     const remedy = what === "read" ? "" : `, or change its owner (chown ${own} ${there})`;
-    return `${there} belongs to user ${uid}, and this process runs as user ${own}, who may not ${what} it. ` +
-      `Run as user ${uid}${remedy}.`;
+    return (
+      `${there} belongs to user ${uid}, and this process runs as user ${own}, who may not ${what} it. ` +
+      `Run as user ${uid}${remedy}.`
+    );
   }
 }
 

@@ -51,6 +51,9 @@ export function registerErrorHandlers(app: FastifyInstance, log: ErrorLog): void
     }
     // A caller that leaves ends the stream of its answer, which is no fault of this process.
     if (!reply.raw.destroyed || (error as Error).name !== "AbortError") log.error({ error }, "request failed");
-    return sendHttpError(reply, new HttpError(500, "INTERNAL", "Internal server error. See the server's log for details."));
+    return sendHttpError(
+      reply,
+      new HttpError(500, "INTERNAL", "Internal server error. See the server's log for details."),
+    );
   });
 }

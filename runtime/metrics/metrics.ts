@@ -22,7 +22,10 @@ export class Metrics {
     "Standby validators moved into the active set by this operator",
     ["chain"],
   );
-  readonly livenessCalls = this.counter("liveness_calls_total", "Liveness transactions sent by this operator", ["chain", "call"]);
+  readonly livenessCalls = this.counter("liveness_calls_total", "Liveness transactions sent by this operator", [
+    "chain",
+    "call",
+  ]);
   readonly statesStored = this.counter("channel_states_stored_total", "Channel states accepted by the watchtower", [
     "chain",
   ]);
@@ -31,7 +34,9 @@ export class Metrics {
     "Channel challenges that used an older state than the stored one",
     ["chain"],
   );
-  readonly challengeResponses = this.counter("challenge_responses_total", "Challenge responses sent by this operator", ["chain"]);
+  readonly challengeResponses = this.counter("challenge_responses_total", "Challenge responses sent by this operator", [
+    "chain",
+  ]);
   readonly challengesMissed = this.counter(
     "challenges_missed_total",
     "Stale challenges that were not answered in time",
@@ -43,7 +48,9 @@ export class Metrics {
   readonly invalidFinal = this.counter("rollup_invalid_final_total", "Invalid batches that became final", ["chain"]);
   readonly fraudsProven = this.counter("rollup_frauds_proven_total", "Fraud proofs sent by this operator", ["chain"]);
   readonly rollbacks = this.counter("rollup_rollbacks_total", "Rollbacks by layer 1", ["chain"]);
-  readonly certificatesSigned = this.counter("rollup_certificates_signed_total", "Batch certificates signed", ["chain"]);
+  readonly certificatesSigned = this.counter("rollup_certificates_signed_total", "Batch certificates signed", [
+    "chain",
+  ]);
   readonly certificatesSent = this.counter("rollup_certificates_sent_total", "Certificates sent to the contract", [
     "chain",
   ]);
@@ -60,7 +67,9 @@ export class Metrics {
   readonly l2PostingBlobs = this.counter("l2_posting_blobs_total", "Blobs used to post batches", []);
   readonly l2BlobProving = this.gauge("l2_blob_proving_seconds", "Time to prove the blobs of the latest batch", []);
   readonly l2Rebases = this.counter("l2_rebases_total", "Times that batches were executed again on another parent", []);
-  readonly sponsorLeft = this.gauge("sponsor_budget_left_ratio", "Fraction of today's budget that remains", ["purpose"]);
+  readonly sponsorLeft = this.gauge("sponsor_budget_left_ratio", "Fraction of today's budget that remains", [
+    "purpose",
+  ]);
   readonly sponsorExits = this.gauge("sponsor_exits", "Withdrawals waiting to be filled or claimed", ["state"]);
   readonly epoch = this.gauge("epoch", "Current epoch of a gateway", ["chain"]);
   readonly epochEnd = this.gauge("epoch_valid_until_timestamp_seconds", "End of the current epoch, Unix seconds", [
@@ -78,7 +87,9 @@ export class Metrics {
     ["lane"],
   );
   readonly deliveries = this.counter("deliveries_total", "Deliveries by outcome", ["lane", "outcome"]);
-  readonly messagesDelivered = this.counter("messages_delivered_total", "Messages delivered by this operator", ["lane"]);
+  readonly messagesDelivered = this.counter("messages_delivered_total", "Messages delivered by this operator", [
+    "lane",
+  ]);
   readonly deliveryGas = this.counter("delivery_gas_total", "Gas used by this operator's deliveries", ["lane"]);
   readonly endpointErrors = this.counter("endpoint_errors_total", "Failures of RPC endpoints", ["chain", "code"]);
   readonly feeBumps = this.counter("fee_bumps_total", "Transactions replaced at a higher price", ["chain"]);

@@ -153,7 +153,8 @@ export class OpenTransaction {
     const { clock, limits, market, fees: policy } = this.deps;
     if (clock.monotonic() - (rejected?.since ?? this.takenAt) < limits.stuckMs) return;
     // No pool ever had it, so its nonce is free without a no-op.
-    if (rejected !== undefined && !this.wasTaken) return this.abandon(`was rejected by every transaction pool: ${rejected.reason}`);
+    if (rejected !== undefined && !this.wasTaken)
+      return this.abandon(`was rejected by every transaction pool: ${rejected.reason}`);
 
     const fees = await (latest.maxFeePerBlobGas === undefined ? market.fees(signal) : market.blobFees(signal));
     // A later transaction may be waiting for an earlier one: its own price is the reason only if it is below the
@@ -274,7 +275,8 @@ export class OpenTransaction {
     const needed = roundUp(((minPrice ?? 2n * offered) * policy.maxGasPrice) / cap);
     const [max, allowed, raised] = [policy.maxGasPrice, offered, needed].map((price) => formatUnits(price, "gwei"));
     const asked = minPrice === undefined ? "more than that" : `at least ${formatUnits(minPrice, "gwei")} gwei per gas`;
-    const reason = `maxGasPriceGwei ${max} allows ${allowed} gwei per gas, but transaction pools ask for ${asked}. ` +
+    const reason =
+      `maxGasPriceGwei ${max} allows ${allowed} gwei per gas, but transaction pools ask for ${asked}. ` +
       `Set maxGasPriceGwei to ${raised}.`;
     this.alert({ kind: "underpriced", asked: minPrice, offered, reason });
   }
@@ -312,10 +314,14 @@ export class OpenTransaction {
     const { chainId, sender, key, gasLimit, blobs, value = 0n } = this.current;
     const blobGas = GAS_PER_BLOB * BigInt(blobs?.length ?? 0);
     const needed = value + gasLimit * attempt.maxFeePerGas + blobGas * (attempt.maxFeePerBlobGas ?? 0n);
-    return new RelayerError("INSUFFICIENT_BALANCE", `The balance of ${sender} is too low for transaction ${key}, which costs up to ${needed} wei.`, {
-      retriable: true,
-      alert: true,
-      context: { chainId, sender, key, needed },
-    });
+    return new RelayerError(
+      "INSUFFICIENT_BALANCE",
+      `The balance of ${sender} is too low for transaction ${key}, which costs up to ${needed} wei.`,
+      {
+        retriable: true,
+        alert: true,
+        context: { chainId, sender, key, needed },
+      },
+    );
   }
 }

@@ -205,7 +205,8 @@ export class SimpleTxManager implements TxManager, GasMarket {
 
     const { key, nonce } = row;
     if (!(await this.hasUsed(row, signal))) {
-      const reason = `Nonce ${nonce} was used by a transaction that this relayer did not send. ` +
+      const reason =
+        `Nonce ${nonce} was used by a transaction that this relayer did not send. ` +
         `Do not use ${this.address} for anything else.`;
       observe({ kind: "displaced", alert: true, key, nonce, reason });
     }

@@ -33,8 +33,11 @@ export async function bridge({ site, game: path, data, port, say, signal }: Brid
   const server = serverAt(site);
   const network = await networkOf(server);
   const game = await ask<GameWithRules>(server, `/games/${path}`).catch((cause: unknown): never => {
-    throw new CommandError(`Could not load game ${path} from ${site}. Check the game's ID or path, and that it is published on ` +
-        "that site.", { cause });
+    throw new CommandError(
+      `Could not load game ${path} from ${site}. Check the game's ID or path, and that it is published on ` +
+        "that site.",
+      { cause },
+    );
   });
   const files = await FileStore.open(data);
   const store: KeyStore = {
@@ -56,7 +59,9 @@ export async function bridge({ site, game: path, data, port, say, signal }: Brid
   await store.put(keyName(network, owner), key.privateKey);
   const player = await returning(server, network, owner, store, { account: index });
   if (player === undefined)
-    throw new CommandError(`The account of ${owner} has no funds on layer 2. Make a deposit at ${server.origin}/wallet`);
+    throw new CommandError(
+      `The account of ${owner} has no funds on layer 2. Make a deposit at ${server.origin}/wallet`,
+    );
   say(`Playing as ${owner}. If this is not your address, stop the bridge and delete the folder ${data}.`);
   const seat = new EngineSeat({ server, network, game, player, store, signal });
   await seat.resume();
@@ -88,7 +93,9 @@ async function serve(seat: EngineSeat, port: number, signal: AbortSignal): Promi
   });
   signal.addEventListener("abort", () => [() => engine?.terminate(), () => sockets.close()].forEach((end) => end()));
   await once(sockets, "listening").catch((cause: unknown) => {
-    throw new CommandError(`Cannot listen on port ${port}, which may be in use. Choose another port with --port.`, { cause });
+    throw new CommandError(`Cannot listen on port ${port}, which may be in use. Choose another port with --port.`, {
+      cause,
+    });
   });
   return `ws://127.0.0.1:${(sockets.address() as AddressInfo).port}${path}`;
 }

@@ -21,11 +21,12 @@ interface Artifact {
 export async function checkRules(path: string): Promise<string> {
   const { abi, code, callGas } = readRules(path);
   const missing = abi === undefined ? [] : missingFunctions(abi);
-  if (missing.length > 0) throw new CommandError(`${path} does not implement IGame. Missing functions: ${missing.join(", ")}`);
+  if (missing.length > 0)
+    throw new CommandError(`${path} does not implement IGame. Missing functions: ${missing.join(", ")}`);
   if (!isHexString(code)) {
     throw new CommandError(
       `${path} does not contain valid, fully linked bytecode. If the contract uses a library, make the ` +
-          "library's functions internal.",
+        "library's functions internal.",
     );
   }
   const bytes = getBytes(code);
@@ -36,8 +37,10 @@ export async function checkRules(path: string): Promise<string> {
   const admitted = `${path} passed the rules check: ${bytes.length} bytes of pure code\n${summary}`;
   if (callGas === undefined) return admitted;
   if (!isCallGas(callGas))
-    throw new CommandError(`The game registry would reject ${path}: callGas is ${callGas}, but must be between ${MIN_CALL_GAS} ` +
-        `and ${MAX_CALL_GAS}.`);
+    throw new CommandError(
+      `The game registry would reject ${path}: callGas is ${callGas}, but must be between ${MIN_CALL_GAS} ` +
+        `and ${MAX_CALL_GAS}.`,
+    );
   return `${admitted}\n${describeCallGas(callGas)}`;
 }
 
@@ -62,7 +65,10 @@ function parse(path: string, text: string): Artifact {
   try {
     return JSON.parse(text) as Artifact;
   } catch (cause) {
-    throw new CommandError(`${path} is not valid JSON. Pass a Hardhat or Foundry artifact, or a file with hex bytecode.`, { cause });
+    throw new CommandError(
+      `${path} is not valid JSON. Pass a Hardhat or Foundry artifact, or a file with hex bytecode.`,
+      { cause },
+    );
   }
 }
 

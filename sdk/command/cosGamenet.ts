@@ -43,11 +43,19 @@ function parseSpendLimit(text: string): string {
 
 const program = new Command("cos-gamenet").description("Create, test and publish games for COS GameNet.");
 const atSite = (name: string, description: string): Command =>
-  program.command(name).description(description).option("--site <url>", "URL of the COS GameNet site", url, "http://localhost:7480");
+  program
+    .command(name)
+    .description(description)
+    .option("--site <url>", "URL of the COS GameNet site", url, "http://localhost:7480");
 const onChain = (name: string, description: string): Command =>
   atSite(name, description)
     .option("--rpc <url>", "RPC URL of the site's home chain (default: the URL that the site provides)", url)
-    .option("--spend <amount>", "maximum to spend in this run, including gas, in the native token (ignored on local chains)", parseSpendLimit, MAX_SPEND);
+    .option(
+      "--spend <amount>",
+      "maximum to spend in this run, including gas, in the native token (ignored on local chains)",
+      parseSpendLimit,
+      MAX_SPEND,
+    );
 const asStudio = (options: SiteOptions, work: (studio: Studio) => Promise<unknown>): Promise<void> =>
   withStudio({ ...options, say, key: keyOf(HERE, say) }, work).then(() => undefined);
 
@@ -64,22 +72,29 @@ program
   .command("check <artifact>")
   .description(
     "check that the game registry would accept compiled rules, and measure their gas use (takes a Hardhat " +
-        "or Foundry artifact, or a file with hex bytecode)",
+      "or Foundry artifact, or a file with hex bytecode)",
   )
   .action(async (path: string) => say(await checkRules(path)));
-onChain("publish", "deploy and register the game in this folder, list it on layer 2 and upload its files (safe to rerun)").action(
-  (options: SiteOptions) => asStudio(options, (studio) => publish(studio, HERE)),
-);
+onChain(
+  "publish",
+  "deploy and register the game in this folder, list it on layer 2 and upload its files (safe to rerun)",
+).action((options: SiteOptions) => asStudio(options, (studio) => publish(studio, HERE)));
 onChain("items", "mint the items in game.json, offer them for sale on layer 2 and create the quests (safe to rerun)")
   .option("--game <number>", "game ID (default: the ID that publish saved in published.json)", whole)
   .action(({ game, ...options }: SiteOptions & { readonly game?: number }) =>
     asStudio(options, (studio) => {
       const id = game ?? publishedIn(HERE)[studio.network.id];
-      if (id === undefined) throw new CommandError("This game has not been published on that site. Run cos-gamenet publish first, or pass its ID with --game.");
+      if (id === undefined)
+        throw new CommandError(
+          "This game has not been published on that site. Run cos-gamenet publish first, or pass its ID with --game.",
+        );
       return stockShop(studio, id, readGameFile(HERE));
     }),
   );
-atSite("bridge <game>", "start a WebSocket bridge so that a local game engine can play <game>, a game ID or its path on the site")
+atSite(
+  "bridge <game>",
+  "start a WebSocket bridge so that a local game engine can play <game>, a game ID or its path on the site",
+)
   .option("--data <folder>", "folder that stores the bridge's session key and game secrets", ".bridge")
   .option("--port <number>", "port that the engine connects to, or 0 for any free port", whole, 0)
   .action(async (game: string, options: SiteOptions & { readonly data: string; readonly port: number }) =>
@@ -87,7 +102,8 @@ atSite("bridge <game>", "start a WebSocket bridge so that a local game engine ca
   );
 
 program.parseAsync().catch((error: unknown) => {
-  if (error instanceof ServerError) console.error(`The request to the site failed with ${printable(error.code)}. Try again.`);
+  if (error instanceof ServerError)
+    console.error(`The request to the site failed with ${printable(error.code)}. Try again.`);
   else if (error instanceof CommandError || error instanceof SdkError) console.error(printable(error.message));
   else throw error;
   process.exit(1);

@@ -10,10 +10,13 @@ import { TEMPLATE_CONTRACT, TEMPLATE_NAME } from "./gameTemplate";
 export function createGame(installed: string, folder: string): string {
   const name = basename(resolve(folder));
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) {
-    throw new CommandError(`Invalid game name "${name}". Start with a letter and use only lowercase letters, digits and hyphens, ` +
-        "such as my-game.");
+    throw new CommandError(
+      `Invalid game name "${name}". Start with a letter and use only lowercase letters, digits and hyphens, ` +
+        "such as my-game.",
+    );
   }
-  if (existsSync(folder)) throw new CommandError(`${folder} already exists, so nothing was written. Choose another folder name.`);
+  if (existsSync(folder))
+    throw new CommandError(`${folder} already exists, so nothing was written. Choose another folder name.`);
   const contract = name.replace(/(?:^|-)(.)/g, (_, first: string) => first.toUpperCase());
   const rename = (text: string): string => text.replaceAll(TEMPLATE_NAME, name).replaceAll(TEMPLATE_CONTRACT, contract);
 

@@ -34,7 +34,7 @@ export async function defineQuests(studio: Studio, gameId: number, quests: GameS
     if (cap - minted < claims)
       throw new CommandError(
         `${GAME_FILE}: a quest needs ${claims} of item ${item} as rewards, but only ${cap - minted} more ` +
-            "can be minted. Lower the quest's claims, or use a new item as the reward.",
+          "can be minted. Lower the quest's claims, or use a new item as the reward.",
       );
     if (!(await registry.read("isDeveloperOrOperator", [gameId, contract.address])))
       await registry.write(wallet, "setOperator", [gameId, contract.address, true]);

@@ -66,7 +66,9 @@ export async function dev(
     return response.writeHead(200, { "content-type": "text/event-stream" }).flushHeaders();
   });
   await once(server.listen(port, "127.0.0.1"), "listening").catch((cause: unknown) => {
-    throw new CommandError(`Cannot listen on port ${port}, which may be in use. Choose another port with --port.`, { cause });
+    throw new CommandError(`Cannot listen on port ${port}, which may be in use. Choose another port with --port.`, {
+      cause,
+    });
   });
   return `http://localhost:${(server.address() as AddressInfo).port}`;
 }

@@ -26,7 +26,9 @@ const sourceSchema = z.looseObject({
         /** Path of a GLB file that visitors of the world can wear. */
         model: z.string().optional(),
         /** Unit price in the shop, in the native token. */
-        price: z.string().regex(/^\d+(\.\d{1,9})?$/, 'must be an amount of the native token as a string, such as "0.01"'),
+        price: z
+          .string()
+          .regex(/^\d+(\.\d{1,9})?$/, 'must be an amount of the native token as a string, such as "0.01"'),
         /** Quantity to mint for the shop. */
         stock: z.int().min(1),
       }),
@@ -87,7 +89,9 @@ export async function packGame(folder: string): Promise<PackedGame> {
   const manifest = checked(manifestSchema, { ...source, picture: picture(source.picture), board: add(board), items });
   const text = new TextEncoder().encode(JSON.stringify(manifest));
   if (text.length > MAX_BYTES.manifest)
-    throw new CommandError(`The manifest built from ${GAME_FILE} exceeds ${MAX_BYTES.manifest} bytes. Shorten the text in that file.`);
+    throw new CommandError(
+      `The manifest built from ${GAME_FILE} exceeds ${MAX_BYTES.manifest} bytes. Shorten the text in that file.`,
+    );
   const { cid } = fileIdOf(text);
   return { source, manifest, cid, files: new Map([[cid, text], ...files]) };
 }
@@ -125,9 +129,12 @@ function read(path: string): Buffer {
   try {
     return readFileSync(path);
   } catch (cause) {
-    throw new CommandError(`Cannot read ${path}. Check that it exists, and run this command in a game folder made by cos-gamenet create.`, {
-      cause,
-    });
+    throw new CommandError(
+      `Cannot read ${path}. Check that it exists, and run this command in a game folder made by cos-gamenet create.`,
+      {
+        cause,
+      },
+    );
   }
 }
 

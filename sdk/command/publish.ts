@@ -38,8 +38,10 @@ export async function publish(studio: Studio, folder: string): Promise<number> {
     say(`Registered the game with ID ${id}.`);
   } else if ((await registry.read("metadataOf", [id])) !== uri) {
     await registry.write(wallet, "setMetadata", [id, uri]);
-    say(`Updated the manifest of game ${id}. Sites that listed the previous manifest will not offer wagers ` +
-        "until they list the new one.");
+    say(
+      `Updated the manifest of game ${id}. Sites that listed the previous manifest will not offer wagers ` +
+        "until they list the new one.",
+    );
   }
   const [gameId, vault] = [BigInt(id), new ContractClient(contracts.RollupVault, ROLLUP_VAULT, provider)];
   if (!(await vault.read("isListed", [id, ASSET.BNB])))
@@ -49,7 +51,10 @@ export async function publish(studio: Studio, folder: string): Promise<number> {
       ASSET.BNB,
     );
   await uploadFiles(server.origin, [...game.files.values()], { game: id }).catch((cause: Error) => {
-    throw new CommandError(`Could not upload the game's files (${cause.message}): ${cause.cause}. Run the command again.`, { cause });
+    throw new CommandError(
+      `Could not upload the game's files (${cause.message}): ${cause.cause}. Run the command again.`,
+      { cause },
+    );
   });
   say("Uploaded the game's files. Waiting for the game to appear on layer 2...");
   await waitFor("the game to appear on layer 2", async () =>
@@ -65,7 +70,8 @@ async function rulesOf(folder: string, { source, manifest }: PackedGame): Promis
   const path = join(folder, source.contract);
   await checkRules(path);
   const { code, callGas } = readRules(path);
-  if (callGas === undefined) throw new CommandError(`${path} has no callGas field. Set it to the gas limit for each call to the rules.`);
+  if (callGas === undefined)
+    throw new CommandError(`${path} has no callGas field. Set it to the gas limit for each call to the rules.`);
   const rules = await rulesOfCode(code, callGas);
   for (const { seats } of manifest.tables) {
     const [setup, hasItems] = [new Uint8Array(), manifest.items.length > 0];
@@ -96,6 +102,6 @@ async function isRegistered(
   if (developer === wallet.address) return true;
   throw new CommandError(
     `Game ${id} belongs to ${developer}. Use that account's key, or delete published.json to publish it as ` +
-        "a new game.",
+      "a new game.",
   );
 }

@@ -26,7 +26,9 @@ type Item = GameSource["items"][number];
 export async function stockShop(studio: Studio, gameId: number, { items, quests }: GameSource): Promise<void> {
   const { server, network, provider, wallet, assets, contracts, say } = studio;
   if (items.length === 0 || items.some(({ number }, at) => number !== at + 1))
-    throw new CommandError(`${GAME_FILE} must list at least one item, and the items must be numbered 1, 2, 3... in order.`);
+    throw new CommandError(
+      `${GAME_FILE} must list at least one item, and the items must be numbered 1, 2, 3... in order.`,
+    );
   const layer2 = await Layer2.connect(network.rollup, server.origin, provider, fetch);
   const account =
     (await layer2.account(wallet)) ??
@@ -42,7 +44,10 @@ export async function stockShop(studio: Studio, gameId: number, { items, quests 
     if (held > 0n) entry = await layer2.contracts.depositItems(wallet, id, held, wallet.address, account.index);
     if ((await marketOf(id)) === undefined) entry = await layer2.contracts.listItem(wallet, id, ASSET.BNB);
   }
-  await waitFor("the items to be deposited to layer 2", async () => (await layer2.sequencer.info()).pending.queue > entry);
+  await waitFor(
+    "the items to be deposited to layer 2",
+    async () => (await layer2.sequencer.info()).pending.queue > entry,
+  );
   for (const { number, price } of items) {
     const id = equipmentId(gameId, number);
     const [market, stock, receive] = [

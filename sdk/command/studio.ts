@@ -72,12 +72,16 @@ export function keyOf(folder: string, say: Studio["say"]): string {
   const file = join(folder, KEY_FILE);
   if (!process.env.STUDIO_KEY && !existsSync(file)) {
     writeFileSync(file, Wallet.createRandom().privateKey, { mode: 0o600, flag: "wx" });
-    say(`Created a new private key in ${KEY_FILE}. This key owns the game and its revenue, so back it up and ` +
-        "never commit it.");
+    say(
+      `Created a new private key in ${KEY_FILE}. This key owns the game and its revenue, so back it up and ` +
+        "never commit it.",
+    );
   }
   const key = process.env.STUDIO_KEY || readFileSync(file, "utf8").trim();
   if (!isHexString(key, 32))
-    throw new CommandError(`STUDIO_KEY or ${KEY_FILE} does not contain a valid private key. Expected 0x followed by 64 hex digits.`);
+    throw new CommandError(
+      `STUDIO_KEY or ${KEY_FILE} does not contain a valid private key. Expected 0x followed by 64 hex digits.`,
+    );
   return key;
 }
 
@@ -108,7 +112,7 @@ class LimitedWallet extends Wallet {
     if ((this.leftWei -= wei) >= 0n) return super.signTransaction(request);
     throw new CommandError(
       `The next transaction costs up to ${formatEther(wei)} in the native token, which would exceed the ` +
-          "--spend limit for this run. Raise --spend only if you trust the site.",
+        "--spend limit for this run. Raise --spend only if you trust the site.",
     );
   }
 }
@@ -124,8 +128,10 @@ function pinContracts(folder: string, { chainId, rollup }: ReadyNetwork, contrac
   const named = { rollup, GameAssets, GameQuests, RollupVault };
   if (!existsSync(file)) writeFileSync(file, `${JSON.stringify(named, null, 2)}\n`);
   if (!isDeepStrictEqual(JSON.parse(readFileSync(file, "utf8")), named))
-    throw new CommandError(`The site reported contract addresses that differ from those saved in ${file}. These contracts get ` +
-        "permissions over your game and items, so delete that file only if you trust the site.");
+    throw new CommandError(
+      `The site reported contract addresses that differ from those saved in ${file}. These contracts get ` +
+        "permissions over your game and items, so delete that file only if you trust the site.",
+    );
 }
 
 /** Connects to a site's home chain, runs `work`, and disconnects. A local network's faucet pays for a new key. */
@@ -157,7 +163,7 @@ export async function withStudio<Result>(
       if (!isLocal)
         throw new CommandError(
           `The studio account has no funds for gas. Send about 0.01 ${home?.nativeSymbol} on ${home?.name} ` +
-              `to ${wallet.address}, then run the command again.`,
+            `to ${wallet.address}, then run the command again.`,
         );
       await ask(server, "/local/faucet", { address: wallet.address });
       await waitFor("funds from the faucet", isFunded);

@@ -29,7 +29,12 @@ export async function playTrials(rules: Rules): Promise<Trials> {
   const games = new TrialGames(rules);
   for (let players = 1n; players <= MAX_PLAYERS; players++) await games.play(players);
   const { gas, fault, ends } = games;
-  if (gas === 0) return { gas, fault, summary: "no trial game could be started: add your own test that moves after the end are rejected" };
+  if (gas === 0)
+    return {
+      gas,
+      fault,
+      summary: "no trial game could be started: add your own test that moves after the end are rejected",
+    };
   const lines = (["a final move", "a missed deadline"] as const).map((end) =>
     ends.has(end)
       ? `moves after ${end} are rejected`
@@ -77,9 +82,9 @@ class TrialGames {
     if (late !== undefined) {
       this.fault ??= [
         `accepts a move after the game is over: move ${bytesToHex(late.move)} of player ${late.player} in ` +
-            `the state ${bytesToHex(state)}`,
+          `the state ${bytesToHex(state)}`,
         "`play` must revert once `outcome` reports that the game is over. Otherwise, on layer 2, the loser " +
-            "can move again and may be paid.",
+          "can move again and may be paid.",
       ].join("\n");
     }
     return true;

@@ -194,7 +194,9 @@ export class FileServer {
     const { peers, seeding } = this.settings;
     return [
       loop("failed to read from indexer", this.notifiers.hint, follow),
-      ...(peers.length > 0 ? [loop("failed to copy files from peers", this.notifiers.named, (signal) => this.exchange(signal))] : []),
+      ...(peers.length > 0
+        ? [loop("failed to copy files from peers", this.notifiers.named, (signal) => this.exchange(signal))]
+        : []),
       ...(seeding ? [loop("failed to compute torrents", this.notifiers.stored, seed)] : []),
     ];
   }
@@ -219,7 +221,8 @@ export class FileServer {
 
   private async findNamer(file: FileId): Promise<NamedBy> {
     const { present, missing } = await this.space.plan();
-    const remedy = "This file server knows of no reference to the file. Add ?parcel=x,y, ?creation=, ?account= or " +
+    const remedy =
+      "This file server knows of no reference to the file. Add ?parcel=x,y, ?creation=, ?account= or " +
       "?game= to the URL.";
     return wantOf([...missing, ...present], file, remedy).namedBy;
   }
@@ -241,7 +244,11 @@ export class FileServer {
 
   private storedGrid({ x, y, radius }: Square): readonly GridParcel[] {
     if (!this.catalog.isKnown)
-      throw new HttpError(503, "INDEXER_UNAVAILABLE", "This file server has not connected to its indexer yet. Try again later.");
+      throw new HttpError(
+        503,
+        "INDEXER_UNAVAILABLE",
+        "This file server has not connected to its indexer yet. Try again later.",
+      );
     const steps = Array.from({ length: 2 * radius + 1 }, (_, at) => at - radius);
     const found = steps.flatMap((south) => steps.map((east) => this.catalog.parcels.get(`${x + east},${y + south}`)));
     return found.filter((parcel): parcel is GridParcel => parcel !== undefined && parcel.id !== "");

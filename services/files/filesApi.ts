@@ -86,7 +86,11 @@ export function buildFiles(fileServer: FileServer): FastifyInstance {
     const [{ cid }, given] = [parseRequest(named, request.params), parseRequest(namer, request.query)];
     const size = Number(request.headers["content-length"]);
     if (!(size > 0 && size <= MAX_FILE_BYTES))
-      throw new HttpError(size > 0 ? 413 : 400, "BAD_REQUEST", "The content-length header is required and must be between 1 byte and 64 MiB.");
+      throw new HttpError(
+        size > 0 ? 413 : 400,
+        "BAD_REQUEST",
+        "The content-length header is required and must be between 1 byte and 64 MiB.",
+      );
     const accept = await fileServer.admit(
       { cid, size },
       Object.keys(given).length === 0 ? undefined : (given as NamedBy),

@@ -54,7 +54,8 @@ export class GameFiles {
   /** Returns a game with its rules. Throws UNKNOWN unless its files are all here. */
   async game(id: number): Promise<GameWithRules> {
     const game = await this.hosted(id);
-    if (game === undefined) throw notFound("UNKNOWN", `Game ${id} has no files on this server. Publish the game first.`);
+    if (game === undefined)
+      throw notFound("UNKNOWN", `Game ${id} has no files on this server. Publish the game first.`);
     const listedBoard = game.isListed ? undefined : (await this.whole(this.config.listed[id]))?.board.cid;
     return { ...game, ...(await this.rules.forceFetch(id)), listedBoard };
   }
@@ -71,7 +72,8 @@ export class GameFiles {
   /** Decides on an upload before its bytes are read. Throws NOT_NAMED and WRONG_BYTES. */
   async admit(id: number, file: FileId): Promise<GameUpload> {
     const named = cidIn(await this.uris.forceFetch(id, { forceRefresh: true })) ?? "";
-    const remedy = `Game ${id} does not reference this file. Register the game first, and upload the manifest before ` +
+    const remedy =
+      `Game ${id} does not reference this file. Register the game first, and upload the manifest before ` +
       "its files.";
     const [want, manifest] = [wantOf(await this.wantsOf(id, named), file, remedy), await this.manifest(named)];
     if (this.arriving.get(id) !== named) {

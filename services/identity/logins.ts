@@ -73,9 +73,15 @@ export class Logins {
   /** Logs a player in by a bound account. Returns the game's redirect. Throws `KEY_NEEDED` and `NOT_BOUND`. */
   async byProvider(visitor: string, query: string, response: ProviderResponse): Promise<string> {
     const { records, upstreams } = this.deps;
-    if (demandsKey(query)) throw new HttpError(400, "KEY_NEEDED", "This game requires you to sign in with the account's key.");
+    if (demandsKey(query))
+      throw new HttpError(400, "KEY_NEEDED", "This game requires you to sign in with the account's key.");
     const [binding] = await records.find<Binding>("Binding", "id", this.mac(await upstreams.finish(response)));
-    if (binding === undefined) throw new HttpError(400, "NOT_BOUND", "This login is not linked to an account. Link it on the account page first.");
+    if (binding === undefined)
+      throw new HttpError(
+        400,
+        "NOT_BOUND",
+        "This login is not linked to an account. Link it on the account page first.",
+      );
     await records.renew("Binding", binding.id, BINDING_SECONDS);
     return this.logIn(visitor, query, binding.owner, response.provider);
   }
@@ -153,4 +159,8 @@ export class Logins {
 }
 
 const badProof = (): HttpError =>
-  new HttpError(400, "BAD_PROOF", "The signature is from another account, was already used, or has expired. Sign a new challenge.");
+  new HttpError(
+    400,
+    "BAD_PROOF",
+    "The signature is from another account, was already used, or has expired. Sign a new challenge.",
+  );

@@ -31,8 +31,10 @@ export class Upstreams {
         const secret = readFileSync(config[name]?.secretFile ?? "", "utf8").trim();
         this.secrets.set(name, name === "apple" ? this.appleSecrets(secret) : () => secret);
       } catch (error) {
-        throw configError([`identity.${name}.secretFile: expected the path of a readable file with the provider's secret ` +
-          `(${(error as Error).message})`]);
+        throw configError([
+          `identity.${name}.secretFile: expected the path of a readable file with the provider's secret ` +
+            `(${(error as Error).message})`,
+        ]);
       }
     }
   }
@@ -85,7 +87,10 @@ export class Upstreams {
       return await work(client, found);
     } catch (error) {
       const { message, error: code } = error as Error & { readonly error?: string };
-      this.log.warn({ provider: name, reason: `${message} ${code ?? ""}`.slice(0, 200) }, "login with identity provider failed");
+      this.log.warn(
+        { provider: name, reason: `${message} ${code ?? ""}`.slice(0, 200) },
+        "login with identity provider failed",
+      );
       throw new HttpError(400, "PROVIDER_REJECTED", `${name} did not confirm the login. Start the login again.`);
     }
   }

@@ -221,7 +221,7 @@ export class IndexerStore {
     if (known !== undefined) {
       const message =
         "The indexer's database was created for other chains, other contracts or another version. " +
-          "Configure an empty database, and the indexer will rebuild it from the chains.";
+        "Configure an empty database, and the indexer will rebuild it from the chains.";
       throw new RelayerError("STORE_INCOMPATIBLE", message);
     }
     // Ranges of ids need the order of bytes, whatever the server's language.

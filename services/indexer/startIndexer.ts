@@ -59,7 +59,9 @@ export async function startIndexer(config: IndexerConfig, log: Log, clock: Clock
       const state = new HomeState(home, store);
       parts.push(loop("failed to read validators", POLLS_PER_STATE * pollMs, (signal) => state.read(signal)));
       parts.push(loop("failed to read Safe owners", pollMs, (signal) => readSafeOwners(home, store, signal)));
-      parts.push(loop("failed to read attestations", pollMs, (signal) => readAttestations(home, { store, clock, log }, signal)));
+      parts.push(
+        loop("failed to read attestations", pollMs, (signal) => readAttestations(home, { store, clock, log }, signal)),
+      );
       parts.push(...(await followLayer2(home, { config, store, clock, log }, closables)));
     }
     const seen = () => followers.flatMap((follower) => follower.seen);

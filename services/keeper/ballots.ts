@@ -108,11 +108,19 @@ async function send(deps: BallotDeps, call: TransactionCall, signal: AbortSignal
     request("eth_getBalance", [txManager.address, "latest"], signal),
   ]);
   const cost = call.gasLimit * prices.gas;
-  if (paid < cost) throw new HttpError(422, "PAY_TOO_LOW", "The poll's payment does not cover the current gas cost. Try again later.");
+  if (paid < cost)
+    throw new HttpError(422, "PAY_TOO_LOW", "The poll's payment does not cover the current gas cost. Try again later.");
   // A transaction that cannot be paid would block all later nonces.
   if (BigInt(`${balance}`) < 2n * cost) {
-    log.warn({ remedy: `send ${txManager.address} ${formatEther(10n * cost)} BNB` }, "keeper balance too low to pay for gas");
-    throw new HttpError(503, "KEEPER_BALANCE_LOW", "The keeper's balance is too low to pay for gas. Contact the site's operator.");
+    log.warn(
+      { remedy: `send ${txManager.address} ${formatEther(10n * cost)} BNB` },
+      "keeper balance too low to pay for gas",
+    );
+    throw new HttpError(
+      503,
+      "KEEPER_BALANCE_LOW",
+      "The keeper's balance is too low to pay for gas. Contact the site's operator.",
+    );
   }
   return txManager.submit(call, signal);
 }

@@ -47,7 +47,10 @@ export async function requireGasBalance(
 ) {
   const { address } = deps.txManager;
   if (BigInt(`${await deps.request("eth_getBalance", [address, "latest"], signal)}`) >= 2n * cost) return;
-  throw new RelayerError("CONFIG_INVALID", `The keeper's balance is too low to pay for gas. Send ${formatEther(10n * cost)} BNB to ${address}.`);
+  throw new RelayerError(
+    "CONFIG_INVALID",
+    `The keeper's balance is too low to pay for gas. Send ${formatEther(10n * cost)} BNB to ${address}.`,
+  );
 }
 
 /** Runs the due plans of all savings, one at a time, for their tips. */

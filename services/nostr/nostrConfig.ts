@@ -11,7 +11,9 @@ export const nostrSettings = z.strictObject({
   visitors: count.default(250),
   connectionsPerIp: count.default(8),
   messageMegabytes: z.int("expected a whole number").min(1).default(2_000),
-  names: z.array(z.string().regex(/^[a-z0-9.-]+$/, "expected a host name in lower case, such as play.example")).default([]),
+  names: z
+    .array(z.string().regex(/^[a-z0-9.-]+$/, "expected a host name in lower case, such as play.example"))
+    .default([]),
   joins: z.array(httpUrl).max(16).default([]),
   keyFile: z.string().min(1).optional(),
 });

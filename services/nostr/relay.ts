@@ -148,9 +148,12 @@ export class NostrRelay {
     if (challenge === undefined || event.kind !== KINDS.auth || tagOf(event, "challenge") !== challenge)
       return "invalid: the event must answer this connection's challenge, which can be used only once";
     if (!client.names.includes(hostNameOf(tagOf(event, "relay") ?? "")))
-      return "invalid: the event is addressed to another relay. The operator lists this relay's host names in " +
-        "nostr.names";
-    if (!this.limits.proofs.allows(client.source)) return "rate-limited: too many connections from your IP address, try again later";
+      return (
+        "invalid: the event is addressed to another relay. The operator lists this relay's host names in " +
+        "nostr.names"
+      );
+    if (!this.limits.proofs.allows(client.source))
+      return "rate-limited: too many connections from your IP address, try again later";
     if (!verifyEvent(event)) return "invalid: the signature is wrong";
     client.figure = new Figure(client.number, event.pubkey, client.send);
     this.clientsOf.set(event.pubkey, (this.clientsOf.get(event.pubkey) ?? new Set<Client>()).add(client));
@@ -167,7 +170,8 @@ export class NostrRelay {
   /** Returns the reason for a refusal, if any. The connection has proved the author's key; the recipient checks the signature. */
   private deliver(client: Client, event: NostrEvent, isReply: boolean): string | undefined {
     if (client.figure === undefined) return UNPROVED;
-    if (event.pubkey !== client.figure.key) return "restricted: events must be signed by this connection's authenticated key";
+    if (event.pubkey !== client.figure.key)
+      return "restricted: events must be signed by this connection's authenticated key";
     if (event.kind < 20_000 || event.kind >= 30_000 || event.kind === KINDS.auth)
       return "restricted: this relay does not accept events of this kind";
     const to = tagOf(event, "p");

@@ -38,7 +38,8 @@ export function addWearables(app: FastifyInstance, holdings: Holdings, perIp: nu
     if (known === undefined) uris.set(claim, asked);
     const uri = await asked.catch(() => undefined);
     if (known === undefined && typeof uri !== "string") uris.set(claim, asked, { ttl: REJECTION_CACHE_MS });
-    if (uri === undefined) throw new HttpError(503, "RPC_UNAVAILABLE", "The chain's RPC endpoint is unavailable. Try again later.");
+    if (uri === undefined)
+      throw new HttpError(503, "RPC_UNAVAILABLE", "The chain's RPC endpoint is unavailable. Try again later.");
     return { uri };
   });
 }

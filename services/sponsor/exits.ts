@@ -68,7 +68,8 @@ export class Exits {
       }),
       signal,
     );
-    if (exit === undefined) throw notFound("UNKNOWN_EXIT", `No posted batch contains a BNB withdrawal at leaf ${index}.`);
+    if (exit === undefined)
+      throw notFound("UNKNOWN_EXIT", `No posted batch contains a BNB withdrawal at leaf ${index}.`);
     if (this.hasFee(exit) && !isFinal) return;
     if (await db.selectFrom("sponsor_exits").select("leaf").where("leaf", "=", BigInt(index)).executeTakeFirst())
       return;

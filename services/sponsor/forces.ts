@@ -52,7 +52,8 @@ export class Forces {
     const { subject } = parse(signed);
     const row = await db.selectFrom("sponsor_forces").selectAll().where("subject", "=", subject).executeTakeFirst();
     if (!(await applies(signed))) {
-      const message = "The transaction is not valid in the latest posted state. " +
+      const message =
+        "The transaction is not valid in the latest posted state. " +
         "It was already executed, or it depends on a transaction that is not posted yet.";
       throw new HttpError(409, "NOT_APPLICABLE", message);
     }
@@ -76,7 +77,11 @@ export class Forces {
     const { cost } = await this.priceOf(signed, signal);
     await budget.demand("forces", client, cost);
     if ((await account.spare(signal)) < cost) {
-      throw new HttpError(503, "SPONSOR_BALANCE_LOW", "The sponsor's balance is too low. Force the transaction yourself with layer2:force.");
+      throw new HttpError(
+        503,
+        "SPONSOR_BALANCE_LOW",
+        "The sponsor's balance is too low. Force the transaction yourself with layer2:force.",
+      );
     }
     const due = BigInt(clock.now() + 1_000 * config.forceAfterSeconds);
     const { numInsertedOrUpdatedRows } = await db
@@ -123,7 +128,10 @@ export class Forces {
         isQueued = succeeded(await send());
         if (isQueued && rise > 0n) await budget.spend("forces", EVERYBODY, rise);
       }
-      log.warn({ subject }, isQueued ? "transaction forced" : "failed to force transaction, check the sponsor's budget and balance");
+      log.warn(
+        { subject },
+        isQueued ? "transaction forced" : "failed to force transaction, check the sponsor's budget and balance",
+      );
     }
     const next = { queued: BigInt(isQueued), due_at: BigInt(clock.now() + AGAIN_MS) };
     const updating = db.updateTable("sponsor_forces").set(next);

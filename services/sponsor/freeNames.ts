@@ -16,7 +16,8 @@ const HELD_MS = 60_000;
 /** Outlines of the labels with which a player could pass for the site's operator. */
 const RESERVED = ["admin", "help", "moderator", "official", "operator", "sponsor", "staff", "support"].map(outlineOf);
 
-const hasName = (): HttpError => new HttpError(409, "HAS_NAME", "This player already has a name or a pending name request.");
+const hasName = (): HttpError =>
+  new HttpError(409, "HAS_NAME", "This player already has a name or a pending name request.");
 const taken = (): HttpError => new HttpError(409, "NAME_TAKEN", "This name is taken. Choose another one.");
 
 /** Gives a name below the site's domain to each player who shows none, and pays its gas. */
@@ -54,14 +55,22 @@ export class FreeNames {
     if (domain === undefined) throw notFound("NO_DOMAIN", "This site does not offer free names.");
     if (RESERVED.includes(outlineOf(label))) throw taken();
     if ((await account.spare(signal)) < cost)
-      throw new HttpError(503, "SPONSOR_BALANCE_LOW", "The sponsor's balance is too low to pay for gas. Contact the site's operator.");
+      throw new HttpError(
+        503,
+        "SPONSOR_BALANCE_LOW",
+        "The sponsor's balance is too low to pay for gas. Contact the site's operator.",
+      );
     const data = NAMES.encodeFunctionData("give", [nodeOf(`${domain}.cos`), label, owner, deadline, consent]);
     const gas = await account.estimate({ to: config.names, data }, signal).catch((error: unknown) => {
       if (!(error instanceof ContractRevert)) throw error;
       if (error.data.startsWith(NAMES.getError("NameTaken").selector)) throw taken();
     });
     if (gas === undefined || gas > GAS)
-      throw new HttpError(400, "BAD_CONSENT", "The consent must be the address's signature for this name, and its deadline must not have passed.");
+      throw new HttpError(
+        400,
+        "BAD_CONSENT",
+        "The consent must be the address's signature for this name, and its deadline must not have passed.",
+      );
     // In this order: a promise is deleted when its name is mined.
     const waiting = await this.promisedTo(owner);
     if (waiting === label) return;

@@ -76,7 +76,9 @@ export class Onboarding {
       let rejection: string | undefined = "NONCE_USED";
       for (let attempt = 0; attempt < ATTEMPTS && (rejection === "NONCE_USED" || rejection === "FORGED"); attempt++) {
         rejection = await this.give(guest.toLowerCase(), client).catch((error: unknown) => {
-          throw error instanceof SdkError ? new HttpError(503, "BUSY", "The sequencer is unavailable. Try again later.") : error;
+          throw error instanceof SdkError
+            ? new HttpError(503, "BUSY", "The sequencer is unavailable. Try again later.")
+            : error;
         });
       }
       if (rejection !== undefined) throw new HttpError(503, "BUSY", `The sequencer rejected the gift: ${rejection}`);
@@ -138,7 +140,11 @@ export class Onboarding {
     const held = await this.needy(guest);
     const purse = await this.readPurse();
     if (purse === undefined || purse.amount < amount) {
-      throw new HttpError(503, "SPONSOR_BALANCE_LOW", "The sponsor's layer 2 balance is too low. Contact the site's operator.");
+      throw new HttpError(
+        503,
+        "SPONSOR_BALANCE_LOW",
+        "The sponsor's layer 2 balance is too low. Contact the site's operator.",
+      );
     }
     const own = new L2Account(sequencer, purse.account, this.signer);
     const [from, to] = [purse.index, getBytes(guest)];
@@ -168,7 +174,11 @@ export class Onboarding {
   private async needy(guest: string): Promise<Balance | undefined> {
     const held = await this.richest(guest);
     if (held === undefined || (this.hasGifts && held.amount < this.deps.config.stake)) return held;
-    throw new HttpError(409, "ALREADY_FUNDED", "This player already has an account and is not eligible for more funds.");
+    throw new HttpError(
+      409,
+      "ALREADY_FUNDED",
+      "This player already has an account and is not eligible for more funds.",
+    );
   }
 
   private async readPurse(): Promise<Balance | undefined> {

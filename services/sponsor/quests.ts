@@ -50,7 +50,8 @@ export class Quests {
     const { sequencer, config, account, clock } = this.deps;
     const session = await sequencer.session(leaf).catch(() => undefined);
     const owner = session?.phase === "running" ? session.players[seat]?.owner : undefined;
-    if (session === undefined || owner === undefined) throw notFound("UNKNOWN_TABLE", "No running table has this seat.");
+    if (session === undefined || owner === undefined)
+      throw notFound("UNKNOWN_TABLE", "No running table has this seat.");
     const player = { quest, owner };
     const terms = config.games.includes(Number(session.game.gameId)) ? await this.open(player, signal) : undefined;
     if (terms?.gameId !== session.game.gameId || lacking(terms, []) > MAX_STEPS)

@@ -7,7 +7,10 @@ const PERCENT = "must be greater than 0 and at most 100";
 
 export const nameLabel = z
   .string()
-  .refine((label) => !labelFault(label), "expected 3 to 32 characters: a-z, 0-9 and single hyphens that are not at either end");
+  .refine(
+    (label) => !labelFault(label),
+    "expected 3 to 32 characters: a-z, 0-9 and single hyphens that are not at either end",
+  );
 
 /** Schema of the sponsor's limits, documented in `../config.example.yaml`. Amounts parse to wei. */
 export const sponsorSettings = z.strictObject({
@@ -18,7 +21,11 @@ export const sponsorSettings = z.strictObject({
   exitFee: nativeAmount.prefault(0.00003),
   maxFastWithdrawal: nativeAmount.prefault(0.25),
   domain: nameLabel.optional(),
-  forceAfterSeconds: z.int("expected a whole number of seconds").min(1, "must be at least 1").max(600, "must be at most 600").default(60),
+  forceAfterSeconds: z
+    .int("expected a whole number of seconds")
+    .min(1, "must be at least 1")
+    .max(600, "must be at most 600")
+    .default(60),
 });
 
 export interface SponsorConfig extends Readonly<z.output<typeof sponsorSettings>> {

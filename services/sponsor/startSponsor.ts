@@ -136,7 +136,8 @@ async function check({ account }: SponsorDeps, { node }: RollupRunner, onboardin
   if (node.at.head.frozen) throw new Error("the rollup is frozen (docs/OPERATING.md, RollupFrozen)");
   if (node.fraud !== undefined) throw new Error("a batch is invalid (docs/OPERATING.md, InvalidBatch)");
   const spare = await account.spare(signal);
-  if (spare < 0n) throw new Error(`the sponsor's balance is too low: send ${account.address} more than ${formatEther(-spare)} BNB`);
+  if (spare < 0n)
+    throw new Error(`the sponsor's balance is too low: send ${account.address} more than ${formatEther(-spare)} BNB`);
   onboarding.check();
 }
 

@@ -22,11 +22,19 @@ export function initSite(options: InitOptions, signal: AbortSignal): Promise<rea
       },
       funds: [
         { key: sequencer, wei: bond + gasMoney(access), use: `its bond of ${formatEther(bond)}, and gas` },
-        { key: sponsor, wei: gifts + maxFastWithdrawal + gasMoney(access), use: "new players, fast withdrawals and gas" },
+        {
+          key: sponsor,
+          wei: gifts + maxFastWithdrawal + gasMoney(access),
+          use: "new players, fast withdrawals and gas",
+        },
       ],
       steps: [
-        ...(isAdmitted ? [] : [`${sequencer.address} is not a sequencer yet. Ask a member of ROLLUP_ADMIN to admit it with ` +
-          "setSequencer."]),
+        ...(isAdmitted
+          ? []
+          : [
+              `${sequencer.address} is not a sequencer yet. Ask a member of ROLLUP_ADMIN to admit it with ` +
+                "setSequencer.",
+            ]),
         "Start the site within four days, behind a reverse proxy with TLS (docs/launch.md):\nnpm run " +
           `site -- run --config ${options.config}`,
       ],

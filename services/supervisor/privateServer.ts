@@ -56,8 +56,10 @@ async function networkOf(site: string, directory: string): Promise<z.output<type
     .then(async (response) => networkSchema.parse(JSON.parse(await readResponseText(response, 1_000_000))))
     .catch((cause: unknown): never => {
       throw configError(
-        [`site: could not get the world's configuration from ${site}/network. ` +
-          "The first start needs a running site that has a world."],
+        [
+          `site: could not get the world's configuration from ${site}/network. ` +
+            "The first start needs a running site that has a world.",
+        ],
         cause,
       );
     });

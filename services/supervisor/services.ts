@@ -28,13 +28,16 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     ...{ ready: "/ready", hasMetrics: true },
     async start(site, log, signal) {
       if (site.sequencer === undefined)
-        throw configError(["sequencer: this configuration uses another site's sequencer. To run your own, set sequencer.sender."]);
+        throw configError([
+          "sequencer: this configuration uses another site's sequencer. To run your own, set sequencer.sender.",
+        ]);
       const { startRelayer } = await import("../../relayer/app/startRelayer");
       return startRelayer(sponsoring(site.sequencer, await listedGames(site, signal)), log, undefined);
     },
   },
   sponsor: {
-    description: "open accounts for new players, fill fast withdrawals, and force transactions that the sequencer omits",
+    description:
+      "open accounts for new players, fill fast withdrawals, and force transactions that the sequencer omits",
     server: ({ sponsor }) => sponsor.relayer.api,
     ...{ ready: "/ready", hasMetrics: true },
     async start(site, log, signal) {

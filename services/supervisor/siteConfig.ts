@@ -72,7 +72,10 @@ export const siteSchema = z.strictObject({
   tokens: z.array(token).default([]),
   web: webSettings.extend({ ...listening, port: port.max(65_527).default(7_480) }).prefault({}),
   monitor: z.strictObject(listening).prefault({}),
-  sequencer: z.union([httpUrl, ownSequencer], "expected an object with a sender, or the URL of another site's sequencer"),
+  sequencer: z.union(
+    [httpUrl, ownSequencer],
+    "expected an object with a sender, or the URL of another site's sequencer",
+  ),
   indexer: indexerSettings.extend({ port: listening.port }).prefault({}),
   sponsor: sponsorSettings.extend({ sender: sender.unwrap(), port: listening.port, postgres }),
   keeper: z.strictObject({ sender: sender.unwrap(), port: listening.port }).optional(),
@@ -223,7 +226,9 @@ export function siteChainOf(
 function identityOf({ identity }: SiteFile, folder: string): SiteFile["identity"] {
   const { origin, google, apple } = identity;
   if (origin === undefined && (google ?? apple) !== undefined)
-    throw configError(["identity.origin: set this to the web app's origin. Google and Apple redirect players there after login."]);
+    throw configError([
+      "identity.origin: set this to the web app's origin. Google and Apple redirect players there after login.",
+    ]);
   const found = <Given extends { secretFile: string }>(given?: Given) =>
     given && { ...given, secretFile: resolve(folder, given.secretFile) };
   return { ...identity, google: found(google), apple: found(apple) };
@@ -237,12 +242,15 @@ function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
     (each) => typeof each === "object" && JSON.stringify(each.sender),
   );
   const problems = [
-    otherKeys.includes(JSON.stringify(file.keeper?.sender)) && "keeper.sender: the keeper needs its own key, which no other service uses.",
+    otherKeys.includes(JSON.stringify(file.keeper?.sender)) &&
+      "keeper.sender: the keeper needs its own key, which no other service uses.",
     home.deploymentFile.contracts.RollupVault === undefined &&
       "chains.0.deployment: the first entry must be the home chain's deployment file.",
     new Set(chains.map(({ chainId }) => chainId)).size < chains.length &&
       "chains: two deployment files are for the same chain. Remove one.",
-    isTestChain(home.chainId) && gift < file.stake && "sponsor.gift: must be at least the value of stake, or new players cannot afford a game.",
+    isTestChain(home.chainId) &&
+      gift < file.stake &&
+      "sponsor.gift: must be at least the value of stake, or new players cannot afford a game.",
     isTestChain(home.chainId) &&
       100 * Number(gift) > Number(dailyGifts) * ipPercent &&
       "sponsor.dailyGifts: the share for one IP address is less than one gift. Raise dailyGifts or ipPercent.",

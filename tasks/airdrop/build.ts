@@ -22,7 +22,9 @@ task("airdrop:build", "Builds the Merkle tree of an airdrop round from a CSV fil
     if ("bad" in list) {
       const shown = list.bad.slice(0, MAX_LINES).map(({ line, reason }) => `  line ${line}: ${reason}`);
       const more = list.bad.length > MAX_LINES ? [`  and ${list.bad.length - MAX_LINES} more`] : [];
-      throw new TaskError([`--csv ${args.csv}: the list is invalid, so no tree was built.`, ...shown, ...more].join("\n"));
+      throw new TaskError(
+        [`--csv ${args.csv}: the list is invalid, so no tree was built.`, ...shown, ...more].join("\n"),
+      );
     }
     const file = airdropFile(list.entries);
     try {
@@ -33,7 +35,9 @@ task("airdrop:build", "Builds the Merkle tree of an airdrop round from a CSV fil
     if (args.quiet !== true) {
       console.log(`${file.entries.length} accounts, ${formatEther(file.total)} COS in total`);
       console.log(`root ${file.root}`);
-      console.log(`Tree written to ${args.out}. Publish it together with the list, then open the round with airdrop:open.`);
+      console.log(
+        `Tree written to ${args.out}. Publish it together with the list, then open the round with airdrop:open.`,
+      );
     }
     return file;
   });

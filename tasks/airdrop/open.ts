@@ -35,7 +35,8 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with th
     const session = await openSession(hre, args);
     const [start, end] = [parseTime("start", args.start), parseTime("end", args.end)];
     if (start >= end) throw new TaskError(`--end ${args.end}: the end must be later than --start.`);
-    if (end <= (await session.time())) throw new TaskError(`--end ${args.end}: this time is in the past. Choose a future time.`);
+    if (end <= (await session.time()))
+      throw new TaskError(`--end ${args.end}: this time is in the past. Choose a future time.`);
     const { root, total, entries } = await loadTree(args.tree);
     const { cos, airdrop, airdropVault } = await openCOS(session);
     const context = { session, args, deploymentFile: await loadDeployed(session) };
@@ -51,18 +52,24 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with th
 
     const held = await cos.balanceOf(airdropVault);
     if (held < BigInt(total)) {
-      throw new TaskError(`Cannot fund the round: the list totals ${formatEther(total)} COS, but the airdrop vault holds ` +
-        `${formatEther(held)} COS.`);
+      throw new TaskError(
+        `Cannot fund the round: the list totals ${formatEther(total)} COS, but the airdrop vault holds ` +
+          `${formatEther(held)} COS.`,
+      );
     }
     if (args.cancel !== true) await requireExecutable(context, what, call);
     let approval: RoleOutcome | undefined;
     if ((await cos.allowance(airdropVault, airdrop)) < BigInt(total)) {
       // An earlier round may have had the same sum.
       const anew = { ...context, args: { ...args, again: true } };
-      approval = await actForRole(anew, `Approve the airdrop contract to spend ${formatEther(total)} COS from its vault`, {
-        to: await airdropVault.getAddress(),
-        data: airdropVault.interface.encodeFunctionData("approve", [await cos.getAddress(), call.to, total]),
-      });
+      approval = await actForRole(
+        anew,
+        `Approve the airdrop contract to spend ${formatEther(total)} COS from its vault`,
+        {
+          to: await airdropVault.getAddress(),
+          data: airdropVault.interface.encodeFunctionData("approve", [await cos.getAddress(), call.to, total]),
+        },
+      );
     }
     const isFollowing = args.safe !== undefined || approval?.outcome === "printed";
     const opening = await actForRole({ ...context, isFollowing }, what, call);

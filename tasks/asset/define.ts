@@ -25,7 +25,10 @@ export interface DefinedItem {
 }
 
 withCommonParams(
-  task("asset:define", "Defines a new item, which asset:mint can then mint. Requires the game's developer or a game operator"),
+  task(
+    "asset:define",
+    "Defines a new item, which asset:mint can then mint. Requires the game's developer or a game operator",
+  ),
 )
   .addParam("game", "Game ID")
   .addParam("kind", "Kind of item: character, item or equipment")
@@ -36,7 +39,8 @@ withCommonParams(
   .addOptionalParam("royaltyTo", "Recipient of the royalty (default: the sender)")
   .addOptionalParam("uri", "URI of the item's metadata", "")
   .setAction(async (args: DefineArgs, hre): Promise<DefinedItem> => {
-    if (!Object.hasOwn(KIND, args.kind)) throw new TaskError(`--kind ${args.kind}: expected character, item or equipment.`);
+    if (!Object.hasOwn(KIND, args.kind))
+      throw new TaskError(`--kind ${args.kind}: expected character, item or equipment.`);
     const kind = args.kind as KindName;
     const session = await openSession(hre, args);
     const gameId = parseWhole("game", args.game);

@@ -31,7 +31,8 @@ withCommonParams(task("asset:mint", "Mints an item. Requires the game's develope
     const amount = parseWhole("amount", args.amount);
     const to = await session.accountOrSender("to", args.to);
     const parts = readAssetId(itemId);
-    if (parts === undefined || parts.serial !== 0n) throw new TaskError(`--item ${args.item}: not an item ID. Use the ID that asset:define printed.`);
+    if (parts === undefined || parts.serial !== 0n)
+      throw new TaskError(`--item ${args.item}: not an item ID. Use the ID that asset:define printed.`);
     const { assets } = await openMarket(session);
 
     const data = assets.interface.encodeFunctionData("mint", [to, itemId, amount]);

@@ -30,7 +30,10 @@ export interface PledgeResult {
 
 withCommonParams(task("cos:pledge", "Stakes COS for a lock period to earn COS rewards"))
   .addParam("amount", "Amount of COS to stake, such as 250.5")
-  .addParam("term", `Lock period, such as 90d for 90 days, or "open" for a flexible position that you can leave at any time`)
+  .addParam(
+    "term",
+    `Lock period, such as 90d for 90 days, or "open" for a flexible position that you can leave at any time`,
+  )
   .addOptionalParam(
     "rewardsUntil",
     "Stake only if rewards are funded until this time: Unix seconds, or a time such as 2027-01-31T12:00:00Z",
@@ -41,7 +44,8 @@ withCommonParams(task("cos:pledge", "Stakes COS for a lock period to earn COS re
     const amount = parseAmount("amount", args.amount, DECIMALS);
     const term = await parseTerm(pool, args.term);
     const minimum = await pool.MINIMUM();
-    if (amount < minimum) throw new TaskError(`--amount ${args.amount}: you must stake at least ${formatEther(minimum)} COS.`);
+    if (amount < minimum)
+      throw new TaskError(`--amount ${args.amount}: you must stake at least ${formatEther(minimum)} COS.`);
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
     const [length, multiplier] = await pool.termOf(term);
 
@@ -52,7 +56,8 @@ withCommonParams(task("cos:pledge", "Stakes COS for a lock period to earn COS re
     const call = await permitPayment(session, payment, plain, (permit) =>
       pool.interface.encodeFunctionData("pledgeWithPermit", [term, amount, rewardsUntil, permit]),
     );
-    const what = `Stake ${formatEther(amount)} COS with lock period ${formatLockPeriod(length)} and a reward multiplier ` +
+    const what =
+      `Stake ${formatEther(amount)} COS with lock period ${formatLockPeriod(length)} and a reward multiplier ` +
       `of ${formatUnits(multiplier, 4)}`;
     const receipt = await submit(session, what, call);
     const opened = eventIn(receipt, pool, COS_STAKING, "Pledged");

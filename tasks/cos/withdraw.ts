@@ -18,8 +18,11 @@ export type WithdrawResult =
 const OPEN = MaxUint256 >> 192n;
 
 withCommonParams(
-  task("cos:withdraw", "Withdraws a COS staking position that has ended. For a flexible position, the first run starts the " +
-    "cooldown and a second run withdraws"),
+  task(
+    "cos:withdraw",
+    "Withdraws a COS staking position that has ended. For a flexible position, the first run starts the " +
+      "cooldown and a second run withdraws",
+  ),
 )
   .addParam("position", "Staking position ID")
   .addOptionalParam("to", "Recipient of the COS (default: the sender)")
@@ -32,8 +35,10 @@ withCommonParams(
     const withdrawableAt = await pool.withdrawableAt(position);
     if (withdrawableAt === OPEN) return leave(session, pool, position, amount);
     if ((await session.time()) < withdrawableAt) {
-      throw new TaskError(`This position is still locked. Its ${formatEther(amount)} COS can be withdrawn from ` +
-        `${formatTime(withdrawableAt)}.`);
+      throw new TaskError(
+        `This position is still locked. Its ${formatEther(amount)} COS can be withdrawn from ` +
+          `${formatTime(withdrawableAt)}.`,
+      );
     }
     const receiver = await session.accountOrSender("to", args.to);
     const data = pool.interface.encodeFunctionData("withdraw", [position, receiver]);
@@ -50,11 +55,14 @@ async function leave(
   amount: bigint,
 ): Promise<WithdrawResult> {
   const data = pool.interface.encodeFunctionData("leave", [position]);
-  const what = `Unstake position ${position} (${formatEther(amount)} COS). It stops earning rewards and can be ` +
+  const what =
+    `Unstake position ${position} (${formatEther(amount)} COS). It stops earning rewards and can be ` +
     "withdrawn after a cooldown";
   await submit(session, what, { to: await pool.getAddress(), data });
   const withdrawableAt = await pool.withdrawableAt(position);
-  session.say(`  Run this command again after ${formatTime(withdrawableAt)} to withdraw. You can claim the reward ` +
-    "now with cos:claim.");
+  session.say(
+    `  Run this command again after ${formatTime(withdrawableAt)} to withdraw. You can claim the reward ` +
+      "now with cos:claim.",
+  );
   return { outcome: "leaving", withdrawableAt };
 }

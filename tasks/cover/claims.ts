@@ -10,7 +10,8 @@ import { clubTask, openClub, type ClubArgs } from "./openClub";
 async function openClaim(session: Session, args: ClubArgs<"claim">) {
   const [opened, claimId] = [await openClub(session, args.club), parseWhole("claim", args.claim)];
   const claim = claimId < 2n ** 64n ? await opened.mutual.claimOf(claimId) : undefined;
-  if (claim?.clubId !== opened.id) throw new TaskError(`--claim ${claimId}: club ${opened.id} has no such claim. cover:show lists the open claims.`);
+  if (claim?.clubId !== opened.id)
+    throw new TaskError(`--claim ${claimId}: club ${opened.id} has no such claim. cover:show lists the open claims.`);
   return { ...opened, claimId, claim };
 }
 
@@ -21,7 +22,8 @@ clubTask("cover:claim", "Opens a claim for a loss in a mutual cover club")
     const session = await openSession(hre, args);
     const { mutual, call, id, club, unit } = await openClub(session, args.club);
     const [asked, document] = [unit.parse("amount", args.amount), sha256(await fileAt("document", args.document))];
-    if (asked > club.cap) throw new TaskError(`--amount ${args.amount}: the amount exceeds the club's cap of ${unit.show(club.cap)}.`);
+    if (asked > club.cap)
+      throw new TaskError(`--amount ${args.amount}: the amount exceeds the club's cap of ${unit.show(club.cap)}.`);
     const what = `Ask each covered member of club ${id} for ${unit.show(asked)}`;
     const receipt = await submit(session, what, call("openClaim", id, asked, document));
     const { claimId } = eventIn(receipt, mutual, MUTUAL, "ClaimOpened");
@@ -37,10 +39,15 @@ clubTask("cover:vote", "Votes on the amount that each member should pay for a cl
     const session = await openSession(hre, args);
     const { call, unit, claimId, claim } = await openClaim(session, args);
     if (args.document !== undefined && sha256(await fileAt("document", args.document)) !== claim.document)
-      throw new TaskError(`--document ${args.document}: this is not the document of claim ${claimId}, because its hash differs. ` +
-        "No vote was sent.");
+      throw new TaskError(
+        `--document ${args.document}: this is not the document of claim ${claimId}, because its hash differs. ` +
+          "No vote was sent.",
+      );
     const amount = unit.parse("amount", args.amount);
-    if (amount > claim.asked) throw new TaskError(`--amount ${args.amount}: the amount exceeds the ${unit.show(claim.asked)} that the claim requests.`);
+    if (amount > claim.asked)
+      throw new TaskError(
+        `--amount ${args.amount}: the amount exceeds the ${unit.show(claim.asked)} that the claim requests.`,
+      );
     await submit(
       session,
       `Vote for each member to pay ${unit.show(amount)} to ${claim.claimant}`,

@@ -60,7 +60,8 @@ clubTask("cover:join", "Accepts an invitation to a club").setAction(async (args:
 clubTask("cover:leave", "Gives notice that you are leaving a club").setAction(async (args: ClubArgs, hre) => {
   const session = await openSession(hre, args);
   const { call, id } = await openClub(session, args.club);
-  const what = `Leave club ${id}. Your cover ends now, and you still pay for open claims. In 14 days, you can ` +
+  const what =
+    `Leave club ${id}. Your cover ends now, and you still pay for open claims. In 14 days, you can ` +
     "withdraw the rest with cover:withdraw";
   await submit(session, what, call("giveNotice", id));
 });

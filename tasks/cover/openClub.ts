@@ -21,8 +21,10 @@ export const clubTask = (name: string, description: string) =>
 export async function openMutual(session: Session) {
   const mutual: ContractTypes["Mutual"] | undefined = (await openDeployment(session)).mutual;
   if (mutual === undefined)
-    throw new TaskError(`Mutual cover is not deployed on ${session.network}. It requires a home chain that was deployed with ` +
-      `"cover" in COMMERCE.`);
+    throw new TaskError(
+      `Mutual cover is not deployed on ${session.network}. It requires a home chain that was deployed with ` +
+        `"cover" in COMMERCE.`,
+    );
   const to = await mutual.getAddress();
   const call = <Name extends FunctionName<MutualAbi>>(method: Name, ...args: Args<MutualAbi, Name>): Call => ({
     to,
@@ -37,7 +39,8 @@ export async function openClub(session: Session, given: string) {
   if (id === 0n || id > (await mutual.clubCount())) throw new TaskError(`--club ${given}: there is no such club`);
   const { club, members } = await mutual.clubOf(id);
   const unit = await unitOf(await openToken(session, club.token));
-  const risk = `Claims can cost a member up to ${unit.show(club.cap)} (token ${club.token}) in any 30 days, and at ` +
+  const risk =
+    `Claims can cost a member up to ${unit.show(club.cap)} (token ${club.token}) in any 30 days, and at ` +
     "most that amount after the member gives notice";
   return { mutual, call, id, club, members, unit, risk };
 }

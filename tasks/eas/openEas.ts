@@ -26,8 +26,10 @@ const FAULTS: Readonly<Record<string, string>> = {
 export async function openEas(session: Session, site?: string): Promise<EasReader> {
   const { external, contracts } = await loadDeployed(session);
   if (!external?.EAS || !contracts.QSCFactory)
-    throw new TaskError(`Attestations are not available on ${session.network}. They require a home chain that was deployed ` +
-      "with the EAS setting.");
+    throw new TaskError(
+      `Attestations are not available on ${session.network}. They require a home chain that was deployed ` +
+        "with the EAS setting.",
+    );
   const origin = site && new URL(parseUrl("site", site)).origin;
   return new EasReader({
     ...{ eas: external.EAS.address, factory: contracts.QSCFactory.address, now: Number(await session.time()) },
@@ -62,7 +64,8 @@ export async function write(
   await register(session, reader, content.kind);
   const { logs, from } = await submit(session, what, { to: eas, data: encodeAttest(content) });
   const uid = attestedIn(logs, eas, from);
-  if (uid === undefined) throw new TaskError(`The contract at ${eas} did not create an attestation. Check the deployment's EAS setting.`);
+  if (uid === undefined)
+    throw new TaskError(`The contract at ${eas} did not create an attestation. Check the deployment's EAS setting.`);
   session.say(`  attestation UID: ${uid}`);
   return uid;
 }

@@ -21,7 +21,10 @@ async function saltedCopy(path: string): Promise<string> {
   if (unsalted(content) !== undefined) return path;
   await writeFile(copy, salted(content, hexlify(randomBytes(32))), { flag: "wx", mode: 0o600 }).catch(
     (cause: unknown) => {
-      throw new TaskError(`Cannot create the salted copy ${copy}. If it already exists, pass it as --file or move it away.`, cause);
+      throw new TaskError(
+        `Cannot create the salted copy ${copy}. If it already exists, pass it as --file or move it away.`,
+        cause,
+      );
     },
   );
   return copy;
@@ -33,13 +36,17 @@ for (const [kind, description] of [
 ] as const) {
   withCommonParams(task(`eas:${kind}`, `Attests to ${description}, which sites show only after its subject consents`))
     .addParam("subject", "Account that the attestation is about")
-    .addParam("file", `Path of the document. A salted copy is saved as <file>${SALTED_ENDING}, which you give to the subject`)
+    .addParam(
+      "file",
+      `Path of the document. A salted copy is saved as <file>${SALTED_ENDING}, which you give to the subject`,
+    )
     .addOptionalParam("until", UNTIL)
     .setAction(async (args: Args<"subject" | "file">, hre): Promise<string> => {
       const session = await openSession(hre, args);
       const [reader, subject] = [await openEas(session), await session.account("subject", args.subject)];
       const [expires, copy] = [expiryOf(args), await saltedCopy(args.file)];
-      const what = `Attest to ${description} about ${subject}, who will need the file ${copy}. Both accounts and the kind ` +
+      const what =
+        `Attest to ${description} about ${subject}, who will need the file ${copy}. Both accounts and the kind ` +
         "of attestation are public";
       return write(session, reader, what, { kind, subject, expires, document: sha256(await fileAt("file", copy)) });
     });
@@ -56,7 +63,9 @@ withCommonParams(task("eas:consent", "Allows sites to show a credit or identity 
     if (!needsConsent(kind) || subject !== address.toLowerCase())
       throw new TaskError(`--uid ${uid}: this is not a credit or identity attestation about ${address}.`);
     if (sha256(await fileAt("file", args.file)) !== document)
-      throw new TaskError(`--file ${args.file}: the file does not match the attestation's hash. Ask ${writer} for the salted copy.`);
+      throw new TaskError(
+        `--file ${args.file}: the file does not match the attestation's hash. Ask ${writer} for the salted copy.`,
+      );
     const content = { kind: "consent", refersTo: uid, document, expires: expiryOf(args) } as const;
     return write(session, reader, `Allow everyone to see the ${kind} attestation by ${writer}`, content);
   });
@@ -67,10 +76,13 @@ withCommonParams(task("eas:revoke", "Revokes a consent, credit record or identit
     const session = await openSession(hre, args);
     const [reader, { address }] = [await openEas(session), await session.signer()];
     const { uid, kind, writer, revoked } = await requireAttestation(reader, "uid", args.uid);
-    if (!SCHEMAS[kind].isRevocable) throw new TaskError(`A ${kind} attestation cannot be revoked. Publish a correction instead.`);
+    if (!SCHEMAS[kind].isRevocable)
+      throw new TaskError(`A ${kind} attestation cannot be revoked. Publish a correction instead.`);
     if (writer !== address.toLowerCase())
-      throw new TaskError(`Cannot revoke this attestation: only ${writer}, its author, can do that. To hide an ` +
-        "attestation about you, pass the UID of your consent instead.");
+      throw new TaskError(
+        `Cannot revoke this attestation: only ${writer}, its author, can do that. To hide an ` +
+          "attestation about you, pass the UID of your consent instead.",
+      );
     if (revoked !== undefined) return session.say("This attestation is already revoked.");
     await submit(session, `Revoke the ${kind} attestation ${uid}`, {
       to: reader.source.eas,

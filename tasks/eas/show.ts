@@ -11,9 +11,14 @@ import { openEas, requireAttestation } from "./openEas";
 
 type ShowArgs = CommonArgs & Record<"uid", string> & Partial<Record<"file" | "site", string>>;
 
-withSessionParams(task("eas:show", "Prints an attestation or its trace from the chain, and optionally verifies a file against it"))
+withSessionParams(
+  task("eas:show", "Prints an attestation or its trace from the chain, and optionally verifies a file against it"),
+)
   .addParam("uid", "UID of an attestation or a consent")
-  .addOptionalParam("file", "Path of a file to verify. Fails unless a printed attestation is in force and has this file's hash")
+  .addOptionalParam(
+    "file",
+    "Path of a file to verify. Fails unless a printed attestation is in force and has this file's hash",
+  )
   .addOptionalParam("site", "URL of a site whose indexer is used to find later steps, forks and consents")
   .setAction(async (args: ShowArgs, hre): Promise<Examined> => {
     const session = await openSession(hre, args);
@@ -24,8 +29,11 @@ withSessionParams(task("eas:show", "Prints an attestation or its trace from the 
         "This attestation is invalid: its author was not authorized to write it, or it does not match the " +
           "attestation that it refers to.",
       );
-    if (found.isWithheld) throw new TaskError("This attestation is not shown, because no consent from its subject was found. Pass the UID of the " +
-      "consent, or add --site.");
+    if (found.isWithheld)
+      throw new TaskError(
+        "This attestation is not shown, because no consent from its subject was found. Pass the UID of the " +
+          "consent, or add --site.",
+      );
     const shown = found.trace ?? { steps: [found.attestation, ...found.consents], forks: [] };
     for (const line of await linesOf(reader, shown)) session.say(line);
     if (found.trace && found.listing !== "whole")
@@ -36,7 +44,8 @@ withSessionParams(task("eas:show", "Prints an attestation or its trace from the 
     if (args.file === undefined) return found;
     const hash = sha256(await fileAt("file", args.file));
     const match = stepsOf(shown).find(({ document }) => document === hash);
-    if (match === undefined) throw new TaskError(`--file ${args.file}: none of these attestations has the file's hash ${hash}.`);
+    if (match === undefined)
+      throw new TaskError(`--file ${args.file}: none of these attestations has the file's hash ${hash}.`);
     if (!isInForce(match, reader.source.now))
       throw new TaskError(`--file ${args.file}: the attestation for this file is revoked or expired.`);
     session.say(`${args.file} is the file of ${match.uid}, by ${match.writer}`);

@@ -13,13 +13,20 @@ interface PinArgs extends CommonArgs {
 }
 
 async function fileOf({ file, unpin }: PinArgs): Promise<FileId> {
-  if ((file === undefined) === (unpin === undefined)) throw new TaskError("Specify either --file to pin a file or --unpin to unpin one.");
+  if ((file === undefined) === (unpin === undefined))
+    throw new TaskError("Specify either --file to pin a file or --unpin to unpin one.");
   if (file !== undefined) return fileIdOf(await readBytes("file", file, MAX_FILE_BYTES));
-  if (unpin === undefined || !CID.test(unpin)) throw new TaskError(`--unpin ${unpin}: expected a CID, such as bafkrei…`);
+  if (unpin === undefined || !CID.test(unpin))
+    throw new TaskError(`--unpin ${unpin}: expected a CID, such as bafkrei…`);
   return { cid: unpin, size: 0 };
 }
 
-withCommonParams(task("files:pin", "Pins a file so that file servers store it, or unpins one. Your stake determines your storage quota"))
+withCommonParams(
+  task(
+    "files:pin",
+    "Pins a file so that file servers store it, or unpins one. Your stake determines your storage quota",
+  ),
+)
   .addOptionalParam("file", "Path of the file to pin")
   .addOptionalParam("unpin", "CID of the file to unpin")
   .setAction(async (args: PinArgs, hre): Promise<FileId> => {

@@ -26,9 +26,12 @@ async function codeOf(hre: HardhatRuntimeEnvironment, args: CheckArgs): Promise<
   }
   const { abi, deployedBytecode } = await hre.artifacts.readArtifact(args.rules);
   const missing = missingFunctions(abi as InterfaceAbi);
-  if (missing.length > 0) throw new TaskError(`${args.rules} does not implement the game interface. It is missing ${missing.join(", ")}.`);
+  if (missing.length > 0)
+    throw new TaskError(`${args.rules} does not implement the game interface. It is missing ${missing.join(", ")}.`);
   if (!isHexString(deployedBytecode)) {
-    throw new TaskError(`${args.rules} links an external library, which game rules cannot do. Make the library's functions internal.`);
+    throw new TaskError(
+      `${args.rules} links an external library, which game rules cannot do. Make the library's functions internal.`,
+    );
   }
   return getBytes(deployedBytecode);
 }
@@ -45,12 +48,15 @@ task("game:check", "Checks whether the registry would accept a game's rules cont
     if (fault !== undefined) throw new TaskError(`${args.rules} ${fault}`);
     const suggested = Math.min(MAX_CALL_GAS, Math.max(MIN_CALL_GAS, 2 * needed));
     const callGas = args.callGas === undefined ? suggested : parseCallGas(args.callGas);
-    if (callGas < needed) throw new TaskError(`--call-gas ${callGas}: the limit is too low. A call in a trial game needs ${needed} gas.`);
+    if (callGas < needed)
+      throw new TaskError(`--call-gas ${callGas}: the limit is too low. A call in a trial game needs ${needed} gas.`);
     if (args.quiet !== true) {
       console.log(`${args.rules} is admitted: ${code.length} bytes of pure code`);
       console.log(summary);
       console.log(`with --call-gas ${callGas} ${describeCallGas(callGas)}`);
-      console.log("Trial games use the default setup and simple moves. Test your most expensive states with this gas limit.");
+      console.log(
+        "Trial games use the default setup and simple moves. Test your most expensive states with this gas limit.",
+      );
     }
     return code.length;
   });

@@ -14,8 +14,11 @@ interface ClaimQuestArgs extends CommonArgs {
 withCommonParams(task("game:claim-quest", "Mints a quest's reward to a player who has completed the quest"))
   .addParam("quest", "Quest ID")
   .addOptionalParam("account", "Player to claim for, who needs no BNB (default: the sender)")
-  .addOptionalParam("sessions", "IDs of the player's qualifying sessions, such as 4,7. For a layer 2 session, use the session ID " +
-    "(`opening`) that was recorded on chain")
+  .addOptionalParam(
+    "sessions",
+    "IDs of the player's qualifying sessions, such as 4,7. For a layer 2 session, use the session ID " +
+      "(`opening`) that was recorded on chain",
+  )
   .setAction(async (args: ClaimQuestArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const { quests } = await openGames(session);

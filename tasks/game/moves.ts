@@ -25,7 +25,9 @@ export async function followUpOf<View, Choice>(
     return move && hexlify(move);
   } catch (error) {
     if (!(error instanceof SdkError) || error.code !== "SECRET_MISSING") throw error;
-    throw new Error(`Your secret is not in ${secretFile}. Continue on the machine where you made the commitment.`, { cause: error });
+    throw new Error(`Your secret is not in ${secretFile}. Continue on the machine where you made the commitment.`, {
+      cause: error,
+    });
   }
 }
 

@@ -26,12 +26,15 @@ task("game:new", "Generates a small sample game and its test, as a starting poin
   .addFlag("quiet", "Print only errors")
   .setAction(async (args: NewArgs, hre): Promise<NewGame> => {
     if (!/^[A-Z][A-Za-z0-9]{1,63}$/.test(args.name)) {
-      throw new TaskError(`--name ${args.name}: the name must have 2 to 64 letters and digits, and start with a capital letter.`);
+      throw new TaskError(
+        `--name ${args.name}: the name must have 2 to 64 letters and digits, and start with a capital letter.`,
+      );
     }
     const game = { contract: `contracts/games/${args.name}.sol`, test: `test/games/${args.name}.test.ts` };
     const root = hre.config.paths.root;
     for (const path of Object.values(game)) {
-      if (await exists(join(root, path))) throw new TaskError(`${path} already exists, so nothing was written. Choose another --name.`);
+      if (await exists(join(root, path)))
+        throw new TaskError(`${path} already exists, so nothing was written. Choose another --name.`);
     }
     // The sources, too: without a build only they tell.
     const sources = await readdir(hre.config.paths.sources, { recursive: true });

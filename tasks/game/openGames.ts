@@ -9,7 +9,8 @@ import type { Session } from "../session";
 /** Opens the games' contracts; refuses on a chain that has none. */
 export async function openGames(session: Session): Promise<GameContracts> {
   const { games } = await openDeployment(session);
-  if (games === undefined) throw new TaskError(`Games are on the home chain, not on ${session.network}. Set --network to the home chain.`);
+  if (games === undefined)
+    throw new TaskError(`Games are on the home chain, not on ${session.network}. Set --network to the home chain.`);
   return games;
 }
 
@@ -19,11 +20,15 @@ export async function compiledRules(hre: HardhatRuntimeEnvironment, name: string
     throw new TaskError(`--contract ${name}: there is no compiled contract with this name.`, cause);
   });
   if (!isHexString(artifact.bytecode)) {
-    throw new TaskError(`--contract ${name}: game rules cannot link an external library. Make the library's functions internal.`);
+    throw new TaskError(
+      `--contract ${name}: game rules cannot link an external library. Make the library's functions internal.`,
+    );
   }
   if (new Interface(artifact.abi).deploy.inputs.length > 0) {
-    throw new TaskError(`--contract ${name}: this task cannot pass constructor arguments. Deploy the contract yourself, and ` +
-      "pass its address as --rules.");
+    throw new TaskError(
+      `--contract ${name}: this task cannot pass constructor arguments. Deploy the contract yourself, and ` +
+        "pass its address as --rules.",
+    );
   }
   return artifact;
 }

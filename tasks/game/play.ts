@@ -45,11 +45,17 @@ export interface Table extends SeatView {
   readonly shareBps: readonly bigint[] | undefined;
 }
 
-withCommonParams(task("game:play", "Plays a game on layer 1: opens or joins a session, shows it, makes moves and withdraws winnings"))
+withCommonParams(
+  task("game:play", "Plays a game on layer 1: opens or joins a session, shows it, makes moves and withdraws winnings"),
+)
   .addOptionalParam("game", "ID of the game to open a new session of")
   .addOptionalParam("session", "ID of the session to join or continue")
   .addOptionalParam("stake", "Wager per player in a new session, such as 0.5", "0")
-  .addOptionalParam("token", "Token to wager: BNB, COS, the symbol of a bridgeable token (QSC), or a token address", "BNB")
+  .addOptionalParam(
+    "token",
+    "Token to wager: BNB, COS, the symbol of a bridgeable token (QSC), or a token address",
+    "BNB",
+  )
   .addOptionalParam("players", "Number of players in a new session", "2")
   .addOptionalParam("moveTime", "Time limit per move, in seconds", "300")
   .addOptionalParam("life", "Maximum game duration, in seconds (default: 1,000 times --move-time)")
@@ -99,7 +105,8 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   const moveSeconds = parseNumber("move-time", args.moveTime);
   const lifeSeconds = args.life === undefined ? moveSeconds * 1_000n : parseNumber("life", args.life);
   const max = await engine.MAX_LIFE_SECONDS();
-  if (lifeSeconds > max) throw new TaskError(`--life ${lifeSeconds}: a game can last at most ${max} seconds. Choose a shorter duration.`);
+  if (lifeSeconds > max)
+    throw new TaskError(`--life ${lifeSeconds}: a game can last at most ${max} seconds. Choose a shorter duration.`);
   const players = parseNumber("players", args.players);
   if (players > 16n) throw new TaskError(`--players ${players}: a session can have at most 16 players.`);
   if (!isEncodableMove(args.setup))
@@ -187,8 +194,7 @@ class Player implements Seat<Table> {
     }
     if (table.phase === "settled") say(`  ${resultOf(table)}`);
     if (table.phase === "voided") say("  the session was voided, and all wagers were refunded");
-    if (table.owed > 0n)
-      say(`  you can claim ${this.token.show(table.owed)} from ended sessions: add --withdraw`);
+    if (table.owed > 0n) say(`  you can claim ${this.token.show(table.owed)} from ended sessions: add --withdraw`);
     return table;
   }
 

@@ -27,14 +27,24 @@ export interface RegisteredGame {
 }
 
 withCommonParams(task("game:register", "Registers a game, with the sender as its developer"))
-  .addParam("callGas", "Gas limit for each call to the rules, from 10000 to 1000000. It cannot be changed. game:check " +
-    "suggests a value")
+  .addParam(
+    "callGas",
+    "Gas limit for each call to the rules, from 10000 to 1000000. It cannot be changed. game:check " +
+      "suggests a value",
+  )
   .addOptionalParam("rules", "Address of a rules contract that is already deployed")
   .addOptionalParam("contract", "Name of a compiled rules contract to deploy and register")
-  .addOptionalParam("rake", "Percentage of each pot that goes to the game as revenue, at most 10. It cannot be changed", "0")
+  .addOptionalParam(
+    "rake",
+    "Percentage of each pot that goes to the game as revenue, at most 10. It cannot be changed",
+    "0",
+  )
   .addOptionalParam("uri", "URI of the game's metadata", "")
-  .addOptionalParam("expect", "Fail unless the game gets this ID. Use it if the rules contain item IDs, which depend on the game ID " +
-    "(default: the next ID)")
+  .addOptionalParam(
+    "expect",
+    "Fail unless the game gets this ID. Use it if the rules contain item IDs, which depend on the game ID " +
+      "(default: the next ID)",
+  )
   .addFlag("noCompile", "Skip compilation and use the existing build artifacts")
   .setAction(async (args: RegisterArgs, hre): Promise<RegisteredGame> => {
     if ((args.rules === undefined) === (args.contract === undefined)) {
@@ -47,7 +57,9 @@ withCommonParams(task("game:register", "Registers a game, with the sender as its
     const callGas = parseCallGas(args.callGas);
     const next = (await registry.gameCount()) + 1n;
     if (args.expect !== undefined && args.expect !== String(next)) {
-      throw new TaskError(`--expect is ${args.expect}, but the next game gets the number ${next}. The game was not registered.`);
+      throw new TaskError(
+        `--expect is ${args.expect}, but the next game gets the number ${next}. The game was not registered.`,
+      );
     }
     const rules = await rulesOf(session, args);
     const what = `Register the game at ${rules}, with a rake of ${args.rake} % and ${callGas} gas per call`;

@@ -35,7 +35,8 @@ export const terminalRockPaperScissors: Board = {
     const word = text.toLowerCase();
     if (word === "open") return opening(position);
     const choice = HANDS.find((each) => each === word);
-    if (choice === undefined) throw new Error(`"${text}" is not a valid move. Enter rock, paper, scissors, or open to reveal your choice.`);
+    if (choice === undefined)
+      throw new Error(`"${text}" is not a valid move. Enter rock, paper, scissors, or open to reveal your choice.`);
     return moveOf(rockPaperScissors, choice, position);
   },
 };
@@ -46,5 +47,7 @@ async function opening(position: Position): Promise<string> {
   const { choices, commitments } = read(position);
   const { seat = -1 } = position;
   if (commitments[seat] === undefined) throw new Error("you have not chosen yet");
-  throw new Error(choices[seat] === undefined ? "the other player has not chosen yet" : "you have already revealed your choice");
+  throw new Error(
+    choices[seat] === undefined ? "the other player has not chosen yet" : "you have already revealed your choice",
+  );
 }

@@ -10,7 +10,8 @@ import { formatCalls, findProposal, openGovernor, stateOf, type Proposal } from 
 
 const STEPS = {
   queue: "Queues a proposal that has passed. Anyone can do this",
-  execute: "Executes a queued proposal and imports the transaction into the deployment file. If it was already " +
+  execute:
+    "Executes a queued proposal and imports the transaction into the deployment file. If it was already " +
     "executed, only imports it",
   cancel: "Cancels a proposal. The proposer can cancel before voting starts, and the guardian until execution",
 } as const;
@@ -26,8 +27,10 @@ for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, 
       const state = await stateOf(session, proposal);
       if (step === "execute" && state === "executed") return enter(session, await executionOf(session, proposal));
       if (step !== "cancel" && state !== (step === "queue" ? "succeeded" : "queued"))
-        throw new TaskError(`Cannot ${step} this proposal because it is ${state}. A proposal must first succeed, then be queued, ` +
-          "and then be executed.");
+        throw new TaskError(
+          `Cannot ${step} this proposal because it is ${state}. A proposal must first succeed, then be queued, ` +
+            "and then be executed.",
+        );
       const data = governor.interface.encodeFunctionData(step as "queue", [...callArguments(calls), descriptionHash]);
       const what = `${step} this proposal:\n${await formatCalls(session, governed.deploymentFile, calls)}`;
       const call = { to: `${governor.target}`, data };
@@ -47,8 +50,11 @@ async function executionOf({ provider }: Session, { governor, id, block }: Propo
     governor.queryFilter(governor.filters.ProposalExecuted(), from, to),
   );
   const found = events?.find(({ args }) => args.proposalId === id);
-  if (found === undefined) throw new TaskError("The proposal was already executed, but its transaction was not found in the logs. Import it with " +
-    "role:import-tx --transaction 0x…");
+  if (found === undefined)
+    throw new TaskError(
+      "The proposal was already executed, but its transaction was not found in the logs. Import it with " +
+        "role:import-tx --transaction 0x…",
+    );
   return found.transactionHash;
 }
 

@@ -19,8 +19,11 @@ import { TaskError } from "../taskError";
 import { openGovernor, type Governed } from "./proposals";
 
 withSafeParam(
-  task("govern:hand-over", "Transfers a role from the multisig to the governor. Run it once to schedule the transfer, and again " +
-    "after the delay"),
+  task(
+    "govern:hand-over",
+    "Transfers a role from the multisig to the governor. Run it once to schedule the transfer, and again " +
+      "after the delay",
+  ),
 )
   .addParam("roles", "The role to hand over: parameters or arbitration")
   .setAction(async (args: SafeArgs & { readonly roles: string }, hre): Promise<readonly RoleOutcome["outcome"][]> => {
@@ -71,8 +74,10 @@ async function currentMember(
 async function requireReady(governed: Governed): Promise<void> {
   const odd = (await managerFindings(governed)).find(({ verdict }) => verdict !== "same");
   if (odd !== undefined)
-    throw new TaskError(`Cannot hand over the role: ${odd.subject} is ${odd.found}, but governance requires ${odd.expected}. ` +
-      "Restore that value first.");
+    throw new TaskError(
+      `Cannot hand over the role: ${odd.subject} is ${odd.found}, but governance requires ${odd.expected}. ` +
+        "Restore that value first.",
+    );
   const [locked, min] = [await lockedVotes(governed), LOCKED_QUORUMS * (await governed.governor.quorum(0))];
   if (locked >= min) return;
   throw new TaskError(

@@ -30,7 +30,10 @@ export interface Proposal {
 
 export async function openGovernor(session: Session): Promise<Governed> {
   const { governor, ...others } = await openDeployment(session);
-  if (governor === undefined) throw new TaskError(`The governor is on the home chain, not on ${session.network}. Set --network to the home chain.`);
+  if (governor === undefined)
+    throw new TaskError(
+      `The governor is on the home chain, not on ${session.network}. Set --network to the home chain.`,
+    );
   return { ...others, governor };
 }
 
@@ -61,8 +64,12 @@ export async function proposalsOf(
 /** Finds a proposal by its ID, or by the first digits of its ID. */
 export async function findProposal(session: Session, governed: Governed, name: string): Promise<Proposal> {
   const [found, other] = (await proposalsOf(session, governed)).filter(({ id }) => `${id}`.startsWith(name));
-  if (found === undefined) throw new TaskError(`--proposal ${name}: no proposal ID starts with these digits. govern:show lists all proposals.`);
-  if (other !== undefined) throw new TaskError(`--proposal ${name}: several proposal IDs start with these digits. Enter more digits.`);
+  if (found === undefined)
+    throw new TaskError(
+      `--proposal ${name}: no proposal ID starts with these digits. govern:show lists all proposals.`,
+    );
+  if (other !== undefined)
+    throw new TaskError(`--proposal ${name}: several proposal IDs start with these digits. Enter more digits.`);
   return found;
 }
 

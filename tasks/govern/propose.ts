@@ -18,8 +18,13 @@ interface ProposeArgs extends CommonArgs {
   readonly description: string;
 }
 
-withCommonParams(task("govern:propose", "Creates a governance proposal. The governor must have the role that each call requires"))
-  .addParam("calls", "Calls to propose, separated by semicolons, such as 'Marketplace.setFee(300)'. role:call lists the functions")
+withCommonParams(
+  task("govern:propose", "Creates a governance proposal. The governor must have the role that each call requires"),
+)
+  .addParam(
+    "calls",
+    "Calls to propose, separated by semicolons, such as 'Marketplace.setFee(300)'. role:call lists the functions",
+  )
   .addParam("description", "Description of the proposal. Its first line is the title")
   .setAction(async (args: ProposeArgs, hre): Promise<string> => {
     const session = await openSession(hre, args);
@@ -28,11 +33,16 @@ withCommonParams(task("govern:propose", "Creates a governance proposal. The gove
     for (const written of args.calls.split(";")) {
       const [, contract = "", name = "", values = ""] = /^\s*(\w+)\.(\w+)\((.*)\)\s*$/.exec(written) ?? [];
       const known = await functionOf(session, governed.deploymentFile, contract, name);
-      if (known === undefined) throw new TaskError(`--calls ${written}: expected Contract.function(…). Run role:call to list the available functions.`);
+      if (known === undefined)
+        throw new TaskError(
+          `--calls ${written}: expected Contract.function(…). Run role:call to list the available functions.`,
+        );
       calls.push({ ...callOf(known, values), value: "0" });
     }
     if (new Set(calls.map(({ to, data }) => to + data)).size < calls.length)
-      throw new TaskError("--calls: the same call appears twice, which the access manager cannot schedule. Remove the duplicate.");
+      throw new TaskError(
+        "--calls: the same call appears twice, which the access manager cannot schedule. Remove the duplicate.",
+      );
     await requireRoles(governed, calls);
     const { votingDelaySeconds, votingPeriodSeconds, delaySeconds } = await governed.governor.rules();
     const [manager, time] = [`${governed.accessManager.target}`, await session.time()];
@@ -81,7 +91,8 @@ async function requireRoles({ accessManager, governor }: Governed, calls: readon
 }
 
 async function propose(session: Session, governed: Governed, calls: ProposalCall[], text: string) {
-  if (text.trim() === "") throw new TaskError("--description: the description cannot be empty. Explain what the proposal is for.");
+  if (text.trim() === "")
+    throw new TaskError("--description: the description cannot be empty. Explain what the proposal is for.");
   const { governor } = governed;
   const description = signedDescription(text, (await session.signer()).address);
   const data = governor.interface.encodeFunctionData("propose", [...callArguments(calls), description]);

@@ -13,7 +13,12 @@ interface VoteArgs extends CommonArgs {
   readonly reason: string;
 }
 
-withCommonParams(task("govern:vote", "Votes on a proposal with all of the sender's voting power: staked COS, validator pool and delegations"))
+withCommonParams(
+  task(
+    "govern:vote",
+    "Votes on a proposal with all of the sender's voting power: staked COS, validator pool and delegations",
+  ),
+)
   .addParam("proposal", "Proposal ID, as printed by govern:show")
   .addParam("choice", "Your vote: for, against or abstain")
   .addOptionalParam("reason", "Reason for the vote. It is permanently public", "")
@@ -24,7 +29,8 @@ withCommonParams(task("govern:vote", "Votes on a proposal with all of the sender
     const governed = await openGovernor(session);
     const proposal = await findProposal(session, governed, args.proposal);
     const [{ governor, id }, state] = [proposal, await stateOf(session, proposal)];
-    if (state !== "active") throw new TaskError(`Cannot vote because this proposal is ${state}. Run govern:show to see its voting period.`);
+    if (state !== "active")
+      throw new TaskError(`Cannot vote because this proposal is ${state}. Run govern:show to see its voting period.`);
     const [{ address }, snapshot] = [await session.signer(), await governor.proposalSnapshot(id)];
     const next = { blockTag: session.live ? "latest" : "pending" };
     const validators: string[] = [];

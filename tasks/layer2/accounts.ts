@@ -63,10 +63,13 @@ withAccount(
   .setAction(async (args: AccountArgs & { readonly to: string }, hre): Promise<Receipt> => {
     const session = await openSession(hre, args);
     const to = await session.account("to", args.to);
-    if (to === ZeroAddress) throw new TaskError(`--to ${to}: the zero address cannot own an account, because nobody has its key.`);
+    if (to === ZeroAddress)
+      throw new TaskError(`--to ${to}: the zero address cannot own an account, because nobody has its key.`);
     const account = await openAccount(session, await openLayer2(session, args), undefined, args.account);
-    await session.confirm(`Transfer account ${account.index}, with its balances, items and seats, to ${to}. Its session keys are ` +
-      "revoked");
+    await session.confirm(
+      `Transfer account ${account.index}, with its balances, items and seats, to ${to}. Its session keys are ` +
+        "revoked",
+    );
     const receipt = await onLayer2(() => account.changeOwner(to));
     session.say(`  done, in batch ${receipt.batch}: ${receipt.hash}`);
     return receipt;

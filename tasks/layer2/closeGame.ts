@@ -12,7 +12,10 @@ withSequencer(withCommonParams(task("layer2:close-game", "Stops a retired game f
   .setAction(async (args: SequencerArgs & { readonly game: string }, hre): Promise<readonly bigint[]> => {
     const session = await openSession(hre, args);
     const entries = await closeGame(session, await openLayer2(session, args), parseNumber("game", args.game));
-    if (entries.length === 0) throw new TaskError(`--game ${args.game}: the game is not open on layer 2 in any asset, so there is nothing to close.`);
+    if (entries.length === 0)
+      throw new TaskError(
+        `--game ${args.game}: the game is not open on layer 2 in any asset, so there is nothing to close.`,
+      );
     return entries;
   });
 

@@ -29,8 +29,11 @@ interface CollectArgs extends SequencerArgs {
 withAsset(
   withSequencer(
     withCommonParams(
-      task("layer2:collect", "Withdraws the earnings of a market or a game from layer 2. Run it again with --claim when the " +
-        "withdrawal is final"),
+      task(
+        "layer2:collect",
+        "Withdraws the earnings of a market or a game from layer 2. Run it again with --claim when the " +
+          "withdrawal is final",
+      ),
     ),
   ),
 )
@@ -41,7 +44,9 @@ withAsset(
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     if ([args.item, args.game, args.claim].filter((given) => given !== undefined).length !== 1) {
-      throw new TaskError("Specify exactly one option: --item or --game to collect earnings, or --claim to pay out collected earnings.");
+      throw new TaskError(
+        "Specify exactly one option: --item or --game to collect earnings, or --claim to pay out collected earnings.",
+      );
     }
     return args.claim === undefined
       ? collect(session, layer2, args)
@@ -56,7 +61,8 @@ async function collect(session: Session, layer2: Layer2, args: CollectArgs): Pro
     gameId === undefined
       ? await marketOf(layer2, parseWhole("item", args.item ?? ""), asset)
       : (await onLayer2(() => sequencer.games())).find((game) => game.gameId === gameId && game.asset === asset.number);
-  if (leaf === undefined) throw new TaskError(`This game or item is not listed on layer 2 in ${args.asset}. Check --asset.`);
+  if (leaf === undefined)
+    throw new TaskError(`This game or item is not listed on layer 2 in ${args.asset}. Check --asset.`);
   const { amount, earner } = earningsOf(leaf);
   if (amount === 0n) throw new TaskError(`There is nothing to collect for ${earner} in ${args.asset}.`);
   await session.confirm(`Collect ${asset.show(amount)} that ${earner} has earned`);
@@ -64,7 +70,8 @@ async function collect(session: Session, layer2: Layer2, args: CollectArgs): Pro
     sequencer.submit([encodeTransaction({ kind: "CollectFees", leaf: leaf.index })]),
   );
   const exit = result !== undefined && "status" in result ? result.leaves[0] : undefined;
-  if (exit === undefined) throw new TaskError(`${result?.message ?? "The sequencer did not return a withdrawal"} (${result?.error})`);
+  if (exit === undefined)
+    throw new TaskError(`${result?.message ?? "The sequencer did not return a withdrawal"} (${result?.error})`);
   session.say(`  Started withdrawal ${exit}. When its batch is final, pay it out with:`);
   session.say(`  npx hardhat layer2:collect --network ${session.network} --claim ${exit}`);
   return exit;

@@ -59,8 +59,10 @@ withAsset(
     const entry = await enqueue(session, contracts, `Deposit ${asset.show(amount)} to ${to} on layer 2`, call);
     const arrived = await arrival(session, sequencer, entry, Number(wait));
     if (!arrived) {
-      session.say("  The deposit has not arrived yet. It will be included in an upcoming batch. layer2:status shows the " +
-        "L1 queue.");
+      session.say(
+        "  The deposit has not arrived yet. It will be included in an upcoming batch. layer2:status shows the " +
+          "L1 queue.",
+      );
       return { entry, balance: undefined };
     }
     const balance = await onLayer2(async () =>

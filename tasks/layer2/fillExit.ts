@@ -12,7 +12,12 @@ import { assetOf, openLayer2, parseLeaf, withSequencer, type SequencerArgs } fro
 import { onLayer2 } from "./onLayer2";
 
 withSequencer(
-  withCommonParams(task("layer2:fill-exit", "Fills a fast withdrawal: pays its recipient now, and earns its fee when the withdrawal is final")),
+  withCommonParams(
+    task(
+      "layer2:fill-exit",
+      "Fills a fast withdrawal: pays its recipient now, and earns its fee when the withdrawal is final",
+    ),
+  ),
 )
   .addParam("exit", "Leaf index of the withdrawal, which must be in a batch that is posted on layer 1")
   .setAction(async (args: SequencerArgs & { readonly exit: string }, hre): Promise<void> => {
@@ -21,7 +26,8 @@ withSequencer(
     const { rollup, vault } = contracts;
     const index = parseLeaf("exit", args.exit);
     const exit = await onLayer2(() => sequencer.leaf(index));
-    if (exit?.kind !== "Exit") throw new TaskError(`--exit ${index}: leaf ${index} is not a withdrawal of BNB or a token.`);
+    if (exit?.kind !== "Exit")
+      throw new TaskError(`--exit ${index}: leaf ${index} is not a withdrawal of BNB or a token.`);
     const evidence = await onLayer2(() => sequencer.proof(index, "posted"));
     if (evidence?.leaf !== exitBytes(exit))
       throw new TaskError(`Withdrawal ${index} is not in a posted batch yet. Try again later.`);
@@ -33,8 +39,8 @@ withSequencer(
     await allowPayment(session, { token, amount, show, payee: call.to, name: "the vault" }, call);
     const what =
       `Pay ${show(amount)} to ${getAddress(exit.receiver)} now, and receive ${show(exit.amount)} when ` +
-        `withdrawal ${index} is final. You lose the payment if it never becomes final. Its batch is ` +
-        `${(await rollup.isCertified(hash)) ? "" : "not "}certified`;
+      `withdrawal ${index} is final. You lose the payment if it never becomes final. Its batch is ` +
+      `${(await rollup.isCertified(hash)) ? "" : "not "}certified`;
     await submit(session, what, call);
     session.say("  When the batch is final, claim your payment with:");
     session.say(`  npx hardhat layer2:withdraw --network ${session.network} --claim ${index}`);
@@ -51,6 +57,8 @@ async function provenBatch(
   );
   const hash = keccak256(AbiCoder.defaultAbiCoder().encode(rollup.interface.getFunction("finalState").inputs, [batch]));
   if (root === batch.state.root && hash === (await rollup.batchHashOf(batch.number))) return hash;
-  throw new TaskError(`The sequencer's proof of withdrawal ${index} does not match any batch on layer 1. Do not fill this ` +
-    "withdrawal.");
+  throw new TaskError(
+    `The sequencer's proof of withdrawal ${index} does not match any batch on layer 1. Do not fill this ` +
+      "withdrawal.",
+  );
 }

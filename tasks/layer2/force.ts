@@ -9,7 +9,12 @@ import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
 import { openRollup } from "./layer2";
 import { enqueue } from "./queue";
 
-withCommonParams(task("layer2:force", "Forces the inclusion of a signed layer 2 transaction through the L1 queue, which the sequencer cannot skip"))
+withCommonParams(
+  task(
+    "layer2:force",
+    "Forces the inclusion of a signed layer 2 transaction through the L1 queue, which the sequencer cannot skip",
+  ),
+)
   .addParam("signed", "Signed transaction in hex, as printed by `layer2:play --sign`")
   .setAction(async (args: CommonArgs & { readonly signed: string }, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
@@ -23,5 +28,10 @@ withCommonParams(task("layer2:force", "Forces the inclusion of a signed layer 2 
     const price = await rollup.forcePrice(args.signed);
     const data = rollup.interface.encodeFunctionData("force", [args.signed]);
     const call = { to: await rollup.getAddress(), data, value: PRICE_MARGIN * price, price };
-    return enqueue(session, contracts, `Force the inclusion of the ${signed.transaction.kind} transaction ${keccak256(args.signed)}`, call);
+    return enqueue(
+      session,
+      contracts,
+      `Force the inclusion of the ${signed.transaction.kind} transaction ${keccak256(args.signed)}`,
+      call,
+    );
   });

@@ -54,7 +54,11 @@ export function withSequencer(definition: ConfigurableTaskDefinition): Configura
 }
 
 export function withAsset(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
-  return definition.addOptionalParam("asset", "Asset to use: BNB, COS, the symbol of a bridgeable token (QSC), or a token address", "BNB");
+  return definition.addOptionalParam(
+    "asset",
+    "Asset to use: BNB, COS, the symbol of a bridgeable token (QSC), or a token address",
+    "BNB",
+  );
 }
 
 /** Adds the parameters of {@link SpendingArgs} to a task. */
@@ -72,7 +76,10 @@ export function withAccount(definition: ConfigurableTaskDefinition): Configurabl
 
 export async function openRollup(session: Session): Promise<RollupContracts> {
   const { rollup } = await openDeployment(session);
-  if (rollup === undefined) throw new TaskError(`Cannot continue: layer 2 is on the home chain, not on ${session.network}. Set --network to the home chain.`);
+  if (rollup === undefined)
+    throw new TaskError(
+      `Cannot continue: layer 2 is on the home chain, not on ${session.network}. Set --network to the home chain.`,
+    );
   return rollup;
 }
 
@@ -80,7 +87,8 @@ export async function openRollup(session: Session): Promise<RollupContracts> {
 export async function openLayer2(session: Session, args: SequencerArgs): Promise<Layer2> {
   const contracts = await openRollup(session);
   const baseUrl = sequencerUrl(args);
-  if (baseUrl === undefined) throw new TaskError("No sequencer is configured. Pass its URL as --sequencer, or set SEQUENCER_URL.");
+  if (baseUrl === undefined)
+    throw new TaskError("No sequencer is configured. Pass its URL as --sequencer, or set SEQUENCER_URL.");
   const sequencer = new SequencerApi(baseUrl, fetch);
   const { chainId, rollup } = await onLayer2(() => sequencer.info());
   const own = (await contracts.rollup.getAddress()).toLowerCase();
@@ -153,8 +161,10 @@ export async function openAccount(
   }
   if (having.length > 1) {
     const some = having.map(({ index }) => index).join(", ");
-    throw new TaskError(`The sender has several layer 2 accounts. Choose one with --account: ${some}. layer2:accounts shows ` +
-      "their balances.");
+    throw new TaskError(
+      `The sender has several layer 2 accounts. Choose one with --account: ${some}. layer2:accounts shows ` +
+        "their balances.",
+    );
   }
   return having[0] ?? first;
 }
@@ -166,7 +176,9 @@ async function namedAccount(session: Session, layer2: Layer2, chosen: string): P
   const index = parseLeaf("account", chosen);
   const leaf = await onLayer2(() => layer2.sequencer.leaf(index));
   if (leaf?.kind !== "Account" || (leaf.owner !== address && !leaf.keys.some((key) => key.address === address))) {
-    throw new TaskError(`--account ${chosen}: ${signer.address} is neither the owner nor a session key of this account.`);
+    throw new TaskError(
+      `--account ${chosen}: ${signer.address} is neither the owner nor a session key of this account.`,
+    );
   }
   return new L2Account(layer2.sequencer, index, signer);
 }
@@ -211,8 +223,10 @@ export async function openSpending(
 export function parsePayable(asset: Asset, key: string, text: string): bigint {
   const amount = asset.parse(key, text);
   if (payable(amount) === amount) return amount;
-  throw new TaskError(`--${key} ${text}: too many digits for a ${key} on layer 2. Use a rounded amount, such as ` +
-    `${asset.show(payable(amount))}.`);
+  throw new TaskError(
+    `--${key} ${text}: too many digits for a ${key} on layer 2. Use a rounded amount, such as ` +
+      `${asset.show(payable(amount))}.`,
+  );
 }
 
 /** An amount above zero. */
@@ -228,6 +242,7 @@ export function balancesIn(accounts: readonly L2Holder[], asset: number): readon
 
 export function parseLeaf(key: string, value: string): number {
   const leaf = parseWhole(key, value);
-  if (leaf === 0n || leaf >= 1n << 32n) throw new TaskError(`--${key} ${value}: a leaf index must be between 1 and 2^32 - 1.`);
+  if (leaf === 0n || leaf >= 1n << 32n)
+    throw new TaskError(`--${key} ${value}: a leaf index must be between 1 and 2^32 - 1.`);
   return Number(leaf);
 }

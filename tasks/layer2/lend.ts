@@ -17,7 +17,11 @@ interface LendArgs extends SequencerArgs {
   readonly seconds: string;
 }
 
-withSequencer(withCommonParams(task("layer2:lend", "Delegates part of the layer 2 quota that your staked COS gives you. No COS is transferred")))
+withSequencer(
+  withCommonParams(
+    task("layer2:lend", "Delegates part of the layer 2 quota that your staked COS gives you. No COS is transferred"),
+  ),
+)
   .addParam("percent", "Percentage of the sender's stake whose quota is delegated, such as 2.5")
   .addOptionalParam("to", "Owner who can use the quota")
   .addOptionalParam("game", "ID of the game whose players can use the quota")

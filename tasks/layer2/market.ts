@@ -15,7 +15,9 @@ const WAIT_SECONDS = 60;
 
 withAsset(
   withSequencer(
-    withCommonParams(task("layer2:list-item", "Opens an item's market on layer 2, or updates the market's royalty and fee")),
+    withCommonParams(
+      task("layer2:list-item", "Opens an item's market on layer 2, or updates the market's royalty and fee"),
+    ),
   ),
 )
   .addParam("item", "Item ID")
@@ -39,8 +41,10 @@ export async function marketOf({ sequencer }: Layer2, id: bigint, asset: Asset):
 export async function listItem(session: Session, layer2: Layer2, id: bigint, asset: Asset): Promise<Market> {
   const { contracts, sequencer } = layer2;
   const name = `the market of item ${itemOf(id)} in ${asset.name}`;
-  const queued = new TaskError(`The request for ${name} is still in the L1 queue. Run this command again when layer2:status shows no ` +
-    "waiting entries.");
+  const queued = new TaskError(
+    `The request for ${name} is still in the L1 queue. Run this command again when layer2:status shows no ` +
+      "waiting entries.",
+  );
   const known = await marketOf(layer2, id, asset);
   if (known === undefined && (await contracts.vault.isListed(itemOf(id), asset.number))) throw queued;
   const data = contracts.vault.interface.encodeFunctionData("listItem", [id, asset.number, known?.index ?? 0]);

@@ -54,10 +54,12 @@ export async function openTable(
   if (moveSeconds < PROTECTED_MOVE_SECONDS) {
     const { fastStakes } = await onLayer2(() => layer2.sequencer.info());
     const max = fastStakes.find((each) => each.asset === asset.number)?.stake ?? 0n;
-    if (stake > max) throw new TaskError(`--stake ${args.stake}: this sequencer limits wagers at fast tables to ${asset.show(max)}.`);
+    if (stake > max)
+      throw new TaskError(`--stake ${args.stake}: this sequencer limits wagers at fast tables to ${asset.show(max)}.`);
   }
   const players = Number(parseNumber("players", args.players));
-  if (players < 2 || players > MAX_PLAYERS) throw new TaskError(`--players ${players}: a session must have 2 to ${MAX_PLAYERS} players.`);
+  if (players < 2 || players > MAX_PLAYERS)
+    throw new TaskError(`--players ${players}: a session must have 2 to ${MAX_PLAYERS} players.`);
   if (!isEncodableMove(args.setup))
     throw new TaskError(`--setup ${args.setup}: expected at most ${MAX_MOVE_BYTES} bytes of hex.`);
   const item = await shownItem(account, args);
@@ -92,8 +94,10 @@ function parseTimes(args: TableArgs): { readonly moveSeconds: number; readonly l
   const lifeSeconds = args.life === undefined ? min : Number(parseNumber("life", args.life));
   if (lifeSeconds < min || lifeSeconds > MAX_LIFE_SECONDS) {
     const given = args.life === undefined ? `--move-time ${moveSeconds}` : `--life ${lifeSeconds}`;
-    throw new TaskError(`${given}: the maximum game duration must be at least ${MIN_MOVES_IN_LIFE} times the move time, and at ` +
-      `most ${MAX_LIFE_SECONDS} seconds.`);
+    throw new TaskError(
+      `${given}: the maximum game duration must be at least ${MIN_MOVES_IN_LIFE} times the move time, and at ` +
+        `most ${MAX_LIFE_SECONDS} seconds.`,
+    );
   }
   return { moveSeconds, lifeSeconds };
 }

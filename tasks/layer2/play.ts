@@ -52,8 +52,15 @@ withSpending(withCommonParams(task("layer2:play", "Plays a game on layer 2, wher
   .addOptionalParam("session", "Number of the session to join or continue")
   .addOptionalParam("stake", "Wager per player, such as 0.5. To join a session, it must match the session's wager", "0")
   .addOptionalParam("players", "Number of players in a new session", "2")
-  .addOptionalParam("moveTime", "Time limit per move, in seconds. Less than one hour requires --fast", `${PROTECTED_MOVE_SECONDS}`)
-  .addFlag("fast", "Open or join a fast table. Moves cannot be forced in time, so you trust the sequencer with your wager")
+  .addOptionalParam(
+    "moveTime",
+    "Time limit per move, in seconds. Less than one hour requires --fast",
+    `${PROTECTED_MOVE_SECONDS}`,
+  )
+  .addFlag(
+    "fast",
+    "Open or join a fast table. Moves cannot be forced in time, so you trust the sequencer with your wager",
+  )
   .addOptionalParam("startIn", "Seconds within which a new session must start, at most one day", "3600")
   .addOptionalParam("guests", "Owners who can take the other seats, separated by commas (default: anyone)")
   .addOptionalParam("validFor", "Seconds for which the transaction to join stays valid", "600")
@@ -73,7 +80,8 @@ withSpending(withCommonParams(task("layer2:play", "Plays a game on layer 2, wher
     if ((args.game === undefined) === (args.session === undefined)) {
       throw new TaskError("Specify either --game to open a session, or --session to join or continue one.");
     }
-    if (args.sign === true && args.move === undefined) throw new TaskError("--sign requires --move. Specify the move to sign.");
+    if (args.sign === true && args.move === undefined)
+      throw new TaskError("--sign requires --move. Specify the move to sign.");
     const given = args.session === undefined ? undefined : await sessionAt(layer2, parseLeaf("session", args.session));
     const asset =
       given === undefined
@@ -161,8 +169,10 @@ class L2Player implements Seat<L2Table> {
     if (phase !== "waiting" || seat !== undefined) return;
     const { stake, game, guests, moveSeconds, startBy } = this.last;
     if (parsePayable(this.asset, "stake", args.stake) !== stake) {
-      throw new TaskError(`--stake ${args.stake}: the wager in this session is ${this.asset.show(stake)} each. Pass that amount ` +
-        "as --stake to join.");
+      throw new TaskError(
+        `--stake ${args.stake}: the wager in this session is ${this.asset.show(stake)} each. Pass that amount ` +
+          "as --stake to join.",
+      );
     }
     const { owner = "" } = (await onLayer2(() => this.layer2.sequencer.account(this.account.index))) ?? {};
     if (guests.length > 0 && !guests.includes(owner)) {
@@ -226,8 +236,10 @@ class L2Player implements Seat<L2Table> {
   async sign(text: string, where: string): Promise<L2Table> {
     const move = await this.parseMove(text, where);
     const signed = hexlify(await onLayer2(async () => this.account.signMove(this.last, await this.seat(), move)));
-    this.session.say("  The move was signed but not sent. Anyone can force its inclusion before " +
-      `${formatTime(this.last.deadline)} with:`);
+    this.session.say(
+      "  The move was signed but not sent. Anyone can force its inclusion before " +
+        `${formatTime(this.last.deadline)} with:`,
+    );
     this.session.say(`  npx hardhat layer2:force --network ${this.session.network} --signed ${signed}`);
     return { ...(await this.table()), signed };
   }
@@ -252,7 +264,10 @@ class L2Player implements Seat<L2Table> {
 
   private async seat(): Promise<number> {
     const { seat } = await this.table();
-    if (seat === undefined) throw new TaskError(`Account ${this.account.index} has no seat in session ${this.index}. Use the account that joined it.`);
+    if (seat === undefined)
+      throw new TaskError(
+        `Account ${this.account.index} has no seat in session ${this.index}. Use the account that joined it.`,
+      );
     return seat;
   }
 

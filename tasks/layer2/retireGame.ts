@@ -25,6 +25,8 @@ withSequencer(withCommonParams(task("game:retire", "Permanently retires a game, 
       return [];
     }
     return closeGame(session, layer2, gameId).catch((error: unknown) => {
-      throw error instanceof TaskError ? new TaskError(`The game is retired, but closing it on layer 2 failed: ${error.message}\n${remedy}`, error) : error;
+      throw error instanceof TaskError
+        ? new TaskError(`The game is retired, but closing it on layer 2 failed: ${error.message}\n${remedy}`, error)
+        : error;
     });
   });

@@ -82,8 +82,10 @@ saleTask("layer2:buy", "Buys an item on layer 2 from the cheapest offer at or be
     if (amount === 0n) throw new TaskError("--amount 0: the quantity must be greater than 0.");
     const found = await cheapest(sale, id, max);
     if (found === undefined) {
-      throw new TaskError(`--item ${id}: nobody offers ${amount} of this item for ${asset.show(max)} each or less. Raise --price ` +
-        "or lower --amount.");
+      throw new TaskError(
+        `--item ${id}: nobody offers ${amount} of this item for ${asset.show(max)} each or less. Raise --price ` +
+          "or lower --amount.",
+      );
     }
     const { index, price } = found;
     const pay = await openBalance(account, asset, amount * price);

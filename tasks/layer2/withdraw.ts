@@ -23,13 +23,23 @@ export interface Withdrawn {
 
 withSpending(
   withCommonParams(
-    task("layer2:withdraw", "Withdraws funds from layer 2. Start with --amount, then run it with --claim when the withdrawal is final"),
+    task(
+      "layer2:withdraw",
+      "Withdraws funds from layer 2. Start with --amount, then run it with --claim when the withdrawal is final",
+    ),
   ),
 )
   .addOptionalParam("amount", "Amount to withdraw, such as 1.5")
   .addOptionalParam("to", "Recipient on layer 1 (default: the sender)")
-  .addOptionalParam("fee", "Fast withdrawal fee, deducted from the amount if someone pays the recipient early with layer2:fill-exit", "0")
-  .addOptionalParam("claim", "Withdrawal to claim on layer 1: its leaf index, or `all` for all of your final withdrawals")
+  .addOptionalParam(
+    "fee",
+    "Fast withdrawal fee, deducted from the amount if someone pays the recipient early with layer2:fill-exit",
+    "0",
+  )
+  .addOptionalParam(
+    "claim",
+    "Withdrawal to claim on layer 1: its leaf index, or `all` for all of your final withdrawals",
+  )
   .setAction(async (args: WithdrawArgs, hre): Promise<Withdrawn> => {
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
@@ -43,7 +53,8 @@ async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Prom
   const { account, asset, amount, from } = await openSpending(session, layer2, args, args.amount ?? "");
   const receiver = await session.accountOrSender("to", args.to);
   const fee = asset.parse("fee", args.fee);
-  if (fee >= amount) throw new TaskError(`--fee ${args.fee}: the fee must be less than --amount, because it is deducted from it.`);
+  if (fee >= amount)
+    throw new TaskError(`--fee ${args.fee}: the fee must be less than --amount, because it is deducted from it.`);
   const feeNote = fee === 0n ? "" : `, with a fast withdrawal fee of ${asset.show(fee)}`;
   await session.confirm(`Withdraw ${asset.show(amount)} from layer 2 to ${receiver}${feeNote}`);
   const receipt = await onLayer2(() => account.withdraw({ index: from, asset: asset.number }, amount, receiver, fee));

@@ -27,10 +27,14 @@ withCommonParams(task("market:cancel", "Cancels one of your marketplace orders, 
       return;
     }
     const { order } = await loadOrder(args.order, here);
-    if (order.maker !== address) throw new TaskError(`Cannot cancel the order in ${args.order} because it was created by ${order.maker}, and you are sending from ` +
-        `${address}.`);
+    if (order.maker !== address)
+      throw new TaskError(
+        `Cannot cancel the order in ${args.order} because it was created by ${order.maker}, and you are sending from ` +
+          `${address}.`,
+      );
     const left = await leftOf(here, order);
-    if (left === 0n) throw new TaskError(`Cannot cancel the order in ${args.order} because it is already filled or cancelled.`);
+    if (left === 0n)
+      throw new TaskError(`Cannot cancel the order in ${args.order} because it is already filled or cancelled.`);
     const data = here.market.interface.encodeFunctionData("cancel", [[order]]);
     const currency = await openCurrency(session, order.token);
     await submit(session, `Cancel the remainder of an order: ${formatOrder(order, left, currency)}`, {

@@ -64,9 +64,16 @@ withCommonParams(task("market:list", "Signs a marketplace order to sell an asset
       counter: await here.market.counterOf(signer.address),
     };
     if (order.amount === 0n) throw new TaskError("Invalid --amount 0. The quantity must be at least 1.");
-    if (order.unitPrice === 0n) throw new TaskError("Invalid --price 0. The price must be above zero. To give an asset away, transfer it instead.");
-    if (order.expiry <= now) throw new TaskError(`Invalid --expiry ${args.expiry ?? ""}. The expiry must be in the future.`);
-    if (order.taker === order.maker) throw new TaskError("--taker cannot be the account that signs the order. Choose another account, or omit --taker.");
+    if (order.unitPrice === 0n)
+      throw new TaskError(
+        "Invalid --price 0. The price must be above zero. To give an asset away, transfer it instead.",
+      );
+    if (order.expiry <= now)
+      throw new TaskError(`Invalid --expiry ${args.expiry ?? ""}. The expiry must be in the future.`);
+    if (order.taker === order.maker)
+      throw new TaskError(
+        "--taker cannot be the account that signs the order. Choose another account, or omit --taker.",
+      );
     await withExplainedErrors(session, () => here.assets.itemOf(order.id));
     await requireFillable(session, order, args.token);
 
@@ -75,12 +82,16 @@ withCommonParams(task("market:list", "Signs a marketplace order to sell an asset
     if (order.side === SIDE.ask) {
       const movable = await here.assets.transferableOf(order.maker, order.id);
       if (movable < order.amount) {
-        throw new TaskError(`Cannot list a quantity of ${order.amount} because ${order.maker} can transfer only ${movable} of asset ` +
-            `${order.id} right now. Lower --amount.`);
+        throw new TaskError(
+          `Cannot list a quantity of ${order.amount} because ${order.maker} can transfer only ${movable} of asset ` +
+            `${order.id} right now. Lower --amount.`,
+        );
       }
       const [, royalty] = await here.assets.royaltyInfo(order.id, total);
       const fee = (total * order.maxFeeBps) / 10_000n;
-      session.say(`  the fee is ${currency.show(fee)} and the royalty is ${currency.show(royalty)}; you receive the rest`);
+      session.say(
+        `  the fee is ${currency.show(fee)} and the royalty is ${currency.show(royalty)}; you receive the rest`,
+      );
       await approveAssets(session, here);
     } else if (order.token === ZeroAddress) {
       await depositFor(session, here, total);
@@ -94,7 +105,8 @@ withCommonParams(task("market:list", "Signs a marketplace order to sell an asset
     if (args.out === undefined) session.say(text);
     else await writeFile(args.out, text);
     session.say(`  expires at ${formatTime(order.expiry)}; to cancel it earlier, run market:cancel`);
-    if (args.out !== undefined) session.say(`  send ${args.out} to the other party, who can fill the order with market:buy`);
+    if (args.out !== undefined)
+      session.say(`  send ${args.out} to the other party, who can fill the order with market:buy`);
     return signed;
   });
 
@@ -118,10 +130,14 @@ async function depositFor(session: Session, { market, venue }: Market, total: bi
   if (deposited >= total) return;
   const currency = await openCurrency(session, "BNB");
   const data = market.interface.encodeFunctionData("deposit");
-  await submit(session, `Deposit ${currency.show(total - deposited)} in the market to fund the bid; it remains yours until the bid is ` +
-      "filled", {
-    to: venue.market,
-    data,
-    value: total - deposited,
-  });
+  await submit(
+    session,
+    `Deposit ${currency.show(total - deposited)} in the market to fund the bid; it remains yours until the bid is ` +
+      "filled",
+    {
+      to: venue.market,
+      data,
+      value: total - deposited,
+    },
+  );
 }

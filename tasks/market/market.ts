@@ -23,7 +23,8 @@ export interface Market {
 
 export async function openMarket(session: Session): Promise<Market> {
   const { games } = await openDeployment(session);
-  if (games === undefined) throw new TaskError(`The marketplace is not deployed on ${session.network}. Set --network to the home chain.`);
+  if (games === undefined)
+    throw new TaskError(`The marketplace is not deployed on ${session.network}. Set --network to the home chain.`);
   const { assets, marketplace } = games;
   return { market: marketplace, assets, venue: { chainId: session.chainId, market: await marketplace.getAddress() } };
 }
@@ -31,10 +32,13 @@ export async function openMarket(session: Session): Promise<Market> {
 /** Loads an order file. Throws if the order is for a different marketplace. */
 export async function loadOrder(path: string, { venue }: Market): Promise<SignedOrder> {
   const signed = readOrderFile(String(await fileAt("order", path)));
-  if (signed === undefined) throw new TaskError(`Cannot use --order ${path} because it is not an order file created by market:list.`);
+  if (signed === undefined)
+    throw new TaskError(`Cannot use --order ${path} because it is not an order file created by market:list.`);
   const { chainId, market } = signed.venue;
   if (chainId !== venue.chainId || market !== venue.market) {
-    throw new TaskError(`The order in ${path} is for a different marketplace: ${market} on chain ${chainId}. Check --network.`);
+    throw new TaskError(
+      `The order in ${path} is for a different marketplace: ${market} on chain ${chainId}. Check --network.`,
+    );
   }
   return signed;
 }
@@ -48,8 +52,10 @@ export async function leftOf({ market }: Market, order: MarketOrder): Promise<bi
 export function formatOrder(order: MarketOrder, amount: bigint, currency: Currency): string {
   const deed = order.side === SIDE.ask ? "sells" : "buys";
   const each = currency.show(order.unitPrice);
-  return `${order.maker} ${deed} ${amount} of asset ${order.id} at ${each} each, ` +
-      `${currency.show(order.unitPrice * amount)} in total`;
+  return (
+    `${order.maker} ${deed} ${amount} of asset ${order.id} at ${each} each, ` +
+    `${currency.show(order.unitPrice * amount)} in total`
+  );
 }
 
 /**

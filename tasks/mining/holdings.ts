@@ -7,7 +7,10 @@ interface ExitArgs extends CampaignArgs {
 
 const ACCEPT_FEE = "Accept the tokens even if the token charges a transfer fee";
 
-campaignTask("mining:claim", "Claims your reward tokens for all past days, including the released reserve if you are the operator")
+campaignTask(
+  "mining:claim",
+  "Claims your reward tokens for all past days, including the released reserve if you are the operator",
+)
   .addFlag("acceptFee", ACCEPT_FEE)
   .setAction(async (args: ExitArgs, hre): Promise<void> => {
     const { token, unit, abi, read, send } = await openCampaign(hre, args);
@@ -32,10 +35,11 @@ campaignTask("mining:unlock", "Unlocks tokens and returns them to you immediatel
     await send(`Unlock ${unit.show(amount)}`, abi.encodeFunctionData("unlock", [token, amount, args.acceptFee]));
   });
 
-campaignTask("mining:collect", "Collects the COS commission that you earned by locking tokens or as the operator").setAction(
-  async (args: CampaignArgs, hre): Promise<void> => {
-    const { token, abi, read, send } = await openCampaign(hre, args);
-    const { account } = await read();
-    await send(`Collect ${showCOS(account.earned)}`, abi.encodeFunctionData("collect", [token]));
-  },
-);
+campaignTask(
+  "mining:collect",
+  "Collects the COS commission that you earned by locking tokens or as the operator",
+).setAction(async (args: CampaignArgs, hre): Promise<void> => {
+  const { token, abi, read, send } = await openCampaign(hre, args);
+  const { account } = await read();
+  await send(`Collect ${showCOS(account.earned)}`, abi.encodeFunctionData("collect", [token]));
+});

@@ -14,7 +14,10 @@ export interface CampaignArgs extends CommonArgs {
 }
 
 export const campaignTask = (name: string, description: string): ConfigurableTaskDefinition =>
-  withCommonParams(task(name, description)).addParam("token", "The reward token: the symbol of a QSC token, or a token address");
+  withCommonParams(task(name, description)).addParam(
+    "token",
+    "The reward token: the symbol of a QSC token, or a token address",
+  );
 
 export async function openMining(session: Session): Promise<ContractTypes["ConsumptionMining"]> {
   const { mining } = await openDeployment(session);

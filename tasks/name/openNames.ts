@@ -8,6 +8,7 @@ export async function openNames(
   session: Session,
 ): Promise<{ readonly names: ContractTypes["Names"]; readonly to: string }> {
   const { names } = await openDeployment(session);
-  if (names === undefined) throw new TaskError(`The name service is not deployed on ${session.network}. Set --network to the home chain.`);
+  if (names === undefined)
+    throw new TaskError(`The name service is not deployed on ${session.network}. Set --network to the home chain.`);
   return { names, to: await names.getAddress() };
 }

@@ -21,7 +21,9 @@ interface RegisterArgs extends CommonArgs {
 const POLL_MS = 500;
 const MAX_POLLS = 240;
 
-withCommonParams(task("name:register", "Registers a name permanently: sends a commitment, waits ten seconds, then pays in COS"))
+withCommonParams(
+  task("name:register", "Registers a name permanently: sends a commitment, waits ten seconds, then pays in COS"),
+)
   .addParam("name", "The name, such as ada")
   .addOptionalParam("to", "Account that will own the name (default: the sender)")
   .setAction(async (args: RegisterArgs, hre): Promise<string> => {
@@ -30,11 +32,17 @@ withCommonParams(task("name:register", "Registers a name permanently: sends a co
     const [name, { address }] = [parseName("name", args.name), await session.signer()];
     const [label = "", domain] = labelsOf(name);
     if (domain !== undefined)
-      throw new TaskError(`Cannot register ${args.name} because it is a subname. The owner of ${domain} can create it with name:give.`);
-    if ((await names.addr(nodeOf(name))) !== ZeroAddress) throw new TaskError(`The name ${args.name} is already taken. Choose another --name.`);
+      throw new TaskError(
+        `Cannot register ${args.name} because it is a subname. The owner of ${domain} can create it with name:give.`,
+      );
+    if ((await names.addr(nodeOf(name))) !== ZeroAddress)
+      throw new TaskError(`The name ${args.name} is already taken. Choose another --name.`);
     const holder = args.to === undefined ? address : await session.account("to", args.to);
     const [price, held] = [await names.priceOf(label), await cos.balanceOf(address)];
-    if (held < price) throw new TaskError(`Insufficient COS balance: ${name} costs ${showCOS(price)}, but ${address} has only ${showCOS(held)}.`);
+    if (held < price)
+      throw new TaskError(
+        `Insufficient COS balance: ${name} costs ${showCOS(price)}, but ${address} has only ${showCOS(held)}.`,
+      );
 
     const secret = hexlify(randomBytes(32));
     const commitment = nameCommitment(label, holder, secret);
@@ -52,7 +60,10 @@ withCommonParams(task("name:register", "Registers a name permanently: sends a co
  */
 async function waitUntil(session: Session, second: bigint): Promise<void> {
   for (let polls = 0; (await session.time()) <= second; polls++) {
-    if (polls === MAX_POLLS) throw new TaskError("Timed out waiting for the chain's time to advance. Run this command again. You have paid only for gas.");
+    if (polls === MAX_POLLS)
+      throw new TaskError(
+        "Timed out waiting for the chain's time to advance. Run this command again. You have paid only for gas.",
+      );
     await delay(POLL_MS);
   }
 }

@@ -25,7 +25,9 @@ export async function coreNodeOf(session: Session, nodes: Nodes): Promise<bigint
   const found = await withExplainedErrors(session, async () => {
     const sent = await provider.getTransactionCount(address, "latest");
     if ((await provider.getTransactionCount(address, "pending")) > sent) {
-      throw new TaskError(`${address} has a pending transaction, which could be a node stake. Run this command again once it is mined.`);
+      throw new TaskError(
+        `${address} has a pending transaction, which could be a node stake. Run this command again once it is mined.`,
+      );
     }
     return sent === 0 ? undefined : heldBy(nodes, address);
   });

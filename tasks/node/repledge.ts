@@ -17,7 +17,10 @@ interface RepledgeArgs extends CommonArgs {
 
 withCommonParams(task("node:repledge", "Renews a node stake whose lock period has ended for another two years"))
   .addParam("position", "ID of the staking position")
-  .addOptionalParam("rewardsUntil", "Renew only if rewards are funded until this time (Unix seconds, or a date and time with a time zone)")
+  .addOptionalParam(
+    "rewardsUntil",
+    "Renew only if rewards are funded until this time (Unix seconds, or a date and time with a time zone)",
+  )
   .setAction(async (args: RepledgeArgs, hre): Promise<NodeResult> => {
     const session = await openSession(hre, args);
     const { pool } = await openNodes(session);

@@ -21,10 +21,15 @@ withCommonParams(task("node:withdraw", "Withdraws the BNB of a node stake whose 
     const amount = await pool.principalOf(position);
     if (amount === 0n) throw new TaskError(`Position ${position} has no BNB left to withdraw.`);
     const free = await pool.withdrawableAt(position);
-    if (free === BOUND) throw new TaskError(`Position ${position} is a validator's collateral. It cannot be withdrawn until the validator has left and ` +
-        "been closed.");
+    if (free === BOUND)
+      throw new TaskError(
+        `Position ${position} is a validator's collateral. It cannot be withdrawn until the validator has left and ` +
+          "been closed.",
+      );
     if ((await session.time()) < free) {
-      throw new TaskError(`The stake is still locked. ${formatEther(amount)} BNB can be withdrawn from ${formatTime(free)} onward.`);
+      throw new TaskError(
+        `The stake is still locked. ${formatEther(amount)} BNB can be withdrawn from ${formatTime(free)} onward.`,
+      );
     }
     const receiver = await session.accountOrSender("to", args.to);
     const data = pool.interface.encodeFunctionData("withdraw", [position, receiver]);

@@ -16,7 +16,10 @@ interface PayoutsArgs extends CommonArgs {
 
 withCommonParams(task("payouts", "Lists everything that the contracts owe an account, and optionally withdraws it"))
   .addFlag("withdraw", "Withdraw everything that is owed. Without this flag, --from can be any address")
-  .addOptionalParam("token", "Check only this token, without reading logs: BNB, COS, the symbol of a QSC token, or an address")
+  .addOptionalParam(
+    "token",
+    "Check only this token, without reading logs: BNB, COS, the symbol of a QSC token, or an address",
+  )
   .addOptionalParam("to", "Account that receives the payment (default: the sender)")
   .setAction(async (args: PayoutsArgs, hre): Promise<readonly Payout[]> => {
     const session = await openSession(hre, args);
@@ -50,5 +53,6 @@ async function withdrawAll(session: Session, payouts: readonly Payout[], to: str
     if (failure instanceof Error) failures.push(`${shown} from ${source}: ${failure.message}`);
     else await submit(session, `Pay ${shown} from ${source} to ${to}`, call);
   }
-  if (failures.length > 0) throw new TaskError(`Some payouts could not be withdrawn and are still owed: ${failures.join("; ")}`);
+  if (failures.length > 0)
+    throw new TaskError(`Some payouts could not be withdrawn and are still owed: ${failures.join("; ")}`);
 }

@@ -21,7 +21,9 @@ export interface LanePrices {
   readonly perByte: bigint;
 }
 
-withRoleParams(task("qcp:fees", "Shows the message fees of every lane, or sets one lane's fees if you pass all four fee options"))
+withRoleParams(
+  task("qcp:fees", "Shows the message fees of every lane, or sets one lane's fees if you pass all four fee options"),
+)
   .addOptionalParam("chain", "Chain ID of the lane whose fees to set")
   .addOptionalParam("base", "Base fee per message, in mwei (10^6 wei)")
   .addOptionalParam("perGas", "Fee per unit of the message's gas limit, in mwei")

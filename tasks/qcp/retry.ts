@@ -61,7 +61,8 @@ async function messageOf(
   gatewayOf: (chainId: bigint) => Promise<string>,
 ): Promise<{ readonly chainId: bigint; readonly packed: string }> {
   if (args.message !== undefined) {
-    if (args.chain === undefined) throw new TaskError("--chain is missing. With --message, set it to the ID of the chain that sent the message.");
+    if (args.chain === undefined)
+      throw new TaskError("--chain is missing. With --message, set it to the ID of the chain that sent the message.");
     const chainId = parseChainId("chain", args.chain);
     await gatewayOf(chainId);
     try {
@@ -76,14 +77,18 @@ async function messageOf(
   }
   const [chainId, target] = parseMessageId(args.id);
   if (target !== session.chainId) {
-    throw new TaskError(`Message ${args.id} must be retried on its target chain ${target}, but this is chain ${session.chainId}. ` +
-        "Check --network.");
+    throw new TaskError(
+      `Message ${args.id} must be retried on its target chain ${target}, but this is chain ${session.chainId}. ` +
+        "Check --network.",
+    );
   }
   const { id } = args;
   const sourceGateway = await gatewayOf(chainId);
   const seq = messageIdSeq(args.id);
   if (messageId({ sourceChainId: chainId, targetChainId: target, sourceGateway, seq }) !== args.id) {
-    throw new TaskError(`Message ${args.id} was not sent by ${sourceGateway}, the gateway at the other end of this lane. Check --id.`);
+    throw new TaskError(
+      `Message ${args.id} was not sent by ${sourceGateway}, the gateway at the other end of this lane. Check --id.`,
+    );
   }
   const source = { key: "source", named: args.source, chainId };
   return onOtherChain(session, source, async (provider) => {
@@ -109,7 +114,8 @@ async function sentMessage(
   if (transaction !== undefined) {
     const receipt = await provider.getTransactionReceipt(transaction);
     const found = receipt?.logs.find(isIt);
-    if (found === undefined) throw new TaskError(`Transaction ${transaction} did not send message ${id}. Check --transaction and --id.`);
+    if (found === undefined)
+      throw new TaskError(`Transaction ${transaction} did not send message ${id}. Check --transaction and --id.`);
     return unpack(found);
   }
   let to = await provider.getBlockNumber();
@@ -119,8 +125,10 @@ async function sentMessage(
     if (found !== undefined) return unpack(found);
     to = from - 1;
   }
-  throw new TaskError(`Message ${id} was not found in the source chain's recent logs. Pass the hash of the transaction that sent it ` +
-      "with --transaction.");
+  throw new TaskError(
+    `Message ${id} was not found in the source chain's recent logs. Pass the hash of the transaction that sent it ` +
+      "with --transaction.",
+  );
 }
 
 function rebuild(

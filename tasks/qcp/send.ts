@@ -41,7 +41,10 @@ withCommonParams(task("qcp:send", "Sends a message to a contract on another chai
   .addOptionalParam("to", "Address of the recipient on the target chain")
   .addOptionalParam("payload", "Message payload, as 0x-prefixed hex", "0x")
   .addOptionalParam("gasLimit", "Gas limit for the call to the recipient (default: 200,000)")
-  .addOptionalParam("deadline", "Time after which the message fails without being executed: Unix seconds, or +seconds from now (default: none)")
+  .addOptionalParam(
+    "deadline",
+    "Time after which the message fails without being executed: Unix seconds, or +seconds from now (default: none)",
+  )
   .addFlag("reclaimable", "Make a failure final, with no retries, so that the sender can safely issue a refund")
   .setAction(async (args: SendArgs, hre): Promise<SentMessage> => {
     const session = await openSession(hre, args);
@@ -84,11 +87,16 @@ async function recipientOf(
     return { chainId: parseChainId("chain", args.chain), account: await session.account("to", args.to) };
   }
   if (args.chain !== undefined || args.to !== undefined) {
-    throw new TaskError("Do not combine --recipient with --chain or --to. Pass either --recipient, or both --chain and --to.");
+    throw new TaskError(
+      "Do not combine --recipient with --chain or --to. Pass either --recipient, or both --chain and --to.",
+    );
   }
   try {
     return parseInteroperableAddress(args.recipient);
   } catch (cause) {
-    throw new TaskError(`Invalid --recipient ${args.recipient}. Expected the ERC-7930 address of an EVM account.`, cause);
+    throw new TaskError(
+      `Invalid --recipient ${args.recipient}. Expected the ERC-7930 address of an EVM account.`,
+      cause,
+    );
   }
 }

@@ -54,15 +54,19 @@ async function message(session: Session, { gateway }: DeployedContracts, id: str
     return { id, side: "source", status };
   }
   if (target !== session.chainId) {
-    throw new TaskError(`Message ${id} goes from chain ${source} to chain ${target}, but this is chain ${session.chainId}. Set ` +
-        "--network to one of those two chains.");
+    throw new TaskError(
+      `Message ${id} goes from chain ${source} to chain ${target}, but this is chain ${session.chainId}. Set ` +
+        "--network to one of those two chains.",
+    );
   }
   if (!(await gateway.laneChainIds()).includes(source))
     throw new TaskError(`There is no lane from chain ${source} to this chain. Check the message and --network.`);
   const lane = await gateway.laneState(source);
   const sourceGateway = lane.remoteGateway;
   if (messageId({ sourceChainId: source, targetChainId: target, sourceGateway, seq }) !== id) {
-    throw new TaskError(`Message ${id} was not sent by ${sourceGateway}, the gateway at the other end of this lane. Check --id.`);
+    throw new TaskError(
+      `Message ${id} was not sent by ${sourceGateway}, the gateway at the other end of this lane. Check --id.`,
+    );
   }
   const retriable = BigInt(await gateway.retriable(source, seq)) !== 0n;
   const status =

@@ -77,11 +77,15 @@ async function requireRoom(
   const takes = `chain ${chainId} can release only ${unit.show(available)} right now, and you are sending ${unit.show(amount)}`;
   if (amount <= inbound.capacity) {
     const seconds = ((amount - available) * inbound.window) / inbound.capacity + 1n;
-    throw new TaskError(`--amount exceeds the inbound limit: ${takes}. The limit will allow this amount from ` +
-        `${formatTime((await session.time()) + seconds)} onward.`);
+    throw new TaskError(
+      `--amount exceeds the inbound limit: ${takes}. The limit will allow this amount from ` +
+        `${formatTime((await session.time()) + seconds)} onward.`,
+    );
   }
   if (from !== 0n && amount <= next.capacity) {
-    throw new TaskError(`--amount exceeds the inbound limit: ${takes}. The limit will allow this amount from ${formatTime(from)} onward.`);
+    throw new TaskError(
+      `--amount exceeds the inbound limit: ${takes}. The limit will allow this amount from ${formatTime(from)} onward.`,
+    );
   }
   const max = inbound.capacity > next.capacity ? inbound.capacity : next.capacity;
   throw new TaskError(

@@ -89,7 +89,8 @@ export async function requireCounterpart(session: Session, terms: CounterpartTer
   const qsc = await buildCompilations(session.hre.config.paths.artifacts)("QSC");
   await onOtherChain(session, { key: "target", named, chainId }, async (provider: Provider) => {
     const code = await provider.getCode(counterpart);
-    if (!isCodeOf(code, qsc)) reject(`its bytecode is not that of this build's QSC contract (checked through ${named})`);
+    if (!isCodeOf(code, qsc))
+      reject(`its bytecode is not that of this build's QSC contract (checked through ${named})`);
     const there = await connect("QSC", counterpart, provider, session.artifacts);
     const home = await there.HOME_CHAIN_ID();
     if (home !== session.chainId)

@@ -31,12 +31,17 @@ const MAX_DECIMALS = 36n;
 const ALLOCATIONS_CONFLICT =
   "--allocations sets the whole supply on this chain. Omit --home, --cap, --holders and --banker.";
 
-withCommonParams(task("qsc:create", "Creates a bridgeable token (QSC), or the counterpart of a token that is issued on another chain"))
+withCommonParams(
+  task("qsc:create", "Creates a bridgeable token (QSC), or the counterpart of a token that is issued on another chain"),
+)
   .addParam("name", "Name of the token")
   .addParam("symbol", "Symbol of the token: 1 to 11 characters from A-Z and 0-9, unique on this chain")
   .addOptionalParam("decimals", "Number of decimals", "18")
   .addOptionalParam("home", "Chain ID of the origin chain, where the token is issued (default: this chain)")
-  .addOptionalParam("cap", "Maximum amount that can ever be issued (default: the largest supply that vote counting supports)")
+  .addOptionalParam(
+    "cap",
+    "Maximum amount that can ever be issued (default: the largest supply that vote counting supports)",
+  )
   .addOptionalParam("holders", "Initial holders, as comma-separated address:amount pairs")
   .addOptionalParam("allocations", "File with a fixed supply and its distribution, such as examples/tokens/chaos.yaml")
   .addOptionalParam("admin", "Account that grants and revokes the other roles (default: the sender)")

@@ -15,8 +15,10 @@ import { submit } from "../transactions/submit";
 export async function openDistributions(session: Session): Promise<ContractTypes["Distributions"]> {
   const { distributions } = await openDeployment(session);
   if (distributions !== undefined) return distributions;
-  throw new TaskError(`The Distributions contract is not deployed on ${session.network}. To deploy it, add tokens to the COMMERCE ` +
-      "deployment parameter.");
+  throw new TaskError(
+    `The Distributions contract is not deployed on ${session.network}. To deploy it, add tokens to the COMMERCE ` +
+      "deployment parameter.",
+  );
 }
 
 /** Reads a file of allocations, and resolves its beneficiaries. */

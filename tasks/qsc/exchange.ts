@@ -35,13 +35,22 @@ export interface ExchangeSent {
   readonly transaction: string;
 }
 
-withCommonParams(task("qsc:exchange", "Bridges tokens to another chain: burns or locks them here, and mints or unlocks them there"))
+withCommonParams(
+  task("qsc:exchange", "Bridges tokens to another chain: burns or locks them here, and mints or unlocks them there"),
+)
   .addParam("token", "Address or symbol of the token")
   .addParam("chain", "Chain ID of the target chain")
   .addParam("to", "Account that receives the tokens on the target chain")
   .addParam("amount", "Amount of tokens, such as 12.5")
-  .addOptionalParam("deadline", "Time after which the transfer fails and can be reclaimed: Unix seconds, or +seconds from now")
-  .addOptionalParam("gas", "Minimum gas limit on the target chain. It is raised automatically if more is needed", `${EXCHANGE_GAS}`)
+  .addOptionalParam(
+    "deadline",
+    "Time after which the transfer fails and can be reclaimed: Unix seconds, or +seconds from now",
+  )
+  .addOptionalParam(
+    "gas",
+    "Minimum gas limit on the target chain. It is raised automatically if more is needed",
+    `${EXCHANGE_GAS}`,
+  )
   .addOptionalParam(
     "target",
     "Target chain on which to simulate the transfer first: a network name from hardhat.config.ts, or an RPC URL",
@@ -53,7 +62,8 @@ withCommonParams(task("qsc:exchange", "Bridges tokens to another chain: burns or
     const chainId = parseChainId("chain", args.chain);
     const recipient = await session.account("to", args.to);
     const [wait, gas] = [parseWhole("wait", args.wait), parseWhole("gas", args.gas)];
-    if (gas < EXCHANGE_GAS) throw new TaskError(`--gas ${gas} is too low. A bridge transfer needs at least ${EXCHANGE_GAS} gas.`);
+    if (gas < EXCHANGE_GAS)
+      throw new TaskError(`--gas ${gas} is too low. A bridge transfer needs at least ${EXCHANGE_GAS} gas.`);
     const exchanged = await openExchange(session, args.token, chainId);
     const { token, exchange } = exchanged;
     const unit = await unitOf(token);
@@ -61,7 +71,9 @@ withCommonParams(task("qsc:exchange", "Bridges tokens to another chain: burns or
     const sender = (await session.signer()).address;
     const spendable = await spendableOf(exchanged, sender);
     if (amount > spendable) {
-      throw new TaskError(`Insufficient balance: ${sender} can spend ${unit.show(spendable)}, but --amount is ${unit.show(amount)}.`);
+      throw new TaskError(
+        `Insufficient balance: ${sender} can spend ${unit.show(spendable)}, but --amount is ${unit.show(amount)}.`,
+      );
     }
     const arrival = { chainId, sender, receiver: recipient, amount, gasLimit: gas, unit, target: args.target };
     const gasLimit = args.unchecked === true ? gas : await requireArrival(session, exchange, arrival);

@@ -25,10 +25,18 @@ export interface LimitStatus {
   readonly nextFrom: bigint;
 }
 
-withSafeParam(task("qsc:limit", "Shows how much of a token can be bridged in from another chain, or changes that limit with --limit"))
+withSafeParam(
+  task(
+    "qsc:limit",
+    "Shows how much of a token can be bridged in from another chain, or changes that limit with --limit",
+  ),
+)
   .addParam("token", "Address or symbol of the token")
   .addParam("chain", "Chain ID of the counterpart's chain")
-  .addOptionalParam("limit", "New limit per window, such as 1000. A decrease applies immediately, and an increase after the admin delay")
+  .addOptionalParam(
+    "limit",
+    "New limit per window, such as 1000. A decrease applies immediately, and an increase after the admin delay",
+  )
   .addOptionalParam("window", "Length of the limit's window, in seconds", "86400")
   .setAction(async (args: LimitArgs, hre): Promise<LimitStatus> => {
     const session = await openSession(hre, args);
@@ -43,7 +51,10 @@ withSafeParam(task("qsc:limit", "Shows how much of a token can be bridged in fro
       await actForTokenRole({ session, args }, exchange, ["LINKER_ROLE", "PAUSER_ROLE"], what, data);
     }
     const { inbound, available, next, from } = await exchange.inboundLimit(chainId);
-    if (inbound.window === 0n && from === 0n) throw new TaskError(`The token has no counterpart on chain ${chainId}. Check --chain, or link one with qsc:link.`);
+    if (inbound.window === 0n && from === 0n)
+      throw new TaskError(
+        `The token has no counterpart on chain ${chainId}. Check --chain, or link one with qsc:link.`,
+      );
     session.say(`chain ${chainId} may release ${formatInboundLimit(unit, inbound)}`);
     session.say(`  ${unit.show(available)} of it are left now`);
     if (from !== 0n) {

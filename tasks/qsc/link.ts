@@ -17,7 +17,9 @@ interface LinkArgs extends SafeArgs, InboundArgs {
 }
 
 withInboundParams(
-  withSafeParam(task("qsc:link", "Permanently links a token to its counterpart on another chain. Run this on both chains")),
+  withSafeParam(
+    task("qsc:link", "Permanently links a token to its counterpart on another chain. Run this on both chains"),
+  ),
 )
   .addParam("token", "Address or symbol of the token")
   .addParam("chain", "Chain ID of the counterpart's chain")
@@ -28,8 +30,11 @@ withInboundParams(
   .setAction(async (args: LinkArgs, hre): Promise<{ readonly transaction: string | undefined }> => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
-    if (chainId === session.chainId) throw new TaskError(`Cannot link to chain ${chainId} because you are connected to that chain. Set --chain to the ID of the other ` +
-        "chain.");
+    if (chainId === session.chainId)
+      throw new TaskError(
+        `Cannot link to chain ${chainId} because you are connected to that chain. Set --chain to the ID of the other ` +
+          "chain.",
+      );
     const token = await openToken(session, args.token);
     const [address, symbol, unit] = [await token.getAddress(), await symbolOf(token), await unitOf(token)];
     const isHome = args.counterpart === undefined && (await token.HOME_CHAIN_ID()) === chainId;

@@ -40,7 +40,9 @@ interface LockboxArgs extends BuildArgs, InboundArgs {
 }
 
 withInboundParams(
-  withCommonParams(task("qsc:lockbox", "Creates a lockbox, which makes an existing ERC-20 token bridgeable to another chain")),
+  withCommonParams(
+    task("qsc:lockbox", "Creates a lockbox, which makes an existing ERC-20 token bridgeable to another chain"),
+  ),
 )
   .addParam("token", "Address of the token, or COS")
   .addParam("chain", "Chain ID of the counterpart's chain")
@@ -58,8 +60,14 @@ withInboundParams(
     "The other chain, on which the counterpart is checked: a network name from hardhat.config.ts, or an RPC URL",
   )
   .addFlag("unchecked", "Skip the counterpart check. A wrong counterpart can drain the lockbox")
-  .addOptionalParam("holder", "Any account that holds the token, used to simulate locking and unlocking it (default: the sender)")
-  .addFlag("untried", "Skip the lock and unlock simulation. An incompatible token could be stuck in the lockbox forever")
+  .addOptionalParam(
+    "holder",
+    "Any account that holds the token, used to simulate locking and unlocking it (default: the sender)",
+  )
+  .addFlag(
+    "untried",
+    "Skip the lock and unlock simulation. An incompatible token could be stuck in the lockbox forever",
+  )
   .addFlag("noCompile", "Skip compilation and use the existing artifacts")
   .setAction(async (args: LockboxArgs, hre): Promise<LockboxDeployment> => {
     const session = await openBuildSession(hre, args);
@@ -89,7 +97,7 @@ withInboundParams(
     }
     const what =
       `Create the lockbox of ${symbol} (${address}), permanently linked to ${counterpart} on chain ${chainId}, ` +
-        `with an inbound limit of ${formatInboundLimit(unit, inbound)} and admin ${terms.roles.admin}`;
+      `with an inbound limit of ${formatInboundLimit(unit, inbound)} and admin ${terms.roles.admin}`;
     const lockbox = await withDeploymentLock(session.deploymentPath, () => createLockbox(session, plan, symbol, what));
     session.say(`  the lockbox of ${symbol} is ${plan.address}`);
     const there = networkOf(session, chainId) ?? "…";
@@ -111,7 +119,9 @@ async function openExisting(
   const address = named === "COS" ? await cos?.cos.getAddress() : parseAccount("token", named);
   const token = await openToken(session, address ?? "");
   if (BigInt(await qscFactory.issuerOf(token)) !== 0n) {
-    throw new TaskError(`The token ${named} is a QSC, which needs no lockbox. Link it to its counterpart with qsc:link.`);
+    throw new TaskError(
+      `The token ${named} is a QSC, which needs no lockbox. Link it to its counterpart with qsc:link.`,
+    );
   }
   await unitOf(token).catch((error: unknown) => {
     if (lostEndpoint(error) !== undefined) throw error;
@@ -199,7 +209,9 @@ function requireFirst(
       lockbox.args[3].some(({ chainId }) => chains.includes(chainId)),
   );
   if (other !== undefined) {
-    throw new TaskError(`The lockbox ${other.address} of ${other.symbol} leads to chain ${chains.join()} already. Use it instead of ` +
-        "creating a second one.");
+    throw new TaskError(
+      `The lockbox ${other.address} of ${other.symbol} leads to chain ${chains.join()} already. Use it instead of ` +
+        "creating a second one.",
+    );
   }
 }

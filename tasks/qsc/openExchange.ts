@@ -36,7 +36,9 @@ export async function openExchange(session: Session, named: string, chainId?: bi
   }
   const token = await openToken(session, named);
   if (!(await isExchange(token))) {
-    throw new TaskError(`${named} is not a QSC token, and the deployment file lists no lockbox for it. Create one with qsc:lockbox.`);
+    throw new TaskError(
+      `${named} is not a QSC token, and the deployment file lists no lockbox for it. Create one with qsc:lockbox.`,
+    );
   }
   return { token, exchange: token };
 }

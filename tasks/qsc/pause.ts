@@ -10,7 +10,9 @@ interface PauseArgs extends SafeArgs {
   readonly unpause: boolean;
 }
 
-withSafeParam(task("qsc:pause", "Pauses a token's transfers, issuance and bridging, or pauses a lockbox. Refunds are never paused"))
+withSafeParam(
+  task("qsc:pause", "Pauses a token's transfers, issuance and bridging, or pauses a lockbox. Refunds are never paused"),
+)
   .addParam("token", "Address or symbol of the token, or the address of a lockbox")
   .addFlag("unpause", "Unpause instead of pausing")
   .setAction(async (args: PauseArgs, hre): Promise<{ readonly paused: boolean }> => {

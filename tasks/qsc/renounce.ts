@@ -46,7 +46,9 @@ withSafeParam(
     const { newAdmin, schedule } = await exchange.pendingDefaultAdmin();
     const isBegun = schedule !== 0n && newAdmin === ZeroAddress;
     if (isBegun && (await session.time()) <= schedule) {
-      session.say(`the admin role of ${symbol} can be renounced after ${formatTime(schedule)}; run this command again then`);
+      session.say(
+        `the admin role of ${symbol} can be renounced after ${formatTime(schedule)}; run this command again then`,
+      );
       return { step: "waiting" };
     }
     const role = await exchange.DEFAULT_ADMIN_ROLE();

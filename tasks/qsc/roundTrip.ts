@@ -34,8 +34,10 @@ export async function simulateRoundTrip(
 ): Promise<void> {
   const [unit, held, whole] = [await unitOf(token), await token.balanceOf(holder), 10n ** (await token.decimals())];
   if (held === 0n) {
-    throw new TaskError(`Cannot simulate the lockbox because ${holder} has none of the token. Set --holder to any account that holds ` +
-        "some.");
+    throw new TaskError(
+      `Cannot simulate the lockbox because ${holder} has none of the token. Set --holder to any account that holds ` +
+        "some.",
+    );
   }
   const usual = whole > VISIBLE_AMOUNT ? whole : VISIBLE_AMOUNT;
   const amount = [held, link.inbound.capacity].reduce((min, each) => (each < min ? each : min), usual);
@@ -64,7 +66,8 @@ export async function simulateRoundTrip(
   if (response === "0x") throw rejection("the RPC endpoint does not support state overrides in eth_call");
 
   const [gas, { maxGas }] = [BigInt(response as string), await gateway.laneState(link.chainId)];
-  if (gas > maxGas) throw rejection(`a transfer needs ${gas} gas, but a message on this lane can use at most ${maxGas}`);
+  if (gas > maxGas)
+    throw rejection(`a transfer needs ${gas} gas, but a message on this lane can use at most ${maxGas}`);
   session.say(`simulated locking and unlocking ${unit.show(amount)} successfully`);
   if (gas > EXCHANGE_GAS) session.say(`  it used up to ${gas} gas, so bridging back may cost a higher fee`);
 }

@@ -15,7 +15,8 @@ export interface Revenue {
 
 export async function openRevenue(session: Session): Promise<Revenue> {
   const { revenueSplitter } = await openDeployment(session);
-  if (revenueSplitter === undefined) throw new TaskError("The revenue splitter is not deployed on this chain. Set --network to the home chain.");
+  if (revenueSplitter === undefined)
+    throw new TaskError("The revenue splitter is not deployed on this chain. Set --network to the home chain.");
   return { splitter: revenueSplitter, address: await revenueSplitter.getAddress() };
 }
 

@@ -19,7 +19,9 @@ export interface Payment {
   readonly amount: bigint;
 }
 
-withCommonParams(task("revenue:withdraw", "Withdraws the revenue of a staking position, or pays the treasury its share"))
+withCommonParams(
+  task("revenue:withdraw", "Withdraws the revenue of a staking position, or pays the treasury its share"),
+)
   .addParam("token", "Revenue token: BNB, COS, the symbol of a QSC token, or an address")
   .addOptionalParam("to", "Account that receives the payment (default: the sender)")
   .addOptionalParam("pool", "Staking pool of the position: node or cos")
@@ -35,7 +37,9 @@ withCommonParams(task("revenue:withdraw", "Withdraws the revenue of a staking po
     if (args.treasury === true) return payTreasury(session, revenue, token, args);
     const to = await session.accountOrSender("to", args.to);
     if (args.pool === undefined || args.position === undefined) {
-      throw new TaskError("Pass --pool and --position, or --treasury. To withdraw a game developer's revenue, run payouts --withdraw.");
+      throw new TaskError(
+        "Pass --pool and --position, or --treasury. To withdraw a game developer's revenue, run payouts --withdraw.",
+      );
     }
     return claim(session, revenue, token, { to, pool: args.pool, position: args.position });
   });
@@ -47,7 +51,9 @@ async function payTreasury(
   args: WithdrawArgs,
 ): Promise<Payment> {
   if (args.to !== undefined || args.pool !== undefined) {
-    throw new TaskError("--treasury cannot be combined with --to, --pool or --position, because it always pays the treasury.");
+    throw new TaskError(
+      "--treasury cannot be combined with --to, --pool or --position, because it always pays the treasury.",
+    );
   }
   const [to, amount] = [await splitter.treasury(), await splitter.treasuryDue(token.address)];
   const data = splitter.interface.encodeFunctionData("payTreasury", [token.address]);

@@ -196,7 +196,10 @@ async function cancel(context: RoleContext, wanted: Wanted): Promise<RoleOutcome
     call,
     args.by === undefined ? knownAccounts(session, deploymentFile) : [args.by],
   );
-  if (by === undefined) throw new TaskError(`Cannot cancel because nothing is scheduled for this call: ${what}. Run role:pending to list the scheduled calls.`);
+  if (by === undefined)
+    throw new TaskError(
+      `Cannot cancel because nothing is scheduled for this call: ${what}. Run role:pending to list the scheduled calls.`,
+    );
   const role = await manager.getTargetFunctionRole(call.to, dataSlice(call.data, 0, 4));
   const guardian = await manager.getRoleGuardian(role);
   const data = manager.interface.encodeFunctionData("cancel", [by, call.to, call.data]);

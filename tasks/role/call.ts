@@ -29,7 +29,9 @@ withRoleParams(
     const own = all.filter(({ contract }) => args.contract === undefined || contract === args.contract);
     if (own.length === 0) {
       const contracts = [...new Set(all.map(({ contract }) => contract))].join(", ");
-      throw new TaskError(`--contract ${args.contract} has no restricted functions that an account can call. Choose one of: ${contracts}`);
+      throw new TaskError(
+        `--contract ${args.contract} has no restricted functions that an account can call. Choose one of: ${contracts}`,
+      );
     }
     if (args.function === undefined) {
       for (const [index, { contract, fragment, role }] of own.entries()) {
@@ -41,7 +43,9 @@ withRoleParams(
     const [wanted, other] = own.filter(({ fragment }) => fragment.name === args.function);
     if (wanted === undefined) {
       const names = own.map(({ contract, fragment }) => `${contract}.${fragment.name}`).join(", ");
-      throw new TaskError(`--function ${args.function} is not a restricted function that an account can call. Choose one of: ${names}`);
+      throw new TaskError(
+        `--function ${args.function} is not a restricted function that an account can call. Choose one of: ${names}`,
+      );
     }
     if (other !== undefined) {
       throw new TaskError(

@@ -58,7 +58,10 @@ export function callOf({ address, fragment }: Pick<RestrictedFunction, "address"
     return { to: address, data: new Interface([fragment]).encodeFunctionData(fragment, values) };
   } catch (cause) {
     const reason = (cause as { readonly shortMessage?: string }).shortMessage ?? "not a comma-separated list";
-    throw new TaskError(`Invalid --args ${args}: ${reason}. The function's signature is ${signatureOf(fragment)}.`, cause);
+    throw new TaskError(
+      `Invalid --args ${args}: ${reason}. The function's signature is ${signatureOf(fragment)}.`,
+      cause,
+    );
   }
 }
 

@@ -23,7 +23,10 @@ export async function importAdminTx(session: Session, receipt: TransactionReceip
 /** Takes the deployment file's lock and imports the transaction with this hash. */
 export async function importAdminTxByHash(session: Session, hash: string): Promise<AdminTx | undefined> {
   const receipt = await session.provider.getTransactionReceipt(hash);
-  if (receipt === null) throw new TaskError(`The RPC endpoint does not know the transaction ${hash}. Check the hash and --network, and that it has been mined.`);
+  if (receipt === null)
+    throw new TaskError(
+      `The RPC endpoint does not know the transaction ${hash}. Check the hash and --network, and that it has been mined.`,
+    );
   return withDeploymentLock(session.deploymentPath, () => importAdminTx(session, receipt));
 }
 

@@ -36,5 +36,7 @@ export async function printStep(session: Session, { safe }: SafeArgs, step: Prin
   session.say(`${what}\n  ${who} ${when}:\n    to ${call.to}\n    data ${call.data}`);
   if (safe === undefined) return;
   const { transactions } = await addToBatch(safe, { provider, chainId, safe: account }, what, call);
-  session.say(`  calls in ${safe}: ${transactions.length}; after the Safe has executed them, use a new file for further calls`);
+  session.say(
+    `  calls in ${safe}: ${transactions.length}; after the Safe has executed them, use a new file for further calls`,
+  );
 }

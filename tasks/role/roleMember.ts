@@ -59,6 +59,7 @@ export async function findRoleMember(
   const granted = await grantsOf(manager, deploymentFile, session.provider);
   const found = await among((granted ?? []).filter(([id]) => id === role).map(([, account]) => account));
   if (found !== undefined) return found;
-  const where = granted === undefined ? ". The RPC endpoint does not serve logs, so specify the role member with --from" : "";
+  const where =
+    granted === undefined ? ". The RPC endpoint does not serve logs, so specify the role member with --from" : "";
   throw new TaskError(`No known account has the role ${roleName(role)}${where}.`);
 }

@@ -77,7 +77,10 @@ async function nonceOf(provider: Provider, safe: string): Promise<string> {
   try {
     return `${await new ContractClient(safe, SAFE, provider).read("nonce", [])}`;
   } catch (error) {
-    throw new TaskError(`This call must be made by ${safe}, which is not a Safe. Run the command without --safe.`, error);
+    throw new TaskError(
+      `This call must be made by ${safe}, which is not a Safe. Run the command without --safe.`,
+      error,
+    );
   }
 }
 

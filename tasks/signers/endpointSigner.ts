@@ -70,14 +70,18 @@ export class EndpointSigner extends AbstractSigner {
       const sent = await this.connected().getTransaction(hash);
       if (sent !== null) return sent;
       if (performance.now() > deadline) {
-        throw new NoWalletResponseError(`the wallet sent transaction ${hash}, but the network's RPC endpoint has not seen it yet`);
+        throw new NoWalletResponseError(
+          `the wallet sent transaction ${hash}, but the network's RPC endpoint has not seen it yet`,
+        );
       }
       await delay(LOOK_MS);
     }
   }
 
   override signTransaction(): Promise<string> {
-    return Promise.reject(new TaskError("The SIGNER_RPC signer does not support signing a transaction without sending it."));
+    return Promise.reject(
+      new TaskError("The SIGNER_RPC signer does not support signing a transaction without sending it."),
+    );
   }
 
   override signMessage(message: string | Uint8Array): Promise<string> {
@@ -94,7 +98,8 @@ export class EndpointSigner extends AbstractSigner {
   }
 
   private connected(): Provider {
-    if (this.provider === null) throw new TaskError("The SIGNER_RPC signer is not connected to a provider for the network.");
+    if (this.provider === null)
+      throw new TaskError("The SIGNER_RPC signer is not connected to a provider for the network.");
     return this.provider;
   }
 }

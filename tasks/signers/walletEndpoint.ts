@@ -63,16 +63,21 @@ export class WalletEndpoint {
     }
     const { response: accounts } = await ask(url, rpc, LISTS, () => []);
     if (accounts === undefined)
-      throw new TaskError(`SIGNER_RPC: the server at ${url} has no method for listing accounts. Check that the URL points to a wallet.`);
+      throw new TaskError(
+        `SIGNER_RPC: the server at ${url} has no method for listing accounts. Check that the URL points to a wallet.`,
+      );
     const shown = accounts as readonly string[];
     if (shown.length === 0)
-      throw new TaskError(`SIGNER_RPC: the wallet at ${url} shows no accounts. Unlock it and allow access to an account.`);
+      throw new TaskError(
+        `SIGNER_RPC: the wallet at ${url} shows no accounts. Unlock it and allow access to an account.`,
+      );
     return new WalletEndpoint(url, rpc, shown.map(getAddress));
   }
 
   async sign(transaction: WalletTransaction): Promise<Signed> {
     const { method, response } = await ask(this.url, this.rpc, SIGNS, () => [transaction]);
-    if (method === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} does not support signing transactions.`);
+    if (method === undefined)
+      throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} does not support signing transactions.`);
     if (method === SENDS) return { hash: response as string };
     const raw = typeof response === "string" ? response : (response as { readonly raw: string }).raw;
     this.requireSame(Transaction.from(raw), transaction);
@@ -95,7 +100,8 @@ export class WalletEndpoint {
 
   async signMessage(account: string, data: string): Promise<string> {
     const { response } = await ask(this.url, this.rpc, ["personal_sign"], () => [data, account]);
-    if (response === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} does not support signing messages.`);
+    if (response === undefined)
+      throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} does not support signing messages.`);
     return response as string;
   }
 
@@ -109,8 +115,10 @@ export class WalletEndpoint {
       BigInt(signed.nonce ?? 0) === BigInt(asked.nonce ?? 0) &&
       BigInt(signed.chainId ?? 0) === BigInt(asked.chainId ?? 0);
     if (!same)
-      throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signed a different transaction from the one requested, so it was ` +
-          "not sent.");
+      throw new TaskError(
+        `SIGNER_RPC: the wallet at ${this.url} signed a different transaction from the one requested, so it was ` +
+          "not sent.",
+      );
   }
 }
 

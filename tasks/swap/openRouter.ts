@@ -16,7 +16,9 @@ export async function openRouter(session: Session) {
   const { external, contracts } = await loadDeployed(session);
   const [router, cos] = [external?.SwapRouter?.address, contracts.COSToken?.address];
   if (router === undefined || cos === undefined)
-    throw new TaskError(`No swap router is configured on ${session.network}. Set SWAP_ROUTER on the home chain, and run deploy again.`);
+    throw new TaskError(
+      `No swap router is configured on ${session.network}. Set SWAP_ROUTER on the home chain, and run deploy again.`,
+    );
   return {
     router: new SwapRouter(router, cos, (to, data) => session.provider.call({ to, data })),
     allow: ({ address: token, show }: Currency, amount: bigint) =>
@@ -27,9 +29,18 @@ export async function openRouter(session: Session) {
 
 /** Explanations for the router's revert reasons. */
 const REMEDIES = [
-  [/INSUFFICIENT_OUTPUT_AMOUNT/, "the price has moved, or a token charges a transfer fee. Try again, or raise --slippage."],
-  [/INSUFFICIENT_[AB]_AMOUNT/, "these amounts imply another price than the pool's. Check the current price with swap --quote."],
-  [/TRANSFER(_FROM)?_FAILED|transferFrom failed/, "a token transfer failed. The token's issuer may have paused or frozen it."],
+  [
+    /INSUFFICIENT_OUTPUT_AMOUNT/,
+    "the price has moved, or a token charges a transfer fee. Try again, or raise --slippage.",
+  ],
+  [
+    /INSUFFICIENT_[AB]_AMOUNT/,
+    "these amounts imply another price than the pool's. Check the current price with swap --quote.",
+  ],
+  [
+    /TRANSFER(_FROM)?_FAILED|transferFrom failed/,
+    "a token transfer failed. The token's issuer may have paused or frozen it.",
+  ],
 ] as const;
 
 /** Rethrows a router error, with an explanation if the revert reason is known. */

@@ -25,9 +25,13 @@ withCommonParams(task("swap", "Swaps one token for another, routing through COS"
     const { router, allow, deadline } = await openRouter(session);
     const [sold, bought] = [await openCurrency(session, args.sell), await openCurrency(session, args.buy)];
     const slippage = parseSlippage(args.slippage);
-    if (sold.address === bought.address) throw new TaskError(`Cannot swap ${args.buy} for itself. Set --buy and --sell to different tokens.`);
+    if (sold.address === bought.address)
+      throw new TaskError(`Cannot swap ${args.buy} for itself. Set --buy and --sell to different tokens.`);
     const quote = await router.quote(sold.address, bought.address, sold.parse("amount", args.amount));
-    if (quote === undefined) throw new TaskError(`There are no pools with liquidity between ${args.sell} and ${args.buy}. Add liquidity with swap:pool.`);
+    if (quote === undefined)
+      throw new TaskError(
+        `There are no pools with liquidity between ${args.sell} and ${args.buy}. Add liquidity with swap:pool.`,
+      );
     const { amountIn, amountOut, impactBps } = quote;
     if (amountOut === 0n) throw new TaskError(`--amount ${args.amount} is too small to buy any ${args.buy}.`);
     const impact = `price impact and pool fees are ${formatUnits(impactBps, 2)} %`;

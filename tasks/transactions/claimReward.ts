@@ -18,10 +18,14 @@ export interface PositionArgs {
 export async function ownPosition(session: Session, pool: StakePool, position: string): Promise<bigint> {
   const number = parseWhole("position", position);
   const last = await pool.lastPosition();
-  if (number === 0n || number > last) throw new TaskError(`Position ${position} does not exist. The highest position ID is ${last}.`);
+  if (number === 0n || number > last)
+    throw new TaskError(`Position ${position} does not exist. The highest position ID is ${last}.`);
   const { owner } = await pool.earningPeriodOf(number);
   const { address } = await session.signer();
-  if (owner !== address) throw new TaskError(`Position ${position} belongs to ${owner}, but you are sending from ${address}. Select its owner with --from.`);
+  if (owner !== address)
+    throw new TaskError(
+      `Position ${position} belongs to ${owner}, but you are sending from ${address}. Select its owner with --from.`,
+    );
   return number;
 }
 
@@ -35,7 +39,8 @@ export async function claimReward(
   const position = await ownPosition(session, pool, args.position);
   const receiver = await session.accountOrSender("to", args.to);
   const end = await pool.endOf(position);
-  if ((await session.time()) < end) throw new TaskError(`The position has not ended yet. Its reward can be claimed from ${formatTime(end)} onward.`);
+  if ((await session.time()) < end)
+    throw new TaskError(`The position has not ended yet. Its reward can be claimed from ${formatTime(end)} onward.`);
   const before = await cos.balanceOf(receiver);
   const data = pool.interface.encodeFunctionData("claim", [position, receiver]);
   const what = `Claim the reward of position ${position} for ${receiver}`;

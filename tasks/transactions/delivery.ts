@@ -29,8 +29,10 @@ export async function requireArrived(session: Session, reclaim: string, id: stri
       throw new TaskError(`The transfer failed on the other chain. To get a refund, run: ${reclaim}`);
     }
     if (performance.now() >= end) {
-      throw new TaskError(`The transfer has not arrived within ${seconds} s, but it still may. Do not send it again. Check it with ` +
-          "qcp:status.");
+      throw new TaskError(
+        `The transfer has not arrived within ${seconds} s, but it still may. Do not send it again. Check it with ` +
+          "qcp:status.",
+      );
     }
     await delay(POLL_MS);
   }

@@ -26,7 +26,8 @@ export async function submit(session: Session, what: string, call: Call): Promis
   return withExplainedErrors(session, async () => {
     const { gasLimit = await estimated(signer, call) } = call;
     const fees = await session.fees?.();
-    const cost = fees === undefined ? "" : `; its gas costs at most ${formatEther(gasLimit * priceOf(fees))} in the native token`;
+    const cost =
+      fees === undefined ? "" : `; its gas costs at most ${formatEther(gasLimit * priceOf(fees))} in the native token`;
     await session.confirm(`${what}\n  as ${signer.address} on ${session.network} (chain ${session.chainId})${cost}`);
     const nonce = await session.nonce(signer);
     const receipt = await onceOnly(what, nonce, async () => {
@@ -53,7 +54,9 @@ export async function submitAll(
   for (const { what, call } of calls) {
     const { address } = await session.signer();
     await rehearse(session, address, call).catch((error: unknown) => {
-      throw error instanceof TaskError ? new TaskError(`A simulation failed, so nothing was sent. ${what}: ${error.message}`, error) : error;
+      throw error instanceof TaskError
+        ? new TaskError(`A simulation failed, so nothing was sent. ${what}: ${error.message}`, error)
+        : error;
     });
   }
   const receipts: TransactionReceipt[] = [];
@@ -97,6 +100,7 @@ export function eventIn<Abi extends AbiTypes, Name extends EventName<Abi>>(
 ): Decoded<EventFields<Abi, Name>> {
   const { topicHash } = abi.getEvent(name);
   const log = logs.find(({ address, topics }) => address === contract.target && topics[0] === topicHash);
-  if (log === undefined) throw new TaskError(`Transaction ${hash} did not emit the expected ${name} event. Inspect it in a block explorer.`);
+  if (log === undefined)
+    throw new TaskError(`Transaction ${hash} did not emit the expected ${name} event. Inspect it in a block explorer.`);
   return abi.decodeEventLog(name, log);
 }

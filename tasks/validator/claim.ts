@@ -10,7 +10,9 @@ interface ClaimArgs extends CommonArgs {
   readonly to?: string;
 }
 
-withCommonParams(task("validator:claim", "Claims your delegation rewards, including the commission if you are the validator"))
+withCommonParams(
+  task("validator:claim", "Claims your delegation rewards, including the commission if you are the validator"),
+)
   .addParam("validator", "Address or name of the validator's account")
   .addOptionalParam("to", "Account that receives the payment (default: the sender)")
   .setAction(async (args: ClaimArgs, hre): Promise<{ readonly paid: bigint }> => {
@@ -21,6 +23,9 @@ withCommonParams(task("validator:claim", "Claims your delegation rewards, includ
     const to = args.to === undefined ? delegator : await session.account("to", args.to);
     const { reward } = await delegation.positionOf(validator, delegator);
     const data = delegation.interface.encodeFunctionData("claim", [validator, to]);
-    await submit(session, `Claim ${showCOS(reward)} of rewards from validator ${validator} for ${to}`, { to: address, data });
+    await submit(session, `Claim ${showCOS(reward)} of rewards from validator ${validator} for ${to}`, {
+      to: address,
+      data,
+    });
     return { paid: reward };
   });

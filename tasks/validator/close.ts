@@ -10,7 +10,9 @@ interface CloseArgs extends CommonArgs {
   readonly validator: string;
 }
 
-withCommonParams(task("validator:close", "Permanently closes an inactive validator. Its collateral is released 15 days later"))
+withCommonParams(
+  task("validator:close", "Permanently closes an inactive validator. Its collateral is released 15 days later"),
+)
   .addParam("validator", "Address or name of the validator's account")
   .setAction(async (args: CloseArgs, hre): Promise<{ readonly status: string }> => {
     const session = await openSession(hre, args);
@@ -18,14 +20,22 @@ withCommonParams(task("validator:close", "Permanently closes an inactive validat
     const validator = await session.account("validator", args.validator);
     const { status: present } = await registry.operatorOf(validator);
     if (present !== STATUS.inactive)
-      throw new TaskError(`Cannot close ${validator} because it is ${STATUS_LABELS[Number(present)]}. Only an inactive validator can ` +
-          "be closed.");
+      throw new TaskError(
+        `Cannot close ${validator} because it is ${STATUS_LABELS[Number(present)]}. Only an inactive validator can ` +
+          "be closed.",
+      );
     const closableAt = await registry.closableAt(validator);
     if ((await session.time()) < closableAt) {
-      throw new TaskError(`It is too early to close this validator. ${validator} can be closed from ${formatTime(closableAt)} onward.`);
+      throw new TaskError(
+        `It is too early to close this validator. ${validator} can be closed from ${formatTime(closableAt)} onward.`,
+      );
     }
     const data = registry.interface.encodeFunctionData("close", [validator]);
-    await submit(session, `Close validator ${validator}: its delegators can still undelegate, but nobody can delegate to it`, { to: address, data });
+    await submit(
+      session,
+      `Close validator ${validator}: its delegators can still undelegate, but nobody can delegate to it`,
+      { to: address, data },
+    );
     const status = STATUS_LABELS[Number((await registry.operatorOf(validator)).status)] ?? "unknown";
     session.say(`  ${validator} is ${status}`);
     return { status };

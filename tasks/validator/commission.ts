@@ -21,7 +21,8 @@ withCommonParams(task("validator:commission", "Changes your validator's commissi
     const bps = parseBps("percent", args.percent);
     const data = delegation.interface.encodeFunctionData("setCommission", [bps]);
     const { commissionBps } = await delegation.poolOf((await session.signer()).address);
-    const since = bps > commissionBps ? "starting with the next reward period" : "starting with the current reward period";
+    const since =
+      bps > commissionBps ? "starting with the next reward period" : "starting with the current reward period";
     await submit(session, `Set the commission to ${args.percent} %, ${since}`, { to: address, data });
     return { commissionBps: (await delegation.poolOf((await session.signer()).address)).commissionBps };
   });

@@ -12,7 +12,9 @@ interface DelegateArgs extends CommonArgs {
   readonly amount: string;
 }
 
-withCommonParams(task("validator:delegate", "Delegates COS to a validator. A validator uses this task to delegate to itself, too"))
+withCommonParams(
+  task("validator:delegate", "Delegates COS to a validator. A validator uses this task to delegate to itself, too"),
+)
   .addParam("validator", "Address or name of the validator's account")
   .addParam("amount", "Amount of COS, such as 12.5")
   .setAction(async (args: DelegateArgs, hre): Promise<{ readonly bond: bigint; readonly total: bigint }> => {

@@ -19,13 +19,13 @@ interface RegisterArgs extends CommonArgs, KeyArgs {
 
 withKeyParams(
   withCommonParams(
-    task(
-      "validator:register",
-      "Registers the sender as a validator, and stakes a core node first if it has none",
-    ),
+    task("validator:register", "Registers the sender as a validator, and stakes a core node first if it has none"),
   ),
 )
-  .addOptionalParam("position", "Position ID of the core node to use as collateral (default: the sender's core node, or a new one)")
+  .addOptionalParam(
+    "position",
+    "Position ID of the core node to use as collateral (default: the sender's core node, or a new one)",
+  )
   .addParam("publicUrl", "Public URL at which the validator's relayer serves its attestations")
   .addOptionalParam("payout", "Account that receives the validator's payouts (default: the sender)")
   .addOptionalParam("commission", "Commission that the validator keeps, in percent of rewards", "5")
@@ -37,8 +37,10 @@ withKeyParams(
     const { address: operator } = await session.signer();
     const { status: present } = await registry.operatorOf(operator);
     if (present !== STATUS.none) {
-      throw new TaskError(`Cannot register ${operator} because it is already ${STATUS_LABELS[Number(present)]}. An account can ` +
-          "register only once.");
+      throw new TaskError(
+        `Cannot register ${operator} because it is already ${STATUS_LABELS[Number(present)]}. An account can ` +
+          "register only once.",
+      );
     }
     const registration = {
       ...(await keyWithConsent(registry, operator, args)),

@@ -19,7 +19,12 @@ export const STATUS_LABELS = [
   "slashed",
 ] as const;
 /** By the contract's `Absence`. */
-export const ABSENCE_LABELS = ["", "it left the validator set", "it missed attestations", "the guardian jailed it"] as const;
+export const ABSENCE_LABELS = [
+  "",
+  "it left the validator set",
+  "it missed attestations",
+  "the guardian jailed it",
+] as const;
 /** `OperatorStatus` values that tasks ask for. */
 export const STATUS = { none: 0n, candidate: 1n, active: 2n, standby: 3n, inactive: 4n, slashed: 6n } as const;
 
@@ -56,7 +61,10 @@ export interface KeyArgs {
 
 export function withKeyParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return definition
-    .addOptionalParam("keystore", "Path to the signing key's encrypted keystore, created by the relayer's keys new command")
+    .addOptionalParam(
+      "keystore",
+      "Path to the signing key's encrypted keystore, created by the relayer's keys new command",
+    )
     .addOptionalParam("passwordFile", "File that contains the keystore's password (default: prompt for it)")
     .addOptionalParam("signer", "Address of the signing key, if it is stored elsewhere. Requires --consent")
     .addOptionalParam("consent", "The signing key's 64-byte signature of signerClaimDigest(operator, signer)");
@@ -80,12 +88,15 @@ export async function keyWithConsent(
     const wallet = new Wallet(key);
     return { signer: wallet.address, consent: await consentOf(registry, operator, wallet) };
   }
-  if (args.signer === undefined) throw new TaskError("The signing key is missing. Pass either --keystore, or both --signer and --consent.");
+  if (args.signer === undefined)
+    throw new TaskError("The signing key is missing. Pass either --keystore, or both --signer and --consent.");
   const signer = parseAccount("signer", args.signer);
   if (args.consent === undefined) {
     const digest = await registry.signerClaimDigest(operator, signer);
-    throw new TaskError(`--consent is missing. Use the key ${signer} to sign the digest ${digest}, and pass the signature in its ` +
-        "64-byte form (EIP-2098).");
+    throw new TaskError(
+      `--consent is missing. Use the key ${signer} to sign the digest ${digest}, and pass the signature in its ` +
+        "64-byte form (EIP-2098).",
+    );
   }
   return { signer, consent: args.consent };
 }

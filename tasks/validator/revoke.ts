@@ -6,7 +6,10 @@ import { submit } from "../transactions/submit";
 import { openRegistry, STATUS_LABELS } from "./registry";
 
 withCommonParams(
-  task("validator:revoke", "Removes your validator from the validator set. You can return within eight hours with validator:unjail"),
+  task(
+    "validator:revoke",
+    "Removes your validator from the validator set. You can return within eight hours with validator:unjail",
+  ),
 ).setAction(async (args: CommonArgs, hre): Promise<{ readonly status: string; readonly closableAt: bigint }> => {
   const session = await openSession(hre, args);
   const { registry, address } = await openRegistry(session);

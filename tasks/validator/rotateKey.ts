@@ -8,9 +8,7 @@ import { keyWithConsent, openRegistry, withKeyParams, type KeyArgs } from "./reg
 interface RotateKeyArgs extends CommonArgs, KeyArgs {}
 
 withKeyParams(
-  withCommonParams(
-    task("validator:rotate-key", "Replaces your validator's signing key, starting with the next epoch"),
-  ),
+  withCommonParams(task("validator:rotate-key", "Replaces your validator's signing key, starting with the next epoch")),
 ).setAction(async (args: RotateKeyArgs, hre): Promise<{ readonly signer: string }> => {
   const session = await openSession(hre, args);
   const { registry, address } = await openRegistry(session);

@@ -30,10 +30,14 @@ withCommonParams(task("validator:undelegate", "Starts unbonding delegated COS, w
     const shares = args.amount === undefined ? position.shares : sharesOf(args.amount, position, index);
     const worth = (shares * index) / SCALE;
     const data = delegation.interface.encodeFunctionData("undelegate", [validator, shares]);
-    await submit(session, `Undelegate ${showCOS(worth)} from ${validator}; it can still be slashed until it is withdrawn`, {
-      to: address,
-      data,
-    });
+    await submit(
+      session,
+      `Undelegate ${showCOS(worth)} from ${validator}; it can still be slashed until it is withdrawn`,
+      {
+        to: address,
+        data,
+      },
+    );
     const id = (await delegation.positionOf(validator, delegator)).unbondings - 1n;
     const { readyAt } = await delegation.unbondingOf(validator, delegator, id);
     session.say(`  unbonding ${id}: withdraw it with validator:withdraw from ${formatTime(readyAt)} onward`);
@@ -43,6 +47,7 @@ withCommonParams(task("validator:undelegate", "Starts unbonding delegated COS, w
 /** Shares that are worth `amount`: rounded up, for at least what was asked for, but all of them for the whole bond. */
 function sharesOf(amount: string, held: { readonly shares: bigint; readonly bond: bigint }, index: bigint): bigint {
   const wanted = parseAmount("amount", amount, 18n);
-  if (wanted > held.bond) throw new TaskError(`--amount ${amount} is too high. Your delegation is ${showCOS(held.bond)}.`);
+  if (wanted > held.bond)
+    throw new TaskError(`--amount ${amount} is too high. Your delegation is ${showCOS(held.bond)}.`);
   return wanted === held.bond ? held.shares : (wanted * SCALE + index - 1n) / index;
 }

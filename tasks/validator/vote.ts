@@ -15,7 +15,10 @@ const BPS = 10_000n;
 const MIN_ELECTORATE = 4n;
 
 withCommonParams(
-  task("validator:vote", "Votes to admit a validator candidate, and admits it once it has enough votes. If you are the candidate, reapplies"),
+  task(
+    "validator:vote",
+    "Votes to admit a validator candidate, and admits it once it has enough votes. If you are the candidate, reapplies",
+  ),
 )
   .addParam("candidate", "The candidate's account")
   .setAction(async (args: VoteArgs, hre): Promise<{ readonly votes: bigint; readonly status: string }> => {
@@ -24,7 +27,10 @@ withCommonParams(
     const candidate = await session.account("candidate", args.candidate);
     const { address: caller } = await session.signer();
     const { status: present } = await registry.operatorOf(candidate);
-    if (present !== STATUS.candidate) throw new TaskError(`Cannot vote because the account is not a candidate: ${candidate} is ${STATUS_LABELS[Number(present)]}.`);
+    if (present !== STATUS.candidate)
+      throw new TaskError(
+        `Cannot vote because the account is not a candidate: ${candidate} is ${STATUS_LABELS[Number(present)]}.`,
+      );
 
     const proposal = await registry.proposalOf(candidate);
     const { interface: calls } = registry;
@@ -39,15 +45,14 @@ withCommonParams(
         await send(what, calls.encodeFunctionData("vote", [candidate]));
       } else if (!(await enough())) {
         throw new TaskError(
-          member ? `${caller} has already voted for ${candidate}.` : `${caller} cannot vote because it is not an active or standby validator.`,
+          member
+            ? `${caller} has already voted for ${candidate}.`
+            : `${caller} cannot vote because it is not an active or standby validator.`,
         );
       }
     }
     if (await enough())
-      await send(
-        `Admit ${candidate}, which has enough votes`,
-        calls.encodeFunctionData("admit", [candidate]),
-      );
+      await send(`Admit ${candidate}, which has enough votes`, calls.encodeFunctionData("admit", [candidate]));
     const votes = await registry.presentVotes(candidate);
     const status = STATUS_LABELS[Number((await registry.operatorOf(candidate)).status)] ?? "unknown";
     session.say(`  ${votes} of ${await registry.members()} members voted yes; ${candidate} is ${status}`);

@@ -18,8 +18,10 @@ withPublishParams(
     const { deploymentFile, qscFactory } = await openDeployment(session);
     const created = await tokenCreations(qscFactory, deploymentFile, provider);
     if (created === undefined) {
-      say("Tokens were skipped because the RPC endpoint does not serve the factory's logs. Run verify:token with " +
-          "each token's creation transaction.");
+      say(
+        "Tokens were skipped because the RPC endpoint does not serve the factory's logs. Run verify:token with " +
+          "each token's creation transaction.",
+      );
     }
     const tokens = (created ?? []).map((creation) => tokenSubject(qscFactory, provider, creation));
     return [...subjectsOf(deploymentFile), ...(await Promise.all(tokens))];

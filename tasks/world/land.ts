@@ -44,7 +44,9 @@ withCommonParams(task("world:build", "Sets the scene of a parcel that you own"))
     const [x, y] = parsePlace(args.at);
     const bytes = await readBytes("scene", args.scene, MAX_BYTES.json);
     if (parseFile(sceneSchema, bytes) === undefined) {
-      throw new TaskError(`The file ${args.scene} is not a scene. See protocol/world/scene.ts for the format and limits.`);
+      throw new TaskError(
+        `The file ${args.scene} is not a scene. See protocol/world/scene.ts for the format and limits.`,
+      );
     }
     const file = fileIdOf(bytes);
     const data = world.interface.encodeFunctionData("build", [x, y, digestOf(file.cid), file.size]);

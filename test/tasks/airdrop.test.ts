@@ -213,7 +213,9 @@ describe("airdrop tasks", () => {
       const done = await run(files, "airdrop:claim", args);
       expect(done).to.deep.equal({ account: accounts[0], amount: parseEther("100.5") });
       expect(await token.cos.balanceOf(accounts[0] ?? "")).to.equal(parseEther("100.5"));
-      expect(await errorMessageOf(run(files, "airdrop:claim", args))).to.contain("has already claimed its COS in round 0");
+      expect(await errorMessageOf(run(files, "airdrop:claim", args))).to.contain(
+        "has already claimed its COS in round 0",
+      );
     });
 
     it("prints what another account has to sign, and pays it with its signature", async () => {

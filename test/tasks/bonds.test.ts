@@ -145,7 +145,9 @@ describe("tasks of bonds", () => {
       expect(await errorMessageOf(run(fixture, "validator:undelegate", { amount: "101" }))).to.contain(
         "Your delegation is 100.0 COS",
       );
-      expect(await errorMessageOf(run(fixture, "validator:undelegate", { from: "7" }))).to.contain("has no COS delegated to");
+      expect(await errorMessageOf(run(fixture, "validator:undelegate", { from: "7" }))).to.contain(
+        "has no COS delegated to",
+      );
       expect(await errorMessageOf(run(fixture, "validator:withdraw"))).to.contain("has no unbonding COS");
       expect(await errorMessageOf(run(fixture, "validator:withdraw", { id: "3" }))).to.contain(
         "there is no unbonding request with this number",

@@ -62,7 +62,9 @@ describe("The tasks of records", () => {
     expect(await errorMessageOf(ask(farm, "consent", { uid, file: copy }))).to.contain(
       "not a credit or identity attestation about",
     );
-    expect(await errorMessageOf(ask(shop, "consent", { uid, file }))).to.contain("does not match the attestation's hash");
+    expect(await errorMessageOf(ask(shop, "consent", { uid, file }))).to.contain(
+      "does not match the attestation's hash",
+    );
     expect(await errorMessageOf(ask(shop, "consent", { uid, file: copy, until: "1" }))).to.contain("--until");
     const consent = await ask(shop, "consent", { uid, file: copy });
     expect(await show({ uid: consent, file: copy })).to.contain(`file of ${uid}`);

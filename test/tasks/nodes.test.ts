@@ -59,7 +59,9 @@ describe("the tasks of nodes", () => {
     const { file } = await loadFixture(funded);
     const pledge = (args: Readonly<Record<string, string>>): Promise<unknown> =>
       run(file, "node:pledge", { from: "9", ...args });
-    expect(await errorMessageOf(pledge({ kind: "big" }))).to.equal("Invalid --kind big. Expected one of: cellular, core.");
+    expect(await errorMessageOf(pledge({ kind: "big" }))).to.equal(
+      "Invalid --kind big. Expected one of: cellular, core.",
+    );
     expect(await errorMessageOf(pledge({ kind: "core" }))).to.contain(
       "they open once that many cellular nodes have been staked",
     );
@@ -77,7 +79,11 @@ describe("the tasks of nodes", () => {
     expect(await errorMessageOf(run(file, "node:withdraw", { position: "1", from: "3" }))).to.contain(
       "is a validator's collateral",
     );
-    expect(await errorMessageOf(run(file, "node:claim", { position: "1", from: "9" }))).to.contain("Select its owner with --from");
-    expect(await errorMessageOf(run(file, "node:claim", { position: "9", from: "9" }))).to.contain("highest position ID is 4");
+    expect(await errorMessageOf(run(file, "node:claim", { position: "1", from: "9" }))).to.contain(
+      "Select its owner with --from",
+    );
+    expect(await errorMessageOf(run(file, "node:claim", { position: "9", from: "9" }))).to.contain(
+      "highest position ID is 4",
+    );
   });
 });

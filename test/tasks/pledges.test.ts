@@ -112,9 +112,13 @@ describe("the tasks of pledges", () => {
   it("refuse another's position, and one that there is not", async () => {
     const { file, pledge } = await loadFixture(funded);
     await pledge({ amount: "100", term: "90d" });
-    expect(await errorMessageOf(run(file, "cos:withdraw", { position: "1", from: "6" }))).to.contain("Select its owner with --from");
+    expect(await errorMessageOf(run(file, "cos:withdraw", { position: "1", from: "6" }))).to.contain(
+      "Select its owner with --from",
+    );
     for (const position of ["0", "2"]) {
-      expect(await errorMessageOf(run(file, "cos:claim", { position, from: "5" }))).to.contain("highest position ID is 1");
+      expect(await errorMessageOf(run(file, "cos:claim", { position, from: "5" }))).to.contain(
+        "highest position ID is 1",
+      );
     }
   });
 });

@@ -490,7 +490,9 @@ describe("tasks", () => {
       const { file } = await loadFixture(withToken);
       const link = { token: "GAME", chain: "97", counterpart: REMOTE_GATEWAY, limit: "10" };
       expect(await run(file, "qsc:link", { ...link, from: "7" })).to.deep.equal({ transaction: undefined });
-      expect(await errorMessageOf(run(file, "qsc:link", { ...link, chain: "31337" }))).to.contain("you are connected to that chain");
+      expect(await errorMessageOf(run(file, "qsc:link", { ...link, chain: "31337" }))).to.contain(
+        "you are connected to that chain",
+      );
       expect(await errorMessageOf(run(file, "qsc:link", { ...link, counterpart: "x" }))).to.contain("--counterpart x");
     });
 
@@ -548,7 +550,9 @@ describe("tasks", () => {
         spendable: ethers.parseEther("0.5"),
       });
       const exchange = { token: "GAME", chain: "56", to: holder, amount: "1" };
-      expect(await errorMessageOf(run(file, "qsc:exchange", exchange))).to.contain("can spend 0.5 GAME, but --amount is 1.0 GAME");
+      expect(await errorMessageOf(run(file, "qsc:exchange", exchange))).to.contain(
+        "can spend 0.5 GAME, but --amount is 1.0 GAME",
+      );
       expect(await errorMessageOf(run(file, "qsc:unfreeze", { ...part, amount: "101" }))).to.contain(
         "Unfreeze exceeds frozen",
       );

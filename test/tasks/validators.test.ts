@@ -103,7 +103,9 @@ describe("tasks of validators", () => {
       await ethers.provider.send("evm_setAutomine", [false]);
       try {
         await nodes.connect(await ethers.getSigner(address)).pledge(CORE_NODE, 0, { value: parseEther("100") });
-        expect(await errorMessageOf(run(fixture.file, "validator:register", args))).to.contain("has a pending transaction");
+        expect(await errorMessageOf(run(fixture.file, "validator:register", args))).to.contain(
+          "has a pending transaction",
+        );
       } finally {
         await ethers.provider.send("evm_mine", []);
         await ethers.provider.send("evm_setAutomine", [true]);

@@ -37,7 +37,7 @@ export function codeFinding(
 function epochFinding(chain: ChainConfig, signal: AbortSignal): Promise<Finding> {
   const remedy =
     "Keep relayers running with send: true so that they renew the signer set. If it has already expired, the " +
-      "RECOVERY role must call restoreEpoch.";
+    "RECOVERY role must call restoreEpoch.";
   return find(chain.name, "has a signer set that is not about to expire", remedy, async () => {
     const access = new ChainAccess(chain);
     const { epoch, validUntil } = await access.currentEpoch(signal);
@@ -55,8 +55,9 @@ function epochFinding(chain: ChainConfig, signal: AbortSignal): Promise<Finding>
 export function laneFinding(lane: LaneEnds, config: RelayerConfig, signal: AbortSignal): Promise<Finding> {
   const source = chainOf(config, lane.sourceChainId);
   const target = chainOf(config, lane.targetChainId);
-  const remedy = `Use deployment files from the same network, or call addLane on ${source.name} to open a lane to ` +
-      `${getAddress(target.gateway)}.`;
+  const remedy =
+    `Use deployment files from the same network, or call addLane on ${source.name} to open a lane to ` +
+    `${getAddress(target.gateway)}.`;
   return find(`${source.name} → ${target.name}`, "has a lane to the right gateway", remedy, async () => {
     const view = await new ChainAccess(source).lane(target.chainId, signal);
     if (view.remoteGateway.toLowerCase() !== target.gateway) {

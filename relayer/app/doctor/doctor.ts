@@ -23,8 +23,9 @@ function trustFindings(chain: ChainConfig): readonly Finding[] {
 
 function storeFinding({ store }: RelayerConfig): Promise<Finding> {
   const where = "sqlite" in store ? store.sqlite : "PostgreSQL";
-  const remedy = "Check the `store` setting. If a newer relayer version wrote the database, upgrade. If the database is " +
-      "damaged, restore a backup.";
+  const remedy =
+    "Check the `store` setting. If a newer relayer version wrote the database, upgrade. If the database is " +
+    "damaged, restore a backup.";
   return find(
     "store",
     "can be written and has a compatible schema",

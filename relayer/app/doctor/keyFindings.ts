@@ -37,7 +37,8 @@ export async function keyFindings(config: RelayerConfig, keys: KeyOptions, signa
         "sequencer",
         "posts blobs from an account that sends nothing else",
         "Run the other roles in a separate process with its own sender key, or set rollup.sequencer.mode to calldata.",
-        async () => (sharing ? fail("other roles in this process use the same account") : "only the sequencer uses the account"),
+        async () =>
+          sharing ? fail("other roles in this process use the same account") : "only the sequencer uses the account",
       ),
     );
   }
@@ -48,16 +49,21 @@ export async function keyFindings(config: RelayerConfig, keys: KeyOptions, signa
     for (const chain of config.chains) {
       if (address === undefined) break;
       findings.push(
-        await find(chain.name, "has enough funds in the sender account", `Send native tokens to ${address} to pay for gas.`, async () => {
-          const balance = await new ChainAccess(chain).balance(address, signal);
-          const min = chain.maxGasPrice * RESERVE_GAS;
-          return balance >= min
-            ? `${address} has ${formatEther(balance)}`
-            : fail(
-                `${address} has ${formatEther(balance)}, less than ${formatEther(min)}, the cost of 5 million gas at ` +
-      `${formatUnits(chain.maxGasPrice, "gwei")} gwei`,
-              );
-        }),
+        await find(
+          chain.name,
+          "has enough funds in the sender account",
+          `Send native tokens to ${address} to pay for gas.`,
+          async () => {
+            const balance = await new ChainAccess(chain).balance(address, signal);
+            const min = chain.maxGasPrice * RESERVE_GAS;
+            return balance >= min
+              ? `${address} has ${formatEther(balance)}`
+              : fail(
+                  `${address} has ${formatEther(balance)}, less than ${formatEther(min)}, the cost of 5 million gas at ` +
+                    `${formatUnits(chain.maxGasPrice, "gwei")} gwei`,
+                );
+          },
+        ),
       );
     }
   }

@@ -17,10 +17,12 @@ import { PAY_BOND } from "../status/layer2Status";
 import { rollupService } from "../status/rollupService";
 import { fail, find, wrongDeploymentHint, type Finding } from "./finding";
 
-const FIRST_BLOCK = "In the deployment file, set Rollup.block to the block in which the contract was deployed. A block " +
-      "explorer shows it.";
-const UNSERVED = "If the rollup is overdue, start a sequencer immediately. A frozen rollup cannot be restarted: see " +
-      "RollupFrozen in docs/OPERATING.md.";
+const FIRST_BLOCK =
+  "In the deployment file, set Rollup.block to the block in which the contract was deployed. A block " +
+  "explorer shows it.";
+const UNSERVED =
+  "If the rollup is overdue, start a sequencer immediately. A frozen rollup cannot be restarted: see " +
+  "RollupFrozen in docs/OPERATING.md.";
 
 /** Check of a sequencer's bond, which a site pays at its first start. */
 export const HAS_BOND = "has the sender's bond";
@@ -46,7 +48,9 @@ function sequencerFindings(
   return [
     find(subject, "admits the sender", "Ask ROLLUP_ADMIN to call setSequencer for this account.", async () => {
       const { address, sequencer } = await poster();
-      return sequencer ? address : fail(`${address} is not an admitted sequencer, so it can post only while posting is open to everyone`);
+      return sequencer
+        ? address
+        : fail(`${address} is not an admitted sequencer, so it can post only while posting is open to everyone`);
     }),
     find(subject, HAS_BOND, `Pay the bond from the sender account: ${PAY_BOND}`, async () => {
       const { address, bond, leavingAt } = await poster();
@@ -87,7 +91,8 @@ function blobFindings(
     );
   }
   if (roles.certifier || roles.challenger) {
-    const remedy = "Add an RPC endpoint that supports eth_getBlobSidecarByTxHash. Without it, batches posted in blobs cannot " +
+    const remedy =
+      "Add an RPC endpoint that supports eth_getBlobSidecarByTxHash. Without it, batches posted in blobs cannot " +
       "be verified.";
     findings.push(
       find(subject, "serves the blobs of batches", remedy, async () => {
@@ -98,7 +103,9 @@ function blobFindings(
         // Any hash shows whether the method is there.
         const blobs = await blobsOf(ask, latest?.hash ?? ZeroHash);
         if (latest === undefined) return "the RPC method is supported (the latest batch uses calldata)";
-        return blobs === undefined ? fail(`no blobs were returned for transaction ${latest.hash}`) : `fetched ${blobs.length} blobs of the latest batch`;
+        return blobs === undefined
+          ? fail(`no blobs were returned for transaction ${latest.hash}`)
+          : `fetched ${blobs.length} blobs of the latest batch`;
       }),
     );
   }

@@ -5,7 +5,8 @@ import { fail, find, type Finding } from "./finding";
 
 /** Problems by operator status, with their remedies. */
 const REMEDIES: Readonly<Record<string, string>> = {
-  [`${OPERATOR_STATUS.candidate}`]: "is still a candidate. Ask the current validators to vote for it with validator:vote.",
+  [`${OPERATOR_STATUS.candidate}`]:
+    "is still a candidate. Ask the current validators to vote for it with validator:vote.",
   [`${OPERATOR_STATUS.inactive}`]: "is inactive. Run validator:unjail within eight hours to rejoin.",
   [`${OPERATOR_STATUS.closed}`]: "is closed, so its signatures no longer count",
   [`${OPERATOR_STATUS.slashed}`]: "was slashed, so its signatures no longer count",
@@ -34,7 +35,7 @@ export function registrationFindings(
       subject,
       "has an operator with this signer",
       "Register with validator:register. If you are already registered, set `signer` to your current signing " +
-      "key, which validator:status shows, and restart.",
+        "key, which validator:status shows, and restart.",
       async () => {
         const { account, status } = await operator;
         const wrong = REMEDIES[`${status}`];
@@ -46,7 +47,7 @@ export function registrationFindings(
       subject,
       "lists this relayer's public URL",
       "Peers fetch signatures from the registered URL, so it must match api.publicUrl. Edit api.publicUrl, or " +
-      "update the registry with validator:change.",
+        "update the registry with validator:change.",
       async () => {
         const { publicUrl } = await operator;
         if (own.publicUrl === undefined) return fail(`the registry lists ${publicUrl}, but api.publicUrl is not set`);

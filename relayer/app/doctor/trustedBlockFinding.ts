@@ -26,7 +26,7 @@ export function trustedBlockFinding(
 ): Promise<Finding> {
   const remedy =
     "Verify the block hash with two sources that are independent of each other and of your RPC providers, such " +
-      "as two block explorers. Then set it as " +
+    "as two block explorers. Then set it as " +
     `chains[${chain.name}].votes.trustedBlock`;
   return find(chain.name, "verifies finality from BSC validator votes", remedy, async () => {
     const { votes } = chain;

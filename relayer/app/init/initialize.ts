@@ -61,7 +61,9 @@ export async function initialize(
 ): Promise<readonly string[]> {
   const { network, rpc, config, deployment = `deploy/deployments/${network}.json` } = options;
   if (existsSync(config))
-    throw configError([`--config: ${config} already exists. Run \`${name} doctor\` to check it, or choose another path.`]);
+    throw configError([
+      `--config: ${config} already exists. Run \`${name} doctor\` to check it, or choose another path.`,
+    ]);
   const folder = dirname(resolve(config));
   const keyOf = (key: string): Promise<InitKey> => initKey(folder, key);
   const [keys, values] = [join(folder, "keys"), `deploy/networks/${network}.yaml`];
@@ -70,14 +72,16 @@ export async function initialize(
     await enrol(values, enrols.as, address);
     return [
       `The deployment file ${deployment} does not exist yet. The address of the ${enrols.key} key in ` +
-      `${shown(keys)}, ${address}, is now listed under ${enrols.as} in ${values}.`,
+        `${shown(keys)}, ${address}, is now listed under ${enrols.as} in ${values}.`,
       "Commit that file, and run this command again after the deployment.",
     ];
   }
   const { chainId, contracts } = readDeploymentFile(deployment, "--deployment");
   if (contracts.Rollup === undefined || !isBsc(BigInt(chainId))) {
-    throw configError([`--deployment: ${deployment} does not describe a BSC deployment with a rollup. Pass the home chain's ` +
-      `deployment file, or copy ${example} and edit it by hand.`]);
+    throw configError([
+      `--deployment: ${deployment} does not describe a BSC deployment with a rollup. Pass the home chain's ` +
+        `deployment file, or copy ${example} and edit it by hand.`,
+    ]);
   }
   const chainWith = (trustedBlock: string) => ({
     ...{ name: "bsc", deployment: relative(folder, deployment) },

@@ -45,8 +45,10 @@ export async function describeRollup(
       `${await formatCertified(view, head.number)}, challengeable until ${isoTime(head.postedAt + window)}`,
     `  queue ${head.queueLength}, waiting ${head.queueLength - head.queue}; ${service.summary}`,
   ];
-  if (head.frozen) needs.push("layer 2 is permanently frozen. Stop the layer 2 roles, and see RollupFrozen in docs/OPERATING.md.");
-  if (service.state === "overdue") needs.push("layer 2 is overdue. A sequencer must post a batch soon, or anyone will be able to freeze the rollup.");
+  if (head.frozen)
+    needs.push("layer 2 is permanently frozen. Stop the layer 2 roles, and see RollupFrozen in docs/OPERATING.md.");
+  if (service.state === "overdue")
+    needs.push("layer 2 is overdue. A sequencer must post a batch soon, or anyone will be able to freeze the rollup.");
   const progress = process.kind === "responding" ? process.progress : undefined;
   if (progress !== undefined) {
     lines.push(`  re-executed here up to ${progress.executed}, final up to ${progress.final}`);

@@ -108,8 +108,10 @@ async function describeSigning({ store, lines }: Status, lane: LaneEnds): Promis
     for (const signer of signatures.keys()) counts.set(signer, (counts.get(signer) ?? 0) + 1);
   }
   const signed = [...counts].map(([signer, count]) => `${signer} ${count}`).join(", ");
-  lines.push(`  read up to block ${read}${behind}; signatures on the last ${headers.length} lane headers: ` +
-      `${signed || "none"}`);
+  lines.push(
+    `  read up to block ${read}${behind}; signatures on the last ${headers.length} lane headers: ` +
+      `${signed || "none"}`,
+  );
 }
 
 async function describeFinality({ access, signal, lines, needs }: Status, chain: ChainConfig): Promise<void> {
@@ -190,7 +192,9 @@ async function describeLayer2(status: Status, rollup: RollupConfig, process: Own
     lines.push(...report.lines);
     needs.push(...report.needs);
   } catch (error) {
-    needs.push(`the rollup's state is ${unknownDueTo(error)}. Run \`relayer doctor\` to check the RPC endpoints and the ` +
-      `deployment file.`);
+    needs.push(
+      `the rollup's state is ${unknownDueTo(error)}. Run \`relayer doctor\` to check the RPC endpoints and the ` +
+        `deployment file.`,
+    );
   }
 }

@@ -21,12 +21,21 @@ export async function rollupService(access: ChainAccess, rollup: string, signal:
     delayOf: (number) => view("delayOf", number),
   });
   if (since === undefined) {
-    return { state: "unlaunched", summary: "not launched: the rollup accepts no deposits while it waits for its sequencer to post the first batch" };
+    return {
+      state: "unlaunched",
+      summary: "not launched: the rollup accepts no deposits while it waits for its sequencer to post the first batch",
+    };
   }
   const opensAt = since + (await view("OPEN_SECONDS"));
   const freeze = `anyone can freeze the rollup from ${isoTime(opensAt + (await view("CHALLENGE_SECONDS")))}`;
   const latest = fields(await access.request("eth_getBlockByNumber", ["latest", false], signal), "block");
   return quantity(latest.timestamp, "timestamp") < opensAt
-    ? { state: "served", summary: `without another batch posting opens to everyone at ${isoTime(opensAt)}, and ${freeze}` }
-    : { state: "overdue", summary: `OVERDUE: posting has been open to everyone since ${isoTime(opensAt)}, and ${freeze}` };
+    ? {
+        state: "served",
+        summary: `without another batch posting opens to everyone at ${isoTime(opensAt)}, and ${freeze}`,
+      }
+    : {
+        state: "overdue",
+        summary: `OVERDUE: posting has been open to everyone since ${isoTime(opensAt)}, and ${freeze}`,
+      };
 }

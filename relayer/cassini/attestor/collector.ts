@@ -71,7 +71,10 @@ export class Collector {
       this.deps.onCollected();
     }
     if (!moved) throw new Error("The peer's response contains none of the requested attestations.");
-    if (signatures === 0) throw new Error("Either the peer is signing invalid lane headers, or this relayer is far behind the source chain.");
+    if (signatures === 0)
+      throw new Error(
+        "Either the peer is signing invalid lane headers, or this relayer is far behind the source chain.",
+      );
   }
 
   /** Block of the last header that the target has fully processed; older ones are useless. */

@@ -99,10 +99,14 @@ export class Follower {
       ({ hash, number }) => {
         if (hash === this.found?.batch.hash || replica.find(hash) !== undefined) return true;
         if (number > min) return false;
-        throw new RelayerError("STATE_ROLLED_BACK", `Batch ${min} on chain differs from the batch that this node started from.`, {
-          alert: true,
-          context: { number, hash, min },
-        });
+        throw new RelayerError(
+          "STATE_ROLLED_BACK",
+          `Batch ${min} on chain differs from the batch that this node started from.`,
+          {
+            alert: true,
+            context: { number, hash, min },
+          },
+        );
       },
       signal,
     );

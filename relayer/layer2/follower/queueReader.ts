@@ -125,11 +125,15 @@ export class QueueReader {
       (await this.fromBodies(expected, blocks, signal)) ??
       (await this.fromPeers(number, expected, signal));
     if (found !== undefined) return found;
-    throw new RelayerError("DATA_UNAVAILABLE", `L1 queue entry ${number} could not be fetched from any RPC endpoint or peer.`, {
-      retriable: true,
-      alert: true,
-      context: { rollup: this.rollup.rollup, number, queuedAt: expected.queuedAt },
-    });
+    throw new RelayerError(
+      "DATA_UNAVAILABLE",
+      `L1 queue entry ${number} could not be fetched from any RPC endpoint or peer.`,
+      {
+        retriable: true,
+        alert: true,
+        context: { rollup: this.rollup.rollup, number, queuedAt: expected.queuedAt },
+      },
+    );
   }
 
   private async fromLogs(

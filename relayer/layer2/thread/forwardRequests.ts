@@ -69,9 +69,14 @@ class WaitingRequests {
   /** Counts a request until the returned function is called; throws an HttpError if too many wait. */
   add(client: string, units: number): () => void {
     if ((this.byClient.get(client) ?? 0) + units > MAX_PER_IP) {
-      throw new HttpError(429, "TOO_MANY_REQUESTS", "Too many requests from this IP address are pending. Wait for their responses.");
+      throw new HttpError(
+        429,
+        "TOO_MANY_REQUESTS",
+        "Too many requests from this IP address are pending. Wait for their responses.",
+      );
     }
-    if (this.total + units > MAX_WAITING) throw new HttpError(503, "BUSY", "Too many requests are pending. Try again shortly.");
+    if (this.total + units > MAX_WAITING)
+      throw new HttpError(503, "BUSY", "Too many requests are pending. Try again shortly.");
     this.count(client, units);
     return () => this.count(client, -units);
   }

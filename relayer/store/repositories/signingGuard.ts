@@ -40,15 +40,15 @@ export async function claim(
 
 const ANOTHER_CONTENT =
   "This key has already signed different content for the same position, and signing both would get the " +
-      "validator slashed. Run `relayer doctor` " +
+  "validator slashed. Run `relayer doctor` " +
   "and compare the chain's RPC endpoints. Either one of them returned incorrect data, or a finalized block " +
-      "has changed.";
+  "has changed.";
 
 const ANOTHER_GATEWAY =
   "This key has already signed for a different gateway on the source chain, and signing conflicting content " +
-      "would get the validator slashed. Restore the deployment file of that gateway " +
+  "would get the validator slashed. Restore the deployment file of that gateway " +
   "(signedGateway) in chains[].deployment. Replacing a gateway also requires a new gateway at the other end " +
-      "of the lane.";
+  "of the lane.";
 
 /**
  * Records the positions of a signed header; the error names the conflicting gateway if it was signed for another

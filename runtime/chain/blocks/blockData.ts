@@ -45,9 +45,13 @@ export class BlockData implements BodyReader, BlobReader {
         });
       }, signal);
     } catch (error) {
-      throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `Could not fetch the body of block ${number}`, [
-        "DATA_UNAVAILABLE",
-      ]);
+      throw endpointsFailed(
+        error,
+        this.chainId,
+        "ENDPOINT_UNAVAILABLE",
+        `Could not fetch the body of block ${number}`,
+        ["DATA_UNAVAILABLE"],
+      );
     }
   }
 

@@ -27,11 +27,15 @@ export function verifyHeader(raw: unknown): VerifiedHeader {
   const header = fields(raw, "block header");
   const claimed = bytes(header.hash, "block hash", 32);
   if (!isHashOf(header, claimed)) {
-    throw new RelayerError("HEADER_HASH_MISMATCH", "the block header does not match the block hash that the endpoint reported", {
-      retriable: true,
-      alert: true,
-      context: { number: String(header.number), claimed, computed: headerHash(header) },
-    });
+    throw new RelayerError(
+      "HEADER_HASH_MISMATCH",
+      "the block header does not match the block hash that the endpoint reported",
+      {
+        retriable: true,
+        alert: true,
+        context: { number: String(header.number), claimed, computed: headerHash(header) },
+      },
+    );
   }
   return {
     number: quantity(header.number, "block number"),

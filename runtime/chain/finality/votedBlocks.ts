@@ -50,7 +50,7 @@ const EPOCHS_AT_ONCE = 16;
 const LOOK_BACK = 20n;
 const COMPARE =
   "Set votes.trustedBlock to the hash of a recent block, after checking that hash with two independent " +
-    "sources. Run relayer doctor to see which block to use.";
+  "sources. Run relayer doctor to see which block to use.";
 /** Cached verified votes: several endpoints return the same ones. */
 const CACHED_VOTES = 64;
 /** Age of a final block up to which no other endpoint is asked for a newer one. */
@@ -260,7 +260,8 @@ async function headerOf(endpoint: Endpoint, at: bigint | "latest", signal: Abort
   if (response === null) throw new Error(`the endpoint does not have block ${at}`);
   const header = fields(response, "block header");
   // Votes prove that a header is final, not that it is the one that was asked for.
-  if (at !== "latest" && quantity(header.number, "block number") !== at) throw new Error(`the endpoint returned another block instead of block ${at}`);
+  if (at !== "latest" && quantity(header.number, "block number") !== at)
+    throw new Error(`the endpoint returned another block instead of block ${at}`);
   return header;
 }
 
@@ -285,11 +286,15 @@ async function provenBy(
 
 /** Error for a block whose validators are older than the first known set: it cannot be proven. */
 function forgotten(number: bigint, first: bigint): RelayerError {
-  return new RelayerError("FINALITY_UNPROVEN", `Cannot prove that block ${number} is final, because validator sets are known only from block ${first} on.`, {
-    retriable: true,
-    alert: true,
-    context: { number, first },
-  });
+  return new RelayerError(
+    "FINALITY_UNPROVEN",
+    `Cannot prove that block ${number} is final, because validator sets are known only from block ${first} on.`,
+    {
+      retriable: true,
+      alert: true,
+      context: { number, first },
+    },
+  );
 }
 
 const isUnknownSet = (error: unknown): boolean =>

@@ -171,10 +171,14 @@ async function chainBelow(
     const header = endpointHeader(endpoint, response);
     const child = headers[0] as VerifiedHeader;
     if (header.hash !== child.parentHash) {
-      throw new RelayerError("HEADER_HASH_MISMATCH", `block ${header.number} does not match the parent hash of the next block`, {
-        retriable: true,
-        context: { number: header.number, hash: header.hash, expected: child.parentHash },
-      });
+      throw new RelayerError(
+        "HEADER_HASH_MISMATCH",
+        `block ${header.number} does not match the parent hash of the next block`,
+        {
+          retriable: true,
+          context: { number: header.number, hash: header.hash, expected: child.parentHash },
+        },
+      );
     }
     headers.unshift(header);
   }
@@ -193,10 +197,14 @@ function checkedLogs(
     const logs = parseLogs(response, filter, from, to);
     const stray = logs.find((log) => blockHash !== undefined && log.blockHash !== blockHash);
     if (stray === undefined) return logs;
-    throw new RelayerError("LOGS_INCOMPLETE", `the endpoint returned a log from block ${stray.blockHash} for a query of block ${blockHash}`, {
-      retriable: true,
-      alert: true,
-    });
+    throw new RelayerError(
+      "LOGS_INCOMPLETE",
+      `the endpoint returned a log from block ${stray.blockHash} for a query of block ${blockHash}`,
+      {
+        retriable: true,
+        alert: true,
+      },
+    );
   } catch (error) {
     endpoint.failed(describeError(error));
     throw error;

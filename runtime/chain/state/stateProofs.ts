@@ -61,12 +61,16 @@ export class StateProofs {
       const code = await this.pool.first(async (endpoint, abort) => {
         const found = hexToBytes(bytes(await endpoint.ask("eth_getCode", [account, "latest"], abort), "eth_getCode"));
         if (keccak256(found) === codeHash) return found;
-        throw new RelayerError("PROOF_INVALID", `the code of ${account} does not match its proven code hash`, { retriable: true });
+        throw new RelayerError("PROOF_INVALID", `the code of ${account} does not match its proven code hash`, {
+          retriable: true,
+        });
       }, signal);
       this.codes.set(codeHash, code);
       return code;
     } catch (error) {
-      throw endpointsFailed(error, this.chainId, "PROOF_UNAVAILABLE", `Could not fetch the code of ${account}`, ["PROOF_INVALID"]);
+      throw endpointsFailed(error, this.chainId, "PROOF_UNAVAILABLE", `Could not fetch the code of ${account}`, [
+        "PROOF_INVALID",
+      ]);
     }
   }
 }

@@ -15,9 +15,11 @@ import { PRIORITY, wantOf, type Want } from "./want";
 const CACHED_BYTES = 32_000_000;
 
 const REMEDY = {
-  parcel: "This parcel does not reference the file. Build on the parcel first, and upload the scene before its " +
+  parcel:
+    "This parcel does not reference the file. Build on the parcel first, and upload the scene before its " +
     "models (at most 4 MiB).",
-  creation: "This creation does not reference the file. Publish it first, and upload the metadata before the model " +
+  creation:
+    "This creation does not reference the file. Publish it first, and upload the metadata before the model " +
     "and image.",
   account: "This account does not list the file. Call Files.pin first.",
 } as const;
@@ -64,7 +66,11 @@ export class WorldFiles {
     const listed = await this.catalog.confirmListing(namedBy.account, file.cid);
     const wants = listed ? this.ofAccount(namedBy.account) : [];
     if (listed && !wants.some(({ cid }) => cid === file.cid))
-      throw new HttpError(403, "OVER_PLEDGE", "The account's storage quota of 1 MiB per staked COS is used up. Stake more COS, or unpin a file.");
+      throw new HttpError(
+        403,
+        "OVER_PLEDGE",
+        "The account's storage quota of 1 MiB per staked COS is used up. Stake more COS, or unpin a file.",
+      );
     return wantOf(wants, file, REMEDY.account);
   }
 

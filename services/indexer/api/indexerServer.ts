@@ -93,7 +93,9 @@ async function lagsOf({ config, store, clock }: Indexer): Promise<readonly strin
     const cursor = cursors.get(`${chainId}`);
     if (cursor === undefined) return [`${name} is not indexed yet`];
     const age = Math.floor(clock.now() / 1_000) - cursor.time;
-    return age > finalWithinSeconds + LAG_SECONDS ? [`${name} is indexed only up to block ${cursor.block}, which is ${age} s old`] : [];
+    return age > finalWithinSeconds + LAG_SECONDS
+      ? [`${name} is indexed only up to block ${cursor.block}, which is ${age} s old`]
+      : [];
   });
 }
 
@@ -136,7 +138,11 @@ class RouteDispatcher {
       if (!isRetriable(error) && !this.closing.aborted) throw error;
       // The error names the operator's endpoints.
       this.log.debug({ error }, "request to a chain failed");
-      throw new HttpError(503, "RPC_UNAVAILABLE", "No RPC endpoint of the chain could serve this request. Try again later.");
+      throw new HttpError(
+        503,
+        "RPC_UNAVAILABLE",
+        "No RPC endpoint of the chain could serve this request. Try again later.",
+      );
     } finally {
       waiting.splice(waiting.indexOf(client), 1);
     }

@@ -9,7 +9,8 @@ const json = (schema: z.ZodType): object => ({ "application/json": { schema: sch
 const responses = (content: object): object => ({
   200: { description: "Successful response.", content },
   default: {
-    description: "400: invalid parameter. 404: not found. 409: not possible in the current state. 429, 503: try again later.",
+    description:
+      "400: invalid parameter. 404: not found. 409: not possible in the current state. 429, 503: try again later.",
     content: json(z.object({ error: z.string(), message: z.string() })),
   },
 });
@@ -19,7 +20,10 @@ export const isList = ({ input }: Route): boolean => "limit" in input;
 
 function operationOf(route: Route): object {
   const { path, summary, input, output } = route;
-  const format = z.literal("csv").optional().describe("Returns up to 1,000 rows as CSV. The `Link` header points to the next page.");
+  const format = z
+    .literal("csv")
+    .optional()
+    .describe("Returns up to 1,000 rows as CSV. The `Link` header points to the next page.");
   const { properties = {}, required = [] } = z.toJSONSchema(z.object({ ...input, ...(isList(route) && { format }) }), {
     io: "input",
   });
@@ -40,7 +44,8 @@ export function openApiOf(routes: readonly Route[]): object {
     info: {
       title: "COS GameNet indexer API",
       version: "1",
-      description: "Data from layer 2 and from the finalized blocks of all chains. " +
+      description:
+        "Data from layer 2 and from the finalized blocks of all chains. " +
         "Hex strings are lowercase. No API key is required.",
     },
     paths: {
@@ -51,14 +56,15 @@ export function openApiOf(routes: readonly Route[]): object {
         get: {
           summary:
             "Stream new events as server-sent events, once each and in order per chain. " +
-              "Starts now, or after Last-Event-ID",
+            "Starts now, or after Last-Event-ID",
           parameters: [{ name: "Last-Event-ID", in: "header", schema: text }],
           responses: responses({ "text/event-stream": { schema: schemaOf(eventSchema) } }),
         },
       },
       "/api/orders": {
         post: {
-          summary: "Submit a signed sell order priced in the native token, as written by the market:list task. " +
+          summary:
+            "Submit a signed sell order priced in the native token, as written by the market:list task. " +
             "It is stored while it can be filled",
           requestBody: { required: true, content: json(z.looseObject({ format: z.string() })) },
           responses: responses(json(z.object({ hash: z.string() }))),
@@ -66,7 +72,8 @@ export function openApiOf(routes: readonly Route[]): object {
       },
       "/api/chains/{chainId}/rpc": {
         post: {
-          summary: "Fetch a block header, state proof or contract code from one of the chain's RPC endpoints. " +
+          summary:
+            "Fetch a block header, state proof or contract code from one of the chain's RPC endpoints. " +
             "The result is not verified",
           parameters: [{ name: "chainId", in: "path", required: true, schema: text }],
           requestBody: { required: true, content: json(chainReadSchema) },

@@ -151,7 +151,8 @@ export class EventStorage {
   private async checkProfile(event: NostrEvent): Promise<string | undefined> {
     const account = accountOf(event, this.deps.realm);
     if (account === undefined) return "invalid: a profile needs an i tag with its account's signature";
-    if (event.created_at > this.deps.clock.now() / 1_000 + AHEAD_SECONDS) return "invalid: the event's timestamp is in the future, check this device's clock";
+    if (event.created_at > this.deps.clock.now() / 1_000 + AHEAD_SECONDS)
+      return "invalid: the event's timestamp is in the future, check this device's clock";
     return (await this.deps.hasAccount(account)) ? undefined : "restricted: open an account on layer 2 first";
   }
 
@@ -232,7 +233,8 @@ function faultOf(key: string, event: NostrEvent, bytes: number): string | undefi
     const fits = areKeys && named.length <= CHAT_LIMITS.members && bytes <= CHAT_LIMITS.teamBytes;
     return fits ? undefined : "invalid: a team has at most ten members and 4 KiB";
   }
-  if (event.kind === set && tagOf(event, "d") !== FRIENDS) return "restricted: the only supported sets are friends and team-0 to team-9";
+  if (event.kind === set && tagOf(event, "d") !== FRIENDS)
+    return "restricted: the only supported sets are friends and team-0 to team-9";
   const isPublic = event.kind === profile || event.kind === relays;
   return isPublic && bytes > CHAT_LIMITS.profileBytes ? "invalid: a profile has at most 2 KiB" : undefined;
 }

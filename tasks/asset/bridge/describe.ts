@@ -6,7 +6,12 @@ import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit } from "../../transactions/submit";
 import { openBridge } from "./openBridge";
 
-withCommonParams(task("asset:describe", "Copies an item's URI and royalty to another chain, so that wallets and marketplaces there can read them"))
+withCommonParams(
+  task(
+    "asset:describe",
+    "Copies an item's URI and royalty to another chain, so that wallets and marketplaces there can read them",
+  ),
+)
   .addParam("item", "Item ID")
   .addParam("chain", "ID of the target chain")
   .setAction(async (args: CommonArgs & Readonly<Record<"item" | "chain", string>>, hre): Promise<void> => {
@@ -15,5 +20,9 @@ withCommonParams(task("asset:describe", "Copies an item's URI and royalty to ano
     const { address, end } = await openBridge(session, "at home");
     const value = await withExplainedErrors(session, () => end.describeFee(chainId, id));
     const call = { to: address, data: end.interface.encodeFunctionData("describe", [chainId, id]), value };
-    await submit(session, `Copy the URI and royalty of item ${id} to chain ${chainId}, for a fee of ${formatEther(value)}`, call);
+    await submit(
+      session,
+      `Copy the URI and royalty of item ${id} to chain ${chainId}, for a fee of ${formatEther(value)}`,
+      call,
+    );
   });

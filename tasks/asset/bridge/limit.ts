@@ -10,7 +10,12 @@ interface LimitArgs extends RoleArgs {
   readonly limit?: string;
 }
 
-withRoleParams(task("asset:limit", "Shows or raises the daily limit on the quantity of an item that can be bridged from another chain"))
+withRoleParams(
+  task(
+    "asset:limit",
+    "Shows or raises the daily limit on the quantity of an item that can be bridged from another chain",
+  ),
+)
   .addParam("chain", "ID of the source chain")
   .addParam("item", "Item ID")
   .addOptionalParam("limit", "New daily limit. It can never be lowered. Set the same limit on the other chain")
@@ -22,5 +27,8 @@ withRoleParams(task("asset:limit", "Shows or raises the daily limit on the quant
     session.say(`Daily limit from chain ${chainId}: ${capacity} items, of which ${available} are available now`);
     if (args.limit === undefined) return { capacity, available };
     const data = end.interface.encodeFunctionData("raiseLimit", [chainId, id, parseItemAmount("limit", args.limit)]);
-    return actForRole({ session, args, deploymentFile }, `Raise the daily limit to ${args.limit}`, { to: address, data });
+    return actForRole({ session, args, deploymentFile }, `Raise the daily limit to ${args.limit}`, {
+      to: address,
+      data,
+    });
   });

@@ -21,7 +21,10 @@ interface LinkArgs extends RoleArgs {
 
 withRoleParams(task("asset:link", "Permanently links the home chain's item bridge to a remote chain"))
   .addParam("chain", "ID of the remote chain")
-  .addOptionalParam("otherDeployment", "Path of the remote chain's deployment file (default: the file of the configured network with that chain ID)")
+  .addOptionalParam(
+    "otherDeployment",
+    "Path of the remote chain's deployment file (default: the file of the configured network with that chain ID)",
+  )
   .addOptionalParam("salt", "DEPLOYMENT_SALT of the remote deployment", DEFAULT_SALT)
   .addOptionalParam("target", TARGET_HELP)
   .setAction(async (args: LinkArgs, hre): Promise<RoleOutcome> => {
@@ -55,7 +58,9 @@ withRoleParams(task("asset:link", "Permanently links the home chain's item bridg
     }
     const code = await onTarget(session, chainId, args.target, (provider) => provider.getCode(counterpart.address));
     if (code === "0x")
-      throw new TaskError(`Chain ${chainId} has no contract at ${counterpart.address}. Check that chain's deployment file.`);
+      throw new TaskError(
+        `Chain ${chainId} has no contract at ${counterpart.address}. Check that chain's deployment file.`,
+      );
     const call = { to: address, data: end.interface.encodeFunctionData("link", [chainId, counterpart.address]) };
     return actForRole(
       { session, args, deploymentFile },

@@ -20,7 +20,8 @@ export async function openBridge(session: Session, only?: "at home") {
   if (address === undefined) {
     throw new TaskError(`${session.network} has no item bridge, because it was deployed without "items" in COMMERCE.`);
   }
-  if (only && ItemLockbox === undefined) throw new TaskError(`Run this command on the home chain, not on ${session.network}.`);
+  if (only && ItemLockbox === undefined)
+    throw new TaskError(`Run this command on the home chain, not on ${session.network}.`);
   return { deploymentFile, address, end: await connect("ItemLockbox", address, session.provider, session.artifacts) };
 }
 
@@ -32,7 +33,8 @@ export function onTarget<Result>(
   action: (provider: Provider) => Promise<Result>,
 ): Promise<Result> {
   const named = target ?? networkOf(session, chainId);
-  if (named === undefined) throw new TaskError(`No configured network has chain ID ${chainId}. Pass an RPC URL as --target.`);
+  if (named === undefined)
+    throw new TaskError(`No configured network has chain ID ${chainId}. Pass an RPC URL as --target.`);
   return onOtherChain(session, { key: "target", named, chainId }, action);
 }
 

@@ -27,8 +27,15 @@ withCommonParams(task("asset:bridge", "Bridges items from the home chain to a re
   .addParam("chain", "ID of the target chain")
   .addOptionalParam("amount", "Quantity to bridge", "1")
   .addOptionalParam("to", "Recipient on the target chain (default: the sender)")
-  .addOptionalParam("deadline", "Time after which the transfer fails and can be reclaimed: Unix seconds, or +seconds from now")
-  .addOptionalParam("gas", "Gas limit for the delivery on the target chain, including the recipient's hook", `${ITEM_GAS}`)
+  .addOptionalParam(
+    "deadline",
+    "Time after which the transfer fails and can be reclaimed: Unix seconds, or +seconds from now",
+  )
+  .addOptionalParam(
+    "gas",
+    "Gas limit for the delivery on the target chain, including the recipient's hook",
+    `${ITEM_GAS}`,
+  )
   .addOptionalParam("target", TARGET_HELP)
   .addFlag("unchecked", "Skip the recipient check and the delivery simulation on the target chain")
   .addOptionalParam("wait", "Seconds to wait for the delivery to be acknowledged on this chain", "0")
@@ -41,16 +48,24 @@ withCommonParams(task("asset:bridge", "Bridges items from the home chain to a re
     const to = args.to === undefined ? from : await session.account("to", args.to);
     const { deploymentFile, address, end } = await openBridge(session);
     const counterpart = await end.counterpartOn(chainId);
-    if (counterpart === ZeroAddress) throw new TaskError(`--chain ${chainId}: the item bridge is not linked to this chain. Link it with asset:link first.`);
+    if (counterpart === ZeroAddress)
+      throw new TaskError(
+        `--chain ${chainId}: the item bridge is not linked to this chain. Link it with asset:link first.`,
+      );
     const { GameAssets } = deploymentFile.contracts;
     const assets = await connect("GameAssets", GameAssets?.address ?? address, session.provider, session.artifacts);
     const free = await (GameAssets ? assets.transferableOf(from, id) : assets.balanceOf(from, id));
-    if (amount > free) throw new TaskError(`--amount: ${from} can bridge at most ${free} of this item. Bound and equipped items cannot be bridged.`);
+    if (amount > free)
+      throw new TaskError(
+        `--amount: ${from} can bridge at most ${free} of this item. Bound and equipped items cannot be bridged.`,
+      );
     if (args.unchecked !== true) {
       await onTarget(session, chainId, args.target, async (provider) => {
         if ((await isContract(session.provider, to)) && !(await isContract(provider, to))) {
-          throw new TaskError(`--to ${to} is a contract that chain ${chainId} does not have, so the items would be lost. Choose ` +
-            "another recipient.");
+          throw new TaskError(
+            `--to ${to} is a contract that chain ${chainId} does not have, so the items would be lost. Choose ` +
+              "another recipient.",
+          );
         }
         const there = await connect("ItemLockbox", counterpart, provider, session.artifacts);
         const delivery = itemDelivery(session.chainId, address, { from, to, id, amount });
@@ -70,7 +85,8 @@ withCommonParams(task("asset:bridge", "Bridges items from the home chain to a re
     const what = `Move ${amount} of item ${id} to ${to} on chain ${chainId}, for a fee of ${formatEther(value)}`;
     const receipt = await submit(session, what, call);
     const [sent] = sentIn(receipt, end);
-    if (sent === undefined) throw new TaskError(`Transaction ${receipt.hash} did not emit an ItemSent event, so no items were bridged.`);
+    if (sent === undefined)
+      throw new TaskError(`Transaction ${receipt.hash} did not emit an ItemSent event, so no items were bridged.`);
     session.say(`  track the transfer: npx hardhat qcp:status --network ${session.network} --id ${sent.sendId}`);
     const reclaim = `npx hardhat asset:reclaim --network ${session.network} --sent ${receipt.hash}`;
     if (wait > 0n) await requireArrived(session, reclaim, sent.sendId, Number(wait));

@@ -14,11 +14,15 @@ withCommonParams(
   const { address } = await session.signer();
   const required = await rollup.BOND();
   const { bond, leavingAt } = await rollup.posterOf(address);
-  if (leavingAt !== 0n) throw new TaskError(`${address} has announced that it is leaving, so it cannot pay a bond. Post from another account.`);
+  if (leavingAt !== 0n)
+    throw new TaskError(
+      `${address} has announced that it is leaving, so it cannot pay a bond. Post from another account.`,
+    );
   if (bond === required) throw new TaskError(`${address} has already paid its bond of ${formatEther(bond)} BNB.`);
   const value = required - bond;
   const data = rollup.interface.encodeFunctionData("payBond");
-  const what = `Pay ${formatEther(value)} BNB as the bond of ${address}. The bond is slashed if this account posts an ` +
+  const what =
+    `Pay ${formatEther(value)} BNB as the bond of ${address}. The bond is slashed if this account posts an ` +
     "invalid batch";
   const { hash } = await submit(session, what, { to: await rollup.getAddress(), data, value });
   return { paid: value, transaction: hash };

@@ -23,8 +23,10 @@ export interface ChainDataArgs {
   readonly node?: string;
 }
 
-export const RPC_URLS_HELP = "Comma-separated RPC URLs to read layer 1 from. A majority must agree (default: the network's RPC URL)";
-export const NODE_HELP = "URL of a rollup node to download the latest final state from (default: re-execute from the first batch)";
+export const RPC_URLS_HELP =
+  "Comma-separated RPC URLs to read layer 1 from. A majority must agree (default: the network's RPC URL)";
+export const NODE_HELP =
+  "URL of a rollup node to download the latest final state from (default: re-execute from the first batch)";
 
 const POLL_MS = 500;
 

@@ -29,8 +29,11 @@ export interface Escaped {
 }
 
 withCommonParams(
-  task("layer2:escape", "Recovers funds when layer 2 has stopped (the escape hatch). Freezes the rollup if needed, and uses " +
-    "only layer 1 data"),
+  task(
+    "layer2:escape",
+    "Recovers funds when layer 2 has stopped (the escape hatch). Freezes the rollup if needed, and uses " +
+      "only layer 1 data",
+  ),
 )
   .addOptionalParam("account", "Owner whose funds are paid out. Anyone can send the transactions (default: the sender)")
   .addFlag("all", "Pay out all accounts, and the earnings of games and markets")
@@ -40,7 +43,8 @@ withCommonParams(
   .setAction(async (args: EscapeArgs, hre): Promise<Escaped> => {
     const session = await openSession(hre, args);
     const contracts = await openRollup(session);
-    if (args.all === true && args.account !== undefined) throw new TaskError("Specify either --account or --all, not both.");
+    if (args.all === true && args.account !== undefined)
+      throw new TaskError("Specify either --account or --all, not both.");
     const named = args.account === undefined ? undefined : await session.account("account", args.account);
     const owner = args.all === true ? undefined : (named ?? (await session.signer()).address);
     await requireEnd(session, contracts);
@@ -59,7 +63,10 @@ withCommonParams(
       };
       const reexecution = new Reexecution({ ...deps, provesFinal: true }, plan);
       const { found } = await withExplainedErrors(session, () => reexecution.run());
-      if (found !== undefined) throw new TaskError("Cannot escape while an invalid batch is posted. Prove it invalid with layer2:challenge first.");
+      if (found !== undefined)
+        throw new TaskError(
+          "Cannot escape while an invalid batch is posted. Prove it invalid with layer2:challenge first.",
+        );
       const { replica } = reexecution;
       if (replica === undefined) throw new TypeError("The re-execution produced no layer 2 state");
       const sends = args.dryRun !== true;
@@ -69,7 +76,8 @@ withCommonParams(
       const { queue, queueLength } = await contracts.rollup.head();
       const waiting = await deps.store.rollup.entries(deps.rollup, queue, queueLength);
       const entries = await refund(scene, waiting, sends);
-      if (leaves.length + entries.length === 0) session.say(`Nothing is left to recover${owner ? ` for ${owner}` : ""}`);
+      if (leaves.length + entries.length === 0)
+        session.say(`Nothing is left to recover${owner ? ` for ${owner}` : ""}`);
       return { leaves, entries };
     });
   });
@@ -79,7 +87,8 @@ async function requireEnd(session: Session, { rollup }: RollupContracts): Promis
   const head = await rollup.head();
   if (head.frozen) return;
   const since = await servedAt(head, rollup);
-  if (since === undefined) throw new TaskError("Layer 2 has not launched and has accepted no deposits, so there is nothing to recover.");
+  if (since === undefined)
+    throw new TaskError("Layer 2 has not launched and has accepted no deposits, so there is nothing to recover.");
   const from = since + (await rollup.OPEN_SECONDS()) + (await rollup.CHALLENGE_SECONDS());
   if ((await session.time()) >= from) return;
   throw new TaskError(

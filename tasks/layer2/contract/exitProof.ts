@@ -18,7 +18,10 @@ const EXITS: ReadonlySet<string> = new Set(["0x07", "0x08"]);
 
 withSequencer(
   withCommonParams(
-    task("layer2:exit-proof", "Fetches and checks the Merkle proof of a layer 2 withdrawal, and prints the call that claims it"),
+    task(
+      "layer2:exit-proof",
+      "Fetches and checks the Merkle proof of a layer 2 withdrawal, and prints the call that claims it",
+    ),
   ),
 )
   .addParam("leaf", "Leaf index of the withdrawal")
@@ -34,8 +37,11 @@ withSequencer(
     if (evidence === undefined) throw new TaskError(`Leaf ${leaf} is not in a ${at} batch yet. Try again later.`);
     const { batch, hash, siblings } = evidence;
     const canonical = await contracts.rollup.batchHashOf(batch.number);
-    if (canonical !== hash) throw new TaskError(`The sequencer's proof does not match layer 1, where batch ${batch.number} has the hash ${canonical}, ` +
-      `not ${hash}.`);
+    if (canonical !== hash)
+      throw new TaskError(
+        `The sequencer's proof does not match layer 1, where batch ${batch.number} has the hash ${canonical}, ` +
+          `not ${hash}.`,
+      );
     session.say(`Leaf ${leaf} of batch ${batch.number}, state root ${batch.state.root}`);
     if (await contracts.vault.isClaimed(leaf)) {
       session.say("  this leaf has already been paid");
@@ -43,7 +49,9 @@ withSequencer(
       const proof = [batch, { index: leaf, leaf: evidence.leaf, siblings }] as const;
       const data = contracts.vault.interface.encodeFunctionData("claimExit", proof as never);
       const when =
-        at === "final" ? "Anyone can send this call to pay out the withdrawal" : "When the batch is final, this call pays out the withdrawal";
+        at === "final"
+          ? "Anyone can send this call to pay out the withdrawal"
+          : "When the batch is final, this call pays out the withdrawal";
       session.say(`  ${when}:\n  to ${await contracts.vault.getAddress()}\n  data ${data}`);
     } else {
       session.say("  this leaf is not a withdrawal, so it cannot be claimed while layer 2 is running");

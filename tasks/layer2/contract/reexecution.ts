@@ -93,7 +93,9 @@ export class Reexecution {
         else if (!this.isProven && this.runner.node?.fraud === undefined) this.finish("overtaken");
         return;
       case "proof_rejected":
-        return this.fail(new TaskError(`The rollup contract rejected the fraud proof for batch ${event.number}: ${event.reason}`));
+        return this.fail(
+          new TaskError(`The rollup contract rejected the fraud proof for batch ${event.number}: ${event.reason}`),
+        );
       case "snapshot_rejected":
         return plan.say(`  could not load a state snapshot from ${event.source} (${event.reason})`);
       case "failed":
@@ -124,7 +126,9 @@ export class Reexecution {
     const poster = getAddress(hexlify(batch.poster));
     say(`  posted ${formatTime(batch.postedAt)} in block ${batch.blockNumber} by ${poster}`);
     if (isFinal(batch.postedAt)) {
-      return this.fail(new TaskError(`Batch ${batch.number} is invalid, but it is already final and can no longer be challenged.`));
+      return this.fail(
+        new TaskError(`Batch ${batch.number} is invalid, but it is already final and can no longer be challenged.`),
+      );
     }
     if (txManager === undefined) this.finish("checked");
   }
@@ -134,7 +138,8 @@ export class Reexecution {
     const description = `${error.code}: ${error.message}`;
     this.failures += 1;
     const { code } = error;
-    const advice = code === "DATA_UNAVAILABLE" ? ". Use --node to specify a rollup node that has this data or a later state." : "";
+    const advice =
+      code === "DATA_UNAVAILABLE" ? ". Use --node to specify a rollup node that has this data or a later state." : "";
     // What never answered is the wrong endpoint, rather than one with a bad moment.
     const maxRetries = this.runner.node === undefined ? 0 : MAX_RETRIES;
     if (!error.retriable || this.failures > maxRetries)

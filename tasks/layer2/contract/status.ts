@@ -28,7 +28,9 @@ export interface RollupStatus {
   readonly frozen: boolean;
 }
 
-withCommonParams(task("layer2:status", "Shows the status of layer 2: launch, latest batch, L1 queue and sequencer bond"))
+withCommonParams(
+  task("layer2:status", "Shows the status of layer 2: launch, latest batch, L1 queue and sequencer bond"),
+)
   .addOptionalParam("sequencer", "URL of a sequencer to query as well (default: SEQUENCER_URL, if set)")
   .addOptionalParam("poster", "Account whose bond to show (default: the sender, if one is configured)")
   .setAction(async (args: StatusArgs, hre): Promise<RollupStatus> => {

@@ -45,8 +45,10 @@ export class LaneHistory {
       return [];
     });
     if (served === undefined)
-      throw new TaskError("Cannot build this proof because the RPC endpoint does not serve all logs since the deployment. Use " +
-          "another RPC URL.");
+      throw new TaskError(
+        "Cannot build this proof because the RPC endpoint does not serve all logs since the deployment. Use " +
+          "another RPC URL.",
+      );
   }
 
   /** Returns `HeadEvidence` of `ISlashing`. */

@@ -15,7 +15,10 @@ import { readStatements, type EvidenceArgs } from "./statements";
 withCommonParams(
   task("validator:slash", "Slashes every validator whose key signed an invalid statement or two conflicting ones"),
 )
-  .addOptionalParam("transaction", "Hash of a transaction with a forged delivery or rotation, or with the certificate of a batch proven invalid")
+  .addOptionalParam(
+    "transaction",
+    "Hash of a transaction with a forged delivery or rotation, or with the certificate of a batch proven invalid",
+  )
   .addOptionalParam(
     "file",
     "File with one piece of evidence per line: a logged equivocation, a response from /attestations, or hex calldata",
@@ -33,7 +36,8 @@ withCommonParams(
 
 async function pauseLanes(session: Session): Promise<void> {
   const { registry, address } = await openRegistry(session);
-  if (!(await registry.pauseDue())) throw new TaskError("The automatic pause is not due, so only the guardian can pause lanes now.");
+  if (!(await registry.pauseDue()))
+    throw new TaskError("The automatic pause is not due, so only the guardian can pause lanes now.");
   const data = registry.interface.encodeFunctionData("pauseLanes");
   await submit(session, "Pause all lanes: a third of the set is slashed", { to: address, data });
 }
@@ -88,7 +92,10 @@ async function slash(
     await submit(session, `Slash ${operator} with ${name}: it permanently loses its collateral`, call);
     return undefined;
   }
-  return [...reasons.values()].join(", ") || "a header from another chain is evidence only together with a header that contradicts it";
+  return (
+    [...reasons.values()].join(", ") ||
+    "a header from another chain is evidence only together with a header that contradicts it"
+  );
 }
 
 /** Returns a function that keeps one history for each lane. */

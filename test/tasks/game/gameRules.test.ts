@@ -77,7 +77,9 @@ describe("likelyCause", () => {
   it("has a cause for every instruction that is refused", () => {
     for (let opcode = 0; opcode < 256; ++opcode) {
       if (isAdmitted(opcode) || opcodeName(opcode) === undefined) continue;
-      expect(likelyCause(Uint8Array.of(0x5b, opcode), 1, opcode), opcodeName(opcode)).to.not.contain("not allowed to use");
+      expect(likelyCause(Uint8Array.of(0x5b, opcode), 1, opcode), opcodeName(opcode)).to.not.contain(
+        "not allowed to use",
+      );
     }
   });
 

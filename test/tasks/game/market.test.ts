@@ -178,12 +178,16 @@ describe("tasks of assets and the market", () => {
 
   it("cancel one order, or all", async () => {
     const { file, games, potion, out } = await listed();
-    expect(await errorMessageOf(run(file, "market:cancel", { from: OTHER, order: out }))).to.contain("it was created by");
+    expect(await errorMessageOf(run(file, "market:cancel", { from: OTHER, order: out }))).to.contain(
+      "it was created by",
+    );
     await run(file, "market:cancel", { from: SELLER, order: out });
     expect(await errorMessageOf(run(file, "market:buy", { from: BUYER, order: out }))).to.contain(
       "filled or cancelled",
     );
-    expect(await errorMessageOf(run(file, "market:cancel", { from: SELLER, order: out }))).to.contain("already filled or cancelled");
+    expect(await errorMessageOf(run(file, "market:cancel", { from: SELLER, order: out }))).to.contain(
+      "already filled or cancelled",
+    );
     await run(file, "market:list", { from: SELLER, id: String(potion), price: "0.25", out });
     await run(file, "market:cancel", { from: SELLER, all: true });
     expect(await games.marketplace.counterOf(await account(SELLER))).to.equal(1n);

@@ -107,7 +107,9 @@ describe("layer2:challenge", () => {
 
   it("refuses a batch that is none, an account that is none, and endpoints that do not answer", async () => {
     const { file } = await loadPosted();
-    expect(await errorMessageOf(challenge(file, { batch: "3" }))).to.contain("--batch 3: this batch does not exist. The latest is batch 2");
+    expect(await errorMessageOf(challenge(file, { batch: "3" }))).to.contain(
+      "--batch 3: this batch does not exist. The latest is batch 2",
+    );
     expect(await errorMessageOf(challenge(file, { batch: "0" }))).to.contain("--batch 0");
     expect(await errorMessageOf(challenge(file, { batch: "one" }))).to.contain("--batch one: not a whole number");
     expect(await errorMessageOf(challenge(file, { from: "99" }))).to.contain("--from 99");

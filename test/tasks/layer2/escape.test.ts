@@ -151,7 +151,10 @@ describe("layer2:escape", () => {
     const block = await ethers.provider.getBlockNumber();
     const { lines, ...found } = await recordingSay(() => escape(file, { account: user, dryRun: true, quiet: false }));
     expect(found).to.deep.equal({ leaves: [2, 6, 7], entries: [6n] });
-    expect(lines.join("\n")).to.contain(`Leaf 2: pay `).and.contain(`BNB to ${user}`).and.contain("L1 queue entry 6: refund");
+    expect(lines.join("\n"))
+      .to.contain(`Leaf 2: pay `)
+      .and.contain(`BNB to ${user}`)
+      .and.contain("L1 queue entry 6: refund");
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
     expect((await rollup.head()).frozen).to.equal(false);
   });

@@ -105,7 +105,9 @@ describe("tasks of layer 2", () => {
       expect(await rejected("layer2:deposit", ALICE, { amount: "1", asset: "NONE" })).to.contain("NONE");
       expect(await rejected("layer2:deposit", ALICE, { amount: "1", to: "bob" })).to.contain("--to bob");
       expect(await rejected("layer2:deposit", ALICE, { amount: "1", wait: "long" })).to.contain("--wait");
-      expect(await rejected("layer2:deposit", ALICE, { amount: "1000000" })).to.contain("insufficient funds for the gas and the value");
+      expect(await rejected("layer2:deposit", ALICE, { amount: "1000000" })).to.contain(
+        "insufficient funds for the gas and the value",
+      );
       expect(await rejected("layer2:deposit", "99", { amount: "1" })).to.contain("--from 99");
       expect(await (accounts[Number(ALICE)] as Signer).getNonce()).to.equal(nonce);
     });

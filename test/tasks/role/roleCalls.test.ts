@@ -228,6 +228,8 @@ describe("role:import-tx", () => {
     expect(await errorMessageOf(run(file, "role:import-tx", { transaction: "0x12" }))).to.contain("32 bytes");
     expect(await errorMessageOf(run(file, "role:import-tx", { transaction: ZeroHash }))).to.contain("does not know");
     const creation = deployment.deploymentFile.contracts.COSToken?.transaction;
-    expect(await errorMessageOf(run(file, "role:import-tx", { transaction: creation }))).to.contain("nothing to import");
+    expect(await errorMessageOf(run(file, "role:import-tx", { transaction: creation }))).to.contain(
+      "nothing to import",
+    );
   });
 });

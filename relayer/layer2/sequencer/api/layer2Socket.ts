@@ -157,7 +157,11 @@ export class Layer2Socket implements SocketHandler {
     this.change(client, topics, "add");
     if (topicsOf(client) <= MAX_TOPICS) return;
     this.change(client, topics, "delete");
-    throw new HttpError(429, "TOO_MANY_TOPICS", `The subscription was rejected because a connection can have at most ${MAX_TOPICS} topics.`);
+    throw new HttpError(
+      429,
+      "TOO_MANY_TOPICS",
+      `The subscription was rejected because a connection can have at most ${MAX_TOPICS} topics.`,
+    );
   }
 
   private change(client: Client, topics: Topics, way: "add" | "delete"): void {

@@ -83,7 +83,11 @@ export class ReplicaArchive implements ChainArchive {
     const before = this.read.get(hash);
     if (before !== undefined) return before;
     if (!this.rate.allows("everybody")) {
-      throw new HttpError(429, "RATE_LIMITED", "Requests for past batches are rate limited. Try again in ten seconds, or read the batch from layer 1.");
+      throw new HttpError(
+        429,
+        "RATE_LIMITED",
+        "Requests for past batches are rate limited. Try again in ten seconds, or read the batch from layer 1.",
+      );
     }
     const reading = batches
       .read({ number, hash, blockNumber: batch.blockNumber }, signal)

@@ -48,7 +48,9 @@ const itemId = z
   .transform((value) => BigInt(value));
 export const offersQuery = page.extend({ id: itemId });
 export const marketsQuery = z.strictObject({ id: itemId });
-export const proofQuery = z.strictObject({ at: z.enum(["posted", "final"], "Expected posted or final").default("final") });
+export const proofQuery = z.strictObject({
+  at: z.enum(["posted", "final"], "Expected posted or final").default("final"),
+});
 
 export const signedLoan = z
   .strictObject({

@@ -35,7 +35,10 @@ export function transactionRoutes(
     const { hash } = parseRequest(hashParams, request.params);
     const receipt = receipts.get(hash);
     if (receipt !== undefined) return receiptJson(receipt, statusOf);
-    throw notFound("UNKNOWN_TRANSACTION", "No receipt was found. The transaction was never accepted, or its receipt is too old to be stored.");
+    throw notFound(
+      "UNKNOWN_TRANSACTION",
+      "No receipt was found. The transaction was never accepted, or its receipt is too old to be stored.",
+    );
   });
 }
 

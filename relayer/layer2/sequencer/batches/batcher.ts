@@ -100,7 +100,8 @@ export class Batcher {
     this.budget.update(await this.chain.work(signal));
     const next = this.sealed.get(head.number + 1n);
     if (next === undefined) return false;
-    if (next.header.time + STALE_SECONDS < head.now) throw new RebaseNeeded("the next batch's timestamp is too old to be posted");
+    if (next.header.time + STALE_SECONDS < head.now)
+      throw new RebaseNeeded("the next batch's timestamp is too old to be posted");
     // An estimate cannot tell this for blobs, and a transaction that reverts is paid.
     if (this.budget.isEarly(next.header.number)) return false;
     const outcome = await this.chain.post(next, head, signal);

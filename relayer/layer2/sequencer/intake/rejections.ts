@@ -39,30 +39,36 @@ export const REMEDIES: Readonly<Record<RejectionCode, string>> = {
   OVERSIZED: "The data exceeds the maximum transaction size. Submit transactions one at a time, or as a batch.",
   FORGED:
     "The signature is not from the account's owner or its session key, or it was made for outdated leaves. " +
-      "Fetch the current leaves and sign with the right key.",
+    "Fetch the current leaves and sign with the right key.",
   NONCE_USED: "This nonce has already been used. Sign again with the account's next nonce.",
-  NONCE_AHEAD: "A transaction with an earlier nonce is missing or was rejected. Sign again with the account's next nonce.",
+  NONCE_AHEAD:
+    "A transaction with an earlier nonce is missing or was rejected. Sign again with the account's next nonce.",
   KEY_EXPIRED: "The session key has expired. Grant a new one, or sign with the owner's key.",
   WRONG_SCOPE:
     "The session key is not authorized for this action. Grant a key with this scope and game, assign the seat " +
-      "to it, or sign with the owner's key.",
+    "to it, or sign with the owner's key.",
   OVER_BUDGET: "The session key's budget is too small or is in a different asset. The owner must grant the key again.",
-  UNKNOWN_LEAF: "The transaction refers to a leaf that is missing or has the wrong kind, asset or account. Fetch the leaf " +
-      "again.",
+  UNKNOWN_LEAF:
+    "The transaction refers to a leaf that is missing or has the wrong kind, asset or account. Fetch the leaf " +
+    "again.",
   UNDERFUNDED: "The balance is too low for this amount. Check the current balance.",
   WRONG_AMOUNT: "The amount must be greater than zero.",
   OVERFLOW: "The amount would overflow the recipient's balance.",
   TREE_FULL: "The layer 2 state tree is full, so no new leaf can be created.",
   WRONG_TERMS: "The terms are out of range or do not match the offer or session. See contracts/layer2/DESIGN.md.",
-  WRONG_PHASE: "The session's current phase does not allow this action, or the player does not exist. Fetch the session again.",
+  WRONG_PHASE:
+    "The session's current phase does not allow this action, or the player does not exist. Fetch the session again.",
   WRONG_TIME: "It is too early or too late for this action.",
   RULES_REJECTED: "The game's rules rejected this action, or the game is not over yet.",
   GAME_RETIRED: "The game is retired and accepts no new wagers.",
-  STAKE_TOO_HIGH: "The wager exceeds this sequencer's limit for fast tables. Lower the wager, or allow at least an hour per move.",
-  TABLES_FULL: "The sequencer cannot reserve capacity for another table right now. Wait, allow more time per move, or " +
-      "stake COS.",
-  RATE_LIMITED: "The transaction quota is used up. Wait, or stake COS to raise it. A seated player can move again within " +
-      "half a turn.",
+  STAKE_TOO_HIGH:
+    "The wager exceeds this sequencer's limit for fast tables. Lower the wager, or allow at least an hour per move.",
+  TABLES_FULL:
+    "The sequencer cannot reserve capacity for another table right now. Wait, allow more time per move, or " +
+    "stake COS.",
+  RATE_LIMITED:
+    "The transaction quota is used up. Wait, or stake COS to raise it. A seated player can move again within " +
+    "half a turn.",
   BUSY: "The sequencer cannot accept transactions right now. Try again in a second.",
 };
 

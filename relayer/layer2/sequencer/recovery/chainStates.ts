@@ -26,11 +26,15 @@ export class ChainStates implements StateSource {
 
   private async copy(node: Follower): Promise<ChainState> {
     if (node.fraud !== undefined) {
-      throw new RelayerError("POSTING_REJECTED", "The latest batch on layer 1 is invalid, so the sequencer cannot build on it.", {
-        retriable: true,
-        alert: true,
-        context: { number: node.fraud.batch.batch.number },
-      });
+      throw new RelayerError(
+        "POSTING_REJECTED",
+        "The latest batch on layer 1 is invalid, so the sequencer cannot build on it.",
+        {
+          retriable: true,
+          alert: true,
+          context: { number: node.fraud.batch.batch.number },
+        },
+      );
     }
     if (!node.isCurrent) throw behind();
     const { batch } = node.replica.at;

@@ -161,10 +161,14 @@ class Replaying {
 
   private diverge(number: bigint): void {
     if (number <= this.head.number) {
-      throw new RelayerError("LOG_DIVERGED", "Replaying the write-ahead log gives a result that differs from the batch on layer 1.", {
-        alert: true,
-        context: { number },
-      });
+      throw new RelayerError(
+        "LOG_DIVERGED",
+        "Replaying the write-ahead log gives a result that differs from the batch on layer 1.",
+        {
+          alert: true,
+          context: { number },
+        },
+      );
     }
     if (this.engine.open !== undefined) this.engine.abandon();
     this.again = this.open;

@@ -63,11 +63,15 @@ function* chunksOf({ ledger, number, time }: StoredState): Generator<Uint8Array>
 export async function readState(path: string, crypto: LedgerCrypto): Promise<StoredState> {
   const bytes = await readFile(path);
   const corrupt = (): RelayerError =>
-    new RelayerError("LOG_CORRUPT", "A sequencer checkpoint is damaged. Restore its directory from a backup, or use an empty directory to " +
-      "recover from the chain.", {
-      alert: true,
-      context: { path },
-    });
+    new RelayerError(
+      "LOG_CORRUPT",
+      "A sequencer checkpoint is damaged. Restore its directory from a backup, or use an empty directory to " +
+        "recover from the chain.",
+      {
+        alert: true,
+        context: { path },
+      },
+    );
   const end = bytes.length - 4;
   if (end < HEAD_BYTES || bytes.readUInt32BE(0) !== MAGIC) throw corrupt();
   if (crc32(bytes.subarray(0, end)) !== bytes.readUInt32BE(end)) throw corrupt();

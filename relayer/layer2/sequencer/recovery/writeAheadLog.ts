@@ -73,7 +73,7 @@ export class WriteAheadLog {
       throw new RelayerError(
         "LOG_CORRUPT",
         "The write-ahead log belongs to another rollup. Use an empty directory, or configure the rollup that the " +
-      "log belongs to.",
+          "log belongs to.",
         {
           alert: true,
           context: { directory, found: manifest.scope, expected: scope },
@@ -274,11 +274,15 @@ async function readLogFile(
   const bytes = await readFile(join(directory, name));
   const salt = readFileHead(bytes);
   const corrupt = (offset: number): RelayerError =>
-    new RelayerError("LOG_CORRUPT", "A part of the write-ahead log that was already flushed to disk is damaged. Restore the directory from a " +
-      "backup.", {
-      alert: true,
-      context: { directory, file: name, offset },
-    });
+    new RelayerError(
+      "LOG_CORRUPT",
+      "A part of the write-ahead log that was already flushed to disk is damaged. Restore the directory from a " +
+        "backup.",
+      {
+        alert: true,
+        context: { directory, file: name, offset },
+      },
+    );
   if (salt === undefined) throw corrupt(0);
   const records: Uint8Array[] = [];
   let end = HEAD_BYTES;

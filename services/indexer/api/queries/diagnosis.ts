@@ -132,7 +132,8 @@ export async function deliveryCall(
   signal: AbortSignal,
 ): Promise<DeliveryCall> {
   const leg = message.status === "seen" ? undefined : openLeg(message);
-  const { reason = "nothing is waiting for delivery", signed } = (leg && (await obstacleOf(indexer, leg, signal))) ?? {};
+  const { reason = "nothing is waiting for delivery", signed } =
+    (leg && (await obstacleOf(indexer, leg, signal))) ?? {};
   const proof = signed && proofOf(signed);
   const rejection = (why: string): HttpError =>
     new HttpError(409, "NOT_DELIVERABLE", `Nothing can be delivered now: ${why}`);

@@ -38,7 +38,8 @@ export async function addOrder(
   const bad = (why: string): HttpError => new HttpError(400, "BAD_ORDER", why);
   const given = readOrderFile(JSON.stringify(file));
   if (given === undefined) throw bad("expected an order file, as written by the market:list task");
-  if (given.order.side !== SIDE.ask || given.order.token !== ZeroAddress) throw bad("only sell orders priced in the native token are accepted");
+  if (given.order.side !== SIDE.ask || given.order.token !== ZeroAddress)
+    throw bad("only sell orders priced in the native token are accepted");
   if (given.order.taker !== ZeroAddress) throw bad("only orders that anyone can fill are accepted");
   if (given.order.expiry < (await chainTime(indexer)) + MIN_SECONDS) throw bad("the order expires too soon");
   const fields = Object.entries(given.order).map(([name, value]) => [name, `${value}`.toLowerCase()]);
@@ -52,7 +53,11 @@ export async function addOrder(
   await indexer.store.write(async (store) => {
     const made = await store.entitiesUnder("made", `${order.maker}:`);
     if (made.size >= MAX_ORDERS.maker && !made.has(signed.hash))
-      throw new HttpError(409, "TOO_MANY_ORDERS", `This maker has reached the limit of ${MAX_ORDERS.maker} orders. Cancel one first.`);
+      throw new HttpError(
+        409,
+        "TOO_MANY_ORDERS",
+        `This maker has reached the limit of ${MAX_ORDERS.maker} orders. Cancel one first.`,
+      );
     await change(new Changes(), signed, { ...signed, checkedAt }).write(store);
   });
   return { hash: signed.hash };
@@ -140,7 +145,9 @@ async function rejectionOf(indexer: Indexer, { order, signature }: IndexedOrder,
   const error = await indexer.home?.ask("eth_call", [call, "latest"], signal).catch((thrown: unknown) => thrown);
   if (!(error instanceof ContractRevert)) throw error;
   const name = MARKETPLACE.errorName(error.data);
-  return name === "PaymentMismatch" ? undefined : (name ?? "the maker does not own the item or has not approved the marketplace");
+  return name === "PaymentMismatch"
+    ? undefined
+    : (name ?? "the maker does not own the item or has not approved the marketplace");
 }
 
 function venueOf({ home }: Indexer) {

@@ -35,7 +35,8 @@ async function shownWhere(indexer: Indexer, rest: string, parameters: readonly (
 export const EAS_ROUTES: readonly Route[] = [
   route({
     path: "/attestations",
-    summary: "List EAS attestations: trace steps by the specified writers, notices, and credit and identity " +
+    summary:
+      "List EAS attestations: trace steps by the specified writers, notices, and credit and identity " +
       "attestations that have their subject's consent",
     cost: "live",
     input: {
@@ -50,7 +51,9 @@ export const EAS_ROUTES: readonly Route[] = [
         .transform(tidyText)
         .optional(),
       origin: PARAMETER.address.optional(),
-      depth: PARAMETER.whole.optional().describe("The position of a step in its trace. Use 1 to find the first step of each trace."),
+      depth: PARAMETER.whole
+        .optional()
+        .describe("The position of a step in its trace. Use 1 to find the first step of each trace."),
       writer: PARAMETER.address.optional(),
       subject: PARAMETER.address.optional(),
       document: PARAMETER.hash.optional(),

@@ -120,7 +120,8 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/governor/simulation",
-    summary: "Simulate one call, without value, as if a proposal executed it now. " +
+    summary:
+      "Simulate one call, without value, as if a proposal executed it now. " +
       "The result comes from one RPC endpoint and is not verified",
     cost: "remote",
     input: simulated,

@@ -66,7 +66,8 @@ export const MESSAGE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/messages/:id/delivery",
-    summary: "Build the transaction that delivers a message or its acknowledgment. " +
+    summary:
+      "Build the transaction that delivers a message or its acknowledgment. " +
       "The `payout` address receives the message fees",
     cost: "remote",
     input: { id: hash, payout: address },

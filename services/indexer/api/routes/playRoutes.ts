@@ -19,7 +19,11 @@ export const PLAY_ROUTES: readonly Route[] = [
     path: "/results/:table",
     summary: "Get the result of a layer 2 table by the ID in its link",
     cost: "stored",
-    input: { table: z.string().regex(/^\d{1,10}-\w{1,13}$/, "expected the table ID from the end of its link, such as 26-3k9f1") },
+    input: {
+      table: z
+        .string()
+        .regex(/^\d{1,10}-\w{1,13}$/, "expected the table ID from the end of its link, such as 26-3k9f1"),
+    },
     output: api.resultSchema,
     handler: async ({ store }, { table }) => known(await store.entity("result", table), `result of table ${table}`),
   }),
@@ -57,7 +61,8 @@ export const PLAY_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/games/:gameId/points",
-    summary: `Get tournament points, highest first, from a game's first ${TOURNAMENT.games} free tables posted ` +
+    summary:
+      `Get tournament points, highest first, from a game's first ${TOURNAMENT.games} free tables posted ` +
       "between two Unix timestamps",
     cost: "remote",
     input: { gameId: whole, from: whole, until: whole },

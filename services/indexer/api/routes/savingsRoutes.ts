@@ -30,7 +30,8 @@ async function scheduledTxsOf(
 export const SAVINGS_ROUTES: readonly Route[] = [
   route({
     path: "/savers/:account",
-    summary: `List the savings Safes in which an account is the key or the recovery partner, at most ${MAX_SAFES} ` +
+    summary:
+      `List the savings Safes in which an account is the key or the recovery partner, at most ${MAX_SAFES} ` +
       "of each kind",
     cost: "live",
     input: { account: PARAMETER.address },
@@ -61,7 +62,8 @@ export const SAVINGS_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/scheduled-txs",
-    summary: "List due scheduled transactions that pay a tip, for verified Safes, ordered by Safe and ID. " +
+    summary:
+      "List due scheduled transactions that pay a tip, for verified Safes, ordered by Safe and ID. " +
       "`before` is `<safe>:<txId>`",
     cost: "live",
     input: PAGING,

@@ -91,7 +91,8 @@ export const WORLD_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/blocked",
-    summary: "List currently blocked files, parcels and creations. Any page may be short or empty, even if more " +
+    summary:
+      "List currently blocked files, parcels and creations. Any page may be short or empty, even if more " +
       "pages follow",
     cost: "stored",
     input: PAGING,

@@ -98,7 +98,9 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     responses = 0;
     const moreExpensive = await task("deploy", undefined, { BSC_TESTNET_RPC: strict.url });
     expect(moreExpensive.code, moreExpensive.output).to.equal(1);
-    expect(moreExpensive.output).to.contain("GAS_PRICE: the RPC endpoint now suggests 2.0 gwei, more than the 1.0 gwei");
+    expect(moreExpensive.output).to.contain(
+      "GAS_PRICE: the RPC endpoint now suggests 2.0 gwei, more than the 1.0 gwei",
+    );
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
 
     const killed = await task("deploy", "create AccessManager: ");

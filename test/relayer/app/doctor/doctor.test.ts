@@ -113,7 +113,9 @@ describe("relayer doctor", () => {
   it("says nothing of a chain that no endpoint serves, but that", async () => {
     const all = await findings(configured({}, { rpcUrls: [right.url] }));
     const wrong = all.filter(({ subject, ok }) => subject.startsWith("left") && !ok);
-    expect(wrong.map(({ detail }) => detail)).to.deep.equal(["chain 31338, but the deployment file is for chain 31337"]);
+    expect(wrong.map(({ detail }) => detail)).to.deep.equal([
+      "chain 31338, but the deployment file is for chain 31337",
+    ]);
   });
 
   it("tells a public endpoint that leads nowhere and a keystore that is missing", async () => {

@@ -118,7 +118,10 @@ describe("relayer doctor about a rollup", () => {
   it("tells a start block in which it did not begin", async () => {
     const fixture = await loadFixture(posted);
     const of = await findings(fixture, { record: { block: Number(fixture.beginning.blockNumber) + 1 } });
-    expect(of("was deployed in the configured block")).to.include({ ok: false }).and.property("remedy").contains("Rollup.block");
+    expect(of("was deployed in the configured block"))
+      .to.include({ ok: false })
+      .and.property("remedy")
+      .contains("Rollup.block");
     expect(of("is a rollup of this chain").ok).to.equal(true);
   });
 

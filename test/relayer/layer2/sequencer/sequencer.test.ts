@@ -154,12 +154,12 @@ describe("sequencer", () => {
     ];
     for (const [code, bytes] of cases) {
       const [result] = await intake.submit(SOURCE, [bytes]);
-      expect(result, code).to.have.nested.property("refused.code", code);
+      expect(result, code).to.have.nested.property("rejected.code", code);
     }
     await intake.submit(SOURCE, [good]);
     const [replayed] = await intake.submit(SOURCE, [signed(transfer(2n), 0, 0n)]);
-    expect(replayed).to.have.nested.property("refused.code", "NONCE_USED");
-    expect(replayed).to.have.nested.property("refused.nonce", 1n);
+    expect(replayed).to.have.nested.property("rejected.code", "NONCE_USED");
+    expect(replayed).to.have.nested.property("rejected.nonce", 1n);
   });
 
   it("looks for the nonce that was signed of few wrong signatures, and takes good ones all the while", async () => {
@@ -168,11 +168,11 @@ describe("sequencer", () => {
     const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
     const ahead = signed(transfer, 0, 3n);
     const [before] = await intake.submit(SOURCE, [ahead]);
-    expect(before).to.have.nested.property("refused.code", "NONCE_AHEAD");
+    expect(before).to.have.nested.property("rejected.code", "NONCE_AHEAD");
     await intake.submit(SOURCE, new Array<Uint8Array>(300).fill(signed(transfer, 1, 0n)));
     const [behind] = await intake.submit(SOURCE, [ahead]);
-    expect(behind).to.have.nested.property("refused.code", "FORGED");
-    expect(behind).to.have.nested.property("refused.nonce", 0n);
+    expect(behind).to.have.nested.property("rejected.code", "FORGED");
+    expect(behind).to.have.nested.property("rejected.nonce", 0n);
     const [good] = await intake.submit(SOURCE, [signed(transfer, 0, 0n)]);
     expect(good).to.have.property("receipt");
   });
@@ -222,7 +222,7 @@ describe("sequencer", () => {
     const [moved] = await intake.submit(SOURCE, [signed(transfer, 7, 0n)]);
     expect(moved).to.have.nested.property("receipt.nonce", 0n);
     const [again] = await intake.submit(SOURCE, [signed(transfer, 7, 1n)]);
-    expect(again).to.have.nested.property("refused.code", "OVER_BUDGET");
+    expect(again).to.have.nested.property("rejected.code", "OVER_BUDGET");
     const withdrawal = {
       kind: "Withdraw",
       from: balanceOf(0),
@@ -232,7 +232,7 @@ describe("sequencer", () => {
       signerSlot: 1,
     } as const;
     const [withdrawn] = await intake.submit(SOURCE, [signed(withdrawal, 7, 1n)]);
-    expect(withdrawn).to.have.nested.property("refused.code", "WRONG_SCOPE");
+    expect(withdrawn).to.have.nested.property("rejected.code", "WRONG_SCOPE");
     const [granted] = await intake.submit(SOURCE, [signed({ ...grant, expiry: chain.time + 500n }, 0, 1n)]);
     expect(granted).to.have.nested.property("receipt.nonce", 1n);
     // Transactions that are not posted yet would be executed again with the later clock.

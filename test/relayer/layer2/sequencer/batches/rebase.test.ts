@@ -200,7 +200,7 @@ describe("sequencer and what layer 1 makes of its batches", () => {
       await until(() => sequencer.state !== undefined && balance(running, 3) === 1n);
       callRules();
       const [paid] = await paying;
-      expect(paid).to.have.nested.property("refused.code", "FORGED");
+      expect(paid).to.have.nested.property("rejected.code", "FORGED");
       expect(balance(running, 1)).to.equal(1_000_000n);
       await running.stop();
     });

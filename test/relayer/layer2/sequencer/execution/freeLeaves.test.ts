@@ -42,7 +42,7 @@ describe("the leaf of a new session", () => {
       await submit(signed({ kind: "SessionLeave", session: SESSION, balance: 2 }, 0, 0n, seen));
       skipped = RETENTION_MS;
       const again = signed(OPEN, 0, 1n, seen);
-      expect(await submit(placedAt(SESSION, again))).to.nested.include({ "refused.code": "MALFORMED" });
+      expect(await submit(placedAt(SESSION, again))).to.nested.include({ "rejected.code": "MALFORMED" });
       await submit(again);
       // First as it was logged, then with a new clock.
       for (const ahead of [0n, 1_000n]) {
