@@ -506,7 +506,7 @@ tests:
               code: NotSignedByMember
             exp_annotations:
               summary: Attendance cannot be recorded
-              runbook: docs/OPERATING.md#livenesscallsrefused
+              runbook: docs/OPERATING.md#livenesscallsrejected
   - name: InvalidBatch fires
     interval: 1m
     input_series:

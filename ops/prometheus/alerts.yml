@@ -243,7 +243,7 @@ groups:
           severity: warning
         annotations:
           summary: "Attendance cannot be recorded"
-          runbook: docs/OPERATING.md#livenesscallsrefused
+          runbook: docs/OPERATING.md#livenesscallsrejected
   - name: layer2
     rules:
       - alert: InvalidBatch

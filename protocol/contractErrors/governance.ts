@@ -13,7 +13,7 @@ export const GOVERNANCE_ERRORS: ErrorCatalogue = {
   ProposalTooLarge: ["the proposal exceeds the limit of 32 calls or 16,384 bytes", "shorten it, or split it"],
   RulesFixed: [
     "a governor's voting rules cannot be changed",
-    "deploy a new governor, and propose transferring the roles to it",
+    "deploy a new governor, and have ADMIN grant it the roles",
   ],
   InvalidRules: ["a governor needs a voting period and an execution delay above 0", "correct its rules"],
   GovernorAlreadyCastVote: ["the account has already voted on this proposal", "a vote cannot be changed"],

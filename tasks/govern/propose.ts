@@ -65,7 +65,7 @@ interface GrantArgs extends CommonArgs {
 
 withCommonParams(task("govern:grant", "Proposes a grant from the governor's budget"))
   .addParam("to", "Recipient of the grant")
-  .addParam("Amount of the grant, in COS", "COS")
+  .addParam("amount", "Amount of the grant, in COS")
   .addParam("purpose", "Purpose of the grant")
   .addOptionalParam("vestingDays", "Vesting period in days. With 0, the grant is paid immediately", "0")
   .setAction(async (args: GrantArgs, hre): Promise<string> => {
