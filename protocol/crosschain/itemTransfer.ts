@@ -4,7 +4,7 @@ import { interoperableAddress } from "./message";
 /** Least gas of a message that moves pieces of an item. */
 export const ITEM_GAS = 250_000n;
 
-/** Pieces of an item on their way to another chain: see `contracts/items`. */
+/** Pieces of an item on their way to another chain: see `contracts/apps/items`. */
 export interface ItemTransfer {
   readonly from: string;
   readonly to: string;

@@ -29,7 +29,7 @@ const EXCEPTIONS: Readonly<Record<string, CodeSettings>> = {
   "contracts/crosschain/Gateway.sol": optimizedFor(800),
   "contracts/qsc/QSC.sol": optimizedFor(800),
   // Optimised for size: with more runs they come within 1,000 bytes of the limit.
-  "contracts/governance/StakeGovernor.sol": optimizedFor(200),
+  "contracts/apps/governance/StakeGovernor.sol": optimizedFor(200),
   "contracts/layer2/Rollup.sol": optimizedFor(200),
   "contracts/layer2/RollupVault.sol": optimizedFor(200),
   "contracts/mocks/ForgetfulGameMock.sol": GAME_SETTINGS,

@@ -103,7 +103,7 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "saves gas only: no bit is set",
     ],
   ],
-  "polls/RingSignature.sol": [
+  "apps/polls/RingSignature.sol": [
     [
       "uint256 private constant ROOT = (FIELD + 1) / 4;",
       "uint256 private constant ROOT = (FIELD + 2) / 4;",
@@ -125,14 +125,14 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "a proof with the response 0 needs a challenge that is a fixed point of the hash",
     ],
   ],
-  "cover/Mutual.sol": [
+  "apps/cover/Mutual.sol": [
     [
       "for (uint256 seat; seat < club.seats.length; ++seat) {",
       "for (uint256 seat; seat <= club.seats.length; ++seat) {",
       "a settlement skips a seat beyond the last, which is no payer",
     ],
   ],
-  "people/SavingsModule.sol": [
+  "apps/people/SavingsModule.sol": [
     [
       "block.timestamp < expiresAt ? 0 : 1 + (block.timestamp - expiresAt) / Math.max(scheduledTx.everySeconds, 1);",
       "block.timestamp < expiresAt ? 0 : 1 + (block.timestamp - expiresAt) / Math.max(scheduledTx.everySeconds, 2);",
@@ -415,7 +415,7 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "the time to return ends later than both",
     ],
   ],
-  "items/ItemBridge.sol": [
+  "apps/items/ItemBridge.sol": [
     ["if (present.level == 0) return 0;", "if (false) return 0;", "stores an empty bucket, which only costs gas"],
   ],
   "game/GameAssets.sol": [

@@ -2,7 +2,7 @@ import type { Provider, TransactionReceipt } from "ethers";
 import { ITEM_LOCKBOX } from "../../../protocol/abi/itemLockbox";
 import { fieldsOf } from "../../../protocol/contractAbi";
 import { connect } from "../../../deploy/contracts";
-import type { ItemLockbox } from "../../../typechain-types/contracts/items/ItemLockbox";
+import type { ItemLockbox } from "../../../typechain-types/contracts/apps/items/ItemLockbox";
 import { loadDeployed } from "../../openDeployment";
 import { networkOf, onOtherChain } from "../../otherChain";
 import { parseWhole } from "../../parseValues";

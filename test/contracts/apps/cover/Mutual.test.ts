@@ -1,0 +1,388 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import type { ContractTransactionResponse } from "ethers";
+import { ethers } from "hardhat";
+import type { ERC20 } from "../../../typechain-types";
+import { CAP, DAY, DOCUMENT, accountAt, accountsAt, coveredClub, deployMutual } from "../../../support/contracts/cover";
+
+const NEVER = 2 ** 40 - 1;
+const fiveFriends = () => coveredClub(5);
+let f: Awaited<ReturnType<typeof fiveFriends>>;
+
+const rejected = (sent: Promise<unknown>, error: string, ...args: readonly unknown[]) =>
+  expect(sent)
+    .to.be.revertedWithCustomError(f.mutual, error)
+    .withArgs(...args);
+const emits = (sent: unknown, event: string, ...args: readonly unknown[]) =>
+  expect(sent)
+    .to.emit(f.mutual, event)
+    .withArgs(...args);
+const memberAt = (index: number, club = 1) => f.mutual.memberOf(club, accountAt(index));
+const balances = async () => (await f.mutual.clubOf(1)).members.map(({ balance }) => balance);
+const at = (moment: number) => time.setNextBlockTimestamp(moment);
+const timeOf = async (sent: Promise<ContractTransactionResponse>) => sent.then(() => time.latest());
+
+/** Opens a claim for the cap, and casts the votes, which are listed by account. */
+async function claim(claimant: number, votes: Readonly<Record<number, number>> = {}) {
+  const openedAt = await timeOf(f.by(claimant).openClaim(1, CAP, DOCUMENT));
+  const { claimId } = await memberAt(claimant);
+  for (const [voter, amount] of Object.entries(votes)) await f.by(Number(voter)).vote(claimId, amount);
+  return { claimId, endsAt: openedAt + 7 * DAY, expiresAt: openedAt + 14 * DAY };
+}
+
+/** Settles a claim of the first member as soon as possible, and returns the time. */
+async function pay(amount: number): Promise<number> {
+  const { claimId, endsAt } = await claim(0, { 1: amount, 2: amount, 3: amount });
+  await at(endsAt);
+  return timeOf(f.mutual.settle(claimId));
+}
+
+async function back(motion: "admit" | "expel", subject: number, ...voters: readonly number[]) {
+  let last;
+  for (const voter of voters) last = await f.by(voter)[motion](1, accountAt(subject));
+  return last;
+}
+
+/** Founds a club in a token, in which the founder has three caps. */
+async function clubIn(token: ERC20, creator: number): Promise<bigint> {
+  await f.by(creator).createClub(token, CAP, "Other", accountsAt(10, 2));
+  await f.fund(creator, 10n * CAP, token);
+  const clubId = await f.mutual.clubCount();
+  await f.by(creator).deposit(clubId, 3n * CAP);
+  return clubId;
+}
+
+describe("Mutual", () => {
+  beforeEach(async () => {
+    f = await loadFixture(fiveFriends);
+  });
+
+  describe("a claim", () => {
+    it("takes 5 from each after votes of 0, 5, 8 and 10, once, and logs each part", async () => {
+      const opening = f.by(2).openClaim(1, 10, DOCUMENT);
+      await emits(opening, "ClaimOpened", 1, accountAt(2), 1, f.token, 10, 0b11011, DOCUMENT);
+      const openedAt = await time.latest();
+      for (const [voter, amount] of Object.entries({ 0: 8, 1: 0, 3: 10, 4: 5 }))
+        await emits(f.by(+voter).vote(1, amount), "ClaimVoted", 1, accountAt(+voter), 1, f.token, amount);
+      await time.increase(7 * DAY);
+      const settling = await f.mutual.settle(1);
+      for (const payer of [0, 1, 3, 4]) await emits(settling, "ClaimShared", 1, accountAt(payer), 1, f.token, 5);
+      await emits(settling, "ClaimSettled", 1, accountAt(2), 1, f.token, 20);
+      expect(await balances()).to.deep.equal([295, 295, 320, 295, 295]);
+      const votes = [8, 0, 0, 10, 5, ...Array<number>(59).fill(0)];
+      expect(await f.mutual.claimOf(1)).to.deep.equal([accountAt(2), 10, 1, 27, 27, openedAt, true, DOCUMENT, votes]);
+      await rejected(f.mutual.settle(1), "ClaimNotOpen", 1);
+    });
+
+    it("counts silence as 0, and only a member's last vote", async () => {
+      expect(await f.mutual.awardOf(1)).to.equal(0);
+      const { endsAt } = await claim(0, { 1: 9, 2: 9, 3: 1 });
+      expect(await f.mutual.awardOf(1)).to.equal(1);
+      await f.by(3).vote(1, 0);
+      await at(endsAt);
+      await expect(f.mutual.settle(1)).not.to.emit(f.mutual, "ClaimShared");
+      await claim(0);
+      expect(await f.mutual.awardOf(2)).to.equal(0);
+    });
+
+    it("gives no vote to the claimant or to a stranger", async () => {
+      await claim(1);
+      for (const voter of [1, 5]) await rejected(f.by(voter).vote(1, 1), "NotClaimPayer", accountAt(voter));
+    });
+
+    it("asks for at most the cap, and gets at most what it asks for", async () => {
+      await rejected(f.by(0).openClaim(1, CAP + 1n, DOCUMENT), "PerHeadTooHigh", CAP + 1n, CAP);
+      await f.by(0).openClaim(1, 10, DOCUMENT);
+      await rejected(f.by(1).vote(1, 11), "PerHeadTooHigh", 11, 10);
+    });
+
+    it("is voted on for 7 days, lapses after 14, and is its member's only one until then", async () => {
+      const { endsAt, expiresAt } = await claim(0);
+      await time.increaseTo(endsAt - 1);
+      await f.by(1).vote.staticCall(1, 1);
+      await rejected(f.mutual.settle.staticCall(1), "ClaimVotingRuns", endsAt);
+      await at(endsAt);
+      await rejected(f.by(1).vote(1, 1), "ClaimVotingEnded", endsAt);
+      await time.increaseTo(expiresAt - 1);
+      await f.mutual.settle.staticCall(1);
+      await rejected(f.by(0).openClaim.staticCall(1, 1, DOCUMENT), "ClaimStillOpen", 1);
+      await at(expiresAt);
+      await rejected(f.mutual.settle(1), "ClaimNotOpen", 1);
+      await rejected(f.by(1).vote(2, 0), "ClaimNotOpen", 2);
+      await claim(0);
+    });
+
+    it("keeps the payers of its opening, whoever leaves, withdraws, is expelled or becomes covered", async () => {
+      await back("admit", 5, 0, 1, 2);
+      await f.by(5).join(1);
+      await f.by(5).deposit(1, CAP);
+      await time.increase(29 * DAY);
+      await f.by(4).giveNotice(1);
+      const { endsAt } = await claim(0);
+      await f.by(3).giveNotice(1);
+      await f.by(3).withdraw(1, 200, accountAt(3));
+      await back("expel", 2, 0, 1, 5);
+      await time.increase(2 * DAY);
+      for (const voter of [4, 5]) await rejected(f.by(voter).vote(1, 1), "NotClaimPayer", accountAt(voter));
+      for (const voter of [2, 3]) await f.by(voter).vote(1, CAP);
+      await at(endsAt);
+      await f.mutual.settle(1);
+      expect(await balances()).to.deep.equal([600, 200, 200, 0, 300, 100]);
+    });
+
+    it("is paid to a claimant who was expelled", async () => {
+      const { endsAt } = await claim(0, { 1: 1, 2: 1, 3: 1 });
+      await back("expel", 0, 2, 3, 4);
+      await at(endsAt);
+      await f.mutual.settle(1);
+      expect(await balances()).to.deep.equal([304, 299, 299, 299, 299]);
+      await rejected(f.by(0).openClaim(1, 1, DOCUMENT), "NotCovered", accountAt(0));
+    });
+
+    it("needs three covered members; a smaller club can still admit", async () => {
+      for (const index of [3, 4]) await f.by(index).giveNotice(1);
+      await claim(0);
+      await f.by(2).giveNotice(1);
+      await rejected(f.by(1).openClaim(1, 1, DOCUMENT), "TooFewPayers", 1, 2);
+      await expect(back("expel", 1, 0)).not.to.emit(f.mutual, "MemberExpelled");
+      await expect(back("admit", 5, 0, 1)).to.emit(f.mutual, "MemberInvited");
+    });
+  });
+
+  describe("a dishonest majority", () => {
+    it("takes at most the cap in any 30 days", async () => {
+      const [first, second] = [await pay(60), await pay(40)];
+      const left = [];
+      for (const moment of [first - 1, first, second - 1, second]) {
+        await time.increaseTo(moment + 30 * DAY);
+        left.push(await f.mutual.remainingCap(1));
+      }
+      expect(left).to.deep.equal([0, 60, 60, 100]);
+    });
+
+    it("takes one cap from a member who gives notice, however it times its claims, and delays no exit", async () => {
+      const gang = [0, 1, 2, 3];
+      const votesFor = (claimant: number) => gang.filter((one) => one !== claimant).map((one) => [one, 70] as const);
+      const claims = [];
+      for (const claimant of gang) claims.push(await claim(claimant, Object.fromEntries(votesFor(claimant))));
+      const leavesAt = (await timeOf(f.by(4).giveNotice(1))) + 14 * DAY;
+      await time.increase(7 * DAY);
+      await f.by(0).settle(1);
+      for (const claimant of [1, 2]) {
+        await at(claims[claimant]!.expiresAt - 1);
+        await f.by(claimant).settle(claimant + 1);
+      }
+      await at(leavesAt - 1);
+      await rejected(f.by(4).withdraw(1, 200, accountAt(4)), "AboveFreeBalance", 200, 100);
+      await at(leavesAt);
+      await expect(f.by(4).withdraw(1, 200, accountAt(4))).to.changeTokenBalance(f.token, accountAt(4), 200);
+      await rejected(f.by(3).settle(4), "ClaimNotOpen", 4);
+    });
+
+    it("cannot settle another's claim while the room is too small", async () => {
+      await pay(60);
+      await rejected(pay(41), "AwardAboveRoom", 41, 40);
+      await emits(f.by(0).settle(2), "ClaimSettled", 1, accountAt(0), 2, f.token, 160);
+    });
+  });
+
+  describe("cover", () => {
+    it("starts 30 days after the balance has reached the cap", async () => {
+      await back("admit", 5, 0, 1, 2);
+      await f.by(5).join(1);
+      await f.by(5).deposit(1, CAP - 1n);
+      await time.increase(40 * DAY);
+      await rejected(f.by(5).openClaim(1, 1, DOCUMENT), "NotCovered", accountAt(5));
+      const filledAt = await timeOf(f.by(5).deposit(1, 1));
+      await f.by(5).deposit(1, 0);
+      await at(filledAt + 30 * DAY - 1);
+      await rejected(f.by(5).openClaim(1, 1, DOCUMENT), "NotCovered", accountAt(5));
+      await at(filledAt + 30 * DAY);
+      await claim(5);
+    });
+
+    it("returns at once only for a member who refills within 14 days of paying", async () => {
+      for (const index of [3, 4]) await f.by(index).withdraw(1, 200, accountAt(index));
+      const late = (await pay(1)) + 14 * DAY;
+      await at(late - 1);
+      await f.by(3).deposit(1, 1);
+      await at(late);
+      await f.by(4).deposit(1, 1);
+      await claim(3);
+      expect((await memberAt(4)).coveredFrom).to.equal(late + 30 * DAY);
+    });
+  });
+
+  describe("membership", () => {
+    it("is the founder's alone, until a friend accepts within 14 days", async () => {
+      const creation = await f.by(5).createClub(f.token, 1, "x", accountsAt(0, 2));
+      const until = (await time.latest()) + 14 * DAY;
+      await emits(creation, "ClubCreated", 2, accountAt(5), f.token, 1, "x");
+      await emits(creation, "MemberInvited", 2, accountAt(1), until);
+      expect((await f.mutual.clubOf(2)).club).to.deep.equal([f.token.target, 1, "x", [accountAt(5)]]);
+      await rejected(f.by(5).admit(2, accountAt(1)), "AlreadyInClub", accountAt(1));
+      await at(until - 1);
+      await emits(f.by(0).join(2), "MemberJoined", 2, accountAt(0), 1);
+      await rejected(f.by(0).join.staticCall(2), "NoClubInvitation", accountAt(0));
+      await time.increaseTo(until);
+      await rejected(f.by(1).join.staticCall(2), "NoClubInvitation", accountAt(1));
+      await f.by(5).admit.staticCall(2, accountAt(1));
+    });
+
+    it("needs a token, a cap, a name, and 2 to 63 different friends", async () => {
+      const [createClub, two] = [f.by(0).createClub.staticCall, accountsAt(1, 2)];
+      await rejected(createClub(accountAt(9), 1, "x", two), "InvalidClubTerms");
+      await rejected(createClub(f.token, 0, "x", two), "InvalidClubTerms");
+      for (const bytes of [0, 65]) await rejected(createClub(f.token, 1, "x".repeat(bytes), two), "InvalidClubTerms");
+      for (const count of [1, 64])
+        await rejected(createClub(f.token, 1, "x", accountsAt(1, count)), "InvalidClubTerms");
+      for (const again of accountsAt(0, 2))
+        await rejected(createClub(f.token, 1, "x", [...two, again]), "AlreadyInClub", again);
+      expect(await createClub(f.token, 1, "x".repeat(64), accountsAt(1, 63))).to.equal(2);
+    });
+
+    it("gives no say to strangers, or after a notice", async () => {
+      const notice = await f.by(4).giveNotice(1);
+      const leavesAt = (await time.latest()) + 14 * DAY;
+      await emits(notice, "NoticeGiven", 1, accountAt(4), leavesAt);
+      await rejected(back("admit", 4, 0), "AlreadyInClub", accountAt(4));
+      for (const index of [4, 5]) {
+        const error = ["NotClubMember", accountAt(index)] as const;
+        await rejected(back("admit", 6, index), ...error);
+        await rejected(back("expel", 0, index), ...error);
+        await rejected(back("expel", index, 0), ...error);
+        await rejected(f.by(index).giveNotice(1), ...error);
+        await rejected(f.by(index).deposit(1, 1), ...error);
+      }
+    });
+
+    it("is given and taken by more than half, and no vote counts twice", async () => {
+      await emits(back("admit", 5, 0, 1, 1), "AdmissionBacked", 1, accountAt(1), accountAt(5));
+      await rejected(f.by(5).join(1), "NoClubInvitation", accountAt(5));
+      await back("admit", 5, 2);
+      await f.by(5).join(1);
+      await emits(back("expel", 5, 4, 3, 2), "ExpulsionBacked", 1, accountAt(2), accountAt(5));
+      expect((await memberAt(5)).leavesAt).to.equal(NEVER);
+      const passing = await back("expel", 5, 1);
+      const leavesAt = (await time.latest()) + 14 * DAY;
+      await emits(passing, "MemberExpelled", 1, accountAt(5), leavesAt);
+    });
+
+    it("counts no vote of a motion that is 7 days old, or of a member who leaves", async () => {
+      const endsAt = (await timeOf(f.by(0).admit(1, accountAt(5)))) + 7 * DAY;
+      await at(endsAt - 1);
+      await back("admit", 5, 1);
+      expect((await memberAt(5)).backers).to.equal(0b11);
+      await at(endsAt);
+      await back("admit", 5, 2);
+      await f.by(2).giveNotice(1);
+      await expect(back("admit", 5, 3, 4)).not.to.emit(f.mutual, "MemberInvited");
+      await expect(back("admit", 5, 0)).to.emit(f.mutual, "MemberInvited");
+    });
+
+    it("passes a seat on without its balance, and seats a member who returns once, as a newcomer", async () => {
+      await pay(1);
+      for (const index of [0, 1, 2]) await f.by(index).giveNotice(1);
+      await time.increase(14 * DAY);
+      for (const index of [2, 5, 6, 1]) {
+        await back("admit", index, ...(index === 1 ? [2, 3, 4] : index === 6 ? [3, 4, 5] : [3, 4]));
+        await f.by(index).join(1);
+      }
+      const coveredFrom = (await time.latest()) + 30 * DAY;
+      expect((await f.mutual.clubOf(1)).club.seats).to.deep.equal([5, 6, 2, 3, 4, 1].map(accountAt));
+      expect((await memberAt(1)).slice(0, 5)).to.deep.equal([299, coveredFrom, 0, NEVER, 5]);
+      expect(await balances()).to.deep.equal([0, 0, 299, 299, 299, 299]);
+      expect(await f.mutual.freeBalanceOf(1, accountAt(0))).to.equal(304);
+    });
+
+    it("gives the first free seat to a member whose old seat is taken", async () => {
+      const leave = (index: number) =>
+        f
+          .by(index)
+          .giveNotice(1)
+          .then(() => time.increase(14 * DAY));
+      await leave(4);
+      await back("admit", 5, 1, 2, 3);
+      await f.by(5).join(1);
+      await leave(0);
+      await back("admit", 4, 1, 2, 3);
+      await emits(f.by(4).join(1), "MemberJoined", 1, accountAt(4), 0);
+    });
+  });
+
+  describe("money", () => {
+    it("comes in, and goes out at once as far as it is above the cap", async () => {
+      await emits(f.by(0).deposit(1, 7), "CoverDeposited", 1, accountAt(0), f.token, 7);
+      for (const amount of [208, 9_999])
+        await rejected(f.by(0).withdraw(1, amount, accountAt(9)), "AboveFreeBalance", amount, 207);
+      await emits(
+        f.by(0).withdraw(1, 207, accountAt(9)),
+        "CoverWithdrawn",
+        1,
+        accountAt(0),
+        accountAt(9),
+        f.token,
+        207,
+      );
+      expect(await f.token.balanceOf(accountAt(9))).to.equal(207);
+      expect([await f.mutual.owed(f.token), (await memberAt(0)).balance]).to.deep.equal([1_300, 100]);
+      await rejected(f.by(0).deposit(1, 2n ** 128n), "SafeCastOverflowedUintDowncast", 128, 2n ** 128n);
+    });
+
+    it("does not come in with a fee, or while the token has taken from the contract; it still goes out", async () => {
+      await f.token.setFee(100);
+      await rejected(f.by(0).deposit(1, 100), "DepositNotExact", 99, 100);
+      await f.token.burn(f.mutual, 1);
+      await rejected(f.by(0).deposit(1, 1), "TokenShortfall", 1_499, 1_500);
+      await expect(f.by(0).withdraw(1, 100, accountAt(0))).to.changeTokenBalance(f.token, accountAt(0), 99);
+    });
+
+    it("pays a tax on the sender from the member's own balance, and not from another club's", async () => {
+      const token = await ethers.deployContract("TaxingERC20Mock", [await ethers.provider.getSigner(), 10_000]);
+      const [own] = [await clubIn(token, 0), await clubIn(token, 1)];
+      await token.setSurcharge(f.mutual, 5);
+      await rejected(f.by(0).withdraw(own, 200, accountAt(0)), "AboveFreeBalance", 205, 200);
+      await f.by(0).withdraw(own, 195, accountAt(0));
+      const state = [(await memberAt(0, 2)).balance, await f.mutual.owed(token), await token.balanceOf(f.mutual)];
+      expect(state).to.deep.equal([100, 400, 400]);
+    });
+
+    it("waits while the token is frozen or paused, and claims and notices go on", async () => {
+      await f.token.setReturnsFalse(true);
+      await rejected(f.by(0).deposit(1, 1), "SafeERC20FailedOperation", f.token);
+      await pay(5);
+      await f.by(0).giveNotice(1);
+      await time.increase(14 * DAY);
+      await rejected(f.by(0).withdraw(1, 320, accountAt(0)), "SafeERC20FailedOperation", f.token);
+      await f.token.setReturnsFalse(false);
+      await f.by(0).withdraw(1, 320, accountAt(0));
+    });
+
+    it("does not move while a token's transfer runs", async () => {
+      const token = await ethers.deployContract("HookedERC20Mock");
+      await token.mint(await ethers.provider.getSigner(), 10_000);
+      const [clubId, abi] = [await clubIn(token, 0), f.mutual.interface];
+      await token.setAfter(f.mutual, abi.encodeFunctionData("deposit", [clubId, 0]));
+      await rejected(f.by(0).withdraw(clubId, 1, accountAt(0)), "ReentrancyGuardReentrantCall");
+      await token.setAfter(f.mutual, abi.encodeFunctionData("withdraw", [clubId, 0, accountAt(0)]));
+      await rejected(f.by(0).deposit(clubId, 1), "ReentrancyGuardReentrantCall");
+    });
+  });
+
+  describe("a full club", () => {
+    it("refuses a 65th member, and pays the largest cap with the vote of its last seat", async () => {
+      const [{ token, by, fund }, cap] = [await deployMutual(65), 2n ** 96n - 1n];
+      await by(0).createClub(token, cap, "Full", accountsAt(1, 63));
+      await by(0).admit(1, accountAt(64));
+      for (let index = 1; index < 64; index++) await by(index).join(1);
+      await rejected(by(64).join(1), "ClubFull");
+      for (const index of [0, 1, 63]) await fund(index, cap).then(() => by(index).deposit(1, cap));
+      await time.increase(30 * DAY);
+      await by(0).openClaim(1, cap, DOCUMENT);
+      for (const index of [1, 63]) await by(index).vote(1, cap);
+      await time.increase(7 * DAY);
+      await by(0).settle(1);
+      expect(await by(0).freeBalanceOf(1, accountAt(0))).to.equal(2n * cap);
+    });
+  });
+});

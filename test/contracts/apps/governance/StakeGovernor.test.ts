@@ -1,0 +1,368 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { anyValue } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
+import { expect } from "chai";
+import { AbiCoder, ZeroAddress, toBeHex, type Result } from "ethers";
+import { ethers } from "hardhat";
+import { GOVERNANCE } from "../../../../deploy/parameters/governance";
+import { PROPOSAL_STATES, voteParams, type ProposalCall } from "../../../../protocol/governance/proposal";
+import { DAY, at, now, type Account } from "../../../support/contracts/delegation";
+import { callTo, deployGovernor, millions, propose } from "../../../support/contracts/governance";
+
+const [AGAINST, FOR, ABSTAIN] = [0, 1, 2];
+const WEEK = 7n * DAY;
+
+/** Pool A has 5 M of its own, 3 M of Dan's and 2 M of Eve's; pool B 5 M of its own and 1 M of Dan's. Pia pledges 4 M. */
+async function locked() {
+  const fixture = await deployGovernor();
+  const { delegation, pledges, validators, delegators } = fixture;
+  const [[a, b], [dan, eve, pia, zoe]] = [
+    validators as [Account, Account],
+    delegators as [Account, Account, Account, Account],
+  ];
+  const bonds = [
+    [a, a, 5],
+    [b, b, 5],
+    [dan, a, 3],
+    [eve, a, 2],
+    [dan, b, 1],
+  ] as const;
+  for (const [from, to, amount] of bonds) await delegation.connect(from.signer).delegate(to.address, millions(amount));
+  await pledges.connect(pia.signer).pledge(0, millions(4), 0);
+  return { ...fixture, a, b, dan, eve, pia, zoe };
+}
+
+describe("StakeGovernor", () => {
+  let f: Awaited<ReturnType<typeof locked>>;
+  beforeEach(async () => void (f = await loadFixture(locked)));
+
+  const setting = (treasury = 1): ProposalCall => callTo(f.delegation, "setTreasury", toBeHex(treasury, 20));
+  const stateOf = async ({ id }: { id: string }) => PROPOSAL_STATES[Number(await f.governor.state(id))];
+  const tallyOf = async ({ id }: { id: string }) =>
+    (await f.governor.proposalVotes(id)).map((votes) =>
+      votes % millions(1) === 0n ? Number(votes / millions(1)) : votes,
+    );
+  async function opened(calls = [setting()], text?: string) {
+    const proposal = await propose(f.governor, f.a.signer, calls, text);
+    await proposal.open();
+    return proposal;
+  }
+  async function passed(calls?: ProposalCall[], text?: string) {
+    const proposal = await opened(calls, text);
+    await proposal.vote(f.a, FOR);
+    await proposal.close();
+    return proposal;
+  }
+  async function queued(calls?: ProposalCall[], text?: string) {
+    const proposal = await passed(calls, text);
+    await f.governor.queue(...proposal.args);
+    return { ...proposal, eta: await f.governor.proposalEta(proposal.id) };
+  }
+  async function executing(calls: ProposalCall[]) {
+    const { args, eta } = await queued(calls);
+    await at(eta);
+    return f.governor.execute(...args);
+  }
+
+  describe("rules", () => {
+    it("are those of its deployment, by OpenZeppelin's names", async () => {
+      const { governor } = f;
+      expect(((await governor.rules()) as unknown as Result).toObject()).to.deep.equal(GOVERNANCE);
+      const views = [governor.proposalThreshold(), governor.quorum(0), governor.votingDelay(), governor.votingPeriod()];
+      expect(await Promise.all(views)).to.deep.equal([millions(1), millions(10), DAY, 5n * DAY]);
+      expect([await governor.clock(), await governor.CLOCK_MODE()]).to.deep.equal([await now(), "mode=timestamp"]);
+      expect(await governor.COUNTING_MODE()).to.equal("support=bravo&quorum=for,abstain&params=validators");
+    });
+
+    it("need a voting period and an execution delay", async () => {
+      for (const rule of ["votingPeriodSeconds", "delaySeconds"]) {
+        const deploying = ethers.deployContract("StakeGovernor", [...f.parts, { ...GOVERNANCE, [rule]: 0 }]);
+        await expect(deploying, rule).to.be.revertedWithCustomError(f.governor, "InvalidRules");
+      }
+    });
+
+    it("cannot be changed by a vote", async () => {
+      const call = callTo(f.governor, "setBaseDelaySeconds", 1);
+      await expect(executing([call])).to.be.revertedWithCustomError(f.governor, "RulesFixed");
+    });
+
+    it("keep a proposal so small that any transaction can cancel it", async () => {
+      const proposing = (calls: number, text: number) =>
+        propose(
+          f.governor,
+          f.a.signer,
+          Array(calls).fill({ ...setting(), data: `0x${"00".repeat(500)}` }),
+          "x".repeat(text),
+        );
+      await proposing(32, 384);
+      await expect(proposing(32, 385))
+        .to.be.revertedWithCustomError(f.governor, "ProposalTooLarge")
+        .withArgs(32, 16_385);
+      const empty = Array(33).fill({ ...setting(), data: "0x" });
+      await expect(propose(f.governor, f.a.signer, empty, "")).to.be.revertedWithCustomError(
+        f.governor,
+        "ProposalTooLarge",
+      );
+    });
+
+    it("let nobody propose below the threshold", async () => {
+      await f.pledges.connect(f.zoe.signer).pledge(0, millions(1) - 1n, 0);
+      await expect(propose(f.governor, f.zoe.signer, [setting()]))
+        .to.be.revertedWithCustomError(f.governor, "GovernorInsufficientProposerVotes")
+        .withArgs(f.zoe.address, millions(1) - 1n, millions(1));
+    });
+  });
+
+  describe("weight", () => {
+    it("adds delegated pledges, a validator's pool, and the bonds that a voter names", async () => {
+      await f.pledges.connect(f.pia.signer).delegate(f.a.address);
+      await f.delegation.connect(f.a.signer).delegate(f.b.address, millions(1));
+      const [moment, both] = [await now(), voteParams([f.a.address, f.b.address, toBeHex(1, 20)])];
+      await time.increase(1);
+      expect(await f.governor.getVotesWithParams(f.a.address, moment, voteParams([f.b.address]))).to.equal(
+        millions(15),
+      );
+      expect(await f.governor.getVotesWithParams(f.dan.address, moment, both)).to.equal(millions(4));
+      expect(await f.governor.getVotesWithParams(f.pia.address, moment, "0x")).to.equal(0);
+    });
+
+    it("is none for COS that is held in a wallet, or locked after the snapshot", async () => {
+      const proposal = await opened();
+      await f.pledges.connect(f.zoe.signer).pledge(0, millions(5), 0);
+      await f.delegation.connect(f.zoe.signer).delegate(f.a.address, millions(5));
+      await expect(proposal.vote(f.zoe, FOR, f.a))
+        .to.be.revertedWithCustomError(f.governor, "NoVotes")
+        .withArgs(f.zoe.address);
+    });
+
+    it("is none for a pledge or a bond that has left", async () => {
+      await f.pledges.connect(f.pia.signer).leave(1);
+      await f.delegation.connect(f.eve.signer).undelegate(f.a.address, millions(2));
+      const proposal = await opened();
+      for (const voter of [f.pia, f.eve])
+        await expect(proposal.vote(voter, FOR, f.a)).to.be.revertedWithCustomError(f.governor, "NoVotes");
+      await proposal.vote(f.a, FOR);
+      expect(await tallyOf(proposal)).to.deep.equal([0, 8, 0]);
+    });
+  });
+
+  describe("a vote", () => {
+    it("takes a delegator's bonds out of its validators' votes, whoever was first", async () => {
+      const proposal = await opened();
+      await expect(proposal.vote(f.eve, ABSTAIN, f.a))
+        .to.emit(f.governor, "VoteCastWithParams")
+        .withArgs(f.eve.address, proposal.id, ABSTAIN, millions(2), "", anyValue);
+      await expect(proposal.vote(f.a, FOR))
+        .to.emit(f.governor, "VoteCast")
+        .withArgs(f.a.address, proposal.id, FOR, millions(8), "");
+      await proposal.vote(f.dan, AGAINST, f.a, f.b);
+      expect(await tallyOf(proposal)).to.deep.equal([4, 5, 2]);
+      await proposal.vote(f.b, FOR);
+      expect(await tallyOf(proposal)).to.deep.equal([4, 10, 2]);
+      expect([...(await f.governor.ballotOf(proposal.id, f.a.address))]).to.deep.equal([true, 1n, millions(5)]);
+    });
+
+    it("takes a bond out of any choice", async () => {
+      const proposal = await opened();
+      await proposal.vote(f.a, AGAINST);
+      await proposal.vote(f.b, ABSTAIN);
+      await proposal.vote(f.dan, FOR, f.a, f.b);
+      expect(await tallyOf(proposal)).to.deep.equal([7, 4, 5]);
+    });
+
+    it("is cast once, with one of three choices", async () => {
+      const proposal = await opened();
+      await expect(proposal.vote(f.dan, 3, f.a)).to.be.revertedWithCustomError(f.governor, "GovernorInvalidVoteType");
+      expect(await f.governor.hasVoted(proposal.id, f.dan.address)).to.equal(false);
+      await proposal.vote(f.dan, AGAINST, f.a);
+      expect(await f.governor.hasVoted(proposal.id, f.dan.address)).to.equal(true);
+      await expect(proposal.vote(f.dan, AGAINST, f.b))
+        .to.be.revertedWithCustomError(f.governor, "GovernorAlreadyCastVote")
+        .withArgs(f.dan.address);
+    });
+
+    it("names each validator once, ascending, and never the voter", async () => {
+      const { id } = await opened();
+      const [low, high] = [f.a.address, f.b.address].sort((one, other) => (BigInt(one) < BigInt(other) ? -1 : 1));
+      const lists = [
+        [f.dan, [low, low]],
+        [f.dan, [high, low]],
+        [f.dan, [ZeroAddress]],
+        [f.a, [f.a.address]],
+      ] as const;
+      for (const [{ signer }, list] of lists) {
+        const params = AbiCoder.defaultAbiCoder().encode(["address[]"], [list]);
+        await expect(f.governor.connect(signer).castVoteWithReasonAndParams(id, FOR, "", params))
+          .to.be.revertedWithCustomError(f.governor, "InvalidValidator")
+          .withArgs(list.at(-1));
+      }
+    });
+  });
+
+  describe("the outcome", () => {
+    /** Lets a pledge of each amount vote against, for and abstain. */
+    async function outcomeOf(...amounts: bigint[]) {
+      const voters = (await ethers.getSigners()).slice(16);
+      for (const [index, amount] of amounts.entries()) {
+        await f.token.connect(f.vault.signer).transfer(voters[index]!, amount);
+        await f.token.connect(voters[index]).approve(f.pledges, amount);
+        await f.pledges.connect(voters[index]).pledge(0, amount, 0);
+      }
+      const proposal = await opened();
+      for (const support of amounts.keys()) await proposal.vote({ signer: voters[support]! }, support);
+      await proposal.close();
+      return stateOf(proposal);
+    }
+    const CASES = [
+      ["passes with the quorum of votes for and abstentions", [1, 2, 8], 0n, "succeeded"],
+      ["fails one wei below the quorum, whatever votes against", [1, 2, 8], -1n, "defeated"],
+      ["fails in a tie", [10, 10, 1], 0n, "defeated"],
+      ["passes with one wei more than a tie", [10, 10, 1], 1n, "succeeded"],
+    ] as const;
+    for (const [title, [against, inFavour, abstain], more, state] of CASES) {
+      it(title, async () => {
+        expect(await outcomeOf(millions(against), millions(inFavour) + more, millions(abstain))).to.equal(state);
+      });
+    }
+  });
+
+  describe("an extension", () => {
+    it("leaves a day after each change of the outcome, and three in all", async () => {
+      const proposal = await opened();
+      const end = await f.governor.proposalDeadline(proposal.id);
+      const turns = [
+        [f.a, FOR],
+        [f.eve, AGAINST, f.a],
+        [f.pia, FOR],
+      ] as const;
+      for (const [day, [voter, support, ...validators]] of turns.entries()) {
+        await at(end + BigInt(day) * DAY);
+        await expect(proposal.vote(voter, support, ...validators))
+          .to.emit(f.governor, "ProposalExtended")
+          .withArgs(proposal.id, end + BigInt(day + 1) * DAY);
+      }
+      await at(end + 3n * DAY);
+      await expect(proposal.vote(f.dan, AGAINST, f.a, f.b)).not.to.emit(f.governor, "ProposalExtended");
+      await time.increase(1);
+      expect(await stateOf(proposal)).to.equal("defeated");
+    });
+
+    it("does not follow an early change, or a late vote that changes nothing", async () => {
+      const proposal = await opened();
+      const end = await f.governor.proposalDeadline(proposal.id);
+      await at(end - DAY);
+      await expect(proposal.vote(f.a, FOR)).not.to.emit(f.governor, "ProposalExtended");
+      await at(end);
+      await proposal.vote(f.b, AGAINST);
+      expect(await f.governor.proposalDeadline(proposal.id)).to.equal(end);
+    });
+
+    it("follows a late loss of the majority", async () => {
+      const proposal = await opened();
+      const end = await f.governor.proposalDeadline(proposal.id);
+      for (const [voter, support] of [
+        [f.a, FOR],
+        [f.b, AGAINST],
+      ] as const)
+        await proposal.vote(voter, support);
+      await at(end - 5n);
+      await proposal.vote(f.pia, AGAINST);
+      expect(await f.governor.proposalDeadline(proposal.id)).to.equal(end - 5n + DAY);
+    });
+  });
+
+  describe("a proposal that has passed", () => {
+    it("is executed through the access manager, after its delay", async () => {
+      const proposal = await queued();
+      expect(proposal.eta).to.equal((await now()) + 2n * DAY);
+      await at(proposal.eta - 1n);
+      await expect(f.governor.execute(...proposal.args)).to.be.revertedWithCustomError(
+        f.governor,
+        "GovernorUnmetDelay",
+      );
+      await expect(f.governor.execute(...proposal.args))
+        .to.emit(f.delegation, "TreasurySet")
+        .withArgs(toBeHex(1, 20));
+      await time.increase(WEEK);
+      expect(await stateOf(proposal)).to.equal("executed");
+    });
+
+    it("expires a week after its vote, or after its delay", async () => {
+      const first = await passed();
+      await time.increaseTo((await f.governor.proposalDeadline(first.id)) + WEEK - 1n);
+      expect(await stateOf(first)).to.equal("succeeded");
+      await time.increase(1);
+      expect(await stateOf(first)).to.equal("expired");
+      const second = await queued([setting(), callTo(f.token, "approve", f.zoe.address, 1)]);
+      await time.increaseTo(second.eta + WEEK - 1n);
+      expect(await stateOf(second)).to.equal("queued");
+      await time.increase(1);
+      expect(await stateOf(second)).to.equal("expired");
+    });
+
+    it("is cancelled with any of its calls in the access manager, also if another one schedules that again", async () => {
+      const calls = [callTo(f.token, "approve", f.zoe.address, 1), setting(2), setting()];
+      const [first, second] = [await propose(f.governor, f.a.signer, calls), await opened()];
+      for (const { vote } of [first, second]) await vote(f.a, FOR);
+      await second.close();
+      await f.governor.queue(...first.args);
+      await f.manager.connect(f.guardian.signer).cancel(f.governor, f.delegation, setting().data);
+      expect(await stateOf(first)).to.equal("cancelled");
+      await f.governor.queue(...second.args);
+      expect([await stateOf(first), await stateOf(second)]).to.deep.equal(["cancelled", "queued"]);
+      await f.manager.connect(f.guardian.signer).cancel(f.governor, f.delegation, setting().data);
+      expect(await stateOf(second)).to.equal("cancelled");
+    });
+  });
+
+  describe("cancel", () => {
+    it("is allowed for the guardian until the execution", async () => {
+      const proposal = await queued();
+      await expect(f.governor.connect(f.a.signer).cancel(...proposal.args))
+        .to.be.revertedWithCustomError(f.governor, "GovernorUnableToCancel")
+        .withArgs(proposal.id, f.a.address);
+      await expect(f.governor.connect(f.guardian.signer).cancel(...proposal.args)).to.emit(
+        f.manager,
+        "OperationCanceled",
+      );
+      expect(await stateOf(proposal)).to.equal("cancelled");
+    });
+
+    it("is allowed for the proposer before the vote, and for nobody else", async () => {
+      const { governor } = f;
+      const { args } = await propose(governor, f.a.signer, [setting()]);
+      const byOther = governor.connect(f.b.signer).cancel(...args);
+      await expect(byOther).to.be.revertedWithCustomError(governor, "GovernorUnableToCancel");
+      await expect(governor.connect(f.a.signer).cancel(...args)).to.emit(governor, "ProposalCanceled");
+    });
+  });
+
+  describe("grant", () => {
+    const granting = (seconds: bigint) =>
+      executing([callTo(f.governor, "grant", f.zoe.address, 1_000, seconds, "a game")]);
+    beforeEach(() => f.token.connect(f.vault.signer).transfer(f.governor, 1_000));
+
+    it("pays from the governor's balance", async () => {
+      const sent = await granting(0n);
+      await expect(sent).to.emit(f.governor, "GrantPaid").withArgs(f.zoe.address, f.zoe.address, 1_000, 0, "a game");
+      await expect(sent).to.changeTokenBalances(f.token, [f.governor, f.zoe.address], [-1_000, 1_000]);
+    });
+
+    it("pays into a wallet that vests from then on", async () => {
+      const { blockNumber } = await granting(100n * DAY);
+      const [paid] = await f.governor.queryFilter(f.governor.filters.GrantPaid(), blockNumber!);
+      const wallet = await ethers.getContractAt("Vesting", paid!.args.wallet);
+      expect(await wallet.cliff()).to.equal(await now());
+      await at((await now()) + 25n * DAY);
+      await expect(wallet["release(address)"](f.token)).to.changeTokenBalances(
+        f.token,
+        [wallet, f.zoe.address],
+        [-250, 250],
+      );
+    });
+
+    it("is made by a proposal alone", async () => {
+      const sending = f.governor.connect(f.a.signer).grant(f.a.address, 1, 0, "");
+      await expect(sending).to.be.revertedWithCustomError(f.governor, "GovernorOnlyExecutor");
+    });
+  });
+});

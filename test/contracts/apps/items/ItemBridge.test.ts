@@ -1,0 +1,387 @@
+import { anyUint } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { AbiCoder, ZeroAddress, ZeroHash, keccak256, solidityPacked, type AddressLike } from "ethers";
+import { ethers } from "hardhat";
+import { GAME } from "../../../support/contracts/assets";
+import { REMOTE_CHAIN } from "../../../support/contracts/crosschain";
+import {
+  POTIONS,
+  deployItemBridge,
+  deployPaidItemLockbox,
+  itemSendId,
+  type ItemBridgeFixture,
+} from "../../../support/contracts/items";
+import { HOME, LOCAL, REMOTE, STATUS, at } from "../../../support/contracts/qsc";
+
+const THIRD = 77n;
+
+describe("ItemBridge", () => {
+  let f: ItemBridgeFixture;
+  let custody: string;
+  beforeEach(async () => {
+    f = await loadFixture(deployItemBridge);
+    custody = await f.lockbox.custodyOf(REMOTE);
+  });
+
+  const sendOut = (id: bigint, amount: bigint, to: AddressLike = f.alice) =>
+    f.lockbox.connect(f.alice).send(REMOTE, to, id, amount, 0, 0);
+  /** Sends alice's pieces from home, delivers them, and returns the message's id. */
+  async function leave(id: bigint, amount: bigint, to?: AddressLike): Promise<string> {
+    const sendId = await itemSendId(f.lockbox, sendOut(id, amount, to));
+    await f.homeGateway.deliver(sendId, f.remoteGateway);
+    return sendId;
+  }
+  async function comeBack(id: bigint, amount: bigint, to: AddressLike = f.alice): Promise<string> {
+    const sendId = await itemSendId(f.bridged, f.bridged.connect(f.alice).send(HOME, to, id, amount, 0, 0));
+    await f.remoteGateway.deliver(sendId, f.homeGateway);
+    return sendId;
+  }
+  const payloadOf = (id: bigint, amount: bigint) =>
+    solidityPacked(["address", "address", "uint256", "uint64"], [f.alice.address, f.bob.address, id, amount]);
+  /** Delivers to the lockbox what the signers claim. */
+  const forge = (payload: string, chainId = REMOTE, sender: AddressLike = f.bridged) =>
+    f.homeGateway.executeOrRevert(ZeroHash, chainId, sender, f.lockbox, payload);
+  const roomAtHome = async (id: bigint) => (await f.lockbox.inboundLimit(REMOTE, id)).available;
+  const idAtHome = (count: bigint) =>
+    keccak256(AbiCoder.defaultAbiCoder().encode(["uint64", "uint256"], [HOME, count]));
+
+  describe("transfers", () => {
+    it("locks at home and mints the same id, then burns and unlocks", async () => {
+      const { lockbox, bridged, assets, alice, bob, potion } = f;
+      const sendId = idAtHome(1n);
+      await expect(sendOut(potion, 7n, bob))
+        .to.emit(lockbox, "ItemSent")
+        .withArgs(sendId, alice, REMOTE, bob, potion, 7n);
+      await expect(f.homeGateway.deliver(sendId, f.remoteGateway))
+        .to.emit(bridged, "ItemReceived")
+        .withArgs(sendId, bob, HOME, alice, potion, 7n);
+      await bridged.connect(bob).safeTransferFrom(bob, alice, potion, 3n, "0x");
+      await comeBack(potion, 3n, bob);
+      expect(await assets.balanceOfBatch([alice, bob, custody], [potion, potion, potion])).to.deep.equal([
+        POTIONS - 7n,
+        3n,
+        4n,
+      ]);
+      expect(await lockbox.locked(REMOTE, potion)).to.equal(4n);
+      expect(await bridged["totalSupply(uint256)"](potion)).to.equal(4n);
+    });
+
+    it("names the deadline and at least 250,000 gas in a reclaimable message", async () => {
+      for (const [deadline, named, gas] of [
+        [0n, 249_999n, 250_000n],
+        [1n, 250_001n, 250_001n],
+      ] as const) {
+        const sendId = await itemSendId(
+          f.lockbox,
+          f.lockbox.connect(f.alice).send(REMOTE, f.bob, f.potion, 2n, deadline, named, { value: 5n }),
+        );
+        expect(await f.homeGateway.messageOf(sendId)).to.deep.equal([
+          f.lockbox.target,
+          f.bridged.target,
+          true,
+          payloadOf(f.potion, 2n),
+          deadline,
+          gas,
+          5n,
+        ]);
+      }
+    });
+
+    it("refuses bound items, worn equipment and dressed characters", async () => {
+      const { assets, alice, hero, sword, medal } = f;
+      await assets.connect(alice).setConsent(GAME, true);
+      await assets.connect(f.operator).equip(alice, hero + 1n, 0, sword);
+      await expect(sendOut(medal, 1n)).to.be.revertedWithCustomError(assets, "AssetBound").withArgs(medal);
+      await expect(sendOut(sword, 2n)).to.be.revertedWithCustomError(assets, "AssetWorn");
+      await expect(sendOut(hero + 1n, 1n)).to.be.revertedWithCustomError(assets, "CharacterDressed");
+    });
+
+    it("refuses an unlinked chain, the zero receiver, and pieces of others", async () => {
+      const { lockbox, bridged, potion, bob } = f;
+      await expect(lockbox.connect(f.alice).send(THIRD, bob, potion, 1n, 0, 0))
+        .to.be.revertedWithCustomError(lockbox, "ItemChainNotLinked")
+        .withArgs(THIRD);
+      await expect(sendOut(potion, 1n, ZeroAddress))
+        .to.be.revertedWithCustomError(lockbox, "InvalidItemRecipient")
+        .withArgs(ZeroAddress);
+      await leave(potion, 1n);
+      for (const [end, chainId] of [
+        [lockbox, REMOTE],
+        [bridged, HOME],
+      ] as const) {
+        await expect(end.connect(bob).send(chainId, bob, potion, 1n, 0, 0)).to.be.revertedWithCustomError(
+          bridged,
+          "ERC1155InsufficientBalance",
+        );
+      }
+    });
+
+    it("accepts no pieces that could never leave", async () => {
+      const { lockbox, assets, alice, potion } = f;
+      const failed = await leave(potion, 1n, f.manager);
+      for (const attempt of [
+        () => assets.connect(alice).safeTransferFrom(alice, lockbox, potion, 1n, "0x"),
+        () => assets.connect(alice).safeTransferFrom(alice, custody, potion, 1n, "0x01"),
+        () => assets.connect(alice).safeBatchTransferFrom(alice, custody, [potion, potion], [1n, 1n], "0x"),
+        () => assets.connect(f.operator).mint(custody, potion, 1n),
+        () => lockbox.connect(alice).reclaim(failed, alice, REMOTE, potion, 1n, custody),
+      ]) {
+        await expect(attempt()).to.be.revertedWithCustomError(assets, "ERC1155InvalidReceiver");
+      }
+    });
+  });
+
+  describe("reclaims", () => {
+    it("returns what a receiver has refused, once, in both directions", async () => {
+      const { lockbox, bridged, alice, potion, manager: rejecter } = f;
+      await leave(potion, 5n);
+      for (const [end, chainId, sendId] of [
+        [lockbox, REMOTE, await leave(potion, 2n, rejecter)],
+        [bridged, HOME, await comeBack(potion, 2n, rejecter)],
+      ] as const) {
+        const reclaim = () => end.connect(f.carol).reclaim(sendId, alice, chainId, potion, 2n, alice);
+        await expect(reclaim()).to.emit(end, "ItemReclaimed").withArgs(sendId, alice, potion, 2n);
+        await expect(reclaim()).to.be.revertedWithCustomError(end, "NothingToReclaim").withArgs(sendId);
+      }
+      expect(await f.assets.balanceOf(alice, potion)).to.equal(POTIONS - 5n);
+      expect([await bridged.balanceOf(alice, potion), await lockbox.locked(REMOTE, potion)]).to.deep.equal([5n, 5n]);
+    });
+
+    it("returns nothing but the recorded pieces of a final failure", async () => {
+      const { lockbox, alice, bob, potion } = f;
+      const sendId = await leave(potion, 2n, f.manager);
+      for (const [from, chainId, id, amount] of [
+        [bob, REMOTE, potion, 2n],
+        [alice, THIRD, potion, 2n],
+        [alice, REMOTE, f.sword, 2n],
+        [alice, REMOTE, potion, 1n],
+      ] as const) {
+        await expect(lockbox.reclaim(sendId, from, chainId, id, amount, from)).to.be.revertedWithCustomError(
+          lockbox,
+          "NothingToReclaim",
+        );
+      }
+      for (const status of [STATUS.pending, STATUS.succeeded, STATUS.failed]) {
+        await f.homeGateway.setStatus(sendId, status);
+        await expect(lockbox.reclaim(sendId, alice, REMOTE, potion, 2n, alice))
+          .to.be.revertedWithCustomError(lockbox, "NotReclaimable")
+          .withArgs(sendId, status);
+      }
+    });
+
+    it("lets only the sender name another receiver", async () => {
+      const { lockbox, alice, bob, potion } = f;
+      const args = [await leave(potion, 2n, f.manager), alice, REMOTE, potion, 2n, bob] as const;
+      await expect(lockbox.connect(bob).reclaim(...args))
+        .to.be.revertedWithCustomError(lockbox, "NotItemSender")
+        .withArgs(bob, alice);
+      await lockbox.connect(alice).reclaim(...args);
+      expect(await f.assets.balanceOf(bob, potion)).to.equal(2n);
+    });
+
+    it("does not pay a receiver twice that reclaims from its hook", async () => {
+      const { lockbox, alice, potion } = f;
+      const hook = await ethers.deployContract("AssetReceiverMock");
+      await leave(potion, 9n);
+      const args = [await leave(potion, 2n, f.manager), alice.address, REMOTE, potion, 2n] as const;
+      await hook.setReaction(lockbox, lockbox.interface.encodeFunctionData("reclaim", [...args, alice.address]));
+      await lockbox.connect(alice).reclaim(...args, hook);
+      expect(lockbox.interface.parseError(await hook.returnData())?.name).to.equal("NothingToReclaim");
+    });
+  });
+
+  describe("authority", () => {
+    it("links a chain once, by the role", async () => {
+      const { lockbox, bob } = f;
+      await expect(lockbox.connect(bob).link(THIRD, bob)).to.be.revertedWithCustomError(
+        lockbox,
+        "AccessManagedUnauthorized",
+      );
+      await expect(lockbox.link(REMOTE, bob))
+        .to.be.revertedWithCustomError(lockbox, "ItemChainAlreadyLinked")
+        .withArgs(REMOTE, f.bridged);
+      await expect(lockbox.link(LOCAL, bob)).to.be.revertedWithCustomError(lockbox, "InvalidLink").withArgs(LOCAL, bob);
+      await expect(lockbox.link(THIRD, ZeroAddress)).to.be.revertedWithCustomError(lockbox, "InvalidLink");
+      await expect(lockbox.link(THIRD, bob)).to.emit(lockbox, "ItemChainLinked").withArgs(THIRD, bob);
+    });
+
+    it("gives a chain nothing that was locked for another one", async () => {
+      const { lockbox, potion, bob } = f;
+      await leave(potion, 5n);
+      await lockbox.link(THIRD, bob);
+      await expect(forge(payloadOf(potion, 1n), THIRD, bob))
+        .to.be.revertedWithCustomError(f.assets, "ERC1155InsufficientBalance")
+        .withArgs(await lockbox.custodyOf(THIRD), 0n, 1n, potion);
+    });
+
+    it("obeys only well-formed messages of the counterpart, from the gateway", async () => {
+      const { lockbox, bridged } = f;
+      const [payload, error] = [payloadOf(f.potion, 1n), "ERC7786RecipientUnauthorizedGateway"];
+      await expect(forge(payload, REMOTE, f.bob)).to.be.revertedWithCustomError(lockbox, error);
+      await expect(
+        bridged.receiveMessage(ZeroHash, at(HOME, { address: `${lockbox.target}` }), payload),
+      ).to.be.revertedWithCustomError(bridged, error);
+      await expect(forge(payload, THIRD, ZeroAddress)).to.be.revertedWithCustomError(lockbox, "ItemChainNotLinked");
+      for (const malformed of [payload.slice(0, -2), `${payload}00`]) {
+        await expect(forge(malformed))
+          .to.be.revertedWithCustomError(lockbox, "ExchangePayloadMalformed")
+          .withArgs(malformed);
+      }
+    });
+
+    it("lets pieces return whatever the admin and the game's developer do", async () => {
+      const { lockbox, assets, potion } = f;
+      await leave(potion, 1_000n);
+      await expect(assets.connect(f.developer).consume(GAME, custody, [potion], [1n])).to.be.revertedWithCustomError(
+        assets,
+        "ConsentMissing",
+      );
+      for (const end of [lockbox, f.bridged]) await f.manager.setTargetClosed(end, true);
+      await f.registry.retireUnsafe(GAME);
+      await comeBack(potion, 1_000n);
+      expect(await assets.balanceOf(f.alice, potion)).to.equal(POTIONS);
+    });
+  });
+
+  describe("limits", () => {
+    it("sends no more at once than can return at once", async () => {
+      for (const amount of [0n, 1_001n]) {
+        await expect(sendOut(f.potion, amount))
+          .to.be.revertedWithCustomError(f.lockbox, "ItemAmountOutOfRange")
+          .withArgs(amount, 1_000n);
+      }
+    });
+
+    it("limits each item by itself, and refills evenly over a day", async () => {
+      const { lockbox, potion, hero } = f;
+      for (const amount of [1_000n, 1_000n]) await sendOut(potion, amount);
+      await sendOut(hero + 1n, 1n);
+      await forge(payloadOf(potion, 1_000n));
+      const filled = await time.latest();
+      await forge(payloadOf(hero + 1n, 1n));
+      expect(await lockbox.inboundLimit(REMOTE, hero + 2n)).to.deep.equal([20n, 19n]);
+      await time.setNextBlockTimestamp(filled + 43_200);
+      await expect(forge(payloadOf(potion, 501n)))
+        .to.be.revertedWithCustomError(lockbox, "ItemLimitExceeded")
+        .withArgs(potion, 501n, 500n);
+    });
+
+    it("lets no piece use up the limit by going back and forth", async () => {
+      for (let round = 0; round < 3; round++) {
+        await leave(f.hero + 1n, 1n);
+        await comeBack(f.hero + 1n, 1n);
+      }
+      expect(await roomAtHome(f.hero)).to.equal(19n);
+    });
+
+    it("refills a limit by no more than the pieces that leave", async () => {
+      for (const move of [leave, comeBack]) for (const serial of [1n, 2n]) await move(f.hero + serial, 1n);
+      await leave(f.hero + 1n, 1n);
+      expect(await roomAtHome(f.hero)).to.equal(19n);
+    });
+
+    it("lets a failed send neither lift nor use the limit", async () => {
+      const { lockbox, alice, hero } = f;
+      const fail = (serial: bigint) => leave(hero + serial, 1n, f.manager);
+      await leave(hero + 1n, 1n);
+      await comeBack(hero + 1n, 1n);
+      const [first, second] = [await fail(1n), await fail(2n)];
+      await lockbox.reclaim(second, alice, REMOTE, hero + 2n, 1n, alice);
+      expect(await roomAtHome(hero)).to.equal(20n);
+      await lockbox.reclaim(first, alice, REMOTE, hero + 1n, 1n, alice);
+      expect(await roomAtHome(hero)).to.equal(19n);
+
+      await leave(f.potion, 1_000n);
+      const overLimit = await leave(f.potion, 900n);
+      await comeBack(f.potion, 1_000n);
+      await expect(lockbox.reclaim(overLimit, alice, REMOTE, f.potion, 900n, alice)).to.emit(lockbox, "ItemReclaimed");
+    });
+
+    it("lets no forged failure return a send whose refill a forged arrival has used, until the limit has room", async () => {
+      const { lockbox, alice, potion } = f;
+      for (const amount of [1_000n, 1_000n]) await sendOut(potion, amount);
+      await forge(payloadOf(potion, 1_000n));
+      const refilling = await leave(potion, 500n, f.manager);
+      await forge(payloadOf(potion, 500n));
+      const reclaim = () => lockbox.reclaim(refilling, alice, REMOTE, potion, 500n, alice);
+      await expect(reclaim())
+        .to.be.revertedWithCustomError(lockbox, "ItemLimitExceeded")
+        .withArgs(potion, 500n, anyUint);
+      await time.increase(43_200);
+      await expect(reclaim()).to.emit(lockbox, "ItemReclaimed");
+    });
+
+    it("refills evenly although transfers come faster than one piece refills", async () => {
+      for (const move of [leave, comeBack]) for (const serial of [1n, 2n, 3n]) await move(f.hero + serial, 1n);
+      for (const room of [17n, 18n, 19n]) {
+        await time.increase(3_600);
+        for (const move of [leave, comeBack]) await move(f.hero + 1n, 1n);
+        expect(await roomAtHome(f.hero)).to.equal(room);
+      }
+    });
+
+    it("lets a send refill the smallest rest of a piece", async () => {
+      // One second refills all but 1/86,400 of a piece.
+      await f.lockbox.raiseLimit(REMOTE, f.potion, 86_399n);
+      for (const move of [leave, comeBack]) await move(f.potion, 1n);
+      await time.setNextBlockTimestamp((await time.latest()) + 1);
+      await sendOut(f.potion, 1n);
+      expect(await roomAtHome(f.potion)).to.equal(86_399n);
+    });
+
+    it("lets the role raise a limit, and nobody lower it", async () => {
+      const { lockbox, hero } = f;
+      await expect(lockbox.connect(f.bob).raiseLimit(REMOTE, hero, 21n)).to.be.revertedWithCustomError(
+        lockbox,
+        "AccessManagedUnauthorized",
+      );
+      await expect(lockbox.raiseLimit(THIRD, hero, 21n)).to.be.revertedWithCustomError(lockbox, "ItemChainNotLinked");
+      await expect(lockbox.raiseLimit(REMOTE, hero + 3n, 21n))
+        .to.emit(lockbox, "ItemLimitRaised")
+        .withArgs(REMOTE, hero, 21n);
+      for (const capacity of [0n, 21n]) {
+        await expect(lockbox.raiseLimit(REMOTE, hero, capacity))
+          .to.be.revertedWithCustomError(lockbox, "ItemLimitNotHigher")
+          .withArgs(capacity, 21n);
+      }
+    });
+  });
+
+  describe("descriptions", () => {
+    it("copies an item's royalty and URI, also a long one, for all its pieces", async () => {
+      const { lockbox, bridged, hero } = f;
+      const uri = "u".repeat(3_000);
+      await f.assets.connect(f.developer).setURI(hero, uri);
+      expect(await bridged.uri(hero)).to.equal("");
+      expect(await lockbox.describe.staticCall(REMOTE, hero)).to.equal(idAtHome(1n));
+      await lockbox.connect(f.carol).describe(REMOTE, hero + 1n);
+      await expect(f.homeGateway.deliver(idAtHome(1n), f.remoteGateway))
+        .to.emit(bridged, "URI")
+        .withArgs(uri, hero);
+      expect(await bridged.uri(hero + 2n)).to.equal(uri);
+      expect(await bridged.royaltyInfo(hero + 2n, 1_000_000n)).to.deep.equal([f.artist.address, 50_000n]);
+    });
+
+    it("claims ERC-1155 and ERC-2981", async () => {
+      const claims = ["0xd9b67a26", "0x2a55205a", "0xffffffff"].map((id) => f.bridged.supportsInterface(id));
+      expect(await Promise.all(claims)).to.deep.equal([true, true, false]);
+    });
+  });
+});
+
+describe("ItemBridge on a real gateway", () => {
+  it("quotes the exact fees", async () => {
+    const { lockbox, gateway, bob, potion } = await loadFixture(deployPaidItemLockbox);
+    for (const gas of [0n, 400_000n]) {
+      const value = await lockbox.fee(REMOTE_CHAIN, gas);
+      await expect(lockbox.send(REMOTE_CHAIN, bob, potion, 1n, 0, gas, { value })).to.changeEtherBalance(
+        gateway,
+        value,
+      );
+    }
+    const value = await lockbox.describeFee(REMOTE_CHAIN, potion);
+    expect(value).to.equal(await gateway.quote(REMOTE_CHAIN, 192n, 250_000n + 750n * 22n));
+    await expect(lockbox.describe(REMOTE_CHAIN, potion, { value })).to.emit(gateway, "MessageSent");
+  });
+});

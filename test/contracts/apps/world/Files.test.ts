@@ -1,0 +1,130 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ZeroAddress, ZeroHash, id } from "ethers";
+import { DAY, MINIMUM, pledgeCOS } from "../../../support/contracts/staking";
+import { COMPLAINT_FEE as FEE, deployWorld } from "../../../support/contracts/world";
+
+const DIGEST = id("file");
+const MAX = 64 * 2 ** 20;
+const UNTIL = 2n ** 40n;
+const TEXT = "x".repeat(2_000);
+
+/** Alice has pledged and listed a file, and Bob has complained about it. */
+async function complained() {
+  const fixture = await deployWorld();
+  const { files, staking, alice, bob } = fixture;
+  await pledgeCOS(staking, alice, 0, MINIMUM);
+  await files.connect(alice).pin(DIGEST, 5);
+  await files.connect(bob).complain(DIGEST, "It is mine.");
+  return { ...fixture, openedAt: BigInt(await time.latest()) };
+}
+
+const loaded = () => loadFixture(complained);
+
+describe("Files", () => {
+  it("lists a file of at most 64 MiB for an account with a pledge, and drops one for any account", async () => {
+    const { files, alice, bob } = await loaded();
+    await expect(files.connect(alice).pin(DIGEST, MAX)).to.emit(files, "FilePinned").withArgs(alice, DIGEST, MAX);
+    await expect(files.connect(alice).pin(DIGEST, MAX + 1))
+      .to.be.revertedWithCustomError(files, "FileTooLarge")
+      .withArgs(MAX + 1, MAX);
+    await expect(files.connect(bob).pin(DIGEST, 1))
+      .to.be.revertedWithCustomError(files, "NothingPledged")
+      .withArgs(bob);
+    await expect(files.connect(bob).pin(DIGEST, 0)).to.emit(files, "FilePinned").withArgs(bob, DIGEST, 0);
+    expect([await files.sizeOf(alice, DIGEST), await files.sizeOf(bob, DIGEST)]).to.deep.equal([MAX, 0]);
+  });
+
+  describe("a complaint", () => {
+    it("takes its fee, and blocks nothing yet", async () => {
+      const { files, cos, bob, carol, openedAt } = await loaded();
+      const sent = await files.connect(carol).complain(DIGEST, TEXT);
+      await expect(sent).to.emit(files, "Complained").withArgs(2, DIGEST, carol, TEXT);
+      await expect(sent).to.changeTokenBalances(cos, [carol, files], [-FEE, FEE]);
+      expect(await files.complaintOf(1)).to.deep.equal([DIGEST, bob.address, openedAt]);
+      expect([await files.complaintCount(), await files.blockedUntil(DIGEST)]).to.deep.equal([2, 0]);
+    });
+
+    it("takes anybody's answer, and texts of at most 2,000 bytes", async () => {
+      const { files, carol } = await loaded();
+      await expect(files.connect(carol).respond(1, TEXT)).to.emit(files, "ComplaintResponded").withArgs(1, carol, TEXT);
+      for (const sent of [() => files.respond(1, `${TEXT}x`), () => files.complain(DIGEST, `${TEXT}x`)])
+        await expect(sent()).to.be.revertedWithCustomError(files, "TextTooLong").withArgs(2_001, 2_000);
+    });
+
+    it("is ruled by the arbiter alone, from the 7th day until the 45th", async () => {
+      const { files, bob, openedAt } = await loaded();
+      const [from, until] = [openedAt + 7n * DAY, openedAt + 45n * DAY];
+      await expect(files.connect(bob).rule(1, true, UNTIL))
+        .to.be.revertedWithCustomError(files, "AccessManagedUnauthorized")
+        .withArgs(bob);
+      await time.setNextBlockTimestamp(from - 1n);
+      await expect(files.rule(1, true, UNTIL))
+        .to.be.revertedWithCustomError(files, "ComplaintTooYoung")
+        .withArgs(from - 1n, from);
+      for (const at of [from, until - 1n]) {
+        await loaded();
+        await time.setNextBlockTimestamp(at);
+        await expect(files.rule(1, true, UNTIL)).to.emit(files, "ComplaintRuled");
+      }
+      await loaded();
+      await time.setNextBlockTimestamp(until);
+      await expect(files.rule(1, true, UNTIL))
+        .to.be.revertedWithCustomError(files, "ComplaintTooOld")
+        .withArgs(until, until);
+    });
+
+    it("blocks its subject and returns its fee if it is upheld, also after the file was dropped", async () => {
+      const { files, cos, staking, alice, bob } = await loaded();
+      await files.connect(alice).pin(DIGEST, 0);
+      await time.increase(7n * DAY);
+      const sent = await files.rule(1, true, UNTIL);
+      await expect(sent).to.emit(files, "ComplaintRuled").withArgs(1, DIGEST, true, UNTIL);
+      await expect(sent).to.changeTokenBalances(cos, [files, bob], [-FEE, FEE]);
+      expect([await files.blockedUntil(DIGEST), await staking.stakedOf(alice)]).to.deep.equal([UNTIL, MINIMUM]);
+    });
+
+    it("pays the treasury and leaves a block if it is dismissed, and lifts one as an upheld appeal", async () => {
+      const { files, cos, treasury, alice } = await loaded();
+      for (const reason of ["An appeal.", "A better one."]) await files.connect(alice).complain(DIGEST, reason);
+      await time.increase(7n * DAY);
+      await files.rule(1, true, UNTIL);
+      const sent = await files.rule(2, false, 0);
+      await expect(sent).to.emit(files, "ComplaintRuled").withArgs(2, DIGEST, false, UNTIL);
+      await expect(sent).to.changeTokenBalances(cos, [files, treasury], [-FEE, FEE]);
+      await files.rule(3, true, 0);
+      expect(await files.blockedUntil(DIGEST)).to.equal(0);
+    });
+
+    it("lapses from the 45th day on, and returns its fee", async () => {
+      const { files, cos, bob, carol, openedAt } = await loaded();
+      const from = openedAt + 45n * DAY;
+      await time.setNextBlockTimestamp(from - 1n);
+      await expect(files.expireComplaint(1))
+        .to.be.revertedWithCustomError(files, "ComplaintTooYoung")
+        .withArgs(from - 1n, from);
+      await time.setNextBlockTimestamp(from);
+      const sent = await files.connect(carol).expireComplaint(1);
+      await expect(sent).to.emit(files, "ComplaintExpired").withArgs(1);
+      await expect(sent).to.changeTokenBalances(cos, [files, bob], [-FEE, FEE]);
+    });
+
+    it("is closed once", async () => {
+      const { files, bob } = await loaded();
+      await files.connect(bob).complain(DIGEST, "");
+      await time.increase(7n * DAY);
+      await files.rule(1, true, UNTIL);
+      await time.increase(38n * DAY);
+      await files.expireComplaint(2);
+      for (const closed of [1, 2, 3]) {
+        expect(await files.complaintOf(closed)).to.deep.equal([ZeroHash, ZeroAddress, 0]);
+        for (const sent of [
+          () => files.rule(closed, true, 0),
+          () => files.expireComplaint(closed),
+          () => files.respond(closed, ""),
+        ])
+          await expect(sent()).to.be.revertedWithCustomError(files, "ComplaintNotOpen").withArgs(closed);
+      }
+    });
+  });
+});

@@ -1,0 +1,123 @@
+import { expect } from "chai";
+import { SCALE, type Account } from "../../../../support/contracts/delegation";
+import { callTo, deployGovernor, millions, propose } from "../../../../support/contracts/governance";
+import { operationCount } from "../../../../support/operationCount";
+import { Random } from "../../../../support/random";
+
+const ROUNDS = 60;
+const BPS = 10_000n;
+
+type Fixture = Awaited<ReturnType<typeof deployGovernor>>;
+
+/** COS that is locked at a snapshot, in parts that cannot overlap. A part's first voter in `claims` that votes has it. */
+interface Part {
+  readonly amount: bigint;
+  readonly claims: readonly { readonly voter: Account; readonly naming?: Account }[];
+}
+
+/** Pledges, bonds and slashes, kept without reading the contracts. */
+class Locks {
+  private readonly pledges: { readonly owner: Account; readonly amount: bigint; hasLeft: boolean }[] = [];
+  private readonly delegates = new Map<Account, Account>();
+  private readonly pools: { readonly validator: Account; readonly shares: Map<Account, bigint>; index: bigint }[];
+  readonly accounts: readonly Account[];
+
+  constructor(
+    private readonly f: Fixture,
+    private readonly random: Random,
+  ) {
+    this.pools = f.validators.map((validator) => ({ validator, shares: new Map(), index: SCALE }));
+    this.accounts = [...f.validators, ...f.delegators];
+  }
+
+  async change(): Promise<void> {
+    const { f, random } = this;
+    const [who, pool] = [random.pick(this.accounts), random.pick(this.pools)];
+    const amount = BigInt(1 + random.below(10_000)) * 10n ** 18n + BigInt(random.below(1_000));
+    const [held, lot] = [pool.shares.get(who) ?? 0n, random.below(this.pledges.length + 1)];
+    const [kind, pledge] = [random.below(10), this.pledges[lot]];
+    if (kind === 0) {
+      const bps = BigInt(random.pick([1, 2_000]));
+      await f.delegation.connect(f.registry.signer).slash(pool.validator.address, bps);
+      pool.index = (pool.index * (BPS - bps)) / BPS;
+    } else if (kind === 1) {
+      const delegate = random.pick(this.accounts);
+      await f.pledges.connect(who.signer).delegate(delegate.address);
+      this.delegates.set(who, delegate);
+    } else if (kind === 2 && pledge?.hasLeft === false) {
+      await f.pledges.connect(pledge.owner.signer).leave(lot + 1);
+      pledge.hasLeft = true;
+    } else if (kind <= 4) {
+      await f.pledges.connect(who.signer).pledge(0, amount, 0);
+      this.pledges.push({ owner: who, amount, hasLeft: false });
+    } else if (kind <= 6 && held > 1n) {
+      const shares = held / BigInt(1 + random.below(2));
+      await f.delegation.connect(who.signer).undelegate(pool.validator.address, shares);
+      pool.shares.set(who, held - shares);
+    } else {
+      await f.delegation.connect(who.signer).delegate(pool.validator.address, amount);
+      pool.shares.set(who, held + (amount * SCALE) / pool.index);
+    }
+  }
+
+  parts(): readonly Part[] {
+    const pledged = this.pledges
+      .filter(({ hasLeft }) => !hasLeft)
+      .map(({ owner, amount }) => ({ amount, claims: [{ voter: this.delegates.get(owner) ?? owner }] }));
+    const bonded = this.pools.flatMap(({ validator, shares, index }) => {
+      const bonds = [...shares].map(([voter, held]) => ({
+        amount: (held * index) / SCALE,
+        claims: [{ voter, naming: validator }, { voter: validator }],
+      }));
+      const whole = ([...shares.values()].reduce((sum, held) => sum + held, 0n) * index) / SCALE;
+      const dust = bonds.reduce((rest, { amount }) => rest - amount, whole);
+      return [...bonds, { amount: dust, claims: [{ voter: validator }] }];
+    });
+    return [...pledged, ...bonded];
+  }
+}
+
+describe("The votes of a governor, beside a model of pledges, bonds and slashes", () => {
+  it("count each locked COS once at most, for the voter that is nearest to it", async () => {
+    const [f, random] = [await deployGovernor(), new Random(1)];
+    const [locks, proposer] = [new Locks(f, random), f.vault.signer];
+    await f.delegation.connect(f.registry.signer).open(f.vault.address, 0, 0, 0);
+    await f.delegation.connect(proposer).delegate(f.vault.address, millions(1));
+    const overrides = { before: 0, after: 0 };
+    for (let round = 0; round < operationCount(ROUNDS); round++) {
+      const proposal = await propose(f.governor, proposer, [callTo(f.token, "approve", f.vault.address, round)]);
+      for (let count = 0; count < 12; count++) await locks.change();
+      await proposal.open();
+      const [parts, ballots] = [locks.parts(), new Map<Account, { support: number; named: readonly Account[] }>()];
+      const holderOf = ({ claims }: Part) =>
+        claims.find(
+          ({ voter, naming }) => ballots.has(voter) && (!naming || ballots.get(voter)?.named.includes(naming)),
+        );
+      const sumOf = (counts: (voter: Account) => boolean): bigint =>
+        parts.reduce((sum, part) => (holderOf(part) && counts(holderOf(part)!.voter) ? sum + part.amount : sum), 0n);
+      for (let count = 0; count < 15; count++) {
+        // Whatever moves after the snapshot must change nothing.
+        if (random.below(3) === 0) await locks.change();
+        const [voter, support] = [random.pick(locks.accounts), random.below(3)];
+        const named = f.validators.filter((validator) => validator !== voter && random.below(4) !== 0);
+        const voting = proposal.vote(voter, support, ...named);
+        if (ballots.has(voter)) {
+          await expect(voting).to.be.revertedWithCustomError(f.governor, "GovernorAlreadyCastVote");
+          continue;
+        }
+        ballots.set(voter, { support, named });
+        if (sumOf((each) => each === voter) === 0n) {
+          ballots.delete(voter);
+          await expect(voting).to.be.revertedWithCustomError(f.governor, "NoVotes");
+          continue;
+        }
+        await voting;
+        for (const { voter: holder, naming } of parts.flatMap((part) => holderOf(part) ?? []))
+          if (holder === voter && naming) overrides[ballots.has(naming) ? "after" : "before"]++;
+        const tally = [0, 1, 2].map((choice) => sumOf((each) => ballots.get(each)?.support === choice));
+        expect([...(await f.governor.proposalVotes(proposal.id))], `round ${round}`).to.deep.equal(tally);
+      }
+    }
+    expect(Math.min(overrides.before, overrides.after)).to.be.above(0);
+  });
+});
