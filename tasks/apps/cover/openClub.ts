@@ -1,0 +1,49 @@
+import type { TransactionReceipt } from "ethers";
+import { task } from "hardhat/config";
+import type { Args, FunctionName } from "../../../protocol/contractAbi";
+import type { ContractTypes } from "../../../deploy/contracts";
+import { MUTUAL, type MutualAbi } from "../../../protocol/abi/mutual";
+import { unitOf } from "../../currency";
+import { openDeployment, openToken } from "../../openDeployment";
+import { parseWhole } from "../../parseValues";
+import type { Session } from "../../session";
+import { TaskError } from "../../taskError";
+import { withCommonParams, type CommonArgs } from "../../taskParams";
+import type { Call } from "../../transactions/submit";
+
+export type ClubArgs<Names extends string = never> = CommonArgs & Readonly<Record<"club" | Names, string>>;
+
+/** Defines a task that acts in the club `--club`. */
+export const clubTask = (name: string, description: string) =>
+  withCommonParams(task(name, description)).addParam("club", "Club ID");
+
+/** Opens `Mutual`; `call` encodes a call of it. */
+export async function openMutual(session: Session) {
+  const mutual: ContractTypes["Mutual"] | undefined = (await openDeployment(session)).mutual;
+  if (mutual === undefined)
+    throw new TaskError(
+      `Mutual cover is not deployed on ${session.network}. It requires a home chain that was deployed with ` +
+        `"cover" in COMMERCE.`,
+    );
+  const to = await mutual.getAddress();
+  const call = <Name extends FunctionName<MutualAbi>>(method: Name, ...args: Args<MutualAbi, Name>): Call => ({
+    to,
+    data: MUTUAL.encodeFunctionData(method, args),
+  });
+  return { mutual, call };
+}
+
+/** Reads a club by its number. `risk` says the most that a member can lose. */
+export async function openClub(session: Session, given: string) {
+  const [{ mutual, call }, id] = [await openMutual(session), parseWhole("club", given)];
+  if (id === 0n || id > (await mutual.clubCount())) throw new TaskError(`--club ${given}: there is no such club`);
+  const { club, members } = await mutual.clubOf(id);
+  const unit = await unitOf(await openToken(session, club.token));
+  const risk =
+    `Claims can cost a member up to ${unit.show(club.cap)} (token ${club.token}) in any 30 days, and at ` +
+    "most that amount after the member gives notice";
+  return { mutual, call, id, club, members, unit, risk };
+}
+
+/** Returns the last event of a call that touches no token. */
+export const outcomeOf = ({ logs }: TransactionReceipt) => logs.map((log) => MUTUAL.parseLog(log)).at(-1);

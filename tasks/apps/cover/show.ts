@@ -1,0 +1,30 @@
+import { task } from "hardhat/config";
+import { claimTimes, standingOf, type Standing } from "../../../protocol/cover/club";
+import { formatTime } from "../../explain";
+import { openSession } from "../../session";
+import { withSessionParams } from "../../taskParams";
+import { openClub, type ClubArgs } from "./openClub";
+
+withSessionParams(task("cover:show", "Prints a club's cap, members, balances and open claims"))
+  .addParam("club", "Club ID")
+  .setAction(async (args: ClubArgs, hre): Promise<readonly Standing[]> => {
+    const session = await openSession(hre, args);
+    const [{ mutual, id, club, members, unit, risk }, now] = [await openClub(session, args.club), await session.time()];
+    session.say(`${risk}. The remaining cap is ${unit.show(await mutual.remainingCap(id))} per member`);
+    const standings = members.map((member) => standingOf(member, club.cap, now));
+    for (const [seat, { balance, coveredFrom, leavesAt, claimId }] of members.entries()) {
+      const until = { waiting: coveredFrom, leaving: leavesAt }[standings[seat] as string];
+      session.say(
+        `${club.seats[seat]}  ${unit.show(balance)}  ${standings[seat]}${until ? ` until ${formatTime(until)}` : ""}`,
+      );
+      const claim = await mutual.claimOf(claimId);
+      const { isOpen, endsAt, expiresAt } = claimTimes(claim, now);
+      if (!isOpen) continue;
+      session.say(
+        `  claim ${claimId}: ${unit.show(await mutual.awardOf(claimId))} approved of ${unit.show(claim.asked)} ` +
+          "requested per member",
+      );
+      session.say(`  settle from ${formatTime(endsAt)} to ${formatTime(expiresAt)}; document ${claim.document}`);
+    }
+    return standings;
+  });

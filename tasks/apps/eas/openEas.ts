@@ -1,0 +1,71 @@
+import { isHexString } from "ethers";
+import type { EasAttestationPage } from "../../../protocol/api/easApi";
+import { attestedIn } from "../../../protocol/eas/eas";
+import {
+  ATTESTATION_LIMITS,
+  encodeAttest,
+  faultOf,
+  type AttestationContent,
+  type AttestationKind,
+  type EasAttestation,
+} from "../../../protocol/eas/attestations";
+import { EasReader } from "../../../sdk/eas/easReader";
+import { ask } from "../../../sdk/site/server";
+import { loadDeployed } from "../../openDeployment";
+import { parseUrl } from "../../parseValues";
+import type { Session } from "../../session";
+import { TaskError } from "../../taskError";
+import { submit } from "../../transactions/submit";
+
+const FAULTS: Readonly<Record<string, string>> = {
+  lot: `--lot: the name must be 1 to ${ATTESTATION_LIMITS.lotBytes} bytes of visible characters.`,
+  text: `--text: the text must be 1 to ${ATTESTATION_LIMITS.textBytes} bytes of visible characters.`,
+};
+
+/** Opens the records of a chain. @param site URL of a site, whose index lists them. */
+export async function openEas(session: Session, site?: string): Promise<EasReader> {
+  const { external, contracts } = await loadDeployed(session);
+  if (!external?.EAS || !contracts.QSCFactory)
+    throw new TaskError(
+      `Attestations are not available on ${session.network}. They require a home chain that was deployed ` +
+        "with the EAS setting.",
+    );
+  const origin = site && new URL(parseUrl("site", site)).origin;
+  return new EasReader({
+    ...{ eas: external.EAS.address, factory: contracts.QSCFactory.address, now: Number(await session.time()) },
+    call: (to, data) => session.provider.call({ to, data }),
+    list: origin
+      ? (query) => ask<EasAttestationPage>({ origin, fetcher: fetch }, `/api/attestations?${query}`)
+      : undefined,
+  });
+}
+
+/** Reads the record whose id the parameter `key` gives. */
+export async function requireAttestation(reader: EasReader, key: string, uid: string): Promise<EasAttestation> {
+  const attestation = isHexString(uid, 32) ? await reader.attestation(uid) : undefined;
+  if (attestation === undefined)
+    throw new TaskError(`--${key} ${uid}: this chain has no well-formed attestation with this UID.`);
+  return attestation;
+}
+
+export const register = (session: Session, reader: EasReader, kind: AttestationKind): Promise<void> =>
+  reader.register(kind, (call) => submit(session, `Register the schema "${kind}" (needed only once per chain)`, call));
+
+/** Writes a record, and returns its id. */
+export async function write(
+  session: Session,
+  reader: EasReader,
+  what: string,
+  content: AttestationContent,
+): Promise<string> {
+  const [{ eas, now }, fault] = [reader.source, faultOf(content)];
+  if ((content.expires ?? Infinity) <= now) throw new TaskError("--until: the time must be in the future.");
+  if (fault !== undefined) throw new TaskError(FAULTS[fault] ?? "Times must be between the years 1970 and 9999.");
+  await register(session, reader, content.kind);
+  const { logs, from } = await submit(session, what, { to: eas, data: encodeAttest(content) });
+  const uid = attestedIn(logs, eas, from);
+  if (uid === undefined)
+    throw new TaskError(`The contract at ${eas} did not create an attestation. Check the deployment's EAS setting.`);
+  session.say(`  attestation UID: ${uid}`);
+  return uid;
+}

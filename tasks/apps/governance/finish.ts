@@ -1,0 +1,65 @@
+import { task } from "hardhat/config";
+import { eventsSince } from "../../../deploy/eventLogs";
+import { callArguments, type ProposalState } from "../../../protocol/governance/proposal";
+import { importAdminTxByHash } from "../../role/importAdminTx";
+import { printStep, withSafeParam, type SafeArgs } from "../../role/print";
+import { openSession, type Session } from "../../session";
+import { TaskError } from "../../taskError";
+import { rehearse, submit } from "../../transactions/submit";
+import { formatCalls, findProposal, openGovernor, stateOf, type Proposal } from "./proposals";
+
+const STEPS = {
+  queue: "Queues a proposal that has passed. Anyone can do this",
+  execute:
+    "Executes a queued proposal and imports the transaction into the deployment file. If it was already " +
+    "executed, only imports it",
+  cancel: "Cancels a proposal. The proposer can cancel before voting starts, and the guardian until execution",
+} as const;
+
+for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, string][]) {
+  withSafeParam(task(`govern:${step}`, description))
+    .addParam("proposal", "Proposal ID, as printed by govern:show")
+    .setAction(async (args: SafeArgs & { readonly proposal: string }, hre): Promise<ProposalState> => {
+      const session = await openSession(hre, args);
+      const governed = await openGovernor(session);
+      const proposal = await findProposal(session, governed, args.proposal);
+      const { governor, calls, descriptionHash } = proposal;
+      const state = await stateOf(session, proposal);
+      if (step === "execute" && state === "executed") return enter(session, await executionOf(session, proposal));
+      if (step !== "cancel" && state !== (step === "queue" ? "succeeded" : "queued"))
+        throw new TaskError(
+          `Cannot ${step} this proposal because it is ${state}. A proposal must first succeed, then be queued, ` +
+            "and then be executed.",
+        );
+      const data = governor.interface.encodeFunctionData(step as "queue", [...callArguments(calls), descriptionHash]);
+      const what = `${step} this proposal:\n${await formatCalls(session, governed.deploymentFile, calls)}`;
+      const call = { to: `${governor.target}`, data };
+      if (args.safe !== undefined) {
+        const account = session.from ?? governed.deploymentFile.roleMembers?.guardian ?? "";
+        await rehearse(session, account, call);
+        await printStep(session, args, { what, who: account, account, when: "calls now", call });
+        return state;
+      }
+      const { hash } = await submit(session, what, call);
+      return step === "execute" ? enter(session, hash) : stateOf(session, proposal);
+    });
+}
+
+async function executionOf({ provider }: Session, { governor, id, block }: Proposal): Promise<string> {
+  const events = await eventsSince(provider, block, (from, to) =>
+    governor.queryFilter(governor.filters.ProposalExecuted(), from, to),
+  );
+  const found = events?.find(({ args }) => args.proposalId === id);
+  if (found === undefined)
+    throw new TaskError(
+      "The proposal was already executed, but its transaction was not found in the logs. Import it with " +
+        "role:import-tx --transaction 0x…",
+    );
+  return found.transactionHash;
+}
+
+async function enter(session: Session, hash: string): Promise<"executed"> {
+  const adminTx = await importAdminTxByHash(session, hash);
+  session.say(`  executed by ${hash}${adminTx === undefined ? "" : `, which ${session.deploymentPath} has`}`);
+  return "executed";
+}

@@ -1,0 +1,108 @@
+import type { FunctionFragment } from "ethers";
+import { interfaceOf, type ContractName, type ContractTypes } from "../../../deploy/contracts";
+import { eventsSince } from "../../../deploy/eventLogs";
+import type { DeployedContracts } from "../../../deploy/deploymentFile/deployedContracts";
+import type { DeploymentFile } from "../../../deploy/deploymentFile/deploymentFile";
+import {
+  PROPOSAL_STATES,
+  contentOf,
+  descriptionText,
+  type ProposalCall,
+  type ProposalState,
+} from "../../../protocol/governance/proposal";
+import { openDeployment } from "../../openDeployment";
+import { formatCall } from "../../role/functions";
+import { withExplainedErrors, type Session } from "../../session";
+import { TaskError } from "../../taskError";
+
+export type Governor = ContractTypes["StakeGovernor"];
+export type Governed = DeployedContracts & { readonly governor: Governor };
+
+export interface Proposal {
+  readonly governor: Governor;
+  readonly id: bigint;
+  readonly block: number;
+  readonly calls: readonly ProposalCall[];
+  /** Without control characters: a stranger wrote it. */
+  readonly text: string;
+  readonly descriptionHash: string;
+}
+
+export async function openGovernor(session: Session): Promise<Governed> {
+  const { governor, ...others } = await openDeployment(session);
+  if (governor === undefined)
+    throw new TaskError(
+      `The governor is on the home chain, not on ${session.network}. Set --network to the home chain.`,
+    );
+  return { ...others, governor };
+}
+
+/** Reads all proposals from the logs, oldest first. */
+export async function proposalsOf(
+  session: Session,
+  { governor, deploymentFile }: Governed,
+): Promise<readonly Proposal[]> {
+  const logs = await withExplainedErrors(session, () =>
+    eventsSince(session.provider, deploymentFile.contracts.StakeGovernor?.block ?? 0, (from, to) =>
+      governor.queryFilter(governor.filters.ProposalCreated(), from, to),
+    ),
+  );
+  if (logs === undefined) {
+    throw new TaskError(
+      "Cannot read proposals, because their calls are stored only in logs and the RPC endpoint of " +
+        `${session.network} does not serve logs back to the deployment. Configure another endpoint (see ` +
+        ".env.example), or use the /govern page of a site.",
+    );
+  }
+  return logs.map(({ data, blockNumber: block }) => {
+    const { calls, description, descriptionHash } = contentOf(data);
+    const text = descriptionText(description).replace(/[^\P{C}\n]/gu, " ");
+    return { governor, id: BigInt(data.slice(0, 66)), block, calls, text, descriptionHash };
+  });
+}
+
+/** Finds a proposal by its ID, or by the first digits of its ID. */
+export async function findProposal(session: Session, governed: Governed, name: string): Promise<Proposal> {
+  const [found, other] = (await proposalsOf(session, governed)).filter(({ id }) => `${id}`.startsWith(name));
+  if (found === undefined)
+    throw new TaskError(
+      `--proposal ${name}: no proposal ID starts with these digits. govern:show lists all proposals.`,
+    );
+  if (other !== undefined)
+    throw new TaskError(`--proposal ${name}: several proposal IDs start with these digits. Enter more digits.`);
+  return found;
+}
+
+/** Reads a proposal's state in the next block: a local node without traffic stands at the time of its latest one. */
+export async function stateOf({ live }: Session, { governor, id }: Proposal): Promise<ProposalState> {
+  return PROPOSAL_STATES[Number(await governor.state(id, { blockTag: live ? "latest" : "pending" }))] as ProposalState;
+}
+
+/** Finds a function of a contract of the deployment, by its name or its selector. */
+export async function functionOf(session: Session, deploymentFile: DeploymentFile, contract: string, key: string) {
+  const address = Object.entries(deploymentFile.contracts).find(([name]) => name === contract)?.[1].address;
+  if (address === undefined) return undefined;
+  const { fragments } = interfaceOf((await session.artifacts(contract as ContractName)).abi);
+  const functions = fragments.filter((each): each is FunctionFragment => each.type === "function");
+  const fragment = functions.find(({ name, selector }) => name === key || selector === key);
+  return fragment && { contract: contract as ContractName, address, fragment };
+}
+
+/** Tells what a proposal's calls do, a line for each. */
+export function formatCalls(session: Session, deploymentFile: DeploymentFile, calls: readonly ProposalCall[]) {
+  const lines = calls.map(async (call) => {
+    const [contract = ""] =
+      Object.entries(deploymentFile.contracts).find(
+        ([, { address }]) => address.toLowerCase() === call.to.toLowerCase(),
+      ) ?? [];
+    const known = await functionOf(session, deploymentFile, contract, call.data.slice(0, 10));
+    const paying = call.value === "0" ? "" : `, paying ${call.value} wei`;
+    try {
+      if (known !== undefined) return `  ${formatCall(known, call).replace(/\p{C}/gu, " ")}${paying}`;
+    } catch {
+      // Its arguments cannot be read: said below.
+    }
+    return `  WARNING, a call that cannot be decoded: to ${call.to} with ${call.data}${paying}`;
+  });
+  return Promise.all(lines).then((all) => all.join("\n"));
+}

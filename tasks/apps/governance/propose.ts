@@ -1,0 +1,105 @@
+import { id as hashOf } from "ethers";
+import { task } from "hardhat/config";
+import { callArguments, proposalIdOf, signedDescription, type ProposalCall } from "../../../protocol/governance/proposal";
+import { formatTime } from "../../explain";
+import { parseWhole, parseAmount } from "../../parseValues";
+import { callOf } from "../../role/functions";
+import { openSession, type Session } from "../../session";
+import { TaskError } from "../../taskError";
+import { withCommonParams, type CommonArgs } from "../../taskParams";
+import { requireFuture } from "../../transactions/future";
+import { rehearse, submit } from "../../transactions/submit";
+import { formatCalls, functionOf, openGovernor, type Governed } from "./proposals";
+
+const DAY_SECONDS = 86_400n;
+
+interface ProposeArgs extends CommonArgs {
+  readonly calls: string;
+  readonly description: string;
+}
+
+withCommonParams(
+  task("govern:propose", "Creates a governance proposal. The governor must have the role that each call requires"),
+)
+  .addParam(
+    "calls",
+    "Calls to propose, separated by semicolons, such as 'Marketplace.setFee(300)'. role:call lists the functions",
+  )
+  .addParam("description", "Description of the proposal. Its first line is the title")
+  .setAction(async (args: ProposeArgs, hre): Promise<string> => {
+    const session = await openSession(hre, args);
+    const governed = await openGovernor(session);
+    const calls: ProposalCall[] = [];
+    for (const written of args.calls.split(";")) {
+      const [, contract = "", name = "", values = ""] = /^\s*(\w+)\.(\w+)\((.*)\)\s*$/.exec(written) ?? [];
+      const known = await functionOf(session, governed.deploymentFile, contract, name);
+      if (known === undefined)
+        throw new TaskError(
+          `--calls ${written}: expected Contract.function(…). Run role:call to list the available functions.`,
+        );
+      calls.push({ ...callOf(known, values), value: "0" });
+    }
+    if (new Set(calls.map(({ to, data }) => to + data)).size < calls.length)
+      throw new TaskError(
+        "--calls: the same call appears twice, which the access manager cannot schedule. Remove the duplicate.",
+      );
+    await requireRoles(governed, calls);
+    const { votingDelaySeconds, votingPeriodSeconds, delaySeconds } = await governed.governor.rules();
+    const [manager, time] = [`${governed.accessManager.target}`, await session.time()];
+    for (const { to, data } of calls.filter((call) => call.to !== manager))
+      await requireFuture(
+        session,
+        manager,
+        { to, data },
+        time + votingDelaySeconds + votingPeriodSeconds + delaySeconds,
+      );
+    return propose(session, governed, calls, args.description);
+  });
+
+interface GrantArgs extends CommonArgs {
+  readonly to: string;
+  readonly amount: string;
+  readonly purpose: string;
+  readonly vestingDays: string;
+}
+
+withCommonParams(task("govern:grant", "Proposes a grant from the governor's budget"))
+  .addParam("to", "Recipient of the grant")
+  .addParam("amount", "Amount of the grant, in COS")
+  .addParam("purpose", "Purpose of the grant")
+  .addOptionalParam("vestingDays", "Vesting period in days. With 0, the grant is paid immediately", "0")
+  .setAction(async (args: GrantArgs, hre): Promise<string> => {
+    const session = await openSession(hre, args);
+    const governed = await openGovernor(session);
+    const { interface: abi, target } = governed.governor;
+    const [receiver, amount] = [await session.account("to", args.to), parseAmount("amount", args.amount, 18)];
+    const seconds = parseWhole("vesting-days", args.vestingDays) * DAY_SECONDS;
+    const call = { to: `${target}`, data: abi.encodeFunctionData("grant", [receiver, amount, seconds, args.purpose]) };
+    await rehearse(session, call.to, call);
+    // Equal calls with an equal description would be one proposal, which is executed once.
+    const description = `Grant: ${args.purpose}\n${formatTime(await session.time())}`;
+    return propose(session, governed, [{ ...call, value: "0" }], description);
+  });
+
+/** Throws unless the governor has the role for each of the calls. */
+async function requireRoles({ accessManager, governor }: Governed, calls: readonly ProposalCall[]): Promise<void> {
+  const rights = await Promise.all(calls.map(({ to, data }) => accessManager.canCall(governor, to, data.slice(0, 10))));
+  if (rights.every(({ immediate, delay }) => immediate || delay > 0n)) return;
+  throw new TaskError(
+    "--calls: the governor does not have the role for each of these calls. Run `npx hardhat roles` to see who does.",
+  );
+}
+
+async function propose(session: Session, governed: Governed, calls: ProposalCall[], text: string) {
+  if (text.trim() === "")
+    throw new TaskError("--description: the description cannot be empty. Explain what the proposal is for.");
+  const { governor } = governed;
+  const description = signedDescription(text, (await session.signer()).address);
+  const data = governor.interface.encodeFunctionData("propose", [...callArguments(calls), description]);
+  const what = `Propose to the governor:\n${await formatCalls(session, governed.deploymentFile, calls)}`;
+  await submit(session, what, { to: `${governor.target}`, data });
+  const id = BigInt(proposalIdOf(calls, hashOf(description)));
+  const [from, until] = [await governor.proposalSnapshot(id), await governor.proposalDeadline(id)].map(formatTime);
+  session.say(`  --proposal ${id}\n  voting is open from ${from} until ${until}`);
+  return `${id}`;
+}

@@ -1,0 +1,69 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { ZeroAddress, hexlify, randomBytes } from "ethers";
+import { task } from "hardhat/config";
+import { nameCommitment } from "../../../protocol/people/nameClaims";
+import { labelsOf, nodeOf } from "../../../protocol/people/names";
+import { showCOS } from "../../currency";
+import { parseName } from "../../namedAccounts";
+import { openCOS } from "../../openDeployment";
+import { openSession, type Session } from "../../session";
+import { TaskError } from "../../taskError";
+import { withCommonParams, type CommonArgs } from "../../taskParams";
+import { submitPaid } from "../../transactions/allowance";
+import { submit } from "../../transactions/submit";
+import { openNames } from "./openNames";
+
+interface RegisterArgs extends CommonArgs {
+  readonly name: string;
+  readonly to?: string;
+}
+
+const POLL_MS = 500;
+const MAX_POLLS = 240;
+
+withCommonParams(
+  task("name:register", "Registers a name permanently: sends a commitment, waits ten seconds, then pays in COS"),
+)
+  .addParam("name", "The name, such as ada")
+  .addOptionalParam("to", "Account that will own the name (default: the sender)")
+  .setAction(async (args: RegisterArgs, hre): Promise<string> => {
+    const session = await openSession(hre, args);
+    const [{ names, to }, { cos }] = [await openNames(session), await openCOS(session)];
+    const [name, { address }] = [parseName("name", args.name), await session.signer()];
+    const [label = "", domain] = labelsOf(name);
+    if (domain !== undefined)
+      throw new TaskError(
+        `Cannot register ${args.name} because it is a subname. The owner of ${domain} can create it with name:give.`,
+      );
+    if ((await names.addr(nodeOf(name))) !== ZeroAddress)
+      throw new TaskError(`The name ${args.name} is already taken. Choose another --name.`);
+    const holder = args.to === undefined ? address : await session.account("to", args.to);
+    const [price, held] = [await names.priceOf(label), await cos.balanceOf(address)];
+    if (held < price)
+      throw new TaskError(
+        `Insufficient COS balance: ${name} costs ${showCOS(price)}, but ${address} has only ${showCOS(held)}.`,
+      );
+
+    const secret = hexlify(randomBytes(32));
+    const commitment = nameCommitment(label, holder, secret);
+    const data = names.interface.encodeFunctionData("commit", [commitment]);
+    await submit(session, `Commit to ${name} without revealing it`, { to, data });
+    await waitUntil(session, (await names.committedAt(commitment)) + (await names.MIN_COMMITMENT_SECONDS()));
+    const call = { to, data: names.interface.encodeFunctionData("register", [label, holder, secret]) };
+    await submitPaid(session, `Register ${name} for ${holder}`, call, await cos.getAddress(), price);
+    return name;
+  });
+
+/**
+ * Waits until the next block's timestamp is later than `second`. On a live chain, the latest block has then reached
+ * `second`.
+ */
+async function waitUntil(session: Session, second: bigint): Promise<void> {
+  for (let polls = 0; (await session.time()) <= second; polls++) {
+    if (polls === MAX_POLLS)
+      throw new TaskError(
+        "Timed out waiting for the chain's time to advance. Run this command again. You have paid only for gas.",
+      );
+    await delay(POLL_MS);
+  }
+}

@@ -1,0 +1,45 @@
+import { ZeroAddress } from "ethers";
+import { task } from "hardhat/config";
+import { SWAP_ROUTER } from "../../../protocol/abi/swapRouter";
+import { minAmountOut } from "../../../sdk/chain/swapRouter";
+import { openCurrency } from "../../currency";
+import { openSession } from "../../session";
+import { TaskError } from "../../taskError";
+import { withCommonParams, type CommonArgs } from "../../taskParams";
+import { submit } from "../../transactions/submit";
+import { SLIPPAGE_HELP, openRouter, parseSlippage, withRemedy } from "./openRouter";
+
+type PoolArgs = CommonArgs & Readonly<Record<"token" | "amount" | "cos" | "slippage", string>>;
+
+withCommonParams(
+  task("swap:pool", "Adds liquidity to the pool that pairs a token with COS. The first deposit sets the price"),
+)
+  .addParam("token", "BNB, or a token's symbol or address")
+  .addParam("amount", "Amount of that token")
+  .addParam("cos", "Amount of COS")
+  .addOptionalParam("slippage", SLIPPAGE_HELP, "0.5")
+  .setAction(async (args: PoolArgs, hre): Promise<void> => {
+    const session = await openSession(hre, args);
+    const { router, allow, deadline } = await openRouter(session);
+    const [cos, token] = [await openCurrency(session, "COS"), await openCurrency(session, args.token)];
+    const slippage = parseSlippage(args.slippage);
+    if (token.address === cos.address)
+      throw new TaskError("--token cannot be COS. Set it to the token that is paired with COS in the pool.");
+    const [inCos, amount] = [cos.parse("cos", args.cos), token.parse("amount", args.amount)];
+    await allow(cos, inCos);
+    await allow(token, amount);
+    const rest = [
+      minAmountOut(inCos, slippage),
+      minAmountOut(amount, slippage),
+      (await session.signer()).address,
+      await deadline(),
+    ] as const;
+    const isNative = token.address === ZeroAddress;
+    const data = isNative
+      ? SWAP_ROUTER.encodeFunctionData("addLiquidityETH", [cos.address, inCos, ...rest])
+      : SWAP_ROUTER.encodeFunctionData("addLiquidity", [cos.address, token.address, inCos, amount, ...rest]);
+    const what =
+      `Add ${token.show(amount)} and ${cos.show(inCos)} to their pool, for liquidity tokens that you can redeem in ` +
+      "the exchange's own app";
+    await submit(session, what, { to: router.address, data, value: isNative ? amount : 0n }).catch(withRemedy);
+  });
