@@ -8,7 +8,7 @@ import { SAMPLES_FILE, type Sample } from "../protocol/api/hostedGames";
 import { PAGE_PATHS_FILE, WORLD_FILE, type GameName } from "../protocol/api/siteNetwork";
 import { GAME_FILE, packGame } from "../sdk/command/packGame";
 import { licencesOf } from "../tools/build/licences";
-import { ROUTES } from "./src/shell/routes";
+import { ROUTES } from "./src/app/routes";
 
 // Builder of the target `web` (see `tools/build/targets.cjs`), which passes the folder to write to.
 
@@ -65,7 +65,7 @@ async function buildWebApp(): Promise<void> {
 /** Makes the one file that shows the world from a folder. Its policy lets no other script run than its own. */
 async function packWorld(): Promise<string> {
   const { outputFiles } = await bundle({
-    entryPoints: [join(__dirname, "src/world/standalone.tsx")],
+    entryPoints: [join(__dirname, "src/features/world/standalone.tsx")],
     ...{ bundle: true, minify: true, write: false, outdir: "unused", target: "es2022", format: "iife" },
   });
   const [script = "", style] = [".js", ".css"].map((end) => outputFiles.find(({ path }) => path.endsWith(end))?.text);

@@ -3,8 +3,8 @@ import type { IndexedMessage, Page, WholeMessage } from "../../protocol/api/inde
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { within } from "../../runtime/async/abort";
 import { ask, type Server } from "../../sdk/site/server";
-import { proveMessage } from "../../web/src/explorer/proof/proveMessage";
-import { serverProver } from "../../web/src/explorer/proof/serverProver";
+import { proveMessage } from "../../web/src/features/explorer/proof/proveMessage";
+import { serverProver } from "../../web/src/features/explorer/proof/serverProver";
 
 const TIMEOUT_MS = 60_000;
 const POLL_MS = 250;

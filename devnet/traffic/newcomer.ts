@@ -1,12 +1,12 @@
 import { Wallet, parseEther } from "ethers";
 import { getNativeBalance, type Chain } from "../../web/src/chain/chain";
-import { bridgeToken, quote } from "../../web/src/wallet/bridge/bridgeTransfer";
-import { progressOf, routesOf } from "../../web/src/wallet/bridge/progress";
-import { delegation } from "../../web/src/earn/delegations";
+import { bridgeToken, quote } from "../../web/src/features/wallet/bridge/bridgeTransfer";
+import { progressOf, routesOf } from "../../web/src/features/wallet/bridge/progress";
+import { delegation } from "../../web/src/features/earn/delegations";
 import type { TextStore } from "../../web/src/chain/journal";
 import { keyWallet } from "../../web/src/chain/keyWallet";
 import { askFaucet, passDays } from "../../web/src/chain/localNetwork";
-import { readPledges } from "../../web/src/earn/pledgeView";
+import { readPledges } from "../../web/src/features/earn/pledgeView";
 import { NO_REVIEW } from "../../web/src/chain/review";
 import { Site } from "../../web/src/chain/site";
 import { balanceOf, spend } from "../../web/src/chain/spend";

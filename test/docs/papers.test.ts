@@ -17,7 +17,7 @@ describe("The promises of the five papers", () => {
   });
 
   it("name only pages that a site has", () => {
-    const routes = readFileSync("web/src/shell/routes.ts", "utf8");
+    const routes = readFileSync("web/src/app/routes.ts", "utf8");
     const pages = Array.from(text.matchAll(/`(\/[^`]*)`/g), ([, path]) => path);
     expect(pages).to.include("/world");
     expect(pages.filter((path) => !routes.includes(`"${path}":`))).to.deep.equal([]);

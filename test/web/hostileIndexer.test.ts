@@ -10,16 +10,16 @@ import { likenessOf } from "../../web/src/chain/names";
 import { Site } from "../../web/src/chain/site";
 import { spend } from "../../web/src/chain/spend";
 import type { ConnectedAccount } from "../../web/src/chain/transact";
-import { requireSubject } from "../../web/src/complaints/subject";
-import { readCandidates, readClub, type Club } from "../../web/src/cover/clubs";
+import { requireSubject } from "../../web/src/features/world/complaints/subject";
+import { readCandidates, readClub, type Club } from "../../web/src/features/cover/clubs";
 import {
   findByFile,
   forkWarning,
   noConsentText,
   readAttestation,
   type AttestationDetails,
-} from "../../web/src/attestations/attestations";
-import { parcelOn } from "../../web/src/world/deeds/contracts";
+} from "../../web/src/features/eas/attestations";
+import { parcelOn } from "../../web/src/features/world/deeds/contracts";
 import { deployForWebApp, accountScene } from "../support/scenes/accountScene";
 import { easScene, type EasScene } from "../support/scenes/easScene";
 

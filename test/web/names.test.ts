@@ -6,7 +6,7 @@ import { nodeOf } from "../../protocol/people/names";
 import { UserFacingError } from "../../web/src/chain/userFacingError";
 import { payingTo, resolveAccount } from "../../web/src/chain/receiver";
 import { transact } from "../../web/src/chain/transact";
-import { begunPurchase, buyName, primaryOf } from "../../web/src/names/takeName";
+import { begunPurchase, buyName, primaryOf } from "../../web/src/features/people/names/takeName";
 import { codeOf } from "../support/failures";
 import { buyName as boughtFor } from "../support/scenes/buyName";
 import { deployForWebApp, accountScene } from "../support/scenes/accountScene";

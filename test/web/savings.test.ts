@@ -9,9 +9,9 @@ import { SAFE_CONTRACTS, SAFE_TX, safeTransaction } from "../../protocol/people/
 import { Site } from "../../web/src/chain/site";
 import { transact, type ConnectedAccount } from "../../web/src/chain/transact";
 import { typedFields } from "../../web/src/chain/wallet";
-import { jointOf, queryOf, sendJoint, signJoint, type Change } from "../../web/src/savings/joint";
-import { callOf, goingAlone, paying, scheduledTxText } from "../../web/src/savings/scheduledTxs";
-import { moduleOf, readWaiting, warningsOf, type ScheduledTx } from "../../web/src/savings/savings";
+import { jointOf, queryOf, sendJoint, signJoint, type Change } from "../../web/src/features/people/savings/joint";
+import { callOf, goingAlone, paying, scheduledTxText } from "../../web/src/features/people/savings/scheduledTxs";
+import { moduleOf, readWaiting, warningsOf, type ScheduledTx } from "../../web/src/features/people/savings/savings";
 import { codeOf } from "../support/failures";
 import { DAY, ONE, startSavingsScene, type SavingsScene } from "../support/scenes/savingsScene";
 import JUDGED from "../vectors/safeTransaction.json";

@@ -12,7 +12,7 @@ import { SWAPPED } from "../../protocol/abi/swapped";
 import { Swaps } from "../../services/indexer/chains/swaps";
 import { nativeTokenOf, type Token } from "../../web/src/chain/site";
 import { balanceOf } from "../../web/src/chain/spend";
-import { offerFor, swap } from "../../web/src/swap/swap";
+import { offerFor, swap } from "../../web/src/features/swap/swap";
 import { optionsFor, parts } from "../support/scenes/deployment";
 import { deployForWebApp, accountScene, signerAs } from "../support/scenes/accountScene";
 import { differences, writeDeploymentFile, errorMessageOf, run } from "../tasks/support";

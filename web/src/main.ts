@@ -1,9 +1,9 @@
 import "@fontsource-variable/bricolage-grotesque/wght.css";
-import "./shell/style.css";
+import "./app/style.css";
 import "./ui/ui.css";
-import { applySettings } from "./shell/settings";
+import { applySettings } from "./app/settings";
 
 // The texts come first: modules translate their tables when they load.
 applySettings()
-  .then(() => import("./shell/start"))
+  .then(() => import("./app/start"))
   .catch(() => document.getElementById("failed")?.removeAttribute("hidden"));

@@ -17,7 +17,7 @@ import type { IndexedChain, IndexedEvent, Page as Rows, Replay } from "../../../
 import { interoperableAddress, messageIdSeq } from "../../../protocol/crosschain/message";
 import { keystoreAddress } from "../../../runtime/config/keystore";
 import { WEB_APP_DIRECTORY } from "../../../services/web/webConfig";
-import { ROLE_DESCRIPTIONS } from "../../../web/src/explorer/roleDescriptions";
+import { ROLE_DESCRIPTIONS } from "../../../web/src/features/explorer/roleDescriptions";
 import { SHIFT, expectAccessible, picture } from "./audit";
 import { button, pay, region, see, useWallet, whileWatching } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import { until } from "../../../devnet/site/passTime";
-import { around } from "../../../web/src/world/land/grid";
+import { around } from "../../../web/src/features/world/land/grid";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { png, stack } from "../../support/world/models";
 import { StaticFileServer } from "../../support/world/staticFileServer";

@@ -12,7 +12,7 @@ import type { GameBoard } from "../../../sdk/games/gameBoard";
 import { liarsDice, ownDice } from "../../../sdk/games/liarsDice";
 import { rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
 import type { OperatorMock } from "../../../typechain-types";
-import { playedGame } from "../../../web/src/explorer/gameFrames";
+import { playedGame } from "../../../web/src/features/explorer/gameFrames";
 import { idOf, params } from "../../support/contracts/assets";
 import { deploy, signDigest } from "../../support/contracts/crosschain";
 import { REMOTE_CHAIN, attesters, deployRunningHome, parts } from "../../support/scenes/deployment";

@@ -1,5 +1,5 @@
 import { crc32, deflateSync } from "node:zlib";
-import { packGlb } from "../../../web/src/world/models/drawGlb";
+import { packGlb } from "../../../web/src/features/world/models/drawGlb";
 
 /** Returns a black PNG of one bit a pixel. */
 export function png(side: number): Buffer {

@@ -25,12 +25,12 @@ import {
   type Prover,
   type Trust,
   type Verdict,
-} from "../../../web/src/explorer/proof/proof";
-import { proveMessage } from "../../../web/src/explorer/proof/proveMessage";
-import { proveChain } from "../../../web/src/explorer/proof/provenChain";
-import { replayBatch } from "../../../web/src/explorer/proof/replayBatch";
-import { serverProver } from "../../../web/src/explorer/proof/serverProver";
-import { followSigners } from "../../../web/src/explorer/proof/signerEpochs";
+} from "../../../web/src/features/explorer/proof/proof";
+import { proveMessage } from "../../../web/src/features/explorer/proof/proveMessage";
+import { proveChain } from "../../../web/src/features/explorer/proof/provenChain";
+import { replayBatch } from "../../../web/src/features/explorer/proof/replayBatch";
+import { serverProver } from "../../../web/src/features/explorer/proof/serverProver";
+import { followSigners } from "../../../web/src/features/explorer/proof/signerEpochs";
 import {
   ATTRIBUTE,
   PAYLOAD,

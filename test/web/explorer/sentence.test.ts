@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { TRANSACTIONS } from "../../../protocol/layer2/transactions/transactions";
 import { CONTRACTS } from "../../../services/indexer/chains/contracts";
-import { SENTENCES } from "../../../web/src/explorer/sentences";
+import { SENTENCES } from "../../../web/src/features/explorer/sentences";
 
 describe("The sentences of events", () => {
   it("exist for each event that the index reads, and name only its arguments", () => {

@@ -8,7 +8,7 @@ import {
   bridgeToken,
   quote,
   type BridgeTransfer,
-} from "../../../web/src/wallet/bridge/bridgeTransfer";
+} from "../../../web/src/features/wallet/bridge/bridgeTransfer";
 import { RpcError, type Rpc } from "../../../web/src/chain/rpc";
 import type { Token } from "../../../web/src/chain/site";
 import { momentText } from "../../../web/src/ui/text";

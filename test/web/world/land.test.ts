@@ -1,9 +1,9 @@
 import { effect } from "@preact/signals";
 import { expect } from "chai";
 import { fileIdOf } from "../../../protocol/files/blocks";
-import { around, isClaimable, parseCell } from "../../../web/src/world/land/grid";
-import { Land } from "../../../web/src/world/land/land";
-import { KIT } from "../../../web/src/world/models/kit";
+import { around, isClaimable, parseCell } from "../../../web/src/features/world/land/grid";
+import { Land } from "../../../web/src/features/world/land/land";
+import { KIT } from "../../../web/src/features/world/models/kit";
 import { stack } from "../../support/world/models";
 import { StaticFileServer } from "../../support/world/staticFileServer";
 

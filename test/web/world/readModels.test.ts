@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import { Matrix4 } from "three";
-import { packGlb } from "../../../web/src/world/models/drawGlb";
-import { KIT } from "../../../web/src/world/models/kit";
-import { PARCEL, WEARABLE, boundsOf, readModels, type Placed } from "../../../web/src/world/models/readModels";
-import { ContentError } from "../../../web/src/world/models/contentError";
+import { packGlb } from "../../../web/src/features/world/models/drawGlb";
+import { KIT } from "../../../web/src/features/world/models/kit";
+import { PARCEL, WEARABLE, boundsOf, readModels, type Placed } from "../../../web/src/features/world/models/readModels";
+import { ContentError } from "../../../web/src/features/world/models/contentError";
 import { Random } from "../../support/random";
 import { png, stack } from "../../support/world/models";
 

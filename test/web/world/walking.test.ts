@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import { BufferAttribute, BufferGeometry, DoubleSide, Mesh, MeshBasicMaterial, Vector3 } from "three";
-import { drawGlb } from "../../../web/src/world/models/drawGlb";
-import { PARCEL, readModels } from "../../../web/src/world/models/readModels";
-import { Walker } from "../../../web/src/world/view/walker";
-import { Watchdog } from "../../../web/src/world/view/watchdog";
+import { drawGlb } from "../../../web/src/features/world/models/drawGlb";
+import { PARCEL, readModels } from "../../../web/src/features/world/models/readModels";
+import { Walker } from "../../../web/src/features/world/view/walker";
+import { Watchdog } from "../../../web/src/features/world/view/watchdog";
 
 /** Returns a walker south of the parcel in the middle, on which a block of this height stands. */
 function before(height: number, side: number): Walker {

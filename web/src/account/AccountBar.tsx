@@ -1,13 +1,13 @@
 import { useSignal } from "@preact/signals";
-import { useDueVotes } from "../govern/dueVotes";
-import { nativeToken, readyNetwork } from "../shell/networkState";
+import { useDueVotes } from "../features/governance/dueVotes";
+import { nativeToken, readyNetwork } from "../app/networkState";
 import { Icon } from "../ui/Icon";
 import { Avatar } from "../ui/Identity";
 import { amountText } from "../ui/text";
 import { remembered } from "./remembered";
 import { useStanding } from "./standing";
 import { t } from "../ui/language";
-import { accountText } from "../names/knownNames";
+import { accountText } from "../features/people/names/knownNames";
 
 /** The account in the header, or the way to it. */
 export function AccountBar() {

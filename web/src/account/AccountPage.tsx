@@ -1,11 +1,11 @@
 import { useSignal } from "@preact/signals";
 import { passDays } from "../chain/localNetwork";
 import type { Site } from "../chain/site";
-import { useDueVotes } from "../govern/dueVotes";
-import { knownName } from "../names/knownNames";
-import { refreshNetwork, requireNetwork } from "../shell/networkState";
+import { useDueVotes } from "../features/governance/dueVotes";
+import { knownName } from "../features/people/names/knownNames";
+import { refreshNetwork, requireNetwork } from "../app/networkState";
 import { chainSeconds } from "../../../sdk/site/server";
-import { LANGUAGES, choose, language, theme } from "../shell/settings";
+import { LANGUAGES, choose, language, theme } from "../app/settings";
 import { SelectField } from "../ui/fields";
 import { Avatar } from "../ui/Identity";
 import { Section } from "../ui/parts";

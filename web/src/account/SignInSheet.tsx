@@ -3,7 +3,7 @@ import { useMemo } from "preact/hooks";
 import { wordsOfEntropy } from "../../../sdk/keys/recoveryWords";
 import { currentSite } from "../chain/currentSite";
 import { UserFacingError } from "../chain/userFacingError";
-import { requireNetwork } from "../shell/networkState";
+import { requireNetwork } from "../app/networkState";
 import { TextArea, TextField } from "../ui/fields";
 import { showSheet } from "../ui/Sheet";
 import { ActionForm, Failure, useAction } from "../ui/useAction";

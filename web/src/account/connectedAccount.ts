@@ -5,7 +5,7 @@ import { UserFacingError } from "../chain/userFacingError";
 import type { Site } from "../chain/site";
 import { connectAccount, type ConnectedAccount } from "../chain/transact";
 import { askWallet, type Wallet } from "../chain/wallet";
-import { explain } from "../shell/explain";
+import { explain } from "../app/explain";
 import { review } from "../ui/ReviewSheet";
 import { forget, remember, remembered, type Remembered } from "./remembered";
 import { installedWallets, walletChoices } from "./wallets/walletChoices";

@@ -6,7 +6,7 @@ import { requestFunds } from "../../../sdk/site/sponsor";
 import { ownWords, signOut, store } from "./owner";
 import { remembered, type Remembered } from "./remembered";
 import { signIn } from "./SignInSheet";
-import { nativeToken, money, requireNetwork, server } from "../shell/networkState";
+import { nativeToken, money, requireNetwork, server } from "../app/networkState";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import {
   BUDGET_STAKES,
@@ -37,7 +37,7 @@ function ownerOf(account: Remembered): Owner {
   const signer: Owner["signer"] = async () => {
     const [{ requireAccount }, { l2Signer }] = await Promise.all([
       import("./connectedAccount"),
-      import("../wallet/layer2"),
+      import("../features/wallet/layer2"),
     ]);
     return l2Signer(await requireAccount());
   };

@@ -1,6 +1,6 @@
 import type { Signal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import type { QueryResult } from "../shell/queries";
+import type { QueryResult } from "../app/queries";
 import { t } from "./language";
 import { Age, Pending } from "./parts";
 

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import type { QueryResult } from "../shell/queries";
+import type { QueryResult } from "../app/queries";
 import { Icon } from "./Icon";
 import { t } from "./language";
 import { timeText } from "./text";

@@ -1,8 +1,8 @@
 import { signal, useSignal, type Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { UserFacingError, mayHaveGone } from "../chain/userFacingError";
-import { explain } from "../shell/explain";
-import { readAgain } from "../shell/queries";
+import { explain } from "../app/explain";
+import { readAgain } from "../app/queries";
 import { lastDone } from "./Toast";
 
 /** Number of actions that run in this tab. */

@@ -1,6 +1,6 @@
 import { calendarFile } from "../../ui/calendar";
 import type { Position } from "../../chain/position";
-import { accountText } from "../../names/knownNames";
+import { accountText } from "../../features/people/names/knownNames";
 import { dayText, shortHex } from "../../ui/text";
 import { transact, type Action } from "../../chain/transact";
 import { ActionForm } from "../../ui/useAction";

@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { isOpen, type Entry } from "../../chain/journal";
 import type { ConnectedAccount } from "../../chain/transact";
-import { readAgain } from "../../shell/queries";
+import { readAgain } from "../../app/queries";
 import { t } from "../../ui/language";
 import { running } from "../../ui/useAction";
 

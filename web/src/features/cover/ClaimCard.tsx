@@ -1,0 +1,100 @@
+import { useSignal, useSignalEffect } from "@preact/signals";
+import { CalendarButton } from "../../account/wallets/Positions";
+import { hashFile } from "../world/files/hashFile";
+import { AccountName } from "../people/names/AccountName";
+import { accountText } from "../people/names/knownNames";
+import { AmountField, FileField, Terms } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { Row } from "../../ui/parts";
+import { amountText, isSameAddress, momentText } from "../../ui/text";
+import { ActionForm, Failure } from "../../ui/useAction";
+import { settle, shortRoomText, vote } from "./acts";
+import type { OpenClaim } from "./clubs";
+import type { ClubProps } from "./parts";
+
+type ClaimProps = ClubProps & { readonly claim: OpenClaim };
+
+/** An open claim, with the form to vote on it or to settle it. */
+export function ClaimCard(props: ClaimProps) {
+  const [{ club, me, claim }, amount] = [props, useSignal("")];
+  const { id, claimant, asked, award, isVoting } = claim;
+  const own = claim.payers.find(({ address }) => isSameAddress(me?.address, address));
+  const [title, isCut] = [t("Claim {id} by {claimant}", { id, claimant: accountText(claimant) }), award > club.room];
+  return (
+    <section class="panel" aria-label={title}>
+      <h2>{title}</h2>
+      <Terms
+        of={{
+          [t("Asked of each")]: amountText(asked, club.token),
+          [t("The majority has reached")]: amountText(award, club.token),
+          ...(own?.vote !== undefined && { [t("You have named")]: amountText(own.vote, club.token) }),
+          [isVoting ? t("Votes until") : t("Settle before")]: momentText(isVoting ? claim.endsAt : claim.expiresAt),
+        }}
+      />
+      {isCut && <p>{shortRoomText(club)}</p>}
+      {me && own && isVoting && (
+        <ActionForm
+          look="primary"
+          label={t("Vote")}
+          clears={amount}
+          action={() => vote(me.user, club, claim, amount.value)}
+        >
+          <AmountField
+            label={t("Each shall pay (0 refuses)")}
+            value={amount}
+            unit={club.token}
+            held={undefined}
+            max={asked}
+          />
+        </ActionForm>
+      )}
+      {me && !isVoting && (!isCut || me.claimId === id) && (
+        <ActionForm look="primary" label={t("Settle the claim")} action={() => settle(me.user, club, claim)} />
+      )}
+      {isVoting && (own || me?.claimId === id) && (
+        <CalendarButton
+          name="club"
+          id={`club-${club.id}-${claim.endsAt}`}
+          text={t("Settle the claim")}
+          times={{ from: club.now, until: claim.endsAt }}
+          label={t("Remind me: {text}", { text: t("Settle the claim") })}
+        />
+      )}
+      <Evidence {...props} />
+    </section>
+  );
+}
+
+function Evidence({ club, claim }: ClaimProps) {
+  const file = useSignal<File | undefined>(undefined);
+  const [hash, problem] = [useSignal(""), useSignal<string | undefined>(undefined)];
+  useSignalEffect(() => {
+    const chosen = file.value;
+    [hash.value, problem.value] = ["", undefined];
+    if (chosen === undefined) return;
+    hashFile(chosen).then(
+      (hashed) => chosen === file.value && (hash.value = hashed.hash),
+      (error: Error) => (problem.value = error.message),
+    );
+  });
+  const isSame = hash.value === claim.document;
+  return (
+    <details>
+      <summary>{t("The document and the votes")}</summary>
+      <FileField label={t("Check the file that the claimant sent you")} value={file} />
+      <Failure problem={problem.value} />
+      {hash.value && (
+        <p key={hash.value} role="status" class={isSame ? undefined : "problem"}>
+          {isSame ? t("This is the claim’s document.") : t("This is not the claim’s document.")}
+        </p>
+      )}
+      <ul class="rows">
+        {claim.payers.map(({ address, vote: named }) => (
+          <Row key={`${address} ${named}`} title={<AccountName address={address} />}>
+            {named === undefined ? <small>{t("Silent: counts as 0")}</small> : amountText(named, club.token)}
+          </Row>
+        ))}
+      </ul>
+    </details>
+  );
+}

@@ -1,0 +1,126 @@
+import { useSignal } from "@preact/signals";
+import type { IndexedEvent, Page } from "../../../../protocol/api/indexerApi";
+import { askLists } from "../../chain/events";
+import { connectedAccount } from "../../account/connectedAccount";
+import { SignInButton, SiteFrame } from "../../account/AccountFrame";
+import { currentSite } from "../../chain/currentSite";
+import type { Site } from "../../chain/site";
+import { sentenceOf } from "../explorer/sentence";
+import { accountText } from "../people/names/knownNames";
+import { NoSuchPage } from "../../app/NoSuchPage";
+import { MINUTE_MS, useCachedQuery } from "../../app/queries";
+import { SelectField, Terms } from "../../ui/fields";
+import { t, withoutGaps } from "../../ui/language";
+import { ListState, Pager } from "../../ui/lists";
+import { Age, Pending, Row, Section } from "../../ui/parts";
+import { amountText, exactText, isSameAddress, momentText } from "../../ui/text";
+import { riskOf, tokenWarning } from "./acts";
+import { ClaimCard } from "./ClaimCard";
+import { lockedOf, readClaims, readClub, readPerson } from "./clubs";
+import { Members } from "./Members";
+import { OwnPart } from "./OwnPart";
+import type { ClubProps } from "./parts";
+
+export function ClubPage({ id }: { readonly id: string }) {
+  if (!/^[1-9]\d{0,15}$/.test(id)) return <NoSuchPage />;
+  return (
+    <SiteFrame title={t("Club {id}", { id })} back="/cover" needs="Mutual">
+      {currentSite.value && <Shown site={currentSite.value} id={BigInt(id)} />}
+    </SiteFrame>
+  );
+}
+
+function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
+  const user = connectedAccount.value;
+  const key = `club ${id} ${user?.address}`;
+  const read = async () => {
+    const club = await readClub(site, id);
+    if (club === null) return null;
+    const [claims, person] = await Promise.all([readClaims(site, club), user && readPerson(site, club, user.address)]);
+    return { club, claims, person };
+  };
+  // No event tells that a time is over.
+  const result = useCachedQuery(key, read, { topics: ["indexer", user?.address], everyMs: () => MINUTE_MS });
+  if (result.value === undefined) return <Pending of={result} />;
+  if (result.value === null) return <p>{t("There is no such club on this network.")}</p>;
+  const { club, claims, person } = result.value;
+  const [me, { warning }] = [user && person && { ...person, user }, tokenWarning(site, club)];
+  const props = { site, club, me };
+  return (
+    <div class="column cover" key={key}>
+      <Age of={result} />
+      {warning && <p class="problem">{warning}</p>}
+      {claims.map((claim) => (
+        <ClaimCard key={`${claim.id}`} {...props} claim={claim} />
+      ))}
+      <div class="panel">
+        <h2>
+          <bdi>{club.name || t("Club {id}", { id })}</bdi>
+        </h2>
+        {me ? (
+          <OwnPart club={club} me={me} hasClaim={claims.some((claim) => claim.id === me.claimId)} />
+        ) : (
+          <SignInButton />
+        )}
+      </div>
+      <Risk {...props} />
+      <Members {...props} />
+      <History {...props} />
+    </div>
+  );
+}
+
+const Risk = ({ club, me }: ClubProps) => (
+  <Section title={t("The most that you can lose")}>
+    <p>{riskOf(club)}</p>
+    <Terms
+      of={{
+        ...(me && { [t("At risk if you leave now")]: exactText(lockedOf(club, me), club.token) }),
+        [t("Left of the cap, per head")]: amountText(club.room, club.token),
+      }}
+    />
+    <p class="muted">
+      {t(
+        "Look here every week: while you stay, a dishonest majority can take your whole balance over time. It can also refuse a true claim. The cap is no protection from the token’s issuer.",
+      )}
+    </p>
+  </Section>
+);
+
+function History({ site, club, me }: ClubProps) {
+  const [kind, pages] = [useSignal("clubmoney"), { money: useSignal(""), all: useSignal("") }];
+  const before = kind.value === "club" ? pages.all : pages.money;
+  const query = `subject=${kind.value}:${club.id}${before.value}`;
+  const result = useCachedQuery(query, () => askLists<Page<IndexedEvent>>(site, `/api/events?${query}`), {
+    topics: ["indexer", me?.address],
+    everyMs: () => MINUTE_MS,
+  });
+  const who = (address: string): string => (isSameAddress(me?.address, address) ? t("you") : accountText(address));
+  return (
+    <Section title={t("The club’s books")}>
+      <SelectField
+        label={t("Entries to show")}
+        value={kind}
+        options={[
+          ["clubmoney", t("Every flow of money")],
+          ["club", t("Also claims, votes and members")],
+        ]}
+      />
+      <ListState of={result} />
+      <ul class="rows books">
+        {result.value?.rows.map((event) => (
+          <Row
+            key={event.key}
+            title={
+              <a href={`/explorer/transactions/${event.transaction}`}>
+                {withoutGaps(sentenceOf(event, who, () => club.token).join(""))}
+              </a>
+            }
+            detail={momentText(event.time)}
+          />
+        ))}
+      </ul>
+      <Pager before={before} next={result.value?.next} />
+    </Section>
+  );
+}

@@ -1,0 +1,87 @@
+import { isStaying, tallyOf } from "../../../../protocol/cover/club";
+import { AccountField, useTypedAccount } from "../people/names/AccountField";
+import { AccountName } from "../people/names/AccountName";
+import { accountText } from "../people/names/knownNames";
+import { useCachedQuery } from "../../app/queries";
+import { t } from "../../ui/language";
+import { Age, Row, Section } from "../../ui/parts";
+import { amountText, momentText } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { admit, expel } from "./acts";
+import { readCandidates, type Person } from "./clubs";
+import { StandingBadge, type ClubProps } from "./parts";
+
+/** A club's members with their balances, its candidates, and the motions on them. */
+export function Members({ site, club, me }: ClubProps) {
+  const query = useCachedQuery(`candidates ${club.id} ${club.now}`, () => readCandidates(site, club), {
+    keepsLast: true,
+  });
+  const isNew = ({ address }: Person) => club.members.every((member) => member.address.toLowerCase() !== address);
+  const people = [...club.members, ...(query.value ?? []).filter(isNew)];
+  const [voter, typed] = [me && isStaying(me) ? me.user : undefined, useTypedAccount(site)];
+  return (
+    <Section title={t("The club’s members")}>
+      <ul class="rows">
+        {people.map((person) => (
+          <Row
+            key={person.address}
+            title={
+              <a href={`/players/${person.address}`}>
+                <AccountName address={person.address} />
+              </a>
+            }
+            detail={amountText(person.balance, club.token)}
+          >
+            <StandingBadge of={person} />
+          </Row>
+        ))}
+      </ul>
+      <Age of={query} />
+      {people.map((person) => (
+        <Motion key={person.address} site={site} club={club} me={me} person={person} />
+      ))}
+      {voter && (
+        <details>
+          <summary>{t("Admit somebody")}</summary>
+          <ActionForm
+            label={t("Vote to admit")}
+            action={async () => admit(voter, club, (await typed.resolve()).address)}
+          >
+            <AccountField label={t("New member")} of={typed} />
+          </ActionForm>
+        </details>
+      )}
+      {voter && (
+        <details>
+          <summary>{t("Expel a member")}</summary>
+          <ul class="rows">
+            {club.members
+              .filter((member) => isStaying(member) && member.address !== me?.address)
+              .map(({ address }) => (
+                <Row key={address} title={<AccountName address={address} />}>
+                  <ActionForm label={t("Vote to expel")} action={() => expel(voter, club, address)} />
+                </Row>
+              ))}
+          </ul>
+        </details>
+      )}
+    </Section>
+  );
+}
+
+function Motion({ club, me, person }: ClubProps & { readonly person: Person }) {
+  const tally = tallyOf(person, club.members, club.now);
+  if (tally.votes === 0 || person.standing === "leaving") return null;
+  const values = { ...tally, account: accountText(person.address), time: momentText(person.motionEndsAt) };
+  const [act, label, text] = isStaying(person)
+    ? [expel, t("Vote to expel"), t("Expel {account}? {votes} of {needed} needed votes, until {time}.", values)]
+    : [admit, t("Vote to admit"), t("Admit {account}? {votes} of {needed} needed votes, until {time}.", values)];
+  // A backer votes again only to have the motion counted anew, after others have left.
+  const mayVote = me && isStaying(me) && (tallyOf(person, [me], club.now).votes === 0 || tally.votes >= tally.needed);
+  return (
+    <div class="panel">
+      <p key={text}>{text}</p>
+      {mayVote && <ActionForm label={label} action={() => act(me.user, club, person.address)} />}
+    </div>
+  );
+}

@@ -1,0 +1,39 @@
+import "./cover.css";
+import { useSignal } from "@preact/signals";
+import { ZeroAddress } from "ethers";
+import { useLocation } from "preact-iso/router";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { SelectField, TextArea, TextField } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { ActionForm } from "../../ui/useAction";
+import { createClub } from "./acts";
+
+export const NewClubPage = () => (
+  <AccountFrame title={t("Found a club")} back="/cover" needs="Mutual" Content={NewClub} />
+);
+
+function NewClub({ user }: AccountProps) {
+  const [{ site }, { route }] = [user, useLocation()];
+  const tokens = site.tokensOn(site.home).filter(({ address }) => address !== ZeroAddress);
+  const [name, cap, friends, chosen] = [useSignal(""), useSignal(""), useSignal(""), useSignal(site.cos.address)];
+  const action = async (): Promise<void> => {
+    const token = site.listedAt(chosen.value) ?? site.cos;
+    const id = await createClub(user, token, { name: name.value, cap: cap.value, friends: friends.value });
+    route(id === undefined ? "/cover" : `/cover/${id}`, true);
+  };
+  return (
+    <div class="column cover">
+      <ActionForm look="primary" label={t("Found the club")} action={action}>
+        <TextField label={t("The club’s name")} value={name} />
+        <SelectField
+          label={t("Token")}
+          value={chosen}
+          options={tokens.map(({ address, symbol }) => [address, symbol])}
+        />
+        <TextField label={t("Cap: the most that one pays in 30 days")} value={cap} />
+        <TextArea label={t("Friends: 2 to 63 names or addresses")} value={friends} />
+      </ActionForm>
+      <p class="muted">{t("The token and the cap never change. Members, balances and votes are public.")}</p>
+    </div>
+  );
+}

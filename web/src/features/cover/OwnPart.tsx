@@ -1,0 +1,116 @@
+import { useSignal } from "@preact/signals";
+import { isStaying, refillsUntil } from "../../../../protocol/cover/club";
+import { balanceOf } from "../../chain/spend";
+import { hashFile } from "../world/files/hashFile";
+import { useCachedQuery } from "../../app/queries";
+import { AmountField, FileField, Terms } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { amountText, exactText, momentText } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { deposit, giveNotice, join, openClaim, withdraw } from "./acts";
+import { lockedOf, type Club } from "./clubs";
+import type { Me } from "./parts";
+
+interface OwnProps {
+  readonly club: Club;
+  readonly me: Me;
+}
+
+/** The visitor's standing and balance in a club, and all that it can do with them. */
+export function OwnPart({ club, me, hasClaim }: OwnProps & { readonly hasClaim: boolean }) {
+  const [{ user, standing, balance }, { token }, text] = [me, club, standingText({ club, me })];
+  const [amount, free] = [useSignal(""), balance - lockedOf(club, me)];
+  return (
+    <>
+      <p key={text}>{text}</p>
+      {balance > 0n && <Terms of={{ [t("Your balance in the club")]: amountText(balance, token) }} />}
+      {standing === "invited" && (
+        <ActionForm look="primary" label={t("Join the club")} action={() => join(user, club)} />
+      )}
+      {isStaying(me) && <Deposit club={club} me={me} />}
+      {standing === "covered" && !hasClaim && <NewClaim club={club} me={me} />}
+      {free > 0n && (
+        <details open={free === balance}>
+          <summary>{t("Take out what is free")}</summary>
+          <ActionForm label={t("Take it out")} clears={amount} action={() => withdraw(user, club, amount.value)}>
+            <AmountField label={t("Amount to take out")} value={amount} unit={token} held={free} />
+          </ActionForm>
+        </details>
+      )}
+      {isStaying(me) && <ActionForm label={t("Leave the club")} action={() => giveNotice(user, club)} />}
+    </>
+  );
+}
+
+function standingText({ club: { cap, token, now }, me }: OwnProps): string {
+  switch (me.standing) {
+    case "outside":
+      return t("You are not a member. More than half of the members can admit you.");
+    case "invited":
+      return t("You are invited until {time}. Anybody can invite you: join only people whom you trust.", {
+        time: momentText(me.invitedUntil),
+      });
+    case "short": {
+      const amount = exactText(cap - me.balance, token);
+      return now < refillsUntil(me)
+        ? t("Your cover is paused. Pay in {amount} before {time}, or you wait 30 days again.", {
+            amount,
+            time: momentText(refillsUntil(me)),
+          })
+        : t(
+            "Pay in at least {amount}, and your cover starts 30 days later. With twice the cap you stay covered after paying for a claim.",
+            { amount },
+          );
+    }
+    case "waiting":
+      return t("Your cover starts on {time}.", { time: momentText(me.coveredFrom) });
+    case "covered":
+      return t("You are covered.");
+    case "leaving":
+      return t("Your cover has ended. Your whole balance is free on {time}.", { time: momentText(me.leavesAt) });
+  }
+}
+
+function Deposit({ club, me: { user, address, standing } }: OwnProps) {
+  const amount = useSignal("");
+  const held = useCachedQuery(`cover funds ${club.id} ${address}`, () => balanceOf(club.token, address), {
+    topics: [address],
+  });
+  return (
+    <details open={standing === "short"}>
+      <summary>{t("Add to your balance")}</summary>
+      <ActionForm look="primary" label={t("Pay in")} clears={amount} action={() => deposit(user, club, amount.value)}>
+        <AmountField label={t("Amount to pay in")} value={amount} unit={club.token} held={held.value} />
+      </ActionForm>
+    </details>
+  );
+}
+
+function NewClaim({ club, me }: OwnProps) {
+  const [amount, file] = [useSignal(""), useSignal<File | undefined>(undefined)];
+  const count = club.members.filter(({ standing }) => standing === "covered").length - 1;
+  return (
+    <details>
+      <summary>{t("Claim for a loss")}</summary>
+      <p class="muted">
+        {t("Members who would pay: {count}. Only the file’s hash is published, so send them the file yourself.", {
+          count,
+        })}
+      </p>
+      <ActionForm
+        look="primary"
+        label={t("Open the claim")}
+        action={async () => openClaim(me.user, club, amount.value, file.value ? (await hashFile(file.value)).hash : "")}
+      >
+        <FileField label={t("File that shows the loss")} value={file} />
+        <AmountField
+          label={t("Amount to ask of each")}
+          value={amount}
+          unit={club.token}
+          held={undefined}
+          max={club.cap}
+        />
+      </ActionForm>
+    </details>
+  );
+}

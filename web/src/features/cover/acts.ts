@@ -1,0 +1,170 @@
+import type { Args, FunctionName } from "../../../../protocol/contractAbi";
+import { MUTUAL, type MutualAbi } from "../../../../protocol/abi/mutual";
+import { emittedIn } from "../../chain/emitted";
+import { UserFacingError, reworded, type Sentences } from "../../chain/userFacingError";
+import { resolveAddresses } from "../../chain/receiver";
+import type { Site, Token } from "../../chain/site";
+import { spend } from "../../chain/spend";
+import { transact, type Action, type ConnectedAccount } from "../../chain/transact";
+import { t } from "../../ui/language";
+import { exactText, isSameAddress, parseAmount, parseAmountOrZero } from "../../ui/text";
+import { lesser, mutualOf, type Club, type OpenClaim } from "./clubs";
+
+/* Each act shows a review, returns the words of its button, and throws UserFacingError. */
+
+const REJECTIONS: Sentences = {
+  InvalidClubTerms: t("Give a name of up to 64 letters or 21 Chinese characters, and 2 to 63 friends."),
+  AlreadyInClub: t("This account is invited already, or is still a member."),
+  ClubFull: t("The club has 64 members. Wait until one has left."),
+  DepositNotExact: t("This token takes a fee on transfer, so a club cannot take it. Nothing was deposited."),
+  TokenShortfall: t("This token has taken from the clubs’ balances, so deposits are closed. Ask its issuer."),
+  AboveFreeBalance: t("That is more than is free. If the token takes a fee on top, withdraw a little less."),
+  TooFewPayers: t("A claim needs two other members who are covered."),
+  ClaimVotingEnded: t("The voting on this claim has ended."),
+  ClaimNotOpen: t("This claim is settled, or has lapsed."),
+};
+
+async function send<Name extends FunctionName<MutualAbi>>(
+  user: ConnectedAccount,
+  label: string,
+  method: Name,
+  args: Args<MutualAbi, Name>,
+  terms: Action["terms"] = {},
+) {
+  await transact(user, { label, call: mutualOf(user.site).call(method, args), terms }).catch(reworded(REJECTIONS));
+  return label;
+}
+
+function upTo(max: bigint, text: string, token: Token): bigint {
+  const amount = parseAmount(text, token);
+  if (amount <= max) return amount;
+  throw new UserFacingError("BAD_AMOUNT", t("The most here is {amount}.", { amount: exactText(max, token) }));
+}
+
+/** Says the most that a member can lose. */
+export const riskOf = ({ cap, token }: Pick<Club, "cap" | "token">): string =>
+  t(
+    "Claims can take up to {cap} from you in any 30 days, whatever you vote. After you give notice, they can take at most {cap} more.",
+    { cap: exactText(cap, token) },
+  );
+
+export const tokenWarning = (site: Site, { token }: Club): { readonly warning?: string } =>
+  site.listedAt(token.address)
+    ? {}
+    : {
+        warning: t(
+          "This site does not list the token {address}. It may be false, and you may lose all that you deposit.",
+          { address: token.address },
+        ),
+      };
+
+/** Founds a club from what was typed, and returns its number; undefined if the endpoint does not have the receipt yet. */
+export async function createClub(
+  user: ConnectedAccount,
+  token: Token,
+  typed: Readonly<Record<"name" | "cap" | "friends", string>>,
+): Promise<bigint | undefined> {
+  const [{ site }, cap] = [user, upTo(2n ** 96n - 1n, typed.cap, token)];
+  const addresses = await resolveAddresses(site, typed.friends.split(/[\s,，]+/).filter(Boolean));
+  const friends = addresses.filter((each) => !isSameAddress(each, user.address));
+  const call = mutualOf(site).call("createClub", [token.address, cap, typed.name.trim(), friends]);
+  const effect = `${t("Invites {count} friends for 14 days.", { count: friends.length })} ${riskOf({ cap, token })}`;
+  const entry = await transact(user, { label: t("Found the club"), call, terms: { effect } }).catch(
+    reworded(REJECTIONS),
+  );
+  return emittedIn(entry, [call.to], MUTUAL, "ClubCreated")[0]?.args.clubId;
+}
+
+export const join = (user: ConnectedAccount, club: Club) =>
+  send(user, t("Join the club"), "join", [club.id], { effect: riskOf(club), ...tokenWarning(user.site, club) });
+
+export const admit = (user: ConnectedAccount, club: Club, account: string) =>
+  send(user, t("Vote to admit"), "admit", [club.id, account], {
+    effect: t("If more than half of the members agree within 7 days, {account} may join.", { account }),
+  });
+
+export const expel = (user: ConnectedAccount, club: Club, account: string) =>
+  send(user, t("Vote to expel"), "expel", [club.id, account], {
+    effect: t(
+      "If more than half of the members agree within 7 days, {account} loses the cover, and leaves with their balance.",
+      { account },
+    ),
+  });
+
+export const giveNotice = (user: ConnectedAccount, { id, cap, token }: Club) =>
+  send(user, t("Leave the club"), "giveNotice", [id], {
+    effect: t(
+      "You give notice, and cannot take it back. Your cover ends now. Open claims can still take up to {cap}. In 14 days you can withdraw the rest.",
+      { cap: exactText(cap, token) },
+    ),
+  });
+
+export async function deposit(user: ConnectedAccount, club: Club, text: string): Promise<string> {
+  const [{ token }, label, amount] = [club, t("Pay in"), parseAmount(text, club.token)];
+  const locked = t("Up to {cap} stay locked until 14 days after your notice.", { cap: exactText(club.cap, token) });
+  const terms = { effect: `${riskOf(club)} ${locked}`, ...tokenWarning(user.site, club) };
+  await spend(user, {
+    label,
+    token,
+    amount,
+    terms,
+    call: mutualOf(user.site).call("deposit", [club.id, amount]),
+  }).catch(reworded(REJECTIONS));
+  return label;
+}
+
+export async function withdraw(user: ConnectedAccount, { id, token }: Club, text: string): Promise<string> {
+  const amount = parseAmount(text, token);
+  return send(user, t("Take it out"), "withdraw", [id, amount, user.address], {
+    arrives: exactText(amount, token),
+  });
+}
+
+export async function openClaim(
+  user: ConnectedAccount,
+  { id, cap, token }: Club,
+  text: string,
+  document: string,
+): Promise<string> {
+  const asked = upTo(cap, text, token);
+  if (document === "") throw new UserFacingError("NO_FILE", t("Choose the file that shows your loss."));
+  return send(user, t("Open the claim"), "openClaim", [id, asked, document], {
+    effect: t(
+      "Asks each covered member for {amount}. They vote for 7 days. Come back to settle in the 7 days after that, or the claim lapses.",
+      { amount: exactText(asked, token) },
+    ),
+  });
+}
+
+export async function vote(user: ConnectedAccount, { token }: Club, claim: OpenClaim, text: string): Promise<string> {
+  const amount = parseAmountOrZero(text, token) === 0n ? 0n : upTo(claim.asked, text, token);
+  return send(user, t("Vote"), "vote", [claim.id, amount], {
+    effect: t("You vote that each pays {amount} to {claimant}. You pay what the majority reaches: at most {asked}.", {
+      amount: exactText(amount, token),
+      claimant: claim.claimant,
+      asked: exactText(claim.asked, token),
+    }),
+  });
+}
+
+export const shortRoomText = ({ room, token }: Club): string =>
+  t(
+    "The cap leaves only {room} per head now. The claimant can accept that, or wait until earlier payments are 30 days old.",
+    { room: exactText(room, token) },
+  );
+
+export function settle(
+  user: ConnectedAccount,
+  club: Club,
+  { id, award, payers, claimant }: OpenClaim,
+): Promise<string> {
+  const amount = exactText(lesser(award, club.room), club.token);
+  return send(user, t("Settle the claim"), "settle", [id], {
+    effect: t("Moves {amount} from each of {count} balances to that of {claimant}.", {
+      amount,
+      count: payers.length,
+      claimant,
+    }),
+    ...(award > club.room && { warning: shortRoomText(club) }),
+  });
+}

@@ -1,0 +1,29 @@
+import "./cover.css";
+import type { Standing } from "../../../../protocol/cover/club";
+import type { Site } from "../../chain/site";
+import type { ConnectedAccount } from "../../chain/transact";
+import { t } from "../../ui/language";
+import { Badge } from "../../ui/parts";
+import type { Club, Person } from "./clubs";
+
+/** The visitor who is signed in, with its state in a club. */
+export interface Me extends Person {
+  readonly user: ConnectedAccount;
+}
+
+export interface ClubProps {
+  readonly site: Site;
+  readonly club: Club;
+  readonly me: Me | undefined;
+}
+
+const BADGES: Readonly<Record<Standing, { readonly word: string; readonly text: string }>> = {
+  outside: { word: "ended", text: t("Not a member") },
+  invited: { word: "sent", text: t("Invited to join") },
+  short: { word: "low", text: t("Below the cap") },
+  waiting: { word: "sent", text: t("Not covered yet") },
+  covered: { word: "active", text: t("Covered") },
+  leaving: { word: "ended", text: t("On notice") },
+};
+
+export const StandingBadge = ({ of }: { readonly of: Person }) => <Badge {...BADGES[of.standing]} />;

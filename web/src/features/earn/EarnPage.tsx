@@ -1,0 +1,298 @@
+import { useSignal } from "@preact/signals";
+import type { ComponentType } from "preact";
+import type { Revenue, Validators } from "../../../../protocol/api/indexerApi";
+import { connectedAccount, requireAccount } from "../../account/connectedAccount";
+import { SiteFrame } from "../../account/AccountFrame";
+import { Positions, Send } from "../../account/wallets/Positions";
+import { currentSite } from "../../chain/currentSite";
+import { UserFacingError } from "../../chain/userFacingError";
+import { nativeTokenOf, type Site } from "../../chain/site";
+import { spend } from "../../chain/spend";
+import { useApi, useCachedQuery } from "../../app/queries";
+import { AmountField, SelectField, Terms } from "../../ui/fields";
+import { Age, Pending, Section, Tabs } from "../../ui/parts";
+import {
+  amountText,
+  dayText,
+  durationText,
+  formatDecimal,
+  ifValid,
+  isSameAddress,
+  parseAmount,
+  percentText,
+} from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { delegation, type Validator } from "./delegations";
+import { readPledges, type PledgeView } from "./pledgeView";
+import { BPS, YEAR_SECONDS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake, type Term } from "./pools";
+import { t } from "../../ui/language";
+import { AccountName } from "../people/names/AccountName";
+
+const YEAR_DAYS = 365n;
+
+interface ViewProps {
+  readonly site: Site;
+  readonly view: PledgeView;
+}
+
+const pageOf = (Offer: ComponentType<ViewProps>) => () => (
+  <SiteFrame title={t("Earn")}>
+    <Tabs
+      label={t("Earn")}
+      of={{
+        "/earn": t("Pledge COS"),
+        "/earn/nodes": t("Nodes"),
+        "/earn/validators": t("Validators"),
+        "/govern": t("Vote"),
+        ...(currentSite.value?.home.optional?.Mutual && { "/cover": t("Cover") }),
+      }}
+    />
+    {currentSite.value && <Earn site={currentSite.value} Offer={Offer} />}
+  </SiteFrame>
+);
+
+export const PledgePage = pageOf(CosForm);
+export const NodesPage = pageOf(Nodes);
+export const DelegatePage = pageOf(DelegationForm);
+
+function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentType<ViewProps> }) {
+  const address = connectedAccount.value?.address;
+  const read = async () => ({ ...(await readPledges(site, address)), address });
+  const query = useCachedQuery(`pledges ${address}`, read, { topics: [address], keepsLast: true });
+  const view = query.value;
+  if (view === undefined) return <Pending of={query} source={site.home.name} />;
+  const { rows, isComplete } = view.positions;
+  const update = view.nodePool.update ?? view.cos.pool.update;
+  return (
+    <>
+      <Age of={query} source={site.home.name} />
+      {update && (
+        <section class="note">
+          <p>
+            {t(
+              "Many positions have ended. Somebody has to update their pool before it takes pledges and pays rewards.",
+            )}
+          </p>
+          <Send action={update} />
+        </section>
+      )}
+      <div class="two">
+        <div>
+          <Offer site={site} view={view} />
+        </div>
+        <div>
+          {address !== undefined && view.address === address && (
+            <Section title={t("Yours")}>
+              {!isComplete && (
+                <p class="note">{t("The index does not answer in full, so older positions may be missing here.")}</p>
+              )}
+              {isComplete && rows.length === 0 && (
+                <p class="muted">{t("You have nothing locked, and nothing to claim.")}</p>
+              )}
+              <Positions rows={rows} now={view.now} />
+            </Section>
+          )}
+          <Totals site={site} view={view} />
+        </div>
+      </div>
+    </>
+  );
+}
+
+function Totals({ site, view }: ViewProps) {
+  const revenue = useApi<Revenue[]>("/revenue").value?.flatMap(({ token, amount }) => {
+    const unit = site.listedAt(token);
+    return unit ? [amountText(BigInt(amount), unit)] : [];
+  });
+  const bonds = view.delegation.validators.reduce((sum, { bond }) => sum + bond, 0n);
+  return (
+    <Section title={t("Everybody together")}>
+      <Terms
+        of={{
+          [t("Locked in nodes")]: amountText(view.nodePool.locked, nativeTokenOf(site.home)),
+          [t("Pledged")]: amountText(view.cos.pool.locked, site.cos),
+          [t("Bonded with validators")]: amountText(bonds, site.cos),
+          [t("Games’ revenue shared so far")]: revenue === undefined ? "…" : revenue.join(" · ") || t("None yet"),
+        }}
+      />
+    </Section>
+  );
+}
+
+/** Shows how a reward is computed, and until when it is funded. */
+function Formula({ site: { cos }, pool, stake }: { readonly site: Site; readonly pool: Pool; readonly stake: Stake }) {
+  const [reward, paid] = [amountText(dailyReward(pool, stake), cos), amountText(dailyPaid(pool, stake), cos)];
+  const [own, all, day] = [
+    formatDecimal(stake.weight, cos),
+    formatDecimal(pool.weight + stake.weight, cos),
+    dayText(pool.fundedUntil),
+  ];
+  const limit = "floorWeight" in pool.cap ? formatDecimal(pool.cap.floorWeight, cos) : percentText(pool.cap.yearlyBps);
+  return (
+    <details class="formula">
+      <summary>{t("How this is computed")}</summary>
+      <p key={`${reward} ${own}`}>
+        {t("The pool’s {paid} a day × your weight {own} ÷ all weights {all} = {reward} a day.", {
+          paid,
+          own,
+          all,
+          reward,
+        })}
+      </p>
+      <p>
+        {"floorWeight" in pool.cap
+          ? t("Below a weight of {limit} the pool pays only that part of its funds.", { limit })
+          : t(
+              "The whole pool pays at most {limit} a year of its COS. Longer terms get a larger part of that, so one rate can be higher; alone in the pool, all terms get the same.",
+              { limit },
+            )}{" "}
+        {pool.now < pool.fundedUntil
+          ? t("Rewards are funded until {day}.", { day })
+          : t("Rewards are not funded at present.")}
+      </p>
+      <p>{t("The rate changes when others pledge. A share of the games’ revenue comes on top.")}</p>
+    </details>
+  );
+}
+
+function Nodes({ site, view: { nodes, nodePool } }: ViewProps) {
+  return nodes.map(({ name, stake, cap, remaining, obstacle, action }) => (
+    <section key={name} class="panel" aria-label={name}>
+      <h2>{name}</h2>
+      <p class="price">{amountText(stake.amount, nativeTokenOf(site.home))}</p>
+      <Terms
+        of={{
+          [t("Earns a year, now")]: amountText(YEAR_DAYS * dailyReward(nodePool, stake), site.cos),
+          [t("Places left")]: `${remaining} / ${cap}`,
+        }}
+      />
+      <p>{t("You cannot leave early. The reward is paid at the end.")}</p>
+      {obstacle === undefined ? <Send action={action} /> : <p class="note">{obstacle}</p>}
+      <p class="muted">
+        {t("A node is a deposit that earns COS and a share of the games’ revenue. You run no computer.")}
+      </p>
+      <Formula site={site} pool={nodePool} stake={stake} />
+    </section>
+  ));
+}
+
+function CosForm({ site, view }: ViewProps) {
+  const { terms, pool, minimum, cooldownSeconds } = view.cos;
+  const [typed, chosen] = [useSignal(""), useSignal("0")];
+  const term = terms[Number(chosen.value)] as Term;
+  const pledge = () => cosPledge(site, view.cos, term, parseAmount(typed.value, site.cos));
+  const valid = ifValid(pledge);
+  const amount = valid?.amount ?? minimum;
+  const stakeOf = ({ multiplierBps }: Term): Stake => ({ amount, weight: (amount * multiplierBps) / BPS });
+  const yearly = (each: Term): bigint => YEAR_DAYS * dailyReward(pool, stakeOf(each));
+  const options = terms.map((each) => {
+    const length = each.seconds === 0n ? t("Until I leave") : durationText(each.seconds);
+    const rate = percentText((BPS * yearly(each)) / amount);
+    return [`${each.index}`, t("{length}: {rate} a year", { length, rate })] as const;
+  });
+  const action = async (): Promise<string> => (await spend(await requireAccount(), pledge())).label;
+  const wait = durationText(cooldownSeconds);
+  return (
+    <section class="panel" aria-label={t("Pledge COS")}>
+      <ActionForm look="primary" clears={typed} label={valid?.label ?? t("Lock COS")} action={action}>
+        <AmountField label={t("COS to lock")} value={typed} unit={site.cos} held={view.cosHeld} />
+        <SelectField label={t("Term")} value={chosen} options={options} />
+        <Terms
+          of={{
+            [t("Yearly rate, now")]: percentText((BPS * yearly(term)) / amount),
+            [term.seconds === 0n ? t("Earns a year, now") : t("Earns in this term, at that rate")]: valid
+              ? amountText((yearly(term) * (term.seconds || YEAR_SECONDS)) / YEAR_SECONDS, site.cos)
+              : "–",
+          }}
+        />
+      </ActionForm>
+      <p class="muted">
+        {term.seconds === 0n
+          ? t("After leaving you wait {wait}. The reward is paid at the end.", { wait })
+          : t("You cannot leave early. The reward is paid at the end.")}
+      </p>
+      <p class="muted">
+        {t(
+          "COS is this network’s token: nodes earn it, and others can send it to you. A pledge takes at least {least}, for which the rates are shown until you type an amount.",
+          { least: amountText(minimum, site.cos) },
+        )}
+      </p>
+      <Formula site={site} pool={pool} stake={stakeOf(term)} />
+    </section>
+  );
+}
+
+function DelegationForm({ site, view }: ViewProps) {
+  const open = view.delegation.validators.filter(({ closed }) => !closed);
+  const indexed = useApi<Validators>("/validators").value?.validators;
+  const [typed, chosen] = [useSignal(""), useSignal("")];
+  const spending = () => {
+    if (!open.some(({ address }) => address === chosen.value))
+      throw new UserFacingError("NO_VALIDATOR", t("Choose a validator."));
+    return delegation(site, chosen.value, parseAmount(typed.value, site.cos));
+  };
+  const action = async (): Promise<string> => {
+    const wanted = spending();
+    return (await spend(await requireAccount(), wanted)).label;
+  };
+  const wait = durationText(view.delegation.unbondingSeconds);
+  return (
+    <section class="panel" aria-label={t("Delegate COS")}>
+      <ActionForm look="primary" clears={typed} label={ifValid(spending)?.label ?? t("Delegate COS")} action={action}>
+        <small>{t("Choose one of {count} validators, highest rate first", { count: open.length })}</small>
+        <div class="choices" role="radiogroup" aria-label={t("Validator")}>
+          {open
+            .toSorted((a, b) => Number(b.yearlyBps - a.yearlyBps))
+            .map((validator) => (
+              <label key={validator.address}>
+                <input type="radio" name="validator" onChange={() => (chosen.value = validator.address)} />
+                <Candidate
+                  site={site}
+                  validator={validator}
+                  indexed={indexed?.find(({ operator }) => isSameAddress(operator, validator.address))}
+                />
+              </label>
+            ))}
+        </div>
+        <AmountField label={t("COS to delegate")} value={typed} unit={site.cos} held={view.cosHeld} />
+        <Terms of={{ [t("You can lose")]: percentText(2_000) }} />
+      </ActionForm>
+      <p class="muted">
+        {t(
+          "You share the validator’s rewards, and its risk: you lose 20 % if it signs something false, and 0.01 % if it stays away. Leaving takes {wait}, in which that risk remains.",
+          { wait },
+        )}
+      </p>
+    </section>
+  );
+}
+
+interface CandidateProps {
+  readonly site: Site;
+  readonly validator: Validator;
+  readonly indexed: Validators["validators"][number] | undefined;
+}
+
+function Candidate({ site, validator, indexed }: CandidateProps) {
+  const { address, isActive, slashedBps } = validator;
+  const [rate, commission, max] = [validator.yearlyBps, validator.commissionBps, validator.maxCommissionBps].map(
+    percentText,
+  );
+  const [bond, slashed] = [amountText(validator.bond, site.cos), percentText(slashedBps)];
+  const { checked = 0, missed = 0, publicUrl = "" } = indexed ?? {};
+  const uptime = percentText(Math.floor((Number(BPS) * (checked - missed)) / checked));
+  const facts = [
+    t("commission {commission}, never above {most}", { commission, most: max }),
+    t("bond {bond}", { bond }),
+    checked > 0 && t("signed {attendance}", { attendance: uptime }),
+    slashedBps > 0n && t("slashed by {slashed}", { slashed }),
+    ifValid(() => new URL(publicUrl).host),
+  ];
+  return (
+    <>
+      <AccountName address={address} />
+      <strong>{isActive ? t("{rate} a year", { rate }) : t("No seat")}</strong>
+      <small>{facts.filter(Boolean).join(" · ")}</small>
+    </>
+  );
+}

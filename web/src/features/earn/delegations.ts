@@ -1,0 +1,152 @@
+import { COS_TOKEN } from "../../../../protocol/abi/cosToken";
+import { DELEGATION } from "../../../../protocol/abi/delegation";
+import { RELEASE_SCHEDULE } from "../../../../protocol/abi/releaseSchedule";
+import { VALIDATOR_REGISTRY } from "../../../../protocol/abi/validatorRegistry";
+import { BPS, YEAR_SECONDS } from "./pools";
+import { amountOf, gather, upTo, type Position } from "../../chain/position";
+import type { Site } from "../../chain/site";
+import type { Spending } from "../../chain/spend";
+import { amountText, durationText, momentText, percentText, shortHex } from "../../ui/text";
+import { t } from "../../ui/language";
+
+/** Value of a share that was never slashed. */
+const WHOLE_INDEX = 10n ** 27n;
+
+/** `PHASES` of `EmissionSchedule`. */
+const PHASES = 7n;
+
+interface BondPool {
+  readonly closed: boolean;
+  readonly index: bigint;
+  readonly bond: bigint;
+  readonly commissionBps: bigint;
+  readonly maxCommissionBps: bigint;
+}
+
+export interface Validator extends Omit<BondPool, "index"> {
+  readonly address: string;
+  /** Only validators with a seat earn. */
+  readonly isActive: boolean;
+  /** Part of its bond that all its slashes have taken. */
+  readonly slashedBps: bigint;
+  /** A delegator's reward in a year, at the present stream and bonds, after the commission. */
+  readonly yearlyBps: bigint;
+}
+
+export interface DelegationOffer {
+  readonly validators: readonly Validator[];
+  readonly unbondingSeconds: bigint;
+}
+
+const contractOf = (site: Site) => site.contract("Delegation", DELEGATION, COS_TOKEN);
+
+/** Returns the wei of COS a second for all bonds: the vault's stream, and the release schedule's present phase. */
+async function rewardRate(site: Site, now: bigint): Promise<bigint> {
+  const schedule = site.contract("ReleaseSchedule", RELEASE_SCHEDULE);
+  const [rate, fundedUntil, recipient, ...phases] = await Promise.all([
+    contractOf(site).read("rewardRate"),
+    contractOf(site).read("emissionEnd"),
+    schedule.read("recipient"),
+    ...upTo(PHASES).map((phase) => schedule.read("phaseOf", [phase])),
+  ]);
+  const [total = 0n, start = 0n, end = 1n] = phases.find(([, from, until]) => from <= now && now < until) ?? [];
+  return (now < fundedUntil ? rate : 0n) + (recipient === site.contracts.Delegation ? total / (end - start) : 0n);
+}
+
+export async function delegationOffer(site: Site, now: bigint): Promise<DelegationOffer> {
+  const registry = site.contract("ValidatorRegistry", VALIDATOR_REGISTRY);
+  const [all, active, unbondingSeconds, maxBps, rate] = await Promise.all([
+    registry.read("operators"),
+    registry.read("activeOperators"),
+    site.constant(contractOf(site), "UNBONDING_SECONDS"),
+    site.constant(contractOf(site), "MAX_YEARLY_BPS"),
+    rewardRate(site, now),
+  ]);
+  const pools = await gather([...all], async (address) => {
+    const pool = await contractOf(site).read("poolOf", [address]);
+    const { opened, closed, index, bond, commissionBps, maxCommissionBps } = pool;
+    const [isActive, slashedBps] = [active.includes(address), BPS - (index * BPS) / WHOLE_INDEX];
+    return opened ? [{ address, closed, bond, commissionBps, maxCommissionBps, isActive, slashedBps }] : [];
+  });
+  const earning = pools.reduce((sum, { bond, isActive }) => (isActive ? sum + bond : sum), 0n);
+  const streamed = (rate * YEAR_SECONDS * BPS) / (earning || 1n);
+  const gross = streamed < maxBps ? streamed : maxBps;
+  const validators = pools.map((pool) => ({
+    ...pool,
+    yearlyBps: pool.isActive ? (gross * (BPS - pool.commissionBps)) / BPS : 0n,
+  }));
+  return { validators, unbondingSeconds };
+}
+
+export function delegation(site: Site, validator: string, amount: bigint): Spending {
+  return {
+    token: site.cos,
+    amount,
+    label: t("Delegate {amount}", { amount: amountText(amount, site.cos) }),
+    terms: {
+      to: validator,
+      when: t("Bonded until you leave, and have waited. You lose 20 % if the validator signs something false."),
+    },
+    call: contractOf(site).call("delegate", [validator, amount]),
+    withPermit: (permit) => contractOf(site).call("delegateWithPermit", [validator, amount, permit]),
+  };
+}
+
+/** Returns an account's bonds, their rewards, and the bonds that it is taking back. */
+export function delegationsOf(
+  site: Site,
+  offer: DelegationOffer,
+  account: string,
+  now: bigint,
+): Promise<readonly Position[]> {
+  const contract = contractOf(site);
+  const cos = (amount: bigint): string => amountText(amount, site.cos);
+  return gather(offer.validators, async ({ address, isActive, yearlyBps, slashedBps }) => {
+    const { shares, bond, reward, unbondings } = await contract.read("positionOf", [address, account]);
+    const slashed =
+      slashedBps === 0n
+        ? ""
+        : `${t("This validator was slashed by {percent} in all.", { percent: percentText(slashedBps) })} `;
+    const leaving = await gather(upTo(unbondings), async (id): Promise<readonly Position[]> => {
+      const [, amount, until] = await contract.read("unbondingOf", [address, account, id]);
+      if (amount === 0n) return [];
+      const action = {
+        label: t("Withdraw {amount}", { amount: cos(amount) }),
+        call: contract.call("withdraw", [address, id, account]),
+      };
+      const waiting = t("It can still be slashed, and is free on {time}.", { time: momentText(until) });
+      return [
+        {
+          key: `unbonding-${address}-${id}`,
+          account: address,
+          title: t("{amount} leaving {address}", { amount: cos(amount), address: shortHex(address) }),
+          state: slashed + (now < until ? waiting : t("The wait is over.")),
+          holds: amountOf(amount, site.cos),
+          lock: { from: until - offer.unbondingSeconds, until },
+          action: now < until ? undefined : action,
+        },
+      ];
+    });
+    if (shares === 0n && reward === 0n) return leaving;
+    const earning = isActive
+      ? t("It earns {percent} a year at present.", { percent: percentText(yearlyBps) })
+      : t("It earns nothing: the validator has no seat.");
+    const label = t("Undelegate, and wait {duration}", { duration: durationText(offer.unbondingSeconds) });
+    const bonded: Position = {
+      key: `bond-${address}`,
+      account: address,
+      title:
+        shares === 0n
+          ? t("Reward from validator {address}", { address: shortHex(address) })
+          : t("{amount} with validator {address}", { amount: cos(bond), address: shortHex(address) }),
+      state: shares === 0n ? t("Earned before you left.") : slashed + earning,
+      holds: amountOf(bond, site.cos),
+      action:
+        reward === 0n
+          ? undefined
+          : { label: t("Claim {amount}", { amount: cos(reward) }), call: contract.call("claim", [address, account]) },
+      option: shares === 0n ? undefined : { label, call: contract.call("undelegate", [address, shares]) },
+    };
+    return [bonded, ...leaving];
+  });
+}

@@ -1,0 +1,47 @@
+import { timeOf } from "../../chain/chain";
+import { delegationOffer, delegationsOf, type DelegationOffer } from "./delegations";
+import type { Found } from "../../chain/events";
+import { airdropsOf, vestingsOf } from "./grants";
+import { cosOffer, nodeOffers, readPool, type CosOffer, type NodeOffer, type Pool } from "./pools";
+import type { Position } from "../../chain/position";
+import type { Site } from "../../chain/site";
+import { balanceOf } from "../../chain/spend";
+import { stakesOf } from "./stakes";
+
+/** Everything that the page Earn shows. */
+export interface PledgeView {
+  readonly now: bigint;
+  readonly nodePool: Pool;
+  readonly nodes: readonly NodeOffer[];
+  readonly cos: CosOffer;
+  readonly delegation: DelegationOffer;
+  /** Undefined without an account. */
+  readonly cosHeld: bigint | undefined;
+  readonly positions: Found<Position>;
+}
+
+export async function readPledges(site: Site, account: string | undefined): Promise<PledgeView> {
+  const now = await timeOf(site.home);
+  const [nodePool, cosPool, delegation] = await Promise.all([
+    readPool(site, "node", now),
+    readPool(site, "cos", now),
+    delegationOffer(site, now),
+  ]);
+  const positionsOf = async (owner: string): Promise<Found<Position>> => {
+    const [nodes, pledges, ...others] = await Promise.all([
+      stakesOf(site, nodePool, owner),
+      stakesOf(site, cosPool, owner),
+      delegationsOf(site, delegation, owner, now),
+      vestingsOf(site, owner, now),
+      airdropsOf(site, owner, now),
+    ]);
+    return { rows: [nodes.rows, pledges.rows, ...others].flat(), isComplete: nodes.isComplete && pledges.isComplete };
+  };
+  const [nodes, cos, cosHeld, positions] = await Promise.all([
+    nodeOffers(site, nodePool, account),
+    cosOffer(site, cosPool),
+    account === undefined ? undefined : balanceOf(site.cos, account),
+    account === undefined ? { rows: [], isComplete: true } : positionsOf(account),
+  ]);
+  return { now, nodePool, nodes, cos, delegation, cosHeld, positions };
+}

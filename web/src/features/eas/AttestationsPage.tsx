@@ -1,0 +1,141 @@
+import "./attestations.css";
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import type { IndexedAttestation } from "../../../../protocol/api/easApi";
+import { connectedAccount } from "../../account/connectedAccount";
+import { SiteFrame } from "../../account/AccountFrame";
+import { currentSite } from "../../chain/currentSite";
+import type { Site } from "../../chain/site";
+import { useKnown } from "../explorer/known";
+import { List } from "../explorer/List";
+import { Ago, type WithId } from "../explorer/parts";
+import type { HashedFile } from "../world/files/hashFile";
+import { accountText } from "../people/names/knownNames";
+import { NoSuchPage } from "../../app/NoSuchPage";
+import { MINUTE_MS, SOON_MS, useCachedQuery } from "../../app/queries";
+import { TextField } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { Age, Skeleton } from "../../ui/parts";
+import { ActionForm } from "../../ui/useAction";
+import { FileDrop, dropped } from "./FileDrop";
+import { NewAttestation } from "./forms";
+import { Byline, Caution, Ended, AttestationLink, Writer } from "./parts";
+import { AttestationView } from "./AttestationView";
+import { findByFile } from "./attestations";
+
+/** The overview, the form `new`, or one record. */
+export function AttestationsPage({ id }: WithId) {
+  const site = currentSite.value;
+  if (!site?.home.optional?.EAS || !/^(|new|0x[0-9a-f]{64})$/.test(id)) return <NoSuchPage />;
+  return (
+    <div class="attestations">
+      {id === "" ? (
+        <Overview site={site} />
+      ) : id === "new" ? (
+        <NewAttestation />
+      ) : (
+        <AttestationView site={site} uid={id} />
+      )}
+    </div>
+  );
+}
+
+/** Returns the titles of the lists that a query asks for, by their filters. */
+function listsOf({ lot, account = "", document = "" }: Readonly<Record<string, string>>): Record<string, string> {
+  if (lot) return { [`lot=${encodeURIComponent(lot)}&depth=1&order=oldest`]: t("Lots with this name, oldest first") };
+  if (/^0x[0-9a-f]{64}$/.test(document))
+    return { [`document=${document}&order=oldest`]: t("All records of this file") };
+  if (!/^0x[0-9a-f]{40}$/.test(account))
+    return { "kind=trace&depth=1": t("New lots"), "kind=notice": t("Public notices") };
+  return {
+    [`subject=${account}`]: t("Handed to or about {account}", { account: accountText(account) }),
+    [`writer=${account}`]: t("Written by {account}", { account: accountText(account) }),
+  };
+}
+
+function Overview({ site }: { readonly site: Site }) {
+  const [{ query, route }, { now }] = [useLocation(), useKnown()];
+  const [lot, own] = [useSignal(query.lot ?? ""), connectedAccount.value?.address.toLowerCase()];
+  // A stranger's text is shown only to a reader who asks for it.
+  const writers = query.writers ?? (query.lot || query.account || query.document ? "all" : "certified");
+  const others = new URLSearchParams({ ...query, writers: writers === "all" ? "certified" : "all" });
+  return (
+    <SiteFrame title={t("Records")}>
+      <div class="column">
+        <FileDrop />
+        <div role="status">{dropped.value && <Matches site={site} file={dropped.value} />}</div>
+        <ActionForm
+          label={t("Find the lot")}
+          action={async () => route(`/attestations?lot=${encodeURIComponent(lot.value.trim())}`)}
+        >
+          <TextField label={t("Name of the lot")} value={lot} />
+        </ActionForm>
+      </div>
+      <p class="row">
+        <a class="button primary" href="/attestations/new">
+          {t("Write a record")}
+        </a>
+        {own && <a href={`/attestations?account=${own}`}>{t("Your records")}</a>}
+        <a href={`/attestations?${others}`}>
+          {writers === "all" ? t("Show certified writers only") : t("Show writers without a certificate too")}
+        </a>
+      </p>
+      {Object.entries(listsOf(query)).map(([filter, title]) => (
+        <List<IndexedAttestation>
+          key={filter}
+          title={title}
+          path={`/attestations?${filter}&writers=${writers === "all" ? "all" : "certified"}`}
+          keyOf={({ uid }) => uid}
+          columns={{
+            [t("Details")]: (attestation) => (
+              <>
+                <AttestationLink attestation={attestation} /> <Ended attestation={attestation} now={now} />
+              </>
+            ),
+            [t("Writer")]: (attestation) => <Writer {...attestation} />,
+            [t("When")]: ({ time }) => <Ago time={time} />,
+          }}
+        />
+      ))}
+      <Caution />
+    </SiteFrame>
+  );
+}
+
+function Matches({ site, file: { name, hash } }: { readonly site: Site; readonly file: HashedFile }) {
+  const query = useCachedQuery(`records of ${hash}`, () => findByFile(site, hash), {
+    topics: ["indexer"],
+    everyMs: (found) => (found?.isSyncing ? SOON_MS : MINUTE_MS),
+  });
+  const found = query.value;
+  return (
+    <div class="card">
+      <Age of={query} />
+      {found === undefined ? (
+        <Skeleton />
+      ) : found.matches.length === 0 ? (
+        <p class="problem">
+          {t(
+            "This site has found no record of {name}. One changed byte makes another file; a new record takes a moment to appear.",
+            { name },
+          )}
+        </p>
+      ) : (
+        <p>{t("{name} is the file of these records:", { name })}</p>
+      )}
+      {found?.matches.map(({ attestation, isWithheld }) => (
+        <div class="match" key={attestation.uid}>
+          {isWithheld ? (
+            <a href={`/attestations/${attestation.uid}`}>{t("A record that needs its subject’s consent")}</a>
+          ) : (
+            <>
+              <AttestationLink attestation={attestation} />
+              <Byline attestation={attestation} marks={found.marks} />
+            </>
+          )}
+        </div>
+      ))}
+      {found?.hasMore && <a href={`/attestations?document=${hash}`}>{t("All records of this file")}</a>}
+    </div>
+  );
+}

@@ -1,0 +1,51 @@
+import { signal, useSignal } from "@preact/signals";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { hashFile, type HashedFile } from "../world/files/hashFile";
+import { t } from "../../ui/language";
+import { Failure } from "../../ui/useAction";
+
+/** The file that is being checked. It stays on the way from a search to a record. */
+export const dropped = signal<HashedFile | undefined>(undefined);
+
+/** Takes a file that is chosen, or dropped anywhere on the page but on a form's field. */
+export function FileDrop() {
+  const [problem, latest] = [useSignal<string | undefined>(undefined), useRef<File | undefined>(undefined)];
+  const field = useRef<HTMLLabelElement>(null);
+  const take = (file: File | undefined): void => {
+    if (file === undefined) return;
+    [latest.current, dropped.value, problem.value] = [file, undefined, undefined];
+    // The verdict appears below the field, which may be far from the drop.
+    field.current?.scrollIntoView({ block: "center" });
+    hashFile(file).then(
+      (hashed) => latest.current === file && (dropped.value = hashed),
+      (error: Error) => (problem.value = error.message),
+    );
+  };
+  useLayoutEffect(() => {
+    const ending = new AbortController();
+    const accept = (event: DragEvent): void => {
+      if (!event.dataTransfer?.types.includes("Files") || (event.target as Element).matches("form [type=file]")) return;
+      event.preventDefault();
+      if (event.type === "drop") take(event.dataTransfer.files[0]);
+    };
+    for (const type of ["dragover", "drop"] as const) addEventListener(type, accept, { signal: ending.signal });
+    return () => ending.abort();
+  }, []);
+  return (
+    <>
+      <label ref={field} class="drop">
+        <strong>{t("Check a file")}</strong>
+        {t("Drop it on this page, or choose it here. It stays on your device.")}
+        <input
+          type="file"
+          onChange={({ currentTarget }) => {
+            take(currentTarget.files?.[0]);
+            // The same file may be chosen again after a change.
+            currentTarget.value = "";
+          }}
+        />
+      </label>
+      <Failure problem={problem.value} />
+    </>
+  );
+}

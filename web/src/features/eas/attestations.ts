@@ -1,0 +1,147 @@
+import type { EasAttestationPage } from "../../../../protocol/api/easApi";
+import { attestedIn } from "../../../../protocol/eas/eas";
+import * as format from "../../../../protocol/eas/attestations";
+import { EasReader } from "../../../../sdk/eas/easReader";
+import { simulate, timeOf } from "../../chain/chain";
+import { askLists } from "../../chain/events";
+import { UserFacingError } from "../../chain/userFacingError";
+import { payingTo, type Account } from "../../chain/receiver";
+import type { Site } from "../../chain/site";
+import { transact, type ConnectedAccount } from "../../chain/transact";
+import { t } from "../../ui/language";
+import { momentText } from "../../ui/text";
+
+const FAULTS: Readonly<Record<string, string>> = {
+  lot: t("Name the lot in at most 64 letters, or 21 Chinese characters, without invisible ones."),
+  text: t("Write a text of at most 200 letters, or 66 Chinese characters, without invisible ones."),
+  document: t("Choose the record’s file."),
+};
+
+/** A record to be written, with the words of its review. */
+interface Draft {
+  readonly label: string;
+  readonly effect: string;
+  readonly warning?: string | false;
+  readonly content: format.AttestationContent;
+  readonly subject?: Account | undefined;
+  /** Runs after the review, before anything is signed. */
+  readonly onConfirmed?: () => void;
+}
+
+const easOf = ({ home }: Site): string => home.optional?.EAS ?? "";
+
+const listAttestations = (site: Site, query: string) =>
+  askLists<EasAttestationPage>(site, `/api/attestations?${query}`);
+
+async function readerOf(site: Site): Promise<EasReader> {
+  const { home, contracts } = site;
+  return new EasReader({
+    ...{ eas: easOf(site), factory: contracts.QSCFactory, now: Number(await timeOf(home)) },
+    call: (to, data) => simulate(home, { chainId: home.chainId, to, data }),
+    list: (query) => listAttestations(site, query),
+  });
+}
+
+/** The chain's time, and the writers that have a certificate at that time. */
+export interface Marks {
+  readonly now: number;
+  readonly certified: readonly string[];
+}
+
+async function marksOf(reader: EasReader, attestations: readonly format.EasAttestation[]): Promise<Marks> {
+  const found = await Promise.all(
+    attestations.map(async ({ writer }) => ((await reader.isCertified(writer)) ? [writer] : [])),
+  );
+  return { now: reader.source.now, certified: found.flat() };
+}
+
+/** Reads a record with its trace or its consents. */
+export async function readAttestation(site: Site, uid: string) {
+  const reader = await readerOf(site);
+  const found = await reader.examine(uid);
+  if (typeof found === "string") return found;
+  const attestations = found.trace ? format.stepsOf(found.trace) : [found.attestation];
+  const depth = (await reader.lineOf(found.attestation))?.length ?? 0;
+  return { ...found, attestations, depth, marks: await marksOf(reader, attestations) };
+}
+export type AttestationDetails = Exclude<Awaited<ReturnType<typeof readAttestation>>, string>;
+
+/** Says why a record has no consent: there may be one that the index has not listed. */
+export const noConsentText = (listing: AttestationDetails["listing"]): string =>
+  listing === "whole"
+    ? t("None found: this site shows it only to its writer and its subject.")
+    : t("Not known: the index does not answer in full.");
+
+/**
+ * Finds the records of a file, as the chain has them. Anybody can copy a hash, so these are the first ones of certified
+ * writers, and the first ones of all.
+ */
+export async function findByFile(site: Site, hash: string) {
+  const first = (writers: string) => listAttestations(site, `document=${hash}&writers=${writers}&order=oldest&limit=5`);
+  const [reader, certified, all] = await Promise.all([readerOf(site), first("certified"), first("all")]);
+  const uids = [certified, all].flatMap(({ rows, withheld = [] }) => [...rows.map(({ uid }) => uid), ...withheld]);
+  const check = async (uid: string) => {
+    const attestation = await reader.attestation(uid);
+    if (attestation?.document !== hash || attestation.kind === "consent") return [];
+    // A step only says that its writer has recorded the file; its own page checks the trace.
+    const found = format.needsConsent(attestation.kind)
+      ? await reader.examine(uid)
+      : { attestation, isWithheld: false };
+    return typeof found === "string" ? [] : [found];
+  };
+  const matches = (await Promise.all([...new Set(uids)].map(check))).flat();
+  const marks = await marksOf(
+    reader,
+    matches.map(({ attestation }) => attestation),
+  );
+  return { matches, marks, hasMore: all.next !== undefined, isSyncing: all.isSyncing };
+}
+
+/** Returns a warning if the index has a step in the place of a new one, or does not answer. */
+export async function forkWarning(
+  { site, address }: ConnectedAccount,
+  { lot = "", refersTo }: format.AttestationContent,
+): Promise<string | false> {
+  const place = refersTo ? `refersTo=${refersTo}` : `origin=${address}&lot=${encodeURIComponent(lot)}`;
+  const found = await listAttestations(site, `${place}&limit=1`).catch(() => undefined);
+  if (found === undefined)
+    return t("The index does not answer. If you have written this step before, this one is a fork.");
+  return (
+    found.rows.length > 0 && t("You have written this step of the lot before. Another one shows as a fork, for good.")
+  );
+}
+
+/** Writes a record and returns its id. The first writer of a kind registers its schema. Throws UserFacingError. */
+export async function writeAttestation(user: ConnectedAccount, draft: Draft): Promise<string> {
+  const [{ site }, { label, effect, warning, subject }] = [user, draft];
+  const [content, { chainId }] = [{ ...draft.content, subject: subject?.address }, site.home];
+  const [fault, reader] = [format.faultOf(content), await readerOf(site)];
+  if (fault !== undefined || (content.expires ?? Infinity) <= reader.source.now)
+    throw new UserFacingError("BAD_ATTESTATION", FAULTS[fault ?? ""] ?? t("Choose a day in the future, or none."));
+  await reader.register(content.kind, (call) => {
+    const terms = {
+      effect: t("You are the first to write this kind of record. This registers its format, once for everybody."),
+    };
+    return transact(user, { label: t("Register the format"), call: { ...call, chainId }, terms });
+  });
+  const { review } = subject ? payingTo(user, subject) : user;
+  const call = { chainId, to: easOf(site), data: format.encodeAttest(content) };
+  const { validFrom, expires } = content;
+  const [time, words] = validFrom ? [validFrom, t("Applies from")] : [expires, t("Valid until")];
+  const when = time === undefined ? undefined : `${words} ${momentText(Math.max(time, reader.source.now))}`;
+  const { logs = [] } = await transact(
+    { ...user, review: (terms) => review(terms).then(draft.onConfirmed) },
+    { label, call, terms: { effect, when, to: content.subject, ...(warning && { warning }) } },
+  );
+  return attestedIn(logs, call.to, user.address) ?? "";
+}
+
+export async function revoke(
+  user: ConnectedAccount,
+  label: string,
+  effect: string,
+  attestations: readonly format.EasAttestation[],
+): Promise<void> {
+  const call = { chainId: user.site.home.chainId, to: easOf(user.site), data: format.encodeRevoke(attestations) };
+  await transact(user, { label, call, terms: { effect } });
+}

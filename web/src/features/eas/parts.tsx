@@ -1,0 +1,53 @@
+import { isInForce, type AttestationKind, type EasAttestation } from "../../../../protocol/eas/attestations";
+import { Address } from "../explorer/parts";
+import { t } from "../../ui/language";
+import { Badge } from "../../ui/parts";
+import { momentText } from "../../ui/text";
+import type { Marks } from "./attestations";
+
+export const KINDS: Readonly<Record<AttestationKind, string>> = {
+  trace: t("Trace of a lot"),
+  notice: t("Public notice"),
+  credit: t("Credit record"),
+  identity: t("Identity check"),
+  consent: t("Consent"),
+};
+
+export const Writer = ({ writer, isCertified }: { readonly writer: string; readonly isCertified: boolean }) => (
+  <>
+    <Address id={writer} />{" "}
+    <Badge word={isCertified ? "active" : "unknown"} text={isCertified ? t("certified writer") : t("no certificate")} />
+  </>
+);
+
+/** Marks a record that is no longer in force. */
+export const Ended = ({ attestation, now }: { readonly attestation: EasAttestation; readonly now: number }) =>
+  !isInForce(attestation, now) && (
+    <Badge word="failed" text={attestation.revoked ? t("revoked by its writer") : t("no longer valid")} />
+  );
+
+export const AttestationLink = ({
+  attestation: { uid, kind, lot, text },
+}: {
+  readonly attestation: EasAttestation;
+}) => (
+  <a href={`/attestations/${uid}`}>
+    <bdi>{lot === undefined ? (text ?? KINDS[kind]) : `${lot}: ${text}`}</bdi>
+  </a>
+);
+
+/** Says who has written a record, and when. */
+export const Byline = ({ attestation, marks }: { readonly attestation: EasAttestation; readonly marks: Marks }) => (
+  <div class="byline">
+    <Writer writer={attestation.writer} isCertified={marks.certified.includes(attestation.writer)} />{" "}
+    <span class="muted ago">{momentText(attestation.time)}</span> <Ended attestation={attestation} now={marks.now} />
+  </div>
+);
+
+export const Caution = () => (
+  <p class="muted">
+    {t(
+      "A record proves who wrote it and when, not that it is true. Anybody can write one, under any lot’s name: look at the writer. A certified writer is one whom this network now permits to issue tokens.",
+    )}
+  </p>
+);

@@ -1,0 +1,148 @@
+import type { ComponentChildren } from "preact";
+import type { IndexedEvent, Match } from "../../../../protocol/api/indexerApi";
+import { amountOf, assetOf, humanize } from "./format";
+import { useKnown } from "./known";
+import { sentenceOf } from "./sentence";
+import { List } from "./List";
+import { Address, Ago, Link } from "./parts";
+import { shortHex } from "../../ui/text";
+import { rich, t } from "../../ui/language";
+
+/** Pages that arguments of these names lead to. */
+const LINKS: Readonly<Record<string, Match["kind"]>> = {
+  sendId: "messages",
+  receiveId: "messages",
+  batchHash: "batches",
+  sessionId: "sessions",
+  itemId: "items",
+  ids: "items",
+  exit: "leaves",
+  leaf: "leaves",
+};
+const LEAVES = [
+  "from",
+  "to",
+  "account",
+  "balance",
+  "balances",
+  "game",
+  "item",
+  "into",
+  "pay",
+  "receive",
+  "allowance",
+  "market",
+];
+/** Amounts in the `asset` that stands beside them. */
+const AMOUNTS = ["amount", "fee", "fees", "royalties", "budget"];
+/** Item ids have their game in the highest 64 bits. */
+const ITEM_DIGITS = 58;
+
+interface ValuesProps {
+  readonly of: object;
+  readonly chainId: number;
+  /** True to show long bytes in full. */
+  readonly isWhole?: boolean;
+}
+
+/** Named values of an event or leaf, with links to what they name. */
+export function Values({ of, chainId, isWhole = false }: ValuesProps) {
+  const show = (name: string, value: unknown): ComponentChildren => {
+    if (Array.isArray(value)) return value.length === 0 ? t("none") : value.map((each) => <>{show(name, each)} </>);
+    if (typeof value === "object" && value !== null) return <Values of={value} chainId={chainId} isWhole={isWhole} />;
+    const text = String(value);
+    if (/^0x[0-9a-f]{40}$/.test(text)) return <Address id={text} chainId={chainId} />;
+    if (chainId === 0 && AMOUNTS.includes(name) && "asset" in of) return assetOf(value, of.asset);
+    const isLeaf = typeof value === "number" && value > 0 && LEAVES.includes(name);
+    const to = isLeaf ? "leaves" : name === "id" && text.length >= ITEM_DIGITS ? "items" : LINKS[name];
+    if (to !== undefined) return <Link to={to} id={text} />;
+    return text.startsWith("0x") ? <code>{isWhole ? text : shortHex(text)}</code> : <bdi>{text}</bdi>;
+  };
+  return (
+    <span class="values">
+      {Object.entries(of)
+        .filter(([, value]) => value !== undefined)
+        .map(([name, value]) => (
+          <span key={name}>
+            <span class="muted">{humanize(name)}</span> {show(name, value)}{" "}
+          </span>
+        ))}
+    </span>
+  );
+}
+
+interface EventsProps {
+  readonly title: string;
+  readonly filter: string;
+  /** True to unfold the raw fields, and show all of them. */
+  readonly isWhole?: boolean;
+}
+
+/** Lists the events that a filter of `/api/events` finds. */
+export function Events({ title, filter, isWhole = false }: EventsProps) {
+  const { nameOf, tokenOf } = useKnown();
+  const argsOf = ({ chainId, emitter, args }: IndexedEvent): object => {
+    const token = tokenOf(chainId, emitter);
+    const shown = Object.entries(args).filter(
+      ([name, value]) => isWhole || !(value === "Applied" || name === "seats" || name === "state"),
+    );
+    return Object.fromEntries(
+      shown.map(([name, value]) => [
+        name,
+        token && ["amount", "value"].includes(name) ? amountOf(String(value), token) : value,
+      ]),
+    );
+  };
+  return (
+    <List<IndexedEvent>
+      title={title}
+      path={`/events?${filter}`}
+      keyOf={({ key }) => key}
+      columns={{
+        [t("Details")]: (event) => (
+          <>
+            <div class="sentence">
+              {sentenceOf(
+                event,
+                (id) => (
+                  <Address id={id} chainId={event.chainId} />
+                ),
+                tokenOf,
+              )}{" "}
+              {event.chainId === 0 && /^Session(Open|Settle)$/.test(event.name) && event.args.sessionId && (
+                <Link to="sessions" id={`${event.args.sessionId}`}>
+                  {t("Replay")}
+                </Link>
+              )}
+              {event.contract === "EAS" && <Link to="attestations" id={event.args.uid} />}
+            </div>
+            <details open={isWhole}>
+              <summary>{t("Raw fields")}</summary>
+              {event.name} <Values of={argsOf(event)} chainId={event.chainId} isWhole={isWhole} />
+            </details>
+          </>
+        ),
+        [t("Where")]: ({ chainId, block, emitter, contract }) =>
+          chainId === 0 ? (
+            <Link to="batches" id={block}>
+              {t("layer 2, batch {block}", { block })}
+            </Link>
+          ) : (
+            rich("{link} on {chain}", {
+              link: (
+                <Link to="addresses" id={emitter}>
+                  {contract}
+                </Link>
+              ),
+              chain: nameOf(chainId),
+            })
+          ),
+        [t("When")]: ({ time, transaction }) => (
+          <Link to="transactions" id={transaction}>
+            <Ago time={time} />
+          </Link>
+        ),
+      }}
+    />
+  );
+}

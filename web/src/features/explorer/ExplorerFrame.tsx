@@ -1,0 +1,85 @@
+import "./explorer.css";
+import type { ComponentChildren, ComponentType } from "preact";
+import type { IndexedChain, Supply } from "../../../../protocol/api/indexerApi";
+import { useLocation } from "preact-iso/router";
+import { network } from "../../app/networkState";
+import { NoSuchPage } from "../../app/NoSuchPage";
+import { useApi } from "../../app/queries";
+import { Tabs } from "../../ui/parts";
+import { Search } from "./Search";
+import { Known, hasEas, useKnown } from "./known";
+import { Ago, Staleness, type WithId } from "./parts";
+import { durationText } from "../../ui/text";
+import { rich, t } from "../../ui/language";
+
+/** Age from which the last block that was read is pointed out. */
+const OLD_SECONDS = 120;
+
+const tabs = () => ({
+  "/explorer": t("Messages"),
+  "/explorer/batches": t("Layer 2"),
+  "/explorer/tokens": t("Tokens"),
+  ...(hasEas() && { "/attestations": t("Records") }),
+  "/explorer/validators": t("Validators"),
+  "/explorer/roles": t("Roles"),
+  "/explorer/operations": t("Operations"),
+  "/explorer/api": "API",
+});
+
+/** Puts a page into the explorer's frame: the search, the tabs, and the chains and tokens by which it names things. */
+export const inExplorer =
+  (Page: ComponentType<WithId>) =>
+  ({ id }: WithId) => {
+    if (!/^\w*$/.test(id)) return <NoSuchPage />;
+    if (network.value?.state !== "ready") return <p class="muted">{t("Waiting for the network…")}</p>;
+    return (
+      <Explorer key={network.value.id}>
+        <Page id={id.toLowerCase()} />
+      </Explorer>
+    );
+  };
+
+function Explorer({ children }: { readonly children: ComponentChildren }) {
+  const { url } = useLocation();
+  const [chains, tokens] = [useApi<IndexedChain[]>("/chains"), useApi<Supply[]>("/tokens")];
+  return (
+    <div class="explorer">
+      <Search />
+      <Tabs label={t("Explorer")} of={tabs()} />
+      <Staleness of={chains.failure === undefined ? tokens : chains} />
+      {chains.value && tokens.value && (
+        <Known.Provider value={{ chains: chains.value, tokens: tokens.value }}>
+          <Freshness />
+          <div class="page" key={url}>
+            {children}
+          </div>
+        </Known.Provider>
+      )}
+    </div>
+  );
+}
+
+/** Says how far each chain is read. */
+function Freshness() {
+  const { chains, now, nameOf } = useKnown();
+  return (
+    <p class="freshness">
+      {chains.map(({ chainId, read }) =>
+        read && now - read.time < OLD_SECONDS ? (
+          <span class="muted">
+            {rich("{chain}: block {block}, {ago}", {
+              chain: nameOf(chainId),
+              block: read.block,
+              ago: <Ago time={read.time} />,
+            })}
+          </span>
+        ) : (
+          <span class="problem">
+            {nameOf(chainId)}:{" "}
+            {read ? t("all that is shown is {time} old", { time: durationText(now - read.time) }) : t("not read yet")}
+          </span>
+        ),
+      )}
+    </p>
+  );
+}

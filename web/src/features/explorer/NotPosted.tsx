@@ -1,0 +1,32 @@
+import { server } from "../../app/networkState";
+import { useCachedQuery } from "../../app/queries";
+import { ask } from "../../../../sdk/site/server";
+import { Badge, Title } from "../../ui/parts";
+import { Values } from "./Events";
+import { NotKnown } from "./parts";
+import { rich, t } from "../../ui/language";
+
+interface NotPostedProps {
+  readonly what: string;
+  /** Path of the same thing in the sequencer's API. */
+  readonly path: string;
+}
+
+/** Shows what the sequencer has of something that the index has not. */
+export function NotPosted({ what, path }: NotPostedProps) {
+  const { value, failure } = useCachedQuery(path, () => ask<object>(server, path));
+  if (value === undefined)
+    return failure === undefined ? <p class="muted loading">{t("Loading…")}</p> : <NotKnown what={what} />;
+  return (
+    <>
+      <Title text={t("Not posted yet")} />
+      <p>
+        {rich(
+          "{badge} The game server has this, and no batch on the blockchain has it yet. So far it is only the game server’s word. This page goes on by itself.",
+          { badge: <Badge word="sent" text={t("not posted")} /> },
+        )}
+      </p>
+      <Values of={{ ...value, bytes: undefined }} chainId={0} />
+    </>
+  );
+}

@@ -1,0 +1,95 @@
+import { useSignal } from "@preact/signals";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import type { Match } from "../../../../protocol/api/indexerApi";
+import type { HostedGame } from "../../../../protocol/api/hostedGames";
+import { useGames, localize } from "../play/games";
+import { useApi } from "../../app/queries";
+import { t } from "../../ui/language";
+import { pathOf } from "./known";
+
+const TYPING_MS = 250;
+const SUGGESTED = 6;
+
+export interface Found {
+  readonly href: string;
+  readonly label: string;
+}
+
+export const searchPath = (text: string): string => `/search?q=${encodeURIComponent(text)}`;
+
+/** Returns the pages that a text may mean: the index's matches, and this site's games. */
+export function pagesOf(text: string, matches: readonly Match[], games: readonly HostedGame[] = []): readonly Found[] {
+  const pages = games.map(({ path, manifest }) => ({ href: `/play/${path}`, label: localize(manifest).name }));
+  return [
+    ...pages.filter(({ label }) => label.toLowerCase().includes(text.toLowerCase())),
+    ...matches.map(({ kind, id, label }) => ({ href: pathOf(kind, id), label })),
+  ];
+}
+
+export const Matches = ({ pages }: { readonly pages: readonly Found[] }) => (
+  <ul class="matches">
+    {pages.map(({ href, label }) => (
+      <li>
+        <a href={href}>{label}</a>
+      </li>
+    ))}
+  </ul>
+);
+
+function Suggestions({ text }: { readonly text: string }) {
+  const pages = pagesOf(text, useApi<Match[]>(searchPath(text), () => undefined).value ?? [], useGames().value);
+  return pages.length > 0 && <Matches pages={pages.slice(0, SUGGESTED)} />;
+}
+
+/** The search field, which the key / reaches. The arrow keys lead through its suggestions. */
+export function Search() {
+  const { route, url } = useLocation();
+  const [field, typed, timer] = [useRef<HTMLInputElement>(null), useSignal(""), useRef(0)];
+  const suggest = (text: string, ms = 0): void => {
+    clearTimeout(timer.current);
+    timer.current = window.setTimeout(() => (typed.value = text), ms);
+  };
+  useEffect(() => suggest(""), [url]);
+  useLayoutEffect(() => {
+    const focus = (event: KeyboardEvent): void => {
+      const isTyping = document.activeElement?.matches("input, textarea, select");
+      if (event.key !== "/" || event.ctrlKey || event.metaKey || isTyping) return;
+      event.preventDefault();
+      field.current?.focus();
+      field.current?.select();
+    };
+    addEventListener("keydown", focus);
+    return () => removeEventListener("keydown", focus);
+  }, []);
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    suggest("");
+    route(`/explorer${searchPath(field.current?.value.trim() ?? "")}`);
+  };
+  const step = (event: KeyboardEvent): void => {
+    if (event.key === "Escape") suggest("");
+    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    const stops = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>("input, a")];
+    stops[stops.indexOf(document.activeElement as HTMLElement) + by]?.focus();
+  };
+  return (
+    <form role="search" onSubmit={submit} onKeyDown={step}>
+      <input
+        ref={field}
+        type="search"
+        required
+        maxLength={100}
+        autocomplete="off"
+        aria-label={t("Search")}
+        aria-keyshortcuts="/"
+        placeholder={t("Address, hash, name")}
+        onInput={({ currentTarget }) => suggest(currentTarget.value.trim(), TYPING_MS)}
+      />
+      <button>{t("Search")}</button>
+      {typed.value !== "" && <Suggestions text={typed.value} />}
+    </form>
+  );
+}

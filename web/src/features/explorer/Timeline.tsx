@@ -1,0 +1,46 @@
+import type { ComponentChildren } from "preact";
+import { Address, Status } from "./parts";
+import { Section } from "../../ui/parts";
+import { durationText } from "../../ui/text";
+import { t } from "../../ui/language";
+
+interface Step {
+  readonly name: string;
+  readonly isDone: boolean;
+  /** Unix seconds of the block in which it happened. */
+  readonly time?: number | undefined;
+  readonly text: ComponentChildren;
+}
+
+/** Steps in order, with the time between them. */
+export function Timeline({ steps }: { readonly steps: readonly Step[] }) {
+  return (
+    <Section title={t("Timeline")}>
+      <ol class="timeline">
+        {steps.map(({ name, isDone, time, text }, at) => {
+          const before = steps.slice(0, at).findLast((step) => step.time !== undefined)?.time;
+          return (
+            <li key={name} class={isDone ? "done" : ""}>
+              <strong>{name}</strong>{" "}
+              <span class="muted">{isDone ? time && before && `+${durationText(time - before)}` : t("not yet")}</span>
+              <div class="muted">{text}</div>
+            </li>
+          );
+        })}
+      </ol>
+    </Section>
+  );
+}
+
+/** The members of a signer set. A transaction carries only two thirds of the signatures, so the others may have signed too. */
+export function Signers({ members, signers }: Readonly<Record<"members" | "signers", readonly string[]>>) {
+  return (
+    <ul class="signers">
+      {members.map((member) => (
+        <li key={member}>
+          <Address id={member} /> <Status word={signers.includes(member) ? "signed" : "absent"} />
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,76 @@
+import type { KnownEventName } from "../../../../protocol/abi/all";
+import { type NamedEvent, nameFilter } from "../../../../protocol/api/indexedEvents";
+import { bytesToHex, hexToBytes } from "../../../../protocol/hex";
+import type { IndexedEvent, Page } from "../../../../protocol/api/indexerApi";
+import { sharesOf } from "../../../../sdk/board/localTable";
+import { RuleBook } from "../../../../sdk/rules/ruleBook";
+import { ask, type Server } from "../../../../sdk/site/server";
+import { t } from "../../ui/language";
+
+/** Most events of a session that are replayed. */
+const MAX_EVENTS = 2_000;
+
+/** A game's state after an event. */
+export interface Frame {
+  readonly state: Uint8Array;
+  readonly event: IndexedEvent;
+  /** Seat of the player who moved. */
+  readonly seat: number | undefined;
+  /** Null before the end. */
+  readonly shares: readonly number[] | null;
+}
+
+export interface PlayedGame {
+  readonly gameId: number;
+  readonly seats: readonly string[];
+  readonly frames: readonly Frame[];
+}
+
+/**
+ * Computes each state of a session of either layer from its first one and its moves, by the game's bytecode. Throws a
+ * RangeError if the rules refuse a move, or if the session is too long or has lost its beginning.
+ */
+export async function playedGame(server: Server, id: string): Promise<PlayedGame> {
+  const eventsOf = (query: string) => ask<Page<IndexedEvent>>(server, `/api/events?${query}`);
+  const events: IndexedEvent[] = [];
+  for (let asked = 0, before: string | undefined = ""; before !== undefined; asked += 100) {
+    if (asked >= MAX_EVENTS) throw new RangeError(t("It has too many moves for this page."));
+    const { rows, next }: Page<IndexedEvent> = await eventsOf(
+      `subject=session:${id}&limit=100${before && `&before=${before}`}`,
+    );
+    events.unshift(...rows.slice(0, 100).reverse());
+    before = next;
+  }
+  if (events[0]?.contract === "Layer2" && events[0].name !== "SessionOpen") {
+    throw new RangeError(t("Its beginning is no longer kept."));
+  }
+  const gameId = Number(events[0]?.args.gameId);
+  const seats = (events.map(({ args }) => args.seats ?? args.accounts).findLast(Boolean) ?? []) as string[];
+  const registered = await eventsOf(`subject=game:${gameId}&${nameFilter("GameRegistered")}`);
+  const { chainId, args: game } = registered.rows[0] as NamedEvent<"GameRegistered">;
+  const code = await ask<{ result: string }>(server, `/api/chains/${chainId}/rpc`, {
+    method: "eth_getCode",
+    params: [game.rules, "latest"],
+  });
+  const book = new RuleBook({ getCode: async () => code.result });
+  const rules = await book.rulesAt(String(game.rules), Number(game.callGas));
+  const frames: Frame[] = [];
+  for (const event of events) {
+    const { name, args } = event;
+    const before = frames.at(-1)?.state;
+    const told = typeof args.state === "string" ? hexToBytes(args.state) : undefined;
+    const seat = args.move === undefined ? undefined : Number(args.player ?? seats.indexOf(args.account as string));
+    const isMissed =
+      name === ("MoveMissed" satisfies KnownEventName) || (name === "SessionTimeout" && `${told}` !== `${before}`);
+    const move = hexToBytes(seat === undefined ? "0x" : (args.move as string));
+    if (before === undefined) {
+      if (told !== undefined) frames.push({ state: told, event, seat, shares: null });
+    } else if (seat !== undefined || isMissed) {
+      const state = await (seat === undefined ? rules.expire(before) : rules.play(before, BigInt(seat), move));
+      if (state === undefined || `${state}` !== `${told ?? state}`)
+        throw new RangeError(t("Move {frames} is not by the game’s rules.", { frames: frames.length }));
+      frames.push({ state, event, seat, shares: await sharesOf(rules, bytesToHex(state), seats.length) });
+    }
+  }
+  return { gameId, seats, frames };
+}

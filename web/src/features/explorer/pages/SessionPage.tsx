@@ -1,0 +1,153 @@
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { bytesToHex } from "../../../../../protocol/hex";
+import type { IndexedEvent, Page } from "../../../../../protocol/api/indexerApi";
+import type { HostedGame } from "../../../../../protocol/api/hostedGames";
+import { BoardFrame } from "../../play/board/BoardFrame";
+import { readGame, localize } from "../../play/games";
+import { server } from "../../../app/networkState";
+import { Events } from "../Events";
+import { playedGame, type PlayedGame } from "../gameFrames";
+import { Address, Details, Link, Read, type WithId } from "../parts";
+import { Title } from "../../../ui/parts";
+import { t } from "../../../ui/language";
+
+interface ToldGame extends PlayedGame {
+  /** Undefined if this site has no board for the game. */
+  readonly info: HostedGame | undefined;
+}
+
+async function toldGame(id: string): Promise<ToldGame> {
+  const game = await playedGame(server, id);
+  return { ...game, info: await readGame(game.gameId).catch(() => undefined) };
+}
+
+export function SessionPage({ id }: WithId) {
+  return (
+    <Read<Page<IndexedEvent>> path={`/events?subject=session:${id}&limit=1`} what={t("game")}>
+      {({ rows: [last] }) =>
+        last === undefined ? (
+          <>
+            <Title text={t("No batch has this game yet")} id={id} />
+            <p>
+              {t("A game that was just played is not posted yet, and appears here by itself. Old games are not kept.")}
+            </p>
+          </>
+        ) : (
+          <>
+            <Title text={last.chainId === 0 ? t("A game on layer 2") : t("A game on layer 1")} id={id} />
+            <Replay id={id} version={last.key} />
+            <Events title={t("Moves and payments")} filter={`subject=session:${id}`} />
+          </>
+        )
+      }
+    </Read>
+  );
+}
+
+function Replay({ id, version }: WithId & { readonly version: string }) {
+  const game = useSignal<ToldGame | string | undefined>(undefined);
+  useEffect(() => {
+    let isShown = true;
+    void toldGame(id)
+      .catch((error: unknown) =>
+        error instanceof RangeError ? error.message : t("Its moves or rules did not load: load the page again."),
+      )
+      .then((found) => isShown && (game.value = found));
+    return () => void (isShown = false);
+  }, [version]);
+  if (game.value === undefined) return <p class="muted loading">{t("Loading…")}</p>;
+  return typeof game.value === "string" ? (
+    <p class="problem">{t("This game cannot be replayed. {game}", { game: game.value })}</p>
+  ) : (
+    <Frames {...game.value} />
+  );
+}
+
+function Frames(game: ToldGame) {
+  const { gameId, seats, frames, info } = game;
+  const chosen = useSignal<number | undefined>(undefined);
+  const last = frames.length - 1;
+  const at = chosen.value ?? last;
+  const frame = frames[at];
+  if (frame === undefined)
+    return (
+      <p>
+        {t("The posted batches have no move of it yet. They follow within moments, and appear here by themselves.")}
+      </p>
+    );
+  const { event, shares, seat } = frame;
+  const step =
+    seat === undefined
+      ? at === 0
+        ? t("The game begins.")
+        : t("A move was missed.")
+      : t("Player {seat} has moved.", { seat: seat + 1 });
+  return (
+    <div class="two replay">
+      <Position {...game} at={at} />
+      <div>
+        <h2>{info ? localize(info.manifest).name : t("Game {gameId}", { gameId })}</h2>
+        <label>
+          {t("Move {at} of {last}", { at, last })}
+          <input
+            type="range"
+            min={0}
+            max={last}
+            value={at}
+            onInput={({ currentTarget }) => (chosen.value = Number(currentTarget.value))}
+          />
+        </label>
+        <div class="actions">
+          <button disabled={at === 0} onClick={() => (chosen.value = at - 1)}>
+            {t("Back")}
+          </button>
+          <button disabled={at === last} onClick={() => (chosen.value = at + 1)}>
+            {t("Next")}
+          </button>
+        </div>
+        <p class="step" aria-live="polite">
+          {step}
+        </p>
+        <p>
+          {t(
+            "Your browser has computed each position from the moves, by the game’s own code. Moves and code are the server’s word.",
+          )}
+        </p>
+        <Details
+          of={{
+            ...Object.fromEntries(
+              seats.map((owner, index) => [
+                t("Player {index}", { index: index + 1 }),
+                <>
+                  <Address id={owner} />{" "}
+                  {shares && t("gets {share} % of the pot", { share: (shares[index] ?? 0) / 100 })}
+                </>,
+              ]),
+            ),
+            [t("Transaction")]: <Link to="transactions" id={event.transaction} />,
+          }}
+        />
+      </div>
+    </div>
+  );
+}
+
+function Position({ info, frames, seats, at }: ToldGame & { readonly at: number }) {
+  const [earlier, position] = [frames[at - 1], frames[at]].map(
+    (frame) =>
+      frame && {
+        seat: null,
+        seats: seats.length,
+        state: bytesToHex(frame.state),
+        note: null,
+        shares: frame.shares,
+        canPlay: false,
+      },
+  );
+  return info === undefined ? (
+    <code>{position?.state}</code>
+  ) : (
+    <BoardFrame board={info.manifest.board.cid} {...{ earlier, position }} />
+  );
+}

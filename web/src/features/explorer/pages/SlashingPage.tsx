@@ -1,0 +1,119 @@
+import type { IndexedSlashing, Statements } from "../../../../../protocol/api/indexerApi";
+import { useApi } from "../../../app/queries";
+import { COS, amountOf, nativeTokenOn } from "../format";
+import { List } from "../List";
+import { Address, Ago, At, Status, Details, Link, Read, Staleness, type WithId } from "../parts";
+import { Section, Title } from "../../../ui/parts";
+import { t } from "../../../ui/language";
+
+/** Words for the registry's `Offence`, in its order. */
+const OFFENCES = [
+  t("signed two different sequences of messages"),
+  t("signed two different sequences of results"),
+  t("signed two headers for one block"),
+  t("signed two signer sets for one epoch"),
+  t("signed messages that were never sent"),
+  t("signed results that were never recorded"),
+  t("signed a signer set that was never published"),
+  t("certified a false batch"),
+];
+
+/** Words for the fields of headers, signer sets and certificates. */
+const FIELDS: Readonly<Record<string, string>> = {
+  source: t("About chain"),
+  sourceBlock: t("At its block"),
+  epoch: t("Epoch"),
+  toSeq: t("Messages sent"),
+  acc: t("Their hash"),
+  ackSeq: t("Results recorded"),
+  resAcc: t("Hash of the results"),
+  validUntil: t("Valid until, in Unix seconds"),
+  signers: t("Signers"),
+  batchHash: t("Batch"),
+  number: t("Its number"),
+  chainId: t("For chain"),
+  gateway: t("For gateway"),
+  rollup: t("For rollup"),
+};
+
+const lossOf = ({ deposit, bond }: IndexedSlashing): string =>
+  `${amountOf(deposit, nativeTokenOn())}${bond === "0" ? "" : ` ${t("and {amount}", { amount: amountOf(bond, COS) })}`}`;
+
+export const Slashings = () => (
+  <List<IndexedSlashing>
+    title={t("Slashings")}
+    path="/slashings"
+    columns={{
+      [t("Operator")]: ({ operator }) => <Address id={operator} />,
+      [t("Offence")]: ({ offence }) => OFFENCES[offence],
+      [t("Lost")]: lossOf,
+      [t("Evidence")]: ({ key }) => <a href={`/explorer/slashings/${key}`}>{t("What it signed")}</a>,
+      [t("When")]: ({ time }) => <Ago time={time} />,
+    }}
+  />
+);
+
+export const SlashingPage = ({ id }: WithId) => (
+  <Read<IndexedSlashing> path={`/slashings/${id}`} what={t("slashing")}>
+    {(slashing) => (
+      <>
+        <Title text={t("A validator {offences}", { offences: OFFENCES[slashing.offence] })} />
+        <Details
+          of={{
+            [t("Operator")]: <Address id={slashing.operator} />,
+            [t("Its key")]: <Address id={slashing.signer} />,
+            [t("Lost")]: lossOf(slashing),
+            [t("Proven")]: <At place={slashing} />,
+            [t("Evidence")]: <code>{slashing.evidence}</code>,
+          }}
+        />
+        <Signed id={id} />
+      </>
+    )}
+  </Read>
+);
+
+function shown(name: string, value: unknown) {
+  if (name === "batchHash") return <Link to="batches" id={value} />;
+  return [value]
+    .flat()
+    .map((each) => <>{String(each).startsWith("0x") ? <code>{String(each)}</code> : String(each)} </>);
+}
+
+function Signed({ id }: WithId) {
+  const query = useApi<Statements>(`/slashings/${id}/statements`, () => undefined);
+  if (query.failure === "UNKNOWN")
+    return (
+      <p>
+        {t("The index cannot read the statements from the proof’s transaction: another contract may have sent it.")}
+      </p>
+    );
+  const statements = query.value ?? [];
+  const differs = (name: string): boolean => new Set(statements.map(({ content }) => `${content[name]}`)).size > 1;
+  return (
+    <>
+      <Staleness of={query} />
+      <div class="two">
+        {statements.map(({ content, signature }, at) => (
+          <Section
+            title={statements.length === 1 ? t("It signed this") : at === 0 ? t("It signed this…") : t("…and this")}
+          >
+            <Details
+              of={{
+                ...Object.fromEntries(
+                  Object.entries(content).map(([name, value]) => [
+                    FIELDS[name] ?? name,
+                    <>
+                      {differs(name) && <Status word="invalid" text={t("differs")} />} {shown(name, value)}
+                    </>,
+                  ]),
+                ),
+                [t("Signature")]: <code>{signature}</code>,
+              }}
+            />
+          </Section>
+        ))}
+      </div>
+    </>
+  );
+}

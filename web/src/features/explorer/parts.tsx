@@ -1,0 +1,141 @@
+import type { ComponentChildren } from "preact";
+import type { Match, Place } from "../../../../protocol/api/indexerApi";
+import { knownName } from "../people/names/knownNames";
+import { useApi, type QueryResult } from "../../app/queries";
+import { rich, t, untranslated } from "../../ui/language";
+import { Badge, Title } from "../../ui/parts";
+import { pathOf, useKnown } from "./known";
+import { durationText, momentText, shortHex } from "../../ui/text";
+
+export interface WithId {
+  readonly id: string;
+}
+
+export function Link({
+  to,
+  id,
+  children,
+}: {
+  readonly to: Match["kind"];
+  readonly id: unknown;
+  readonly children?: ComponentChildren;
+}) {
+  return <a href={pathOf(to, id)}>{children ?? <code>{shortHex(String(id))}</code>}</a>;
+}
+
+/** A link to an address, by the contract's name if the chain's deployment has it, or by the account's. */
+export function Address({ id, chainId = 0 }: WithId & { readonly chainId?: number }) {
+  const [name] =
+    Object.entries(useKnown().chainOf(chainId)?.contracts ?? {}).find(([, address]) => address === id) ?? [];
+  return (
+    <Link to="addresses" id={id}>
+      {name ?? knownName(id)}
+    </Link>
+  );
+}
+
+export function Ago({ time }: { readonly time: number }) {
+  const seconds = useKnown().now - time;
+  return (
+    <span class="ago" title={momentText(time)}>
+      {seconds < -2
+        ? t("in {time}", { time: durationText(-seconds) })
+        : t("{time} ago", { time: durationText(seconds) })}
+    </span>
+  );
+}
+
+export function At({ place: { time, block, transaction } }: { readonly place: Place }) {
+  return rich("{time}, block {block}, {link}", {
+    time: momentText(time),
+    block,
+    link: <Link to="transactions" id={transaction} />,
+  });
+}
+
+/** Words of the API's states. */
+const STATES: Readonly<Record<string, string>> = untranslated({
+  ...{ open: "open", closed: "closed", paused: "paused", paid: "paid", signed: "signed", absent: "not among them" },
+  ...{ posted: "posted", certified: "certified", final: "final", invalid: "false", dropped: "dropped" },
+  ...{ balanced: "balanced", unbalanced: "unbalanced", unknown: "unknown", active: "active", slashed: "slashed" },
+  ...{ halted: "halted", late: "late", low: "low", notice: "notice", jailed: "jailed" },
+});
+
+export const Status = ({ word, text = t(STATES[word] ?? word) }: { readonly word: string; readonly text?: string }) => (
+  <Badge word={word} text={text} />
+);
+
+/** Named values; those without a value are left out. */
+export function Details({ of }: { readonly of: Readonly<Record<string, ComponentChildren>> }) {
+  const given = Object.entries(of).filter(([, value]) => value !== undefined && value !== false);
+  return (
+    <dl class="details">
+      {given.map(([name, value]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+export function NotKnown({ what }: { readonly what: string }) {
+  return (
+    <>
+      <Title text={t("No such {what} is known", { what })} />
+      <p>
+        {t(
+          "If it is new, it appears here by itself: within seconds from a chain, and from layer 2 once its batch is posted. Old games and transactions of layer 2 are not kept, and blocks have no pages here.",
+        )}
+      </p>
+    </>
+  );
+}
+
+const FAILURES: Readonly<Record<string, string>> = {
+  RATE_LIMITED: t("The index is overrun."),
+  BUSY: t("The index is overrun."),
+  RPC_UNAVAILABLE: t("The chain’s endpoints do not answer."),
+  NOT_FOUND: t("This site has no index."),
+  UNKNOWN: t("The index does not have this."),
+  BAD_REQUEST: t("This link is not valid."),
+};
+
+/** Says why an answer is missing or old. */
+export function Staleness({ of: { failure, at } }: { readonly of: QueryResult<unknown> }) {
+  if (failure === undefined) return null;
+  return (
+    <p class="problem">
+      {FAILURES[failure] ?? t("The index does not answer.")}{" "}
+      {at === undefined
+        ? t("This page keeps asking.")
+        : t("This is what it said {duration} ago.", { duration: durationText(Date.now() / 1_000 - at) })}
+    </p>
+  );
+}
+
+interface ReadProps<Value> {
+  readonly path: string;
+  /** Name of the thing that a whole page is about. */
+  readonly what?: string;
+  /** Shown in the place of a thing that the index does not have. */
+  readonly otherwise?: ComponentChildren;
+  readonly everyMs?: (value: Value | undefined) => number;
+  readonly children: (value: Value) => ComponentChildren;
+}
+
+/** Shows an answer of the index and keeps it fresh. */
+export function Read<Value>({ path, what, otherwise, everyMs, children }: ReadProps<Value>) {
+  const query = useApi<Value>(path, everyMs);
+  const { value, failure } = query;
+  if (what !== undefined && (failure === "UNKNOWN" || failure === "BAD_REQUEST"))
+    return <>{otherwise ?? <NotKnown what={what} />}</>;
+  if (value === undefined && failure === undefined) return <p class="muted loading">{t("Loading…")}</p>;
+  return (
+    <>
+      <Staleness of={query} />
+      {value !== undefined && children(value)}
+    </>
+  );
+}

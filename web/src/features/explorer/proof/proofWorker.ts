@@ -1,0 +1,25 @@
+import { setLanguage } from "../../../ui/language";
+import type { Finding, Prover, Trust, Verdict } from "./proof";
+import { serverProver } from "./serverProver";
+
+export type WorkerMessage = { readonly finding: Finding } | { readonly verdict: Verdict; readonly trust: Trust };
+
+/** Makes this worker run the proof that its page asks for. */
+export function serveProof<Subject>(prove: (prover: Prover, subject: Subject) => Promise<Verdict>): void {
+  const tell = (message: WorkerMessage): void => postMessage(message);
+  addEventListener(
+    "message",
+    async ({
+      data: { subject, site, trust, language },
+    }: MessageEvent<
+      { subject: Subject; language: Parameters<typeof setLanguage> } & Pick<Prover, "site" | "trust">
+    >) => {
+      setLanguage(...language);
+      const prover = serverProver(
+        { origin: location.origin, fetcher: (url, init) => fetch(url, init) },
+        { site, trust, report: (finding) => tell({ finding }) },
+      );
+      tell({ verdict: await prove(prover, subject), trust });
+    },
+  );
+}

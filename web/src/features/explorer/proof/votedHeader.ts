@@ -1,0 +1,84 @@
+import type { RpcHeader } from "../../../../../protocol/proofs/blockHeader";
+import { parseKeysInJavaScript, type BlsKeys, type ParseBlsKeys } from "../../../../../protocol/bsc/blsKeys";
+import { BSC_RULES, BscFinality } from "../../../../../protocol/bsc/finality";
+import { byLaterVotes } from "../../../../../sdk/chain/laterVotes";
+import { FinalityError, provesNothing } from "../../../../../protocol/bsc/finalityError";
+import { isBsc } from "../../../../../protocol/chains";
+import type { Anchor } from "../../../../../protocol/api/indexerApi";
+import { Lie, Unavailable, check, isFresh, type Prover } from "./proof";
+import { t } from "../../../ui/language";
+
+const EPOCHS_AT_ONCE = 4;
+
+type HeaderAt = (number: number) => Promise<RpcHeader>;
+type VotedAnchor = Anchor & { readonly votes: NonNullable<Anchor["votes"]> };
+
+/**
+ * Returns an anchor's header, proven final by its validators. Starts from the set that this browser trusted within five
+ * days, and otherwise from the one that the server names.
+ */
+export async function votedHeader(prover: Prover, anchor: VotedAnchor, headerAt: HeaderAt): Promise<RpcHeader> {
+  try {
+    return await follow(prover, anchor, headerAt);
+  } catch (error) {
+    if (!(error instanceof FinalityError)) throw error;
+    const text = `On ${anchor.name}, ${error.message}.`;
+    if (error.code === "SET_UNKNOWN" || provesNothing(error)) throw new Unavailable(text);
+    throw new Lie(error.code === "BLOCK_HASH_MISMATCH" ? "block" : "votes", text);
+  }
+}
+
+async function follow(
+  { trust, now, report }: Prover,
+  { chainId, name, block, votes }: VotedAnchor,
+  headerAt: HeaderAt,
+): Promise<RpcHeader> {
+  const rules = isBsc(BigInt(chainId)) ? BSC_RULES : { ...BSC_RULES, epochLength: votes.epochLength };
+  const known = trust.validators[chainId];
+  const isRemembered = known !== undefined && isFresh(known, now);
+  const { number, hash } = isRemembered ? known : votes;
+  const first = await headerAt(number);
+  const finality = new BscFinality(first, hash, cachedKeys(), rules);
+  const isCompared = isRemembered && known.isCompared;
+  let set = { number, hash, time: Number(first.timestamp), isCompared };
+  if (!isFresh(set, now))
+    throw new Unavailable(t("The validators of {name} that the server names are more than five days old.", { name }));
+  report({ kind: "start", chainId, name, isRemembered, set });
+  const withCarrier = (at: number) => Promise.all([headerAt(at), headerAt(at + 2)]);
+  while (finality.nextEpoch <= block) {
+    const epochs = Array.from({ length: EPOCHS_AT_ONCE }, (_, ahead) => finality.nextEpoch + ahead * rules.epochLength);
+    for (const shown of await Promise.all(epochs.filter((epoch) => epoch <= block).map(withCarrier))) {
+      const followed = await byLaterVotes(shown, headerAt, (...proof) => finality.follow(...proof));
+      if (finality.epoch <= votes.number)
+        set = { number: finality.epoch, hash: followed, time: Number(shown[0].timestamp), isCompared };
+    }
+    report({
+      kind: "progress",
+      text: t("Following the validators of {name}: block {epoch} of {block}", { name, epoch: finality.epoch, block }),
+    });
+  }
+  check(
+    set.number !== votes.number || set.hash === votes.hash,
+    "votes",
+    t("The server names other validators of {name} than those that follow from the ones you trusted.", { name }),
+  );
+  const [header, carrier] = await withCarrier(block);
+  await byLaterVotes([header, carrier], headerAt, (...proof) => finality.prove(...proof));
+  // A time in the future would never grow old.
+  trust.validators[chainId] = { ...set, time: Math.min(set.time, now, known?.hash === set.hash ? known.time : now) };
+  report({
+    kind: "checked",
+    text: t("Votes: two thirds of the validators of {name} made its block {block} final.", { name, block }),
+  });
+  return header;
+}
+
+/** Parses a set once, however many epochs announce it. */
+function cachedKeys(): ParseBlsKeys {
+  const sets = new Map<string, BlsKeys>();
+  return (keys) => {
+    const parsed = sets.get(keys.join()) ?? parseKeysInJavaScript(keys);
+    sets.set(keys.join(), parsed);
+    return parsed;
+  };
+}

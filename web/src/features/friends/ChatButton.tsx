@@ -1,0 +1,19 @@
+import { Lazy } from "../../app/Lazy";
+import { t } from "../../ui/language";
+import { showSheet } from "../../ui/Sheet";
+import { chatNote } from "./chatAccount";
+import type { TableProps } from "./TableChat";
+
+const tableChat = async () => (await import("./TableChat")).TableChat;
+const turningOn = async () => (await import("./TableChat")).TurningOn;
+
+/** The way to a table's talk. It loads nothing for a player who has not turned chat on. */
+export function ChatButton(props: TableProps) {
+  if (chatNote() !== null) return <Lazy isQuiet load={tableChat} props={props} />;
+  const show = () => showSheet(t("Chat"), (done) => <Lazy load={turningOn} props={{ done }} />).catch(() => undefined);
+  return (
+    <button class="plain table-chat" onClick={show}>
+      {t("Chat")}
+    </button>
+  );
+}

@@ -1,0 +1,171 @@
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { CHAT_LIMITS } from "../../../../protocol/people/chat";
+import type { Team } from "../../../../sdk/chat/lists";
+import type { Message } from "../../../../sdk/chat/messages";
+import { sharedIn } from "../world/files/sharedFile";
+import { accountText } from "../people/names/knownNames";
+import { NoSuchPage } from "../../app/NoSuchPage";
+import { t } from "../../ui/language";
+import { Empty, Title } from "../../ui/parts";
+import { momentText } from "../../ui/text";
+import { Failure } from "../../ui/useAction";
+import { Act, Person, WithChat, Write, stateText, type ChatProps } from "./parts";
+import { currentChat, markRead } from "./session";
+import { editTeam } from "./teamSheet";
+
+/** The only texts that become links: an invitation to a table of this site, whose page shows the stake, and a poll. */
+const INVITATION = /^\/play\/[\w-]+\?room=[\w-]{1,64}&table=\d+-\d+-\d+$/;
+const POLL = /^\/polls\/0x[0-9a-f]{64}$/;
+
+/** The messages with a friend or a team. @param id An address, a team's id, or the key of a friend without a profile. */
+export function ConversationPage({ id }: { readonly id: string }) {
+  const [chat, isAccount] = [currentChat(), /^0x[0-9a-f]{40}$/i.test(id)];
+  if (!isAccount && !/^[0-9a-f]{64}(-[0-9a-f]{8})?$/.test(id)) return <NoSuchPage />;
+  const team = chat?.teamOf(id);
+  // The last one: a friend who has a new key was added again.
+  const friend = chat?.lists.entries.friends.findLast((key) =>
+    [key, chat.accounts.get(key)].includes(id.toLowerCase()),
+  );
+  const conversation = team?.id ?? friend;
+  return (
+    <div class="column friends">
+      <Title text={team?.name ?? (isAccount ? accountText(id) : t("Friends"))} back="/friends" />
+      <WithChat>
+        {(chat) =>
+          conversation !== undefined ? (
+            <Conversation {...{ chat, conversation, team }} />
+          ) : isAccount ? (
+            <Empty text={t("This player is not your friend yet.")}>
+              <Act label={t("Add friend")} action={() => chat.befriend(id)} />
+            </Empty>
+          ) : (
+            <p>{t("You are not in this team.")}</p>
+          )
+        }
+      </WithChat>
+    </div>
+  );
+}
+
+interface ConversationProps extends ChatProps {
+  readonly conversation: string;
+  readonly team: Team | undefined;
+}
+
+function Conversation(props: ConversationProps) {
+  const [{ chat, conversation, team }, { route }, missed] = [props, useLocation(), useSignal(0)];
+  const messages = currentChat()?.shown.filter((message) => message.conversation === conversation) ?? [];
+  useEffect(() => {
+    const mark = (): void => void (document.hidden || markRead(messages));
+    mark();
+    document.addEventListener("visibilitychange", mark);
+    return () => document.removeEventListener("visibilitychange", mark);
+  });
+  const send = async (text: string): Promise<void> => void (missed.value = await chat.send(conversation, text));
+  const invite = async (): Promise<void> => {
+    const path = await (await import("./invitation")).chooseTable(team?.members.length ?? 2);
+    await send(location.origin + path);
+    route(path);
+  };
+  return (
+    <>
+      {team === undefined && <p class="muted">{stateText(conversation)}</p>}
+      {/* Reversed, so that the browser keeps the end in sight. */}
+      <div class="chat-log" role="log" aria-label={t("Chat")} tabIndex={0}>
+        <div>
+          {chat.hasEarlier && <Act label={t("Earlier messages")} action={() => chat.loadEarlier()} />}
+          {messages.map((message) => (
+            <Bubble key={message.id} message={message} isOwn={message.from === chat.key} hasName={team !== undefined} />
+          ))}
+        </div>
+      </div>
+      <Write max={CHAT_LIMITS.text} send={send} />
+      <Failure
+        problem={missed.value > 0 ? t("Members who did not get that: {count}", { count: missed.value }) : undefined}
+      />
+      <div class="row">
+        <Act label={t("Invite to a table")} action={invite} />
+        {team && (
+          <a class="button" href={askingPath(chat, team)}>
+            {t("Ask the team")}
+          </a>
+        )}
+        <Membership {...props} leave={() => route("/friends")} />
+      </div>
+      {team && (
+        <ul class="rows" aria-label={t("Members")}>
+          {team.members.map((key) => (
+            <li key={key}>
+              <a href={`/players/${chat.accounts.get(key)}`}>
+                <Person of={key} />
+              </a>
+              {key !== chat.key && !chat.lists.entries.blocked.includes(key) && (
+                <Act label={t("Block player")} action={() => chat.block(key)} />
+              )}
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
+
+function askingPath(chat: ChatProps["chat"], { id, members }: Team): string {
+  const accounts = members.flatMap((key) => chat.accounts.get(key) ?? []);
+  return `/polls/new?team=${id}&members=${accounts.join()}`;
+}
+
+function Membership({ chat, conversation, team, leave }: ConversationProps & { leave(): void }) {
+  const block = () => chat.block(conversation).then(leave);
+  if (team !== undefined && team.creator !== chat.key) return <Act label={t("Leave the team")} action={block} />;
+  return team === undefined ? (
+    <>
+      <Act label={t("Remove friend")} action={() => chat.dismiss(conversation).then(leave)} />
+      <Act label={t("Block player")} action={block} />
+    </>
+  ) : (
+    <>
+      <Act label={t("Change the team")} action={() => editTeam(chat, team)} />
+      <Act label={t("End the team")} action={() => chat.endTeam(team.id).then(leave)} />
+    </>
+  );
+}
+
+interface BubbleProps {
+  readonly message: Message;
+  readonly isOwn: boolean;
+  readonly hasName: boolean;
+}
+
+function Bubble({ message: { from, text, time, purpose }, isOwn, hasName }: BubbleProps) {
+  const path = text.startsWith(location.origin) ? text.slice(location.origin.length) : "";
+  const file = sharedIn(text);
+  return (
+    <div class={isOwn ? "bubble own" : "bubble"}>
+      {hasName && !isOwn ? (
+        <Person of={from} />
+      ) : (
+        <span class="visually-hidden">
+          <Person of={from} />
+        </span>
+      )}
+      {purpose === "request" ? (
+        <em>{t("Let us be friends.")}</em>
+      ) : INVITATION.test(path) ? (
+        <a href={path}>{t("Come to my table")}</a>
+      ) : POLL.test(path) ? (
+        <a href={path}>{t("Take part in my secret poll")}</a>
+      ) : file ? (
+        <Act
+          label={t("Save the private file")}
+          action={async () => (await import("../world/files/saveFile")).saveShared(file)}
+        />
+      ) : (
+        <bdi>{text}</bdi>
+      )}
+      <small>{momentText(time)}</small>
+    </div>
+  );
+}

@@ -1,0 +1,23 @@
+import { useLocation } from "preact-iso/router";
+import { remembered } from "../../account/remembered";
+import { t } from "../../ui/language";
+import { isSameAddress } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { explained } from "./errorMessages";
+
+/** The buttons on a player's page. The code of chat is loaded when one is pressed. */
+export function FriendButtons({ owner }: { readonly owner: string }) {
+  const [{ route }, href] = [useLocation(), `/friends/${owner}`];
+  const add = async (): Promise<void> => {
+    await (await (await import("./turnOn")).requireChat()).befriend(owner);
+    route(href);
+  };
+  return isSameAddress(remembered.value?.address, owner) ? null : (
+    <div class="actions">
+      <ActionForm label={t("Add friend")} action={explained(add)} />
+      <a class="button" href={href}>
+        {t("Write a message")}
+      </a>
+    </div>
+  );
+}

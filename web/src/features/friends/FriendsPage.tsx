@@ -1,0 +1,155 @@
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { currentSite } from "../../chain/currentSite";
+import { UserFacingError } from "../../chain/userFacingError";
+import { TextField } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { Row, Section, Title } from "../../ui/parts";
+import { ActionForm } from "../../ui/useAction";
+import { remembered } from "../../account/remembered";
+import { chatName } from "./chatAccount";
+import { Act, Person, WithChat, stateText, type ChatProps } from "./parts";
+import { currentChat, markRead, secrets, unread } from "./session";
+import { editTeam } from "./teamSheet";
+import { explained } from "./errorMessages";
+
+/** The player's requests, friends and teams. */
+export const FriendsPage = () => (
+  <div class="column friends">
+    <Title text={t("Friends")} back="/account" />
+    <WithChat>
+      {(chat) => (
+        <>
+          <Requests />
+          <Add chat={chat} />
+          <Conversations />
+          <Blocked />
+          <Export />
+        </>
+      )}
+    </WithChat>
+  </div>
+);
+
+function Requests() {
+  const chat = currentChat();
+  const requests = chat?.requests ?? [];
+  useEffect(() => markRead(requests));
+  if (chat === undefined || requests.length === 0) return null;
+  // The text stays hidden: a stranger shows nothing but an account. The oldest come first, so that no button moves.
+  return (
+    <Section title={t("Friend requests")}>
+      <ul class="rows">
+        {requests.map(({ from }) => (
+          <Row key={from} title={<Person of={from} />}>
+            <div class="row">
+              <Act label={t("Accept")} action={() => chat.befriend(chat.accounts.get(from) ?? "")} />
+              <Act label={t("Decline")} action={() => chat.dismiss(from)} />
+              <Act label={t("Block player")} action={() => chat.block(from)} />
+            </div>
+          </Row>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function Add({ chat }: ChatProps) {
+  const typed = useSignal("");
+  const add = async (): Promise<void> => {
+    const [site, { resolveAccount }] = [currentSite.value, await import("../../chain/receiver")];
+    const text = typed.value.trim();
+    if (site === undefined && !/^0x[0-9a-f]{40}$/i.test(text))
+      throw new UserFacingError("NO_SITE", t("This site is for playing only."));
+    await chat.befriend(site === undefined ? text : (await resolveAccount(site, text)).address);
+  };
+  return (
+    <ActionForm look="primary" clears={typed} label={t("Add friend")} action={explained(add)}>
+      <TextField label={t("A friend’s name or address")} value={typed} />
+    </ActionForm>
+  );
+}
+
+function Conversations() {
+  const chat = currentChat();
+  if (chat === undefined) return null;
+  const { entries, teams } = chat.lists;
+  const unreadBadge = (conversation: string) => {
+    const count = unread.value.filter((message) => message.conversation === conversation).length;
+    return count > 0 && <strong class="chat-count">{t("{count} unread", { count })}</strong>;
+  };
+  const link = (key: string) => (
+    <a href={`/friends/${chat.accounts.get(key) ?? key}`}>
+      <Person of={key} />
+    </a>
+  );
+  return (
+    <>
+      <Section title={t("Your friends")}>
+        {entries.friends.length === 0 && <p class="muted">{t("None so far.")}</p>}
+        <ul class="rows">
+          {entries.friends.map((key) => (
+            <Row key={key} title={link(key)} detail={stateText(key)}>
+              {unreadBadge(key)}
+            </Row>
+          ))}
+        </ul>
+      </Section>
+      <Section title={t("Teams")}>
+        <ul class="rows">
+          {teams.map(({ id, name, members }) => (
+            <Row
+              key={id}
+              title={
+                <a href={`/friends/${id}`}>
+                  <bdi>{name}</bdi>
+                </a>
+              }
+              detail={t("{count} members", { count: members.length })}
+            >
+              {unreadBadge(id)}
+            </Row>
+          ))}
+        </ul>
+        <div class="row">
+          <Act label={t("Found a team")} action={() => editTeam(chat)} />
+          {chat.hasEarlier && <Act label={t("Look for older requests")} action={() => chat.loadEarlier()} />}
+        </div>
+      </Section>
+    </>
+  );
+}
+
+function Blocked() {
+  const chat = currentChat();
+  if (chat === undefined || chat.lists.entries.blocked.length === 0) return null;
+  return (
+    <Section title={t("Blocked and left")}>
+      <ul class="rows">
+        {chat.lists.entries.blocked.map((entry) => (
+          <Row key={entry} title={<Person of={entry.slice(0, 64)} />} detail={entry.includes("-") && t("Their team")}>
+            <Act label={t("Undo")} action={() => chat.block(entry, false)} />
+          </Row>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function Export() {
+  const nsec = useSignal<string | undefined>(undefined);
+  const show = async (): Promise<void> => {
+    const [{ nsecOf }, secret] = [await import("./nsec"), await secrets.get(chatName(remembered.value?.address ?? ""))];
+    nsec.value = secret && nsecOf(secret);
+  };
+  return (
+    <details class="formula" onToggle={() => (nsec.value = undefined)}>
+      <summary>{t("Use another Nostr app")}</summary>
+      <p>{t("Whoever has your chat key reads your messages and writes as you. It cannot move coins.")}</p>
+      <p>
+        <code>{`${location.origin.replace("http", "ws")}/nostr`}</code>
+      </p>
+      {nsec.value ? <code translate={false}>{nsec.value}</code> : <Act label={t("Show my chat key")} action={show} />}
+    </details>
+  );
+}

@@ -1,0 +1,25 @@
+import { t } from "../../ui/language";
+import { showSheet } from "../../ui/Sheet";
+import { Act, Person } from "./parts";
+import { requireChat } from "./turnOn";
+import { explained } from "./errorMessages";
+
+/** Asks for a friend, and sends it a message. Rejects with `CANCELLED`. */
+export const sendToFriend = (title: string, note: string, text: string): Promise<void> =>
+  explained(async () => {
+    const chat = await requireChat();
+    const friends = chat.lists.entries.friends.filter((key) => chat.friendStates.get(key) !== "none");
+    await showSheet(title, (done) => (
+      <>
+        <p>{friends.length === 0 ? t("Add a friend first, under Friends.") : note}</p>
+        <ul class="rows">
+          {friends.map((key) => (
+            <li key={key}>
+              <Person of={key} />
+              <Act label={t("Send")} action={() => chat.send(key, text).then(done)} />
+            </li>
+          ))}
+        </ul>
+      </>
+    ));
+  })();

@@ -1,0 +1,30 @@
+import type { HostedGame } from "../../../../protocol/api/hostedGames";
+import { ask } from "../../../../sdk/site/server";
+import { tablesOffered } from "../../../../sdk/site/tableSettings";
+import { localize } from "../play/games";
+import { invitationPath, newRoom } from "../play/lobby/tableSettings";
+import { server } from "../../app/networkState";
+import { t } from "../../ui/language";
+import { showSheet } from "../../ui/Sheet";
+
+/** Asks for a free table of at most so many players, and returns the path of its invitation. Rejects with `CANCELLED`. */
+export async function chooseTable(players: number): Promise<string> {
+  const tables = (await ask<HostedGame[]>(server, "/games")).flatMap((game) =>
+    game.manifest.tables
+      .filter(({ seats }) => seats <= players && game.id !== 0)
+      .flatMap(({ seats }) => tablesOffered(game, seats, { max: 0n, fast: 0n }))
+      .map((terms) => ({ game, seats: terms.seats, path: invitationPath(game, newRoom(), terms) })),
+  );
+  let chosen = "";
+  await showSheet(t("Invite to a table"), (done) => (
+    <div class="stack">
+      {tables.map(({ game, seats, path }) => (
+        <button key={path} onClick={() => ((chosen = path), done())}>
+          {t("{game}, for {seats}", { game: localize(game.manifest).name, seats })}
+        </button>
+      ))}
+      <p class="muted">{t("These tables are free. For a stake, invite from the game’s page.")}</p>
+    </div>
+  ));
+  return chosen;
+}

@@ -1,0 +1,107 @@
+import "./friends.css";
+import { signal, useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { useRef } from "preact/hooks";
+import type { Chat } from "../../../../sdk/chat/chat";
+import type { UserFacingError } from "../../chain/userFacingError";
+import { AccountName } from "../people/names/AccountName";
+import { explain } from "../../app/explain";
+import { readyNetwork } from "../../app/networkState";
+import { Starting } from "../../app/Starting";
+import { t } from "../../ui/language";
+import { Empty } from "../../ui/parts";
+import { ActionForm, Failure, useAction } from "../../ui/useAction";
+import { chatNote } from "./chatAccount";
+import { currentChat } from "./session";
+import { explained } from "./errorMessages";
+
+export interface ChatProps {
+  readonly chat: Chat;
+}
+
+/** Shows its content once chat is on. After a lost connection the content stays, with what was typed. */
+export function WithChat({ children }: { readonly children: (chat: Chat) => ComponentChildren }) {
+  const [chat, loaded] = [currentChat(), useRef<Chat | undefined>(undefined)];
+  if (readyNetwork() === undefined) return <Starting />;
+  if (chatNote() === null || chat?.state === "unbound") return <TurnOn />;
+  if (chat?.state === "ready") loaded.current = chat;
+  return (
+    <>
+      {chat?.state !== "ready" && <p role="status">{t("Connecting to the chat server…")}</p>}
+      {chat && chat === loaded.current && children(chat)}
+    </>
+  );
+}
+
+/** The failure of turning chat on outlives the form, which is gone while the page connects. */
+const failure = signal<string | undefined>(undefined);
+
+function TurnOn() {
+  const turnOn = explained(async () => (await import("./turnOn")).requireChat());
+  const action = async (): Promise<void> => {
+    failure.value = undefined;
+    await turnOn().catch(async (error: unknown) => {
+      if ((error as UserFacingError).code !== "CANCELLED") failure.value = await explain(error);
+    });
+  };
+  return (
+    <Empty text={t("Only you and your friends can read your messages. This site sees who writes to whom.")}>
+      <ActionForm look="primary" label={t("Turn chat on")} action={action} />
+      <Failure problem={failure.value} />
+    </Empty>
+  );
+}
+
+/** The account behind a chat key. */
+export function Person({ of }: { readonly of: string }) {
+  const account = currentChat()?.accounts.get(of);
+  return account === undefined ? <span>{t("Unknown player")}</span> : <AccountName address={account} />;
+}
+
+/** A button for one action of chat. */
+export const Act = ({ label, action }: { readonly label: string; readonly action: () => Promise<unknown> }) => (
+  <ActionForm label={label} action={explained(action)} />
+);
+
+interface WriteProps {
+  readonly max: number;
+  send(text: string): Promise<unknown>;
+}
+
+/** A field for a message. Its text stays if sending fails. */
+export function Write({ max, send }: WriteProps) {
+  const [typed, { isBusy, problem, run }] = [useSignal(""), useAction()];
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    const text = typed.value;
+    const sending = async (): Promise<void> => {
+      await send(text.trim());
+      // The player may have typed on meanwhile.
+      if (typed.value.startsWith(text)) typed.value = typed.value.slice(text.length);
+    };
+    run(explained(sending));
+  };
+  return (
+    <form class="chat-write" onSubmit={submit}>
+      <input
+        aria-label={t("Your message")}
+        placeholder={t("Your message")}
+        autocomplete="off"
+        enterKeyHint="send"
+        maxLength={max}
+        value={typed.value}
+        onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
+      />
+      <button class="primary" aria-busy={isBusy}>
+        {t("Say")}
+      </button>
+      <Failure problem={problem} />
+    </form>
+  );
+}
+
+/** Says if a friend is online, or has not accepted. */
+export function stateText(key: string): string {
+  const state = currentChat()?.friendStates.get(key);
+  return state === undefined ? "" : { online: t("Online"), offline: t("Offline"), none: t("Has not added you") }[state];
+}

@@ -1,0 +1,36 @@
+import { useSignal } from "@preact/signals";
+import type { Chat } from "../../../../sdk/chat/chat";
+import type { Team } from "../../../../sdk/chat/lists";
+import { TextField } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { showSheet } from "../../ui/Sheet";
+import { ActionForm } from "../../ui/useAction";
+import { Person, type ChatProps } from "./parts";
+import { explained } from "./errorMessages";
+
+/** Asks for the name and the members of a new team, or of an own one. Rejects with `CANCELLED`. */
+export const editTeam = (chat: Chat, team?: Team): Promise<void> =>
+  showSheet(team ? t("Change the team") : t("Found a team"), (done) => <TeamForm {...{ chat, team, done }} />);
+
+function TeamForm({ chat, team, done }: ChatProps & { readonly team: Team | undefined; done(): void }) {
+  const present = team?.members.filter((key) => key !== chat.key) ?? [];
+  const [name, chosen] = [useSignal(team?.name ?? ""), useSignal<readonly string[]>(present)];
+  const toggle = (key: string): void => {
+    chosen.value = chosen.value.includes(key) ? chosen.value.filter((each) => each !== key) : [...chosen.value, key];
+  };
+  const friends = chat.lists.entries.friends.filter((key) => chat.friendStates.get(key) !== "none");
+  const save = explained(() => chat.saveTeam(name.value, chosen.value, team?.id).then(done));
+  return (
+    <ActionForm look="primary" label={t("Save the team")} action={save}>
+      <TextField label={t("Name of the team")} value={name} />
+      <div class="choices chat-members" role="group" aria-label={t("Members")}>
+        {[...new Set([...present, ...friends])].map((key) => (
+          <label key={key}>
+            <input type="checkbox" checked={chosen.value.includes(key)} onChange={() => toggle(key)} />
+            <Person of={key} />
+          </label>
+        ))}
+      </div>
+    </ActionForm>
+  );
+}

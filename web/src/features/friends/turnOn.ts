@@ -1,0 +1,68 @@
+import { effect } from "@preact/signals";
+import { bytesToHex } from "../../../../protocol/hex";
+import { secretData } from "../../../../protocol/people/chat";
+import type { Chat, SignBinding } from "../../../../sdk/chat/chat";
+import { ChatError } from "../../../../sdk/chat/chatError";
+import { chatSecretOf } from "../../../../sdk/chat/chatKey";
+import { bindingDigest } from "../../../../sdk/chat/profile";
+import { nobleSignatures } from "../../../../sdk/keys/nobleSignatures";
+import { openedAccount } from "../../../../sdk/site/playerAccount";
+import { ownWords } from "../../account/owner";
+import type { Remembered } from "../../account/remembered";
+import { signIn } from "../../account/SignInSheet";
+import type { TypedData } from "../../chain/wallet";
+import { requireNetwork, server } from "../../app/networkState";
+import { chatName, chatNote, keepChatNote } from "./chatAccount";
+import { currentChat, secrets } from "./session";
+
+const CONNECT_MS = 60_000;
+
+/** The two things that chat needs of an account's owner. Each may prompt. */
+interface Owner {
+  material(): Promise<string>;
+  readonly sign: SignBinding;
+}
+
+/** Returns the chat of the visitor, who is asked to sign in and to turn it on if that is needed. */
+export async function requireChat(): Promise<Chat> {
+  const account = await signIn();
+  const owner = account.wallet === undefined ? keyOwner(account) : walletOwner;
+  if (chatNote() === null) {
+    await secrets.put(chatName(account.address), bytesToHex(await chatSecretOf(await owner.material())));
+    keepChatNote(account.address, "{}");
+  }
+  const chat = await connected();
+  if (chat.state === "ready") return chat;
+  await openedAccount(server, account.address);
+  keepChatNote(account.address, "{}");
+  await chat.bind(owner.sign);
+  return chat;
+}
+
+function keyOwner(account: Remembered): Owner {
+  let key: Promise<string> | undefined;
+  const material = () => (key ??= ownWords(account).unlock());
+  return { material, sign: async (data) => nobleSignatures.keyOf(await material()).sign(bindingDigest(data)) };
+}
+
+/** A wallet keeps its key, but gives the same signature for the same data each time (RFC 6979). */
+const walletOwner: Owner = { material: () => signByWallet(secretData(requireNetwork())), sign: signByWallet };
+
+async function signByWallet(data: TypedData): Promise<string> {
+  const [{ requireAccount }, { walletSecret }] = await Promise.all([
+    import("../../account/connectedAccount"),
+    import("../../account/ownerSecret"),
+  ]);
+  return walletSecret(await requireAccount()).material(data);
+}
+
+function connected(): Promise<Chat> {
+  let stop = (): void => undefined;
+  return new Promise<Chat>((resolve, reject) => {
+    setTimeout(() => reject(new ChatError("UNAVAILABLE")), CONNECT_MS);
+    stop = effect(() => {
+      const chat = currentChat();
+      if (chat !== undefined && chat.state !== "connecting") resolve(chat);
+    });
+  }).finally(() => stop());
+}

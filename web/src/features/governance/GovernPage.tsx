@@ -1,0 +1,149 @@
+import { COS_STAKING } from "../../../../protocol/abi/cosStaking";
+import type { IndexedProposal, OpenProposals } from "../../../../protocol/api/governanceApi";
+import type { Page, Roles } from "../../../../protocol/api/indexerApi";
+import { ask } from "../../../../sdk/site/server";
+import { connectedAccount } from "../../account/connectedAccount";
+import { askLists } from "../../chain/events";
+import { payingTo } from "../../chain/receiver";
+import type { Site } from "../../chain/site";
+import { transact, type ConnectedAccount } from "../../chain/transact";
+import { ROLE_DESCRIPTIONS } from "../explorer/roleDescriptions";
+import { AccountField, useTypedAccount } from "../people/names/AccountField";
+import { accountText } from "../people/names/knownNames";
+import { MINUTE_MS, useCachedQuery } from "../../app/queries";
+import { Terms } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { ListState, NextPage, usePageQuery } from "../../ui/lists";
+import { Row, Section, Skeleton } from "../../ui/parts";
+import { amountText, dayText, durationText, isSameAddress } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { pathOf, rulesOf, stateOf, weightOf } from "./governor";
+import { GovernFrame, StateBadge, WeightRows, useGoverned, type SiteProps } from "./parts";
+
+const PAGE_ROWS = 10;
+
+export const GovernPage = () => <GovernFrame title={t("Governance")} Content={Overview} />;
+
+const withStates = (site: Site, rows: readonly IndexedProposal[]) =>
+  Promise.all(rows.map(async (row) => ({ ...row, state: await stateOf(site, row) })));
+
+/** Reads a page of proposals; the first one begins with those that are open, by their votes. */
+async function readLists(site: Site, query: string) {
+  const [open, all] = await Promise.all([
+    query === "" ? askLists<OpenProposals>(site, "/api/open-proposals") : { rows: [], more: 0 },
+    askLists<Page<IndexedProposal>>(site, `/api/proposals${query || "?"}${query && "&"}limit=${PAGE_ROWS}`),
+  ]);
+  const others = all.rows.filter((row) => !open.rows.some((each) => pathOf(each) === pathOf(row)));
+  return { rows: await withStates(site, [...open.rows, ...others]), more: open.more, next: all.next };
+}
+
+function Overview({ site }: SiteProps) {
+  const [user, query] = [connectedAccount.value, usePageQuery()];
+  const isRunning = ({ state }: { state: string }): boolean => ["pending", "active"].includes(state);
+  const lists = useGoverned(
+    site,
+    `proposals ${query}`,
+    () => readLists(site, query),
+    (value) => (value?.rows.some(isRunning) ? MINUTE_MS : undefined),
+  );
+  const { rows, more = 0, next } = lists.value ?? {};
+  return (
+    <>
+      <p>{t("Those who have pledged or bonded COS decide. COS in a wallet does not vote.")}</p>
+      <Section title={t("Proposals")}>
+        <ListState of={lists} />
+        {more > 0 && (
+          <p class="problem">
+            {t("{more} more proposals are open, on the next pages. A flood can hide a harmful one.", { more })}
+          </p>
+        )}
+        <ul class="rows">
+          {rows?.map((row) => (
+            <Row
+              key={pathOf(row)}
+              title={
+                <a class="statement" dir="auto" href={pathOf(row)}>
+                  {row.title.trim() || t("Without a title")}
+                </a>
+              }
+              detail={`${accountText(row.proposer)} · ${dayText(row.created)}`}
+            >
+              <StateBadge state={row.state} />
+            </Row>
+          ))}
+        </ul>
+        <NextPage next={next} />
+        <p>
+          <a class="button" href="/govern/propose">
+            {t("Make a proposal")}
+          </a>
+        </p>
+      </Section>
+      {user && <OwnWeight key={user.address} user={user} />}
+      <VotingRules site={site} />
+    </>
+  );
+}
+
+function OwnWeight({ user }: { readonly user: ConnectedAccount }) {
+  const { site, address } = user;
+  const [pledges, typed] = [site.contract("COSStaking", COS_STAKING), useTypedAccount(site, address)];
+  const read = () => Promise.all([weightOf(site, address), pledges.read("delegates", [address])]);
+  const [weight, delegate = "0"] = useCachedQuery(`weight ${address}`, read, { topics: [address] }).value ?? [];
+  const label = t("Let this account vote");
+  const change = async (): Promise<string> => {
+    const account = await typed.resolve();
+    const call = pledges.call("delegate", [account.address]);
+    return (await transact(payingTo(user, account), { label, call, terms: { to: account.address } })).label;
+  };
+  return (
+    <Section title={t("Your weight")}>
+      {weight === undefined ? <Skeleton /> : <WeightRows site={site} weight={weight} />}
+      {weight?.total === 0n && <a href="/earn">{t("Pledge or delegate COS to vote")}</a>}
+      {BigInt(delegate) !== 0n && (
+        <details>
+          <summary>
+            {isSameAddress(delegate, address)
+              ? t("You vote with your pledges yourself")
+              : t("{delegate} votes with your pledges", { delegate: accountText(delegate) })}
+          </summary>
+          <ActionForm label={label} action={change}>
+            <AccountField label={t("Who votes with them in later votes")} of={typed} placeholder={t("Yourself")} />
+          </ActionForm>
+        </details>
+      )}
+    </Section>
+  );
+}
+
+function VotingRules({ site }: SiteProps) {
+  const rules = useCachedQuery("voting rules", () => rulesOf(site)).value;
+  const all = useCachedQuery("roles", () => ask<Roles[]>(site.server, "/api/roles"), {
+    topics: [site.contracts.AccessManager],
+  }).value;
+  const roles = all
+    ?.find(({ chainId }) => chainId === site.home.chainId)
+    ?.roles.filter(({ members }) =>
+      members.some(({ account }) => isSameAddress(account, site.contracts.StakeGovernor)),
+    );
+  if (rules === undefined) return null;
+  return (
+    <Section title={t("Voting rules")}>
+      {roles?.length === 0 && <p>{t("The multisig has not handed any role over to governance yet.")}</p>}
+      {roles?.map(({ name }) => (
+        <p key={name}>{Object.hasOwn(ROLE_DESCRIPTIONS, name) ? ROLE_DESCRIPTIONS[name] : name}</p>
+      ))}
+      <p>{t("Votes can pay grants from the governance budget. The guardian can cancel any proposal.")}</p>
+      <Terms
+        of={{
+          [t("To propose")]: amountText(rules.threshold, site.cos),
+          [t("Quorum")]: amountText(rules.quorum, site.cos),
+          [t("Majority")]: t("More votes for than against"),
+          [t("Before the vote")]: durationText(rules.votingDelaySeconds),
+          [t("The vote")]: durationText(rules.votingPeriodSeconds),
+          [t("Before the execution")]: durationText(rules.delaySeconds),
+        }}
+      />
+    </Section>
+  );
+}

@@ -1,0 +1,84 @@
+import { type NamedEvent, nameFilter } from "../../../../protocol/api/indexedEvents";
+import { VESTING } from "../../../../protocol/abi/vesting";
+import type { Page } from "../../../../protocol/api/indexerApi";
+import { Send } from "../../account/wallets/Positions";
+import { Contract } from "../../chain/chain";
+import { askLists } from "../../chain/events";
+import type { Site } from "../../chain/site";
+import { balanceOf } from "../../chain/spend";
+import { accountText } from "../people/names/knownNames";
+import { t } from "../../ui/language";
+import { NextPage, usePageQuery } from "../../ui/lists";
+import { Age, Row, Section, Skeleton } from "../../ui/parts";
+import { amountText, dayText } from "../../ui/text";
+import { GovernFrame, useGoverned, type SiteProps } from "./parts";
+
+const PAGE_ROWS = 10;
+
+export const GrantsPage = () => <GovernFrame title={t("Governance")} Content={Grants} />;
+
+/** Reads the budget, and a page of paid grants with what each one's wallet would release. */
+async function readGrants(site: Site, query: string) {
+  const path = `/api/events${query || "?"}${query && "&"}${nameFilter("GrantPaid")}&limit=${PAGE_ROWS}`;
+  const [budget, { rows, next }] = await Promise.all([
+    balanceOf(site.cos, site.contracts.StakeGovernor),
+    askLists<Page<NamedEvent<"GrantPaid">>>(site, path),
+  ]);
+  const grants = rows.map(async ({ key, time, args: grant }) => {
+    const wallet = new Contract(site.home, grant.wallet, VESTING);
+    const due = grant.vestingSeconds === "0" ? 0n : await wallet.read("releasable(address)", [site.cos.address]);
+    return { ...grant, key, time, due, call: wallet.call("release(address)", [site.cos.address]) };
+  });
+  return { budget, grants: await Promise.all(grants), next };
+}
+
+function Grants({ site }: SiteProps) {
+  const query = usePageQuery();
+  const result = useGoverned(site, `grants ${query}`, () => readGrants(site, query));
+  const { budget, grants, next } = result.value ?? {};
+  const cos = (amount: bigint | string): string => amountText(BigInt(amount), site.cos);
+  return (
+    <>
+      <Age of={result} />
+      <Section title={t("The budget")}>
+        {budget === undefined ? <Skeleton /> : <p class="price">{cos(budget)}</p>}
+        <p>
+          {t("A vote pays a grant from it, at once or over time. The treasurer refills it from the ecosystem’s vault.")}
+        </p>
+        <a class="button primary" href="/govern/propose">
+          {t("Propose a grant")}
+        </a>
+      </Section>
+      <Section title={t("Paid grants")}>
+        {grants?.length === 0 && <p class="muted">{t("None so far.")}</p>}
+        <ul class="rows">
+          {grants?.map(({ key, time, receiver, amount, vestingSeconds, purpose, due, call }) => (
+            <Row
+              key={key}
+              title={
+                <a href={`/explorer/addresses/${receiver}`}>
+                  {t("{amount} to {receiver}", { amount: cos(amount), receiver: accountText(receiver) })}
+                </a>
+              }
+              detail={
+                <>
+                  <bdi class="statement">{purpose.slice(0, 500)}</bdi> · {dayText(time)}
+                  {vestingSeconds !== "0" &&
+                    ` · ${t("All is free from {day} on.", { day: dayText(time + Number(vestingSeconds)) })}`}
+                </>
+              }
+            >
+              {due > 0n && (
+                <Send
+                  look="plain"
+                  action={{ label: t("Release {amount}", { amount: cos(due) }), call, terms: { to: receiver } }}
+                />
+              )}
+            </Row>
+          ))}
+        </ul>
+        <NextPage next={next} />
+      </Section>
+    </>
+  );
+}

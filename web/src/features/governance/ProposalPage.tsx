@@ -1,0 +1,200 @@
+import { useSignal } from "@preact/signals";
+import { isEvent } from "../../../../protocol/api/indexedEvents";
+import type { IndexedEvent, Page } from "../../../../protocol/api/indexerApi";
+import {
+  EXPIRY_SECONDS,
+  SUPPORTS,
+  descriptionText,
+  type ProposalState,
+  type Support,
+} from "../../../../protocol/governance/proposal";
+import { ask } from "../../../../sdk/site/server";
+import { connectedAccount, requireAccount } from "../../account/connectedAccount";
+import { Send } from "../../account/wallets/Positions";
+import type { Site } from "../../chain/site";
+import { accountText } from "../people/names/knownNames";
+import { NoSuchPage } from "../../app/NoSuchPage";
+import { MINUTE_MS, SOON_MS } from "../../app/queries";
+import { Terms, TextField } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { NextPage, usePageQuery } from "../../ui/lists";
+import { Age, Empty, Pending, Row, Section } from "../../ui/parts";
+import { amountText, durationText, momentText } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import {
+  CHOICE_NAMES,
+  UNREADABLE,
+  readProposal,
+  stepsOf,
+  vote,
+  weightOf,
+  type Proposal,
+  type Weight,
+} from "./governor";
+import { Calls, GovernFrame, StateBadge, WeightRows, useGoverned, type SiteProps } from "./parts";
+
+type Props = SiteProps & { readonly proposal: Proposal };
+
+const CHOICES: readonly Support[] = ["for", "against", "abstain"];
+
+/** One proposal: what its calls do comes first, and its proposer's words after that. */
+export function ProposalPage({ id }: { readonly id: string }) {
+  if (!/^\d{1,78}$/.test(id)) return <NoSuchPage />;
+  return <GovernFrame title={t("Proposal")} back="/govern" Content={({ site }) => <Details site={site} id={id} />} />;
+}
+
+async function readView(site: Site, id: string, account: string | undefined) {
+  const proposal = await readProposal(site, { id });
+  const [weight, steps] = await Promise.all([
+    account === undefined ? undefined : weightOf(site, account, proposal),
+    stepsOf(site, proposal, account),
+  ]);
+  return { proposal, weight, steps };
+}
+
+/** Returns the time from which a proposal's state is another one without any event. */
+function nextChange({ state, snapshot, deadline, eta, now }: Proposal): bigint | undefined {
+  const expiry = (eta || deadline) + BigInt(EXPIRY_SECONDS);
+  const times: Partial<Record<ProposalState, bigint>> = {
+    pending: snapshot,
+    active: deadline,
+    succeeded: expiry,
+    queued: now < eta ? eta : expiry,
+  };
+  return times[state];
+}
+
+function meaningOf(proposal: Proposal): string {
+  const [{ state, now, eta, rules }, time] = [proposal, momentText(nextChange(proposal) ?? 0)];
+  const meanings: Readonly<Record<ProposalState, string>> = {
+    pending: t("The vote begins on {time}. What is pledged or bonded then counts.", { time }),
+    active: t("The vote ends on {time}. After a late change of the outcome there is {answer} to answer.", {
+      time,
+      answer: durationText(rules.extensionSeconds),
+    }),
+    succeeded: t("Anybody can queue it until {time}.", { time }),
+    queued:
+      now < eta ? t("It can be executed from {time}.", { time }) : t("Anybody can execute it until {time}.", { time }),
+    executed: t("Its calls were made."),
+    defeated: t("It missed the quorum or the majority."),
+    cancelled: t("Its proposer, the guardian or the admin has cancelled it."),
+    expired: t("It was not executed in time."),
+  };
+  return meanings[state];
+}
+
+function Details({ site, id }: SiteProps & Pick<Proposal, "id">) {
+  const account = connectedAccount.value?.address;
+  const query = useGoverned(
+    site,
+    `proposal ${id} ${account}`,
+    () => readView(site, id, account),
+    (view) => {
+      const change = view && nextChange(view.proposal);
+      return view && change
+        ? Math.min(MINUTE_MS, SOON_MS + 1_000 * Math.max(0, Number(change - view.proposal.now)))
+        : undefined;
+    },
+  );
+  if (query.failure === "UNKNOWN")
+    return <Empty text={t("There is no such proposal. A new one appears here by itself.")} />;
+  if (query.value === undefined) return <Pending of={query} />;
+  const { proposal, weight, steps } = query.value;
+  const { state, content, proposer } = proposal;
+  return (
+    <>
+      <Age of={query} />
+      <p key={meaningOf(proposal)}>
+        <StateBadge state={state} /> {meaningOf(proposal)}
+      </p>
+      <Section title={t("What it does")}>
+        {content === undefined ? (
+          <p class="problem">{UNREADABLE}</p>
+        ) : (
+          <Calls site={site} calls={content.calls} isSimulated={nextChange(proposal) !== undefined} />
+        )}
+        <div class="row">
+          {steps.map((step) => (
+            <Send key={step.label} action={step} />
+          ))}
+        </div>
+      </Section>
+      <Section title={t("What its proposer says")}>
+        <small class="muted">
+          <a href={`/explorer/addresses/${proposer}`}>{accountText(proposer)}</a> ·{" "}
+          {t("Nobody has checked these words. Only the calls above count.")}
+        </small>
+        <p class="statement" dir="auto" translate={false}>
+          {descriptionText(content?.description ?? "")}
+        </p>
+      </Section>
+      {(state === "pending" || state === "active") && <Ballot site={site} proposal={proposal} weight={weight} />}
+      {state !== "pending" && <Tally site={site} proposal={proposal} />}
+    </>
+  );
+}
+
+function Ballot({ site, proposal, weight }: Props & { readonly weight: Weight | undefined }) {
+  const reason = useSignal("");
+  const cast = (choice: Support) => async (): Promise<string> => {
+    await vote(await requireAccount(), proposal, choice, reason.value);
+    return t("Your vote is counted.");
+  };
+  const canVote = proposal.state === "active" && weight?.choice === undefined && weight?.total !== 0n;
+  return (
+    <Section title={t("Your vote")}>
+      {weight && <WeightRows site={site} weight={weight} />}
+      {weight?.choice && <p class="note">{t("You have voted “{choice}”.", { choice: CHOICE_NAMES[weight.choice] })}</p>}
+      {weight?.total === 0n && proposal.state === "active" && (
+        <p>{t("You had no COS pledged or bonded when this vote began.")}</p>
+      )}
+      {proposal.state === "pending" && <a href="/earn">{t("Pledge or delegate COS to vote")}</a>}
+      {canVote && (
+        <>
+          <TextField label={t("Your reason, if you like. It is public for ever.")} value={reason} />
+          <div class="row">
+            {CHOICES.map((choice) => (
+              <ActionForm key={choice} label={CHOICE_NAMES[choice]} action={cast(choice)} />
+            ))}
+          </div>
+        </>
+      )}
+    </Section>
+  );
+}
+
+function Tally({ site, proposal: { id, votes, rules } }: Props) {
+  const path = `/api/events${usePageQuery() || "?limit=25"}&subject=proposal:${id}`;
+  const events = useGoverned(site, path, () => ask<Page<IndexedEvent>>(site.server, path)).value;
+  const cos = (amount: unknown): string => amountText(BigInt(`${amount}`), site.cos);
+  const [, inFavour = 0n, abstain = 0n] = votes;
+  const quorum = t("{amount} of the quorum of {quorum} have voted for it or abstained.", {
+    amount: cos(inFavour + abstain),
+    quorum: cos(rules.quorum),
+  });
+  return (
+    <Section title={t("The votes")}>
+      <Terms
+        of={Object.fromEntries(CHOICES.map((choice) => [CHOICE_NAMES[choice], cos(votes[SUPPORTS.indexOf(choice)])]))}
+      />
+      <meter aria-label={t("Quorum")} max={Number(rules.quorum)} value={Number(inFavour + abstain)} />
+      <p key={quorum} class="muted">
+        {quorum} {t("Below, each vote has the weight with which it was cast.")}
+      </p>
+      <ul class="rows">
+        {events?.rows
+          .filter((event) => isEvent(event, "VoteCast", "VoteCastWithParams"))
+          .map(({ key, args }) => (
+            <Row
+              key={key}
+              title={`${accountText(`${args.voter}`)}: ${CHOICE_NAMES[SUPPORTS[Number(args.support)] as Support]}`}
+              detail={<bdi class="statement">{`${args.reason}`.slice(0, 500)}</bdi>}
+            >
+              <span class="votes">{cos(args.weight)}</span>
+            </Row>
+          ))}
+      </ul>
+      <NextPage next={events?.next} />
+    </Section>
+  );
+}

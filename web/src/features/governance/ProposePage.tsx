@@ -1,0 +1,107 @@
+import { signal, useSignal } from "@preact/signals";
+import { useMemo } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import type { ProposalCall } from "../../../../protocol/governance/proposal";
+import { requireAccount } from "../../account/connectedAccount";
+import { timeOf } from "../../chain/chain";
+import { UserFacingError } from "../../chain/userFacingError";
+import { parseReceiver } from "../../chain/receiver";
+import type { Site } from "../../chain/site";
+import { StatementField } from "../../ui/StatementField";
+import { SelectField, TextField } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { Section } from "../../ui/parts";
+import { ifValid } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { ACTIONS, actionNamed, type ActionName, callOf, sentenceOf, type Action } from "./actions";
+import { FIELDS, parseFields } from "./fields";
+import { isGoverned, pathOf, propose } from "./governor";
+import { Calls, GovernFrame, type SiteProps } from "./parts";
+
+/** Longest title and reasons: in any script they leave room for the calls. */
+const MAX_CHARACTERS = 4_000;
+
+/** Puts a proposal together. `?action=Contract.function` chooses its first call, and further parameters fill it in. */
+const GRANT: ActionName = "StakeGovernor.grant";
+
+export const ProposePage = () => <GovernFrame title={t("Make a proposal")} back="/govern" Content={Composer} />;
+
+/** Adds a call. Throws UserFacingError if the governor cannot make it, or if the proposal already has it. */
+async function withCall(
+  site: Site,
+  calls: readonly ProposalCall[],
+  action: Action,
+  values: readonly unknown[],
+): Promise<readonly ProposalCall[]> {
+  if (action.name === GRANT) parseReceiver(site, `${values[0]}`);
+  const call = ifValid(() => callOf(site, action, values));
+  if (call === undefined) throw new UserFacingError("BAD_VALUE", t("A value is too large, or has the wrong length."));
+  if (!(await isGoverned(site, call)))
+    throw new UserFacingError("NOT_GOVERNED", t("The multisig still decides this. No vote can."));
+  if (calls.some(({ to, data }) => to + data === call.to + call.data))
+    throw new UserFacingError("DUPLICATE_CALL", t("The proposal already contains this call."));
+  return [...calls, call];
+}
+
+function Composer({ site }: SiteProps) {
+  const { query, route } = useLocation();
+  const [draft, title, reasons] = [useSignal<readonly ProposalCall[]>([]), useSignal(""), useSignal("")];
+  const chosen = useSignal(actionNamed(query.action ?? "")?.name ?? GRANT);
+  const action = actionNamed(chosen.value) as Action;
+  const fields = useMemo(
+    () =>
+      action.fragment.inputs.map(({ name }) => {
+        const [label, { options }] = FIELDS[name] as (typeof FIELDS)[string];
+        const given =
+          (action.name === query.action ? query[name] : undefined) ??
+          (name === "token" ? site.cos.address : options?.()[0]?.[0]);
+        return { name, label, options: options?.(), value: signal(given ?? "") };
+      }),
+    [action],
+  );
+  const add = async (): Promise<void> => {
+    const values = await parseFields(site, Object.fromEntries(fields.map(({ name, value }) => [name, value.value])));
+    draft.value = await withCall(site, draft.value, action, values);
+  };
+  const send = async (): Promise<void> => {
+    const text = `${title.value.trim()}\n${reasons.value.trim()}`;
+    if (title.value.trim() === "" || text.length > MAX_CHARACTERS)
+      throw new UserFacingError(
+        "BAD_TEXT",
+        t("Give a title, and reasons of at most {most} characters.", { most: MAX_CHARACTERS }),
+      );
+    // The day makes it another proposal than an equal one that was defeated.
+    const day = new Date(1_000 * Number(await timeOf(site.home))).toISOString().slice(0, 10);
+    route(pathOf(await propose(await requireAccount(), draft.value, `${text.trim()}\n${day}`)));
+  };
+  const calls = draft.value;
+  const form = (
+    <ActionForm look={calls.length > 0 ? undefined : "primary"} label={t("Add this call")} action={add}>
+      <SelectField
+        label={t("What shall be done")}
+        value={chosen}
+        options={ACTIONS.map((each) => [each.name, sentenceOf(site, each)])}
+      />
+      {fields.map(({ name, options, ...field }) =>
+        options ? <SelectField key={name} {...field} options={options} /> : <TextField key={name} {...field} />,
+      )}
+    </ActionForm>
+  );
+  if (calls.length === 0) return form;
+  return (
+    <Section title={t("Proposal")}>
+      <Calls site={site} calls={calls} isSimulated />
+      <button class="plain" onClick={() => (draft.value = [])}>
+        {t("Begin anew")}
+      </button>
+      <details key={calls.length}>
+        <summary>{t("Add another call")}</summary>
+        {form}
+      </details>
+      <ActionForm look="primary" label={t("Propose")} action={send}>
+        <TextField label={t("Title")} value={title} />
+        <StatementField label={t("Your reasons")} value={reasons} />
+      </ActionForm>
+    </Section>
+  );
+}

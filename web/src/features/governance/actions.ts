@@ -1,0 +1,74 @@
+// eslint-disable-next-line no-restricted-imports -- The user chooses the function in a form.
+import { FunctionFragment, Interface } from "ethers";
+import type { FunctionName } from "../../../../protocol/contractAbi";
+import type { DeployedAbis } from "../../../../protocol/deployedAbis";
+import type { AppContractName } from "../../../../protocol/api/onchainConfig";
+import type { ProposalCall } from "../../../../protocol/governance/proposal";
+import type { Site } from "../../chain/site";
+import { t, untranslated } from "../../ui/language";
+import { isSameAddress } from "../../ui/text";
+import { fieldText } from "./fields";
+
+/** A function of a deployed contract, as `Contract.function`. */
+export type ActionName = {
+  [Name in AppContractName]: `${Name}.${FunctionName<DeployedAbis[Name]>}`;
+}[AppContractName];
+
+/** A function that the governor may call, by `Contract.function`. */
+export interface Action {
+  readonly name: string;
+  readonly contract: AppContractName;
+  /** Its arguments are named as in `FIELDS`. */
+  readonly fragment: FunctionFragment;
+  /** Untranslated, with a placeholder for each argument. */
+  readonly sentence: string;
+}
+
+/** All functions of the roles that can be handed over, and grants. */
+const SENTENCES = untranslated({
+  "StakeGovernor.grant(address to, uint256 cos, uint64 vesting, string purpose)":
+    "Grant {cos} from the budget to {to}, {vesting}, for: {purpose}",
+  "Marketplace.setFee(uint16 fee)": "Set the market’s fee to {fee}",
+  "GameRegistry.setShares(uint16 developers, uint16 stakers, uint16 treasury)":
+    "Divide new games’ revenue: {developers} to the developer, {stakers} to nodes and pledges, {treasury} to the treasury",
+  "RevenueSplitter.setNodeShare(uint16 nodes)": "Give nodes {nodes} of the stakers’ revenue, and pledges the rest",
+  "RevenueSplitter.setTokenAllowed(address token, bool allowed)": "Accept revenue in {token}: {allowed}",
+  "ReleaseSchedule.setPhase(uint256 phase, uint128 cos)": "Release {cos} in phase {phase} of the issuance",
+  "Files.rule(uint256 complaint, bool upheld, uint64 until)":
+    "Uphold complaint {complaint}: {upheld}. If so, block its subject until {until}",
+} satisfies Record<`${ActionName}(${string})`, string>);
+
+export const ACTIONS: readonly Action[] = Object.entries(SENTENCES).map(([key, sentence]) => {
+  const [contract, signature] = key.split(".") as [AppContractName, string];
+  const fragment = FunctionFragment.from(signature);
+  return { name: `${contract}.${fragment.name}`, contract, fragment, sentence };
+});
+
+export const actionNamed = (name: string): Action | undefined => ACTIONS.find((action) => action.name === name);
+
+export const callOf = (site: Site, { contract, fragment }: Action, values: readonly unknown[]): ProposalCall => ({
+  to: site.contracts[contract],
+  value: "0",
+  data: new Interface([fragment]).encodeFunctionData(fragment, values),
+});
+
+/** Tells an action with the values of its arguments, or with dots without them. */
+export function sentenceOf(site: Site, { fragment, sentence }: Action, values?: readonly unknown[]): string {
+  const named = Object.fromEntries(fragment.inputs.map(({ name }, at) => [name, values?.[at]]));
+  const texts = Object.keys(named).map((name) => [name, values === undefined ? "…" : fieldText(site, name, named)]);
+  return t(sentence, Object.fromEntries(texts));
+}
+
+/** Tells what a call does. Undefined unless it is a known action in its one encoding, without a payment. */
+export function callText(site: Site, { to, value, data }: ProposalCall): string | undefined {
+  const action = ACTIONS.find(
+    ({ contract, fragment }) => isSameAddress(to, site.contracts[contract]) && data.startsWith(fragment.selector),
+  );
+  if (action === undefined || value !== "0") return undefined;
+  try {
+    const values = new Interface([action.fragment]).decodeFunctionData(action.fragment, data).toArray(true);
+    return callOf(site, action, values).data === data ? sentenceOf(site, action, values) : undefined;
+  } catch {
+    return undefined;
+  }
+}

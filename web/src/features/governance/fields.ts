@@ -1,0 +1,112 @@
+import { getAddress, isAddress } from "ethers";
+import { UserFacingError } from "../../chain/userFacingError";
+import { resolveAccount } from "../../chain/receiver";
+import type { Site } from "../../chain/site";
+import { t } from "../../ui/language";
+import {
+  DAY_SECONDS,
+  durationText,
+  exactText,
+  isSameAddress,
+  momentText,
+  parseAmount,
+  parseAmountOrZero,
+  percentText,
+} from "../../ui/text";
+
+/** Unix seconds from which a time is as good as never: the year 5138. */
+const NEVER = 10n ** 11n;
+
+type Values = Readonly<Record<string, unknown>>;
+
+/** A kind of argument. */
+interface Kind {
+  text(value: string, site: Site): string;
+  /** Throws UserFacingError. */
+  parse(typed: string, site: Site): unknown;
+  readonly options?: () => readonly (readonly [value: string, text: string])[];
+}
+
+function matching(typed: string, pattern: RegExp, remedy: string): string {
+  if (pattern.test(typed)) return typed;
+  throw new UserFacingError("BAD_VALUE", remedy);
+}
+
+/** Like `parseAmount`, and takes 0. */
+const units = (typed: string, decimals: number): bigint =>
+  (typed === "" ? parseAmount : parseAmountOrZero)(typed, { symbol: "", decimals });
+const whole: Kind = { text: String, parse: (typed) => matching(typed, /^\d{1,9}$/, t("Give a whole number.")) };
+const percent: Kind = {
+  text: (value) => percentText(BigInt(value)),
+  parse: (typed) => units(typed.replace(/ *%$/, ""), 2),
+};
+const cos: Kind = { text: (value, site) => exactText(BigInt(value), site.cos), parse: (typed) => units(typed, 18) };
+const flag: Kind = {
+  text: (value) => (value === "true" ? t("yes") : t("no")),
+  parse: (typed) => typed === "true",
+  options: () => Object.entries({ true: t("yes"), false: t("no") }),
+};
+const vesting: Kind = {
+  text: (value) =>
+    value === "0" ? t("paid at once") : t("vesting over {time}", { time: durationText(BigInt(value)) }),
+  parse: (typed, site) => BigInt(`${whole.parse(typed || "0", site)}`) * DAY_SECONDS,
+};
+const time: Kind = {
+  text: (value) => (value === "0" ? "–" : BigInt(value) >= NEVER ? t("for ever") : momentText(BigInt(value))),
+  parse: (typed) =>
+    typed === ""
+      ? 0
+      : Date.parse(
+          matching(typed, /^2\d{3}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/, t("Give a day such as 2030-01-31.")),
+        ) / 1_000,
+};
+/** Always whole, because names and short forms can be imitated. */
+const account: Kind = {
+  text(value, site) {
+    const [name] = Object.entries(site.contracts).find(([, address]) => isSameAddress(value, address)) ?? [];
+    return name === undefined ? getAddress(value) : `${name} (${getAddress(value)})`;
+  },
+  parse: async (typed, site) =>
+    typed.startsWith("0x") && isAddress(typed) ? typed : (await resolveAccount(site, typed)).address,
+};
+const token: Kind = { ...account, text: (value, site) => site.listedAt(value)?.symbol ?? getAddress(value) };
+const text: Kind = {
+  text: (value) => `“${value.replace(/\p{C}/gu, " ")}”`,
+  parse: (typed) => matching(typed, /^.{1,200}$/, t("Say what it is for, in at most 200 characters.")),
+};
+
+/** Label and kind of each argument of `ACTIONS`, by its name. */
+export const FIELDS: Readonly<Record<string, readonly [label: string, kind: Kind]>> = {
+  to: [t("Account or name"), account],
+  token: [t("Token’s address"), token],
+  cos: [t("Amount of COS"), cos],
+  vesting: [t("Days of vesting; 0 pays at once"), vesting],
+  purpose: [t("Purpose"), text],
+  fee: [t("Fee in %"), percent],
+  developers: [t("Developer’s share in %"), percent],
+  stakers: [t("Nodes’ and pledges’ share in %"), percent],
+  treasury: [t("Treasury’s share in %"), percent],
+  nodes: [t("Nodes’ share in %"), percent],
+  phase: [t("Number of the phase"), whole],
+  complaint: [t("Number of the complaint"), whole],
+  allowed: [t("Accepted"), flag],
+  upheld: [t("Upheld"), flag],
+  until: [t("Day of the end, if any"), time],
+};
+
+export const fieldText = (site: Site, name: string, values: Values): string =>
+  FIELDS[name]?.[1].text(`${values[name]}`, site) ?? "";
+
+/** Parses the typed arguments of a call, in their order. Throws UserFacingError, which names the field. */
+export async function parseFields(site: Site, typed: Readonly<Record<string, string>>): Promise<readonly unknown[]> {
+  const values: Record<string, unknown> = {};
+  for (const [name, given] of Object.entries(typed)) {
+    const [label, kind] = FIELDS[name] as (typeof FIELDS)[string];
+    try {
+      values[name] = await kind.parse(given.trim(), site);
+    } catch (error) {
+      throw error instanceof UserFacingError ? new UserFacingError(error.code, `${label}: ${error.message}`) : error;
+    }
+  }
+  return Object.values(values);
+}

@@ -1,0 +1,96 @@
+import type { KnownEventName } from "../../../../protocol/abi/all";
+import { GAME_REGISTRY } from "../../../../protocol/abi/gameRegistry";
+import { MARKETPLACE } from "../../../../protocol/abi/marketplace";
+import { RELEASE_SCHEDULE } from "../../../../protocol/abi/releaseSchedule";
+import { REVENUE_SPLITTER } from "../../../../protocol/abi/revenueSplitter";
+import { timeOf } from "../../chain/chain";
+import { gather, upTo } from "../../chain/position";
+import type { Site } from "../../chain/site";
+import type { ActionName } from "./actions";
+import { t } from "../../ui/language";
+import { amountText, dayText, percentText } from "../../ui/text";
+
+/** `PHASES` of `EmissionSchedule`. */
+const PHASES = 7n;
+/** Later than any week: the nodes' share that was decided last holds in it. */
+const LATER_EPOCH = 2n ** 64n;
+
+/** One value of a parameter. */
+export interface Setting {
+  readonly name: string;
+  readonly value: string;
+  /** The fields that a proposal for it begins with; undefined if it cannot change any more. */
+  readonly fields: Readonly<Record<string, string>> | undefined;
+}
+
+export interface Parameter {
+  readonly title: string;
+  /** Name of the action that sets it. */
+  readonly action: ActionName;
+  /** The event that tells each change, with the action's arguments first. */
+  readonly event: KnownEventName;
+  read(site: Site): Promise<{ readonly bounds: string; readonly settings: readonly Setting[] }>;
+}
+
+const between = (min: bigint, max: bigint): string =>
+  t("From {least} to {most}.", { least: percentText(min), most: percentText(max) });
+const one = (name: string, bps: bigint): readonly Setting[] => [{ name, value: percentText(bps), fields: {} }];
+
+/** Everything that a vote can set to a value. */
+export const PARAMETERS: readonly Parameter[] = [
+  {
+    ...{ title: t("The market’s fee"), action: "Marketplace.setFee", event: "FeeSet" },
+    async read(site) {
+      const market = site.contract("Marketplace", MARKETPLACE);
+      const [fee, max] = await Promise.all([market.read("feeBps"), site.constant(market, "MAX_FEE_BPS")]);
+      return { bounds: between(0n, max), settings: one(t("Of each sale"), fee) };
+    },
+  },
+  {
+    ...{ title: t("Shares of a game’s revenue"), action: "GameRegistry.setShares", event: "SharesSet" },
+    async read(site) {
+      const shares = await site.contract("GameRegistry", GAME_REGISTRY).read("currentShares");
+      const setting = {
+        name: t("Developer / stakers / treasury"),
+        value: [shares.developerBps, shares.stakersBps, shares.treasuryBps].map(percentText).join(" / "),
+        fields: {},
+      };
+      return { bounds: t("Together 100 %. A game keeps the shares of its registration."), settings: [setting] };
+    },
+  },
+  {
+    ...{ title: t("The nodes’ share"), action: "RevenueSplitter.setNodeShare", event: "NodeShareSet" },
+    async read(site) {
+      const share = await site.contract("RevenueSplitter", REVENUE_SPLITTER).read("nodeShareBps", [LATER_EPOCH]);
+      return { bounds: between(0n, 10_000n), settings: one(t("Of the stakers’ revenue"), share) };
+    },
+  },
+  {
+    ...{ title: t("Tokens for revenue"), action: "RevenueSplitter.setTokenAllowed", event: "TokenAllowed" },
+    read: async (site) => ({
+      bounds: t("Any token. What was credited stays."),
+      settings: await gather(site.tokensOn(site.home), async ({ symbol: name, address: token }) => {
+        const isAllowed = await site.contract("RevenueSplitter", REVENUE_SPLITTER).read("isTokenAllowed", [token]);
+        return [{ name, value: isAllowed ? t("yes") : t("no"), fields: { token, allowed: `${!isAllowed}` } }];
+      }),
+    }),
+  },
+  {
+    ...{ title: t("Issuance to validators"), action: "ReleaseSchedule.setPhase", event: "PhaseSet" },
+    async read(site) {
+      const schedule = site.contract("ReleaseSchedule", RELEASE_SCHEDULE);
+      const [budget, now] = await Promise.all([site.constant(schedule, "BUDGET"), timeOf(site.home)]);
+      const settings = await gather(upTo(PHASES), async (phase) => {
+        const [total, start] = await schedule.read("phaseOf", [phase]);
+        const name = t("Phase {phase}, from {day}", { phase, day: dayText(start) });
+        return [{ name, value: amountText(total, site.cos), fields: now < start ? { phase: `${phase}` } : undefined }];
+      });
+      return {
+        bounds: t("Together at most {budget}. A phase that has begun is fixed.", {
+          budget: amountText(budget, site.cos),
+        }),
+        settings,
+      };
+    },
+  },
+];

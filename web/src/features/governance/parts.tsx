@@ -1,0 +1,155 @@
+import { dynamicCode } from "../../chain/userFacingError";
+import "./govern.css";
+import type { ComponentType } from "preact";
+import type { Simulation } from "../../../../protocol/api/governanceApi";
+import type { ProposalCall, ProposalState } from "../../../../protocol/governance/proposal";
+import { ask } from "../../../../sdk/site/server";
+import { SiteFrame } from "../../account/AccountFrame";
+import { currentSite } from "../../chain/currentSite";
+import { Reverted } from "../../chain/reverted";
+import type { Site } from "../../chain/site";
+import { accountText } from "../people/names/knownNames";
+import { explain } from "../../app/explain";
+import { useCachedQuery, type QueryResult } from "../../app/queries";
+import { t } from "../../ui/language";
+import { Badge, Row, Tabs } from "../../ui/parts";
+import { amountText } from "../../ui/text";
+import { callText } from "./actions";
+import { CHOICE_NAMES, UNREADABLE, type Weight } from "./governor";
+
+export interface SiteProps {
+  readonly site: Site;
+}
+
+interface FrameProps {
+  readonly title: string;
+  /** Given for a page below the tabs. */
+  readonly back?: string;
+  readonly Content: ComponentType<SiteProps>;
+}
+
+export function GovernFrame({ Content, ...frame }: FrameProps) {
+  const tabs = {
+    "/govern": t("Proposals"),
+    "/govern/parameters": t("Parameters"),
+    "/govern/grants": t("Grants"),
+    "/polls": t("Polls"),
+  };
+  return (
+    <SiteFrame {...frame}>
+      {frame.back === undefined && <Tabs label={t("Governance")} of={tabs} />}
+      <div class="column govern">{currentSite.value && <Content site={currentSite.value} />}</div>
+    </SiteFrame>
+  );
+}
+
+/** Reads a value, and again after each event of the governor. */
+export const useGoverned = <Value,>(
+  { contracts }: Site,
+  key: string,
+  read: () => Promise<Value>,
+  everyMs: (value: Value | undefined) => number | undefined = () => undefined,
+): QueryResult<Value> => useCachedQuery(key, read, { topics: [contracts.StakeGovernor], everyMs });
+
+/** Each state's name, and the word that has its colour. */
+const STATES: Readonly<Record<ProposalState, readonly [name: string, colour: string]>> = {
+  pending: [t("vote is coming"), "sent"],
+  active: [t("being voted on"), "open"],
+  succeeded: [t("passed"), "sent"],
+  queued: [t("passed, and waits"), "sent"],
+  executed: [t("executed"), "executed"],
+  defeated: [t("defeated"), ""],
+  cancelled: [t("cancelled"), ""],
+  expired: [t("expired"), ""],
+};
+
+export const StateBadge = ({ state }: { readonly state: ProposalState }) => (
+  <Badge word={STATES[state][1]} text={STATES[state][0]} />
+);
+
+interface CallsProps extends SiteProps {
+  readonly calls: readonly ProposalCall[];
+  /** False once the proposal is closed, because a simulation then says nothing about it. */
+  readonly isSimulated: boolean;
+}
+
+/** Lists calls in plain words. */
+export const Calls = ({ calls, ...props }: CallsProps) => (
+  <ol class="calls">
+    {calls.map((call, at) => (
+      <Call key={at} {...props} call={call} />
+    ))}
+  </ol>
+);
+
+/** Simulations run one after another: the index lets few of one visitor's wait. */
+let lastSimulation: Promise<unknown> = Promise.resolve();
+
+async function simulationText(site: Site, { to, data }: ProposalCall) {
+  const asking = lastSimulation.then(() =>
+    ask<Simulation>(site.server, `/api/governor/simulation?to=${to}&data=${data}`),
+  );
+  lastSimulation = asking.catch(() => undefined);
+  const { succeeds, error } = await asking;
+  if (succeeds) return { succeeds, text: t("Simulated alone, today: it works.") };
+  return {
+    succeeds,
+    text: `${t("Simulated alone, today: it fails.")} ${await explain(new Reverted(error === undefined ? undefined : dynamicCode(error)))}`,
+  };
+}
+
+function Call({ site, isSimulated, call }: Omit<CallsProps, "calls"> & { readonly call: ProposalCall }) {
+  const text = callText(site, call);
+  const { value: simulation, failure } = useCachedQuery(`simulation ${isSimulated} ${call.to} ${call.data}`, async () =>
+    isSimulated && text !== undefined ? simulationText(site, call) : null,
+  );
+  return (
+    <li>
+      {text === undefined ? (
+        <>
+          <p class="problem">{UNREADABLE}</p>
+          <code>{`${call.to} · ${call.value} wei · ${call.data}`}</code>
+        </>
+      ) : (
+        <strong>{text}</strong>
+      )}
+      {simulation && <p class={simulation.succeeds ? "muted" : "problem"}>{simulation.text}</p>}
+      {!simulation && failure !== undefined && <p class="muted">{t("It could not be simulated.")}</p>}
+    </li>
+  );
+}
+
+/** Lists the sources of a weight. */
+export function WeightRows({ site, weight: { pledges, pool, bonds, total } }: SiteProps & { readonly weight: Weight }) {
+  const cos = (amount: bigint) => <span class="votes">{amountText(amount, site.cos)}</span>;
+  return (
+    <>
+      <p class="price">{cos(total)}</p>
+      <ul class="rows">
+        {pledges > 0n && (
+          <Row title={t("Pledges")} detail={t("Yours, and those that others have given you")}>
+            {cos(pledges)}
+          </Row>
+        )}
+        {pool > 0n && (
+          <Row title={t("Your pool")} detail={t("Without delegators who vote themselves")}>
+            {cos(pool)}
+          </Row>
+        )}
+        {bonds.map(({ validator, amount, choice }) => (
+          <Row
+            key={validator}
+            title={t("Bond with {validator}", { validator: accountText(validator) })}
+            detail={
+              choice === undefined
+                ? t("It votes with this unless you do")
+                : t("It has voted “{choice}”. Your own vote overrides that", { choice: CHOICE_NAMES[choice] })
+            }
+          >
+            {cos(amount)}
+          </Row>
+        ))}
+      </ul>
+    </>
+  );
+}

@@ -1,0 +1,120 @@
+import { signal } from "@preact/signals";
+import type { AccountLogins, Greeting, LogEntry, Proof } from "../../../../protocol/api/identity";
+import { Devices, GameName } from "../../account/Devices";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { useCachedQuery } from "../../app/queries";
+import { t } from "../../ui/language";
+import { Row, Section } from "../../ui/parts";
+import { momentText } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { PROVIDER_NAMES, askIdentity, prove, visitProvider } from "./identity";
+
+/** Entries of the log that the page lists; the export has all. */
+const LISTED = 20;
+
+type Shown = AccountLogins & { readonly proof: Proof };
+
+/** The service's last answer, with the signature for which it was given. */
+export const shown = signal<Shown | undefined>(undefined);
+
+/** The page of an account's logins, bindings and keys. */
+export const LoginsPage = () => <AccountFrame title={t("Logins")} back="/account" Content={Logins} />;
+
+/** Sends a change. A signature that has expired is forgotten, so that the page asks for a new one. */
+async function change(proof: Proof, asked: object = {}): Promise<void> {
+  try {
+    shown.value = { ...(await askIdentity<AccountLogins>("account", { proof, ...asked })), proof };
+  } catch (error) {
+    if ((error as { readonly code?: string }).code === "BAD_PROOF") shown.value = undefined;
+    throw error;
+  }
+}
+
+function Logins({ user }: AccountProps) {
+  const known = shown.value?.proof.address === user.address ? shown.value : undefined;
+  const show = async (): Promise<void> => change((await prove(user)).proof);
+  return (
+    <>
+      {known === undefined ? (
+        <ActionForm look="primary" label={t("Show my logins")} action={show}>
+          <p>{t("Only you can see and change your logins and bindings, so your key signs for it.")}</p>
+        </ActionForm>
+      ) : (
+        <>
+          <Live {...known} />
+          <Bindings {...known} />
+        </>
+      )}
+      <Devices user={user} />
+      {known && <History {...known} />}
+    </>
+  );
+}
+
+const Live = ({ logins, proof }: Shown) => (
+  <Section title={t("Logins at games")}>
+    <p class="muted">{t("A login tells a game who you are, for an hour. It moves no coins.")}</p>
+    {logins.length === 0 && <p>{t("You are logged in at no game.")}</p>}
+    <ul class="rows">
+      {logins.map(({ id, game, at }) => (
+        <Row key={id} title={<GameName id={game} />} detail={momentText(at)}>
+          <ActionForm label={t("End the login")} action={() => change(proof, { end: id })} />
+        </Row>
+      ))}
+    </ul>
+  </Section>
+);
+
+function Bindings({ bindings, proof }: Shown) {
+  const offered = useCachedQuery("providers", () => askIdentity<Greeting>("challenge", {})).value?.providers ?? [];
+  const providers = [...new Set([...offered, ...bindings])];
+  if (providers.length === 0) return null;
+  // The first request finds an expired signature before the player leaves.
+  const bind = (provider: (typeof providers)[number]) => change(proof).then(() => visitProvider({ provider, proof }));
+  return (
+    <Section title={t("Bound accounts")}>
+      <p class="muted">
+        {t("A bound account logs you in at games. It cannot sign, and cannot bring back a lost key.")}
+      </p>
+      <ul class="rows">
+        {providers.map((provider) => (
+          <Row
+            key={provider}
+            title={PROVIDER_NAMES[provider]}
+            detail={bindings.includes(provider) ? t("Bound") : t("Not bound")}
+          >
+            {bindings.includes(provider) ? (
+              <ActionForm label={t("Unbind")} action={() => change(proof, { unbind: provider })} />
+            ) : (
+              <ActionForm label={t("Bind")} action={() => bind(provider)} />
+            )}
+          </Row>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function History({ log }: Shown) {
+  const file = `data:application/json,${encodeURIComponent(JSON.stringify(log, null, 2))}`;
+  return (
+    <Section title={t("The last 90 days")}>
+      <ul class="rows">
+        {log.slice(0, LISTED).map((entry, at) => (
+          <Row key={at} title={sentenceOf(entry)} detail={momentText(entry.at)} />
+        ))}
+      </ul>
+      <a href={file} download="logins.json">
+        {t("Export the whole log")}
+      </a>
+    </Section>
+  );
+}
+
+function sentenceOf({ event, game = 0, origin = "", provider: name }: LogEntry): string {
+  const provider = name && PROVIDER_NAMES[name];
+  if (event === "ended") return t("Login at game {game} ended", { game });
+  if (provider === undefined) return t("Logged in at {origin} with your key", { origin });
+  if (event === "login") return t("Logged in at {origin} with {provider}", { origin, provider });
+  return event === "bound" ? t("{provider} bound", { provider }) : t("{provider} unbound", { provider });
+}

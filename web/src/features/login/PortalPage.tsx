@@ -1,0 +1,162 @@
+import { useSignal } from "@preact/signals";
+import { isAddress } from "ethers";
+import { useEffect } from "preact/hooks";
+import type { HostedGame } from "../../../../protocol/api/hostedGames";
+import { IDENTITY_PATH, demandsKey, type Greeting } from "../../../../protocol/api/identity";
+import { GAME_KEY_SECONDS, grantGameKey } from "../../../../sdk/site/gameKey";
+import { after } from "../../../../sdk/site/layer1";
+import { Devices } from "../../account/Devices";
+import { connectedAccount, requireAccount } from "../../account/connectedAccount";
+import { SiteFrame } from "../../account/AccountFrame";
+import { accountText } from "../people/names/knownNames";
+import { useGame, localize } from "../play/games";
+import { nativeToken } from "../../app/networkState";
+import { useCachedQuery } from "../../app/queries";
+import { AmountField, Terms } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { Pending } from "../../ui/parts";
+import { durationText, exactAmount, exactText, momentText, parseAmountOrZero } from "../../ui/text";
+import { ActionForm, Failure } from "../../ui/useAction";
+import { PROVIDER_NAMES, askIdentity, finishLogin, prove, rethrow, visitProvider, wayBack } from "./identity";
+
+/** A game's request, whose redirect its manifest names. */
+interface Request {
+  readonly game: HostedGame;
+  readonly query: string;
+  readonly origin: string;
+  /** Address of the key that it asks for, if any. */
+  readonly key: string | null;
+  /** In wei. */
+  readonly budget: bigint;
+}
+
+/** The page at which a game of another origin asks for a login, and for a key with a budget. */
+export const PortalPage = () => (
+  <SiteFrame title={t("Log in to a game")}>
+    <Checked />
+  </SiteFrame>
+);
+
+function Checked() {
+  const query = location.search.slice(1);
+  const asked = new URLSearchParams(query);
+  const [id, redirect, key] = [asked.get("client_id") ?? "0", asked.get("redirect_uri") ?? "", asked.get("key")];
+  const result = useGame(id);
+  const { value: game, failure } = result;
+  if (game === undefined && failure !== "UNKNOWN") return <Pending of={result} />;
+  if (
+    `${game?.id}` !== id ||
+    !game?.manifest.redirects?.includes(redirect) ||
+    new URL(redirect).origin === location.origin
+  )
+    return <Failure problem={t("This link does not lead back to a page that the game names. Do not trust it.")} />;
+  const [{ origin }, budget] = [new URL(redirect), asked.get("budget") ?? "0"];
+  if (key !== null && !(isAddress(key) && /^\d{1,24}$/.test(budget)))
+    return <Failure problem={t("This game’s request is faulty. Tell its studio.")} />;
+  if (key !== null && !hasComeFrom(origin))
+    return (
+      <Failure problem={t("This link asks for a key, but you have not come from {origin}. Begin there.", { origin })} />
+    );
+  return (
+    <Question
+      key={query}
+      request={{ game, query, origin, key, budget: key !== null && game.isListed ? BigInt(budget) : 0n }}
+    />
+  );
+}
+
+/** True if a page of this origin has opened this very address. Anyone can write a link with a game's name and their own key. */
+const hasComeFrom = (origin: string): boolean =>
+  `${document.referrer}/`.startsWith(`${origin}/`) &&
+  performance.getEntriesByType("navigation")[0]?.name === location.href;
+
+function Question({ request }: { readonly request: Request }) {
+  const { game, query, origin, key } = request;
+  const { value: greeting, failure } = useCachedQuery(`login ${query}`, () =>
+    askIdentity<Greeting>("challenge", { query }),
+  );
+  const rejection = greeting?.rejection && wayBack(query, greeting.rejection);
+  // Anyone can register a game, so only a listed one gets its visitors back unasked.
+  useEffect(() => void (rejection && game.isListed && location.replace(rejection)), [rejection]);
+  const state = new URLSearchParams(query).get("state");
+  const declined = { error: "access_denied", iss: location.origin + IDENTITY_PATH, ...(state !== null && { state }) };
+  const account = connectedAccount.value && { [t("Account")]: accountText(connectedAccount.value.address) };
+  const isFaulty = Boolean(rejection) || failure === "REQUEST_REJECTED";
+  const providers = key !== null || demandsKey(query) || isFaulty ? [] : (greeting?.providers ?? []);
+  return (
+    <div class="column stack">
+      <Terms of={{ [t("Game")]: localize(game.manifest).name, [t("Its page")]: origin, ...account }} />
+      {!game.isListed && (
+        <p class="muted">{t("This site has not listed this game. Anyone can publish one, under any name.")}</p>
+      )}
+      {isFaulty ? (
+        <Failure problem={t("This game’s request is faulty. Tell its studio.")} />
+      ) : (
+        <ByKey request={request} />
+      )}
+      {providers.map((provider) => (
+        <ActionForm
+          key={provider}
+          label={t("Log in with {provider}", { provider: PROVIDER_NAMES[provider] })}
+          action={() => visitProvider({ provider, query })}
+        />
+      ))}
+      <a href={rejection || wayBack(query, `?${new URLSearchParams(declined)}`)}>
+        {t("Back to the game without a login")}
+      </a>
+    </div>
+  );
+}
+
+function ByKey({ request: { game, query, origin, key, budget: asked } }: { readonly request: Request }) {
+  const [user, typed, isFull] = [
+    connectedAccount.value,
+    useSignal(exactAmount(asked, nativeToken())),
+    useSignal(false),
+  ];
+  const logIn = async (): Promise<void> => {
+    if (user === undefined) return void (await requireAccount());
+    const { site, review } = user;
+    const budget = parseAmountOrZero(typed.value, nativeToken());
+    const expiry = key === null ? 0n : await after(site.server, GAME_KEY_SECONDS);
+    if (budget > 0n) {
+      await review({
+        ...{ title: t("Let {name} stake your coins", { name: localize(game.manifest).name }), to: origin },
+        leaves: t("at most {amount}", { amount: exactText(budget, nativeToken()) }),
+        when: t("Until {time}.", { time: momentText(expiry) }),
+        warning: t("The game’s page can lose this whole budget, and nothing else."),
+      });
+    }
+    const { proof, owner } = await prove(user, query);
+    if (key !== null) {
+      await grantGameKey(site.server, site.network, owner, { key, gameId: game.id, budget, expiry }).catch((error) => {
+        isFull.value ||= error.code === "NO_FREE_SLOT";
+        rethrow(error);
+      });
+    }
+    await finishLogin(query, { proof });
+  };
+  return (
+    <>
+      <p>
+        {key === null
+          ? t("The game learns your address. It cannot move your coins.")
+          : t("The game learns your address, and may play this game for you for {time}.", {
+              time: durationText(GAME_KEY_SECONDS),
+            })}
+      </p>
+      <ActionForm look="primary" label={user ? t("Log in") : t("Sign in, or begin")} action={logIn}>
+        {asked > 0n && (
+          <AmountField
+            label={t("Budget for stakes; empty for free tables only")}
+            value={typed}
+            unit={nativeToken()}
+            held={undefined}
+            max={asked}
+          />
+        )}
+      </ActionForm>
+      {isFull.value && user && <Devices user={user} />}
+    </>
+  );
+}

@@ -1,0 +1,90 @@
+import { hashMessage, hexlify, toUtf8Bytes, Signature } from "ethers";
+import {
+  IDENTITY_PATH,
+  loginMessage,
+  type Greeting,
+  type Proof,
+  type ProviderName,
+} from "../../../../protocol/api/identity";
+import { nobleSignatures } from "../../../../sdk/keys/nobleSignatures";
+import { keyOwner, type Owner } from "../../../../sdk/site/playerAccount";
+import { ask } from "../../../../sdk/site/server";
+import { ownWords } from "../../account/owner";
+import { remembered, type Remembered } from "../../account/remembered";
+import { reworded } from "../../chain/userFacingError";
+import type { ConnectedAccount } from "../../chain/transact";
+import { askWallet, prepareWallet } from "../../chain/wallet";
+import { server } from "../../app/networkState";
+import { t } from "../../ui/language";
+import { l2Signer } from "../wallet/layer2";
+
+export const PROVIDER_NAMES: Readonly<Record<ProviderName, string>> = { google: "Google", apple: "Apple" };
+
+const SENTENCES: Readonly<Record<string, string>> = {
+  IDENTITY_UNAVAILABLE: t("The server of logins does not answer. Try again in a moment."),
+  BAD_PROOF: t("The signature has expired, or is not your account’s. Try again."),
+  REQUEST_REJECTED: t("This game’s request is faulty. Tell its studio."),
+  PROVIDER_REJECTED: t("The provider has not confirmed your login. Begin again."),
+  NOT_BOUND: t("That account is bound to no player. Bind it on your account’s page first."),
+  ALREADY_BOUND: t("That account is bound already, or you have bound another one. Unbind it first."),
+  FOREIGN_KEY: t("This game asks for a key that is not its own. Nothing was granted."),
+  NO_FREE_SLOT: t("Your account has four keys already. Revoke one below."),
+};
+
+/** Throws an error of a login in a player's words, and any other as it is. */
+export const rethrow = reworded(SENTENCES);
+
+export const askIdentity = <Value>(name: string, body: object): Promise<Value> =>
+  ask<Value>(server, `${IDENTITY_PATH}/${name}`, body).catch(rethrow);
+
+/** Signs a login, for a game's request or for the account's page. The owner that it returns needs no second passkey. */
+export async function prove(
+  user: ConnectedAccount,
+  query?: string,
+): Promise<{ readonly proof: Proof; readonly owner: Owner }> {
+  const [{ address, site }, account] = [user, remembered.value as Remembered];
+  const secret = account.wallet === undefined ? await ownWords(account).unlock() : undefined;
+  const { nonce, issuedAt } = await askIdentity<Greeting>("challenge", {});
+  const fields = { address, nonce, issuedAt };
+  const text = loginMessage({ origin: location.origin, chainId: site.network.chainId }, fields, query);
+  if (secret !== undefined) {
+    const signature = Signature.from(await nobleSignatures.keyOf(secret).sign(hashMessage(text))).serialized;
+    return { proof: { ...fields, signature }, owner: keyOwner(address, async () => secret) };
+  }
+  await prepareWallet(user, site.home);
+  const signature = await askWallet(user.wallet, "personal_sign", hexlify(toUtf8Bytes(text)), address);
+  return { proof: { ...fields, signature }, owner: { address, signer: () => l2Signer(user) } };
+}
+
+/** A visit to Google or Apple: for a game's request, or to bind the account of a proof. */
+export type Visit = { readonly provider: ProviderName } & ({ readonly query: string } | { readonly proof: Proof });
+
+const VISIT = "provider-visit";
+
+/** Leaves for a provider. Only this tab can finish the visit. */
+export async function visitProvider(visit: Visit): Promise<void> {
+  const { url, flow } = await askIdentity<Record<"url" | "flow", string>>("provider", { provider: visit.provider });
+  if (!/^https?:\/\//.test(url)) rethrow({ code: "PROVIDER_REJECTED" });
+  sessionStorage.setItem(VISIT, JSON.stringify({ ...visit, flow }));
+  location.assign(url);
+}
+
+/** Returns this tab's visit, once. */
+export function takeVisit(): (Visit & { readonly flow: string }) | null {
+  const saved = sessionStorage.getItem(VISIT);
+  sessionStorage.removeItem(VISIT);
+  return JSON.parse(saved ?? "null") as (Visit & { readonly flow: string }) | null;
+}
+
+/** Returns the game's own redirect with the parameters of an answer. No server chooses where the player goes. */
+export function wayBack(query: string, response: string): string {
+  const url = new URL(`${new URLSearchParams(query).get("redirect_uri")}`);
+  for (const [name, value] of new URL(response, location.href).searchParams) url.searchParams.set(name, value);
+  return url.href;
+}
+
+/** Logs in by a proof or by a provider's answer, and goes back to the game. */
+export async function finishLogin(query: string, by: object): Promise<void> {
+  const { redirect } = await askIdentity<{ readonly redirect: string }>("login", { query, ...by });
+  location.replace(wayBack(query, redirect));
+}

@@ -1,0 +1,37 @@
+import type { ComponentChildren } from "preact";
+import type { HostedGame } from "../../../../protocol/api/hostedGames";
+import { useGames } from "../play/games";
+import { useItems, type HeldItem } from "../play/items";
+import { t } from "../../ui/language";
+import { Section } from "../../ui/parts";
+import { catalogueOf, type CatalogueItem } from "./catalogue";
+import { Tile } from "./Tile";
+
+interface InventoryProps {
+  readonly owner: string;
+  /** Default: the listed ones. */
+  readonly games?: readonly HostedGame[];
+  readonly actions?: (item: HeldItem, catalogueItem: CatalogueItem) => ComponentChildren;
+}
+
+/** An owner's items on layer 2; empty if there are none. */
+export function Inventory({ owner, games, actions }: InventoryProps) {
+  const [listed = [], held = []] = [useGames().value, useItems(owner).value];
+  const tiles = (games ?? listed).flatMap(catalogueOf).flatMap((catalogueItem) =>
+    held
+      .filter(({ id }) => id === catalogueItem.id)
+      .map((item) => (
+        <Tile key={item.index} catalogueItem={catalogueItem}>
+          <p>{`× ${item.amount}`}</p>
+          {actions?.(item, catalogueItem)}
+        </Tile>
+      )),
+  );
+  return (
+    tiles.length > 0 && (
+      <Section title={t("Shelf")}>
+        <ul class="games">{tiles}</ul>
+      </Section>
+    )
+  );
+}

@@ -1,0 +1,26 @@
+import { useSignal } from "@preact/signals";
+import { nativeToken } from "../../app/networkState";
+import { AmountField } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { showSheet } from "../../ui/Sheet";
+import { parseAmount } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+
+/** Asks for an item's price, and hands it to `sell`. */
+export function Sell({ name, sell }: { readonly name: string; readonly sell: (price: bigint) => Promise<void> }) {
+  const typed = useSignal("");
+  const action = async (): Promise<string> => {
+    await showSheet(t("Sell {name}", { name }), (done) => (
+      <ActionForm
+        look="primary"
+        label={t("Go on")}
+        action={async () => void (parseAmount(typed.value, nativeToken()) && done())}
+      >
+        <AmountField label={t("Price")} value={typed} unit={nativeToken()} held={undefined} />
+      </ActionForm>
+    ));
+    await sell(parseAmount(typed.value, nativeToken()));
+    return t("{name} is offered", { name });
+  };
+  return <ActionForm label={t("Sell")} action={action} />;
+}

@@ -1,0 +1,131 @@
+import { GAME_ASSETS } from "../../../../protocol/abi/gameAssets";
+import { TOTAL_BPS } from "../../../../protocol/game/gameCall";
+import { firstItems, type LeafNamed, type SequencerApi } from "../../../../sdk/layer2/sequencerApi";
+import { after } from "../../../../sdk/site/layer1";
+import { ServerError } from "../../../../sdk/site/server";
+import { requestFunds } from "../../../../sdk/site/sponsor";
+import { UserFacingError } from "../../chain/userFacingError";
+import { nativeTokenOf } from "../../chain/site";
+import { requireFunds, transact, type ConnectedAccount } from "../../chain/transact";
+import { t } from "../../ui/language";
+import { exactText, momentText, percentText } from "../../ui/text";
+import { accountsOf, asMaybeSent, balancesIn, depositFee, l2Account, sequencerOf, vaultOf } from "../wallet/layer2";
+
+const BUY_SECONDS = 120;
+export const OFFER_SECONDS = 30 * 86_400;
+
+type Item = LeafNamed<"Item">;
+/** An item with an offer. */
+type Offered = Item & { readonly offer: NonNullable<Item["offer"]> };
+
+const marketOf = async (api: SequencerApi, id: bigint) => (await api.marketsOf(id)).find(({ asset }) => asset === 0);
+
+const orMaybeSent = (sending: Promise<unknown>) =>
+  sending.catch((error: unknown) => Promise.reject(asMaybeSent(error)));
+
+/** Returns the offers of an item for coins that anybody may take, the cheapest first. @param now Unix seconds. */
+export async function offersOf(api: SequencerApi, id: bigint, now: number): Promise<readonly Offered[]> {
+  const market = await marketOf(api, id);
+  const found = market ? (await firstItems((next) => api.offersOf(id, next))).rows : [];
+  const isOpen = (item: Item): item is Offered =>
+    item.offer?.market === market?.index &&
+    item.offer !== undefined &&
+    item.offer.amount > 0n &&
+    item.offer.until > now &&
+    BigInt(item.offer.buyer) === 0n;
+  return found.filter(isOpen).sort((a, b) => Number(a.offer.price - b.offer.price));
+}
+
+/** Buys one piece at the price that was shown; at another price nothing is paid. */
+export async function buy(user: ConnectedAccount, item: Offered, name: string): Promise<void> {
+  const [{ site, address, review }, { price }] = [user, item.offer];
+  const richest = async () => balancesIn(await accountsOf(site, address), 0)[0];
+  if ((await richest()) === undefined && site.network.isTestnet) await requestFunds(site.server, address);
+  const [balance, nativeToken] = [await richest(), nativeTokenOf(site.home)];
+  requireFunds(balance?.amount ?? 0n, price, nativeToken, t("Layer 2"));
+  await review({
+    title: t("Buy {name}", { name }),
+    leaves: exactText(price, nativeToken),
+    arrives: `1 × ${name}`,
+    when: t("At once, on layer 2."),
+    fee: t("None"),
+  });
+  const now = await sequencerOf(site).leaf(item.index);
+  if (balance === undefined || now?.kind !== "Item" || now.offer?.price !== price || now.offer.amount === 0n)
+    throw new UserFacingError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
+  const account = await l2Account(user, balance.account);
+  const into = (await account.items()).leaves.find((leaf) => leaf.kind === "Item" && leaf.id === item.id)?.index;
+  await orMaybeSent(
+    account.buyItem(item, { amount: 1n, price, validUntil: await after(site.server, BUY_SECONDS) }, balance, into),
+  );
+}
+
+/** Offers one piece for thirty days, in place of an earlier offer; with a price of 0 it only ends that. */
+export async function offer(user: ConnectedAccount, item: Item, price: bigint, name: string): Promise<void> {
+  const [{ site, review }, account] = [user, await l2Account(user, item.account)];
+  const [market, until, nativeToken] = [
+    await marketOf(sequencerOf(site), item.id),
+    await after(site.server, OFFER_SECONDS),
+    nativeTokenOf(site.home),
+  ];
+  if (market === undefined) throw new ServerError("NO_MARKET");
+  if (price > 0n) {
+    const left = [market.royaltyBps, market.feeBps].reduce(
+      (rest, bps) => rest - (price * BigInt(bps)) / BigInt(TOTAL_BPS),
+      price,
+    );
+    await review({
+      title: t("Sell {name} for {price}", { name, price: exactText(price, nativeToken) }),
+      leaves: `1 × ${name}`,
+      arrives: exactText(left, nativeToken),
+      when: t("Once somebody buys it, until {time}.", { time: momentText(until) }),
+      fee: percentText(market.royaltyBps + market.feeBps),
+    });
+  }
+  const receive = (await account.balance(0))?.index ?? ((await account.openBalance(0)).leaves[0] as number);
+  await account.offerItem(item, market, receive, {
+    amount: price > 0n ? 1n : 0n,
+    price: price || (item.offer?.price ?? 1n),
+    until,
+  });
+}
+
+/** Withdraws one piece to the holder's address on layer 1. */
+export async function takeOut(user: ConnectedAccount, item: Item, name: string): Promise<void> {
+  const { site, review, address } = user;
+  const time = momentText(await after(site.server, site.network.challengeSeconds));
+  await review({
+    title: t("Move {name} to {chain}", { name, chain: site.home.name }),
+    leaves: `1 × ${name}`,
+    to: address,
+    when: t("Around {time}. It cannot be called back.", { time }),
+    fee: t("You collect it in your wallet, for gas."),
+  });
+  await orMaybeSent((await l2Account(user, item.account)).withdrawItem(item, 1n));
+}
+
+/** Lets a contract move the holder's items, unless it may. */
+export async function approveItems(user: ConnectedAccount, operator: string, label: string): Promise<void> {
+  const assets = user.site.contract("GameAssets", GAME_ASSETS);
+  if (await assets.read("isApprovedForAll", [user.address, operator])) return;
+  await transact(user, { label, call: assets.call("setApprovalForAll", [operator, true]) });
+}
+
+/** Deposits pieces into the holder's richest account on layer 2. */
+export async function bringIn(user: ConnectedAccount, id: bigint, amount: bigint, name: string): Promise<void> {
+  const { site, address } = user;
+  const vault = vaultOf(site);
+  await approveItems(user, vault.address, t("Let layer 2 take the items that you send it"));
+  const [[balance], fee] = await Promise.all([
+    accountsOf(site, address).then((all) => balancesIn(all, 0)),
+    depositFee(site),
+  ]);
+  await transact(user, {
+    label: t("Make {what} ready to play", { what: name }),
+    call: vault.call("depositItems", [id, amount, address, balance?.account ?? 0], fee),
+    terms: {
+      leaves: `${amount} × ${name}`,
+      fee: t("at most {amount}", { amount: exactText(fee, nativeTokenOf(site.home)) }),
+    },
+  });
+}

@@ -1,0 +1,90 @@
+import { useSignal } from "@preact/signals";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { balanceOf } from "../../chain/spend";
+import { accountText } from "../people/names/knownNames";
+import { MINUTE_MS, useCachedQuery } from "../../app/queries";
+import { AmountField, Terms } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { Age, Empty, Row, Section, Skeleton } from "../../ui/parts";
+import { DAY_SECONDS, amountText, momentText, parseAmount } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { claim, collect, lock, maxMined, readMinings, unlock, type Mining } from "./mining";
+import { PayTabs, WashNote } from "./parts";
+
+export const MiningPage = () => (
+  <AccountFrame title={t("Payments")} back="/wallet" needs="ConsumptionMining" Content={Campaigns} />
+);
+
+function Campaigns({ user }: AccountProps) {
+  const { site, address } = user;
+  const query = useCachedQuery(`minings ${address}`, () => readMinings(site, address), {
+    topics: [address],
+    everyMs: () => MINUTE_MS,
+  });
+  return (
+    <div class="column payments">
+      <PayTabs />
+      <Age of={query} source={site.home.name} />
+      {query.value?.map((mining) => <Campaign key={mining.token.address} user={user} mining={mining} />) ?? (
+        <Skeleton />
+      )}
+      {query.value &&
+        (query.value.length > 0 ? <WashNote /> : <Empty text={t("No token of this site is mined by paying.")} />)}
+    </div>
+  );
+}
+
+function Campaign({ user, mining }: AccountProps & { readonly mining: Mining }) {
+  const [{ site, address }, { token, campaign, account }, typed] = [user, mining, useSignal("")];
+  const held = useCachedQuery(`lockable ${token.address} ${address}`, () => balanceOf(token, address), {
+    topics: [address],
+  });
+  const [{ symbol }, tokens] = [token, (amount: bigint): string => amountText(amount, token)];
+  const time = momentText((campaign.settledAt / DAY_SECONDS + 1n) * DAY_SECONDS);
+  return (
+    <Section title={symbol}>
+      <ul class="rows mined">
+        <Row title={tokens(account.mined)} detail={t("Mined, and yours to claim")}>
+          {account.mined > 0n && <ActionForm look="primary" label={t("Claim")} action={() => claim(user, mining)} />}
+        </Row>
+        <Row
+          title={tokens(maxMined(campaign, account.points))}
+          detail={t("Mined today, at most. Yours from {time}.", { time })}
+        />
+        <Row title={amountText(account.earned, site.cos)} detail={t("Your part of the commission")}>
+          {account.earned > 0n && <ActionForm label={t("Collect")} action={() => collect(user, mining)} />}
+        </Row>
+        <Row
+          title={tokens(account.locked)}
+          detail={t("Locked by you, of {all} in all", { all: tokens(campaign.locked) })}
+        >
+          {account.locked > 0n && <ActionForm label={t("Unlock")} action={() => unlock(user, mining)} />}
+        </Row>
+      </ul>
+      <p>
+        {t(
+          "80 % of a day’s commission streams during the next day to those who lock {symbol}. The operator gets the rest.",
+          { symbol },
+        )}
+      </p>
+      <ActionForm
+        clears={typed}
+        label={t("Lock {amount}", { amount: symbol })}
+        action={async () => lock(user, token, parseAmount(typed.value, token))}
+      >
+        <AmountField label={t("{symbol} to lock", { symbol })} value={typed} unit={token} held={held.value} />
+      </ActionForm>
+      <Terms
+        of={{
+          [t("Still to stream today")]: amountText(campaign.stream, site.cos),
+          [t("Today’s commission")]: amountText(campaign.points, site.cos),
+          [t("Most for 1 COS of commission")]: tokens(campaign.ceiling),
+          [t("Most in one day")]: tokens(campaign.dailyIssue),
+          [t("Left to mine")]: tokens(campaign.unmined),
+          [t("The operator’s reserve")]: tokens(campaign.reserve),
+          [t("Operator")]: accountText(campaign.operator),
+        }}
+      />
+    </Section>
+  );
+}

@@ -1,0 +1,171 @@
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import type { Page } from "../../../../protocol/api/indexerApi";
+import type { IndexedPayment } from "../../../../protocol/api/paymentsApi";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import type { Site } from "../../chain/site";
+import type { ConnectedAccount } from "../../chain/transact";
+import { AccountName } from "../people/names/AccountName";
+import { MINUTE_MS, useApi, useCachedQuery } from "../../app/queries";
+import { DecimalField, SelectField } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { Age, Row, Section, Skeleton } from "../../ui/parts";
+import { QrCode } from "../../ui/QrCode";
+import { exactText, momentText } from "../../ui/text";
+import { ActionForm, Failure } from "../../ui/useAction";
+import { newBill, paidOf, parseBill, type Bill } from "./bill";
+import { readMinings } from "./mining";
+import { DamagedLink, PayTabs, useQueryText } from "./parts";
+
+const SAVED_BILLS = 10;
+/** Interval at which an open bill is read, in case the index does not tell its payment. */
+const OPEN_BILL_MS = 10_000;
+
+export const ShopPage = () => (
+  <AccountFrame title={t("Payments")} back="/wallet" needs="ConsumptionMining" Content={Shop} />
+);
+export const BillPage = () => (
+  <AccountFrame title={t("Your bill")} back="/pay" needs="ConsumptionMining" Content={Till} />
+);
+
+const keyOf = ({ site, address }: ConnectedAccount): string => `bills:${site.network.id}:${address}`;
+/** Returns the queries of the last bills that this browser has made. */
+const savedBills = (user: ConnectedAccount): readonly string[] => user.store.getItem(keyOf(user))?.split(" ") ?? [];
+
+function Shop({ user }: AccountProps) {
+  const [{ site, address }, { route }, saved] = [user, useLocation(), savedBills(user)];
+  const [typed, token] = [useSignal(""), useSignal(new URLSearchParams(saved[0]).get("token") ?? "")];
+  const minings = useCachedQuery("minings", () => readMinings(site));
+  const options = (minings.value ?? []).map(({ token: each }) => [each.address, each.symbol] as const);
+  const make = async (): Promise<void> => {
+    const query = newBill(site, typed.value, token.value);
+    user.store.setItem(keyOf(user), [...new Set([query, ...saved])].slice(0, SAVED_BILLS).join(" "));
+    route(`/pay/bill?${query}`);
+  };
+  const rows = saved.map((query) => {
+    const bill = parseBill(site, address, query);
+    return (
+      bill && (
+        <Row
+          key={query}
+          title={<a href={`/pay/bill?${query}`}>{priceOf(site, bill)}</a>}
+          detail={<Arrival site={site} bill={bill} everyMs={MINUTE_MS} />}
+        />
+      )
+    );
+  });
+  return (
+    <div class="column payments">
+      <PayTabs />
+      <p class="muted">{t("To pay a shop, scan its code with your camera. To be paid, make a code here.")}</p>
+      <ActionForm look="primary" label={t("Show the code")} action={make}>
+        <DecimalField label={t("Amount in COS")} value={typed} placeholder={t("Empty: each payer types it")} />
+        <SelectField
+          label={t("Token that you both mine")}
+          value={token}
+          options={[["", t("None, and no commission")], ...options]}
+        />
+      </ActionForm>
+      <Age of={minings} source={site.home.name} />
+      {rows.length > 0 && (
+        <Section title={t("Your last bills")}>
+          <ul class="rows">{rows}</ul>
+        </Section>
+      )}
+      <Received user={user} />
+    </div>
+  );
+}
+
+const priceOf = (site: Site, { amount }: Bill): string =>
+  amount === undefined ? t("Any amount") : exactText(amount, site.cos);
+
+function Till({ user }: AccountProps) {
+  const [{ site, address }, query] = [user, useQueryText()];
+  const [bill, link] = [parseBill(site, address, query), `${location.origin}/pay/${address}${query}`];
+  if (bill === undefined) return <DamagedLink />;
+  // Bills are public, so a thief could pass off an old one as its receipt.
+  if (bill.amount !== undefined && !savedBills(user).includes(query.slice(1)))
+    return (
+      <Failure problem={t("This is none of the last bills of this browser. A link from a payer proves no payment.")} />
+    );
+  return (
+    <div class="column payments">
+      <div class="till">
+        <strong translate={false}>{priceOf(site, bill)}</strong>
+        <AccountName address={address} />
+        <a href={link}>
+          <QrCode text={link} label={t("The payment link as a QR code")} />
+        </a>
+        <div role="status">
+          <Arrival site={site} bill={bill} everyMs={OPEN_BILL_MS} />
+        </div>
+        <ActionForm
+          label={t("Copy the link")}
+          action={() => navigator.clipboard.writeText(link).then(() => t("Copied"))}
+        />
+        <small class="muted">
+          {t("Trust only a bill that you open from your own list: a payer can change a link, or send you an old one.")}
+        </small>
+      </div>
+      {bill.amount === undefined && <Received user={user} />}
+    </div>
+  );
+}
+
+function arrivalOf({ cos }: Site, { amount }: Bill, paid: bigint): readonly [look: string, text: string] {
+  const sum = exactText(paid, cos);
+  if (paid === 0n) return ["muted", t("Nothing has arrived yet.")];
+  if (amount === undefined) return ["", t("{sum} have arrived by this code, in all.", { sum })];
+  if (paid < amount)
+    return [
+      "problem",
+      t("Not paid: only {sum} arrived. {rest} are missing.", { sum, rest: exactText(amount - paid, cos) }),
+    ];
+  if (paid > amount) return ["bill-paid", t("Paid, with {rest} too much.", { rest: exactText(paid - amount, cos) })];
+  return ["bill-paid", t("Paid in full.")];
+}
+
+/** Compares a bill with what the chain has counted for it. */
+function Arrival({ site, bill, everyMs }: { readonly site: Site; readonly bill: Bill; readonly everyMs: number }) {
+  const result = useCachedQuery(`paid ${bill.payee} ${bill.id}`, () => paidOf(site, bill, "finalized"), {
+    topics: [bill.payee],
+    everyMs: (paid = 0n) => (paid < (bill.amount ?? Infinity) ? everyMs : undefined),
+  });
+  const [look, text] = result.value === undefined ? [] : arrivalOf(site, bill, result.value);
+  return (
+    <>
+      <span key={text} class={look}>
+        {text ?? <Skeleton />}
+      </span>
+      <Age of={result} source={site.home.name} />
+    </>
+  );
+}
+
+/** The shop's history. It names no payer: thieves send dust from look-alike addresses, to be copied. */
+function Received({ user: { site, address } }: AccountProps) {
+  const minAmount = useSignal("0");
+  const result = useApi<Page<IndexedPayment>>(`/payments?payee=${address.toLowerCase()}&minAmount=${minAmount.value}`);
+  const options = ["0", "1", "10", "100"].map((whole) => [whole, `${whole} COS`] as const);
+  return (
+    <Section title={t("Payments to you")}>
+      <p class="muted">{t("This list is the server’s word. A bill’s state is read from the chain.")}</p>
+      {(result.value?.next || minAmount.value !== "0") && (
+        <SelectField label={t("Smallest amount shown")} value={minAmount} options={options} />
+      )}
+      {result.value?.rows.length === 0 && <p>{t("None so far.")}</p>}
+      <ul class="rows">
+        {result.value?.rows.map(({ key, transaction, amount, time }) => (
+          <Row
+            key={key}
+            title={<a href={`/explorer/transactions/${transaction}`}>{exactText(BigInt(amount), site.cos)}</a>}
+            detail={momentText(time)}
+          />
+        ))}
+      </ul>
+      <Age of={result} source={t("The index")} />
+      <a href={`/explorer/addresses/${address}`}>{t("The whole history")}</a>
+    </Section>
+  );
+}

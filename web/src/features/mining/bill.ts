@@ -1,0 +1,108 @@
+import { ZeroAddress, hexlify, isHexString, randomBytes } from "ethers";
+import { NAME_LOOKUP } from "../../../../protocol/abi/nameLookup";
+import { BILL_BYTES, MAX_PAYMENT, STANDING_BILL } from "../../../../protocol/bills";
+import { UserFacingError, reworded } from "../../chain/userFacingError";
+import { likenessOf } from "../../chain/names";
+import { parseReceiver, payingTo } from "../../chain/receiver";
+import type { Reviewer } from "../../chain/review";
+import type { Site } from "../../chain/site";
+import { spend } from "../../chain/spend";
+import type { ConnectedAccount } from "../../chain/transact";
+import { t } from "../../ui/language";
+import { amountText, exactAmount, exactText, ifValid, isSameAddress, parseAmount } from "../../ui/text";
+import { miningOn, maxMined, readMinings, type Mining } from "./mining";
+
+/** All that a payment link says. It has no name and no text, since anybody can write a link. */
+export interface Bill {
+  readonly payee: string;
+  readonly id: string;
+  /** Wei of COS; undefined if each payer types an amount. */
+  readonly amount: bigint | undefined;
+  /** Address of the token to mine; empty for none. */
+  readonly token: string;
+}
+
+export function parsePayment(site: Site, text: string): bigint {
+  const amount = parseAmount(text, site.cos);
+  if (amount > MAX_PAYMENT) throw new UserFacingError("BAD_AMOUNT", t("That is more COS than there is."));
+  return amount;
+}
+
+/** Returns the query of a new bill's link; without an amount, that of the standing code. */
+export function newBill(site: Site, typed: string, token: string): string {
+  const amount = typed.trim() && exactAmount(parsePayment(site, typed), site.cos);
+  return `${new URLSearchParams({ ...(amount && { amount, bill: hexlify(randomBytes(BILL_BYTES)) }), ...(token && { token }) })}`;
+}
+
+/** Parses a link's address and query; undefined if it is damaged, or if its payee would keep the payment. */
+export function parseBill(site: Site, address: string, query: string): Bill | undefined {
+  const { amount, bill, token = "" } = Object.fromEntries(new URLSearchParams(query));
+  return ifValid(() => {
+    const payee = parseReceiver(site, address);
+    if ((amount ?? bill) === undefined) return { payee, id: STANDING_BILL, amount: undefined, token };
+    if (!isHexString(bill, BILL_BYTES) || BigInt(bill) <= BigInt(STANDING_BILL)) return undefined;
+    return { payee, id: bill, amount: parsePayment(site, amount ?? ""), token };
+  });
+}
+
+/** Reads from the chain what a bill's payee has got. A shop waits for a final block; a payer must see its own payment at once. */
+export async function paidOf(site: Site, { payee, id }: Bill, block: "latest" | "finalized"): Promise<bigint> {
+  const { to, data } = miningOn(site).call("paidOf", [payee, id]);
+  return BigInt(await site.home.rpc("eth_call", { to, data }, block));
+}
+
+/** A bill with what the chain says of it. */
+export interface Checkout extends Bill {
+  /** ENS form of the name that the payee shows; empty for none. */
+  readonly name: string;
+  /** Warning of an older name that looks like it. */
+  readonly likeness: string | undefined;
+  readonly paid: bigint;
+  readonly commissionBps: bigint;
+  /** Undefined unless the link's token is listed, and has something to mine. */
+  readonly mining: Mining | undefined;
+}
+
+export async function readCheckout(site: Site, bill: Bill): Promise<Checkout> {
+  const [name, paid, commissionBps, minings] = await Promise.all([
+    site.contract("Names", NAME_LOOKUP).read("primaryOf", [bill.payee]),
+    paidOf(site, bill, "latest"),
+    site.constant(miningOn(site), "COMMISSION_BPS"),
+    readMinings(site),
+  ]);
+  const mining = minings.find(
+    ({ token, campaign }) => isSameAddress(token.address, bill.token) && campaign.unmined > 0n,
+  );
+  return { ...bill, name, paid, commissionBps, mining, likeness: name ? await likenessOf(site, name) : undefined };
+}
+
+/** Returns a payment's commission, and in words the most that its payer mines. */
+export function quoteOf({ mining, commissionBps }: Checkout, amount: bigint): { commission: bigint; mined?: string } {
+  if (mining === undefined) return { commission: 0n };
+  const points = (amount * commissionBps) / 20_000n;
+  const max = amountText(maxMined(mining.campaign, points, 2n * points), mining.token);
+  return { commission: 2n * points, mined: max };
+}
+
+export async function payBill(user: ConnectedAccount, checkout: Checkout, amount: bigint): Promise<string> {
+  const [{ site }, { payee, id, name, mining }] = [user, checkout];
+  if (payee === user.address) throw new UserFacingError("NOT_A_RECEIVER", t("That is your own address."));
+  const { commission } = quoteOf(checkout, amount);
+  const [contract, args] = [miningOn(site), [mining?.token.address ?? ZeroAddress, payee, amount, id] as const];
+  const label = t("Pay {amount}", { amount: exactText(amount + commission, site.cos) });
+  const review: Reviewer = async (terms) => {
+    await user.review(terms);
+    if (checkout.amount !== undefined && (await paidOf(site, checkout, "latest")) >= checkout.amount)
+      throw new UserFacingError("BILL_PAID", t("This bill has been paid meanwhile. Nothing was sent."));
+  };
+  await spend(payingTo({ ...user, review }, { address: payee, ...(name && { name }) }), {
+    ...{ label, token: site.cos, amount: amount + commission, call: contract.call("pay", args) },
+    withPermit: (permit) => contract.call("payWithPermit", [...args, permit]),
+    terms: { arrives: exactText(amount, site.cos), to: payee, ...(mining && { fee: exactText(commission, site.cos) }) },
+  }).catch(
+    reworded({
+      NothingToMine: t("The last tokens have just been mined. Nothing was paid: pay again, without a commission."),
+    }),
+  );
+  return label;
+}

@@ -1,0 +1,104 @@
+import { ZeroAddress } from "ethers";
+import type { Returned } from "../../../../protocol/contractAbi";
+import type { KnownErrorName } from "../../../../protocol/abi/all";
+import { CONSUMPTION_MINING, type ConsumptionMiningAbi } from "../../../../protocol/abi/consumptionMining";
+import { QSC } from "../../../../protocol/abi/qsc";
+import { Contract, type Call } from "../../chain/chain";
+import { UserFacingError, reworded } from "../../chain/userFacingError";
+import { Reverted, asReverted } from "../../chain/reverted";
+import type { Site, Token } from "../../chain/site";
+import { spend } from "../../chain/spend";
+import { transact, type ConnectedAccount } from "../../chain/transact";
+import { t } from "../../ui/language";
+import { exactText } from "../../ui/text";
+
+type Settled = Returned<ConsumptionMiningAbi, "settle">;
+type Campaign = Settled["campaign"];
+
+/** A listed token's programme and one account in it, as `IConsumptionMining` describes them. */
+export interface Mining {
+  readonly token: Token;
+  readonly campaign: Campaign;
+  readonly account: Settled["account"];
+}
+
+export const miningOn = ({ home }: Site) =>
+  new Contract(home, home.optional?.ConsumptionMining ?? ZeroAddress, CONSUMPTION_MINING, [QSC]);
+
+/** Reads the programmes of the site's listed tokens. No other token is ever shown, or paid a commission. */
+export async function readMinings(site: Site, user = ZeroAddress): Promise<readonly Mining[]> {
+  const read = async (token: Token): Promise<Mining[]> => {
+    try {
+      const { campaign, account } = await miningOn(site).read("settle", [token.address, user]);
+      return [{ token, campaign, account }];
+    } catch (error) {
+      if (asReverted(error).code === "UnknownCampaign") return [];
+      throw error;
+    }
+  };
+  const tokens = site.tokensOn(site.home).filter(({ address }) => ![ZeroAddress, site.cos.address].includes(address));
+  return (await Promise.all(tokens.map(read))).flat();
+}
+
+/** Returns the tokens that some of today's points give if no more payments come. @param added Points not yet counted. */
+export function maxMined({ points, ceiling, dailyIssue, unmined }: Campaign, own: bigint, added = 0n): bigint {
+  const all = points + added;
+  const issue = [(all * ceiling) / 10n ** 18n, dailyIssue, unmined].reduce((a, b) => (a < b ? a : b));
+  return all === 0n ? 0n : (own * issue) / all;
+}
+
+const isRejection = (error: unknown, code: KnownErrorName): error is Reverted =>
+  error instanceof Reverted && error.code === code;
+
+export async function lock(user: ConnectedAccount, token: Token, amount: bigint): Promise<string> {
+  const label = t("Lock {amount}", { amount: exactText(amount, token) });
+  const call = miningOn(user.site).call("lock", [token.address, amount]);
+  const effect = t("You share the commission. You can unlock at any time, unless the token’s issuer stops transfers.");
+  await spend(user, { label, call, token, amount, terms: { effect } }).catch(
+    reworded({ TokenTookFee: t("This token takes a fee on transfers, so it cannot be locked. You still have it.") }),
+  );
+  return label;
+}
+
+/** Takes mined or locked tokens out. If the token takes a fee, the review says so. */
+async function takeOut(
+  user: ConnectedAccount,
+  label: string,
+  arrives: string,
+  callOf: (acceptsFee: boolean) => Call,
+): Promise<string> {
+  try {
+    await transact(user, { label, call: callOf(false), terms: { arrives } }).catch((error: unknown) => {
+      if (!isRejection(error, "TokenTookFee")) throw error;
+      const warning = t("This token now takes a fee on transfers, of a size that its issuer sets. Less will arrive.");
+      return transact(user, { label, call: callOf(true), terms: { warning } });
+    });
+  } catch (error) {
+    if (!isRejection(error, "TokenTookFee") && !isRejection(error, "ERC7943InsufficientUnfrozenBalance")) throw error;
+    throw new UserFacingError(
+      error.code,
+      t("The token’s issuer holds these tokens back, by a freeze or a fee. They stay yours: ask the issuer."),
+    );
+  }
+  return label;
+}
+
+export function claim(user: ConnectedAccount, { token, account }: Mining): Promise<string> {
+  const amount = exactText(account.mined, token);
+  return takeOut(user, t("Claim {amount}", { amount }), amount, (acceptsFee) =>
+    miningOn(user.site).call("claim", [token.address, acceptsFee]),
+  );
+}
+
+export function unlock(user: ConnectedAccount, { token, account }: Mining): Promise<string> {
+  const amount = exactText(account.locked, token);
+  return takeOut(user, t("Unlock {amount}", { amount }), amount, (acceptsFee) =>
+    miningOn(user.site).call("unlock", [token.address, account.locked, acceptsFee]),
+  );
+}
+
+export async function collect(user: ConnectedAccount, { token, account }: Mining): Promise<string> {
+  const [label, arrives] = [t("Collect the commission"), exactText(account.earned, user.site.cos)];
+  await transact(user, { label, call: miningOn(user.site).call("collect", [token.address]), terms: { arrives } });
+  return label;
+}

@@ -1,0 +1,41 @@
+import { ensName } from "../../../../../protocol/people/names";
+import { shownName } from "../../../../../protocol/people/shownName";
+import { currentSite } from "../../../chain/currentSite";
+import { holderOfName, likenessOf } from "../../../chain/names";
+import type { Site } from "../../../chain/site";
+import { PlayerPage } from "../../play/pages/PlayerPage";
+import { NoSuchPage } from "../../../app/NoSuchPage";
+import { useCachedQuery } from "../../../app/queries";
+import { t } from "../../../ui/language";
+import { Empty, Pending, Skeleton, Title } from "../../../ui/parts";
+
+/** The page of the player who holds a name, by the chain's word. */
+export function NamedPlayerPage({ id }: { readonly id: string }) {
+  const [name, site] = [ensName(id.replace("%40", "@")), currentSite.value];
+  if (name === undefined) return <NoSuchPage />;
+  return site === undefined ? <Skeleton /> : <Found site={site} name={name} />;
+}
+
+function Found({ site, name }: { readonly site: Site; readonly name: string }) {
+  const query = useCachedQuery(`holder ${name}`, () => Promise.all([holderOfName(site, name), likenessOf(site, name)]));
+  if (query.value === undefined) return <Pending of={query} source={site.home.name} />;
+  const [holder, likeness] = query.value;
+  if (holder !== undefined) {
+    return (
+      <>
+        {likeness && <p class="note">{likeness}</p>}
+        <PlayerPage id={holder} />
+      </>
+    );
+  }
+  return (
+    <>
+      <Title text={shownName(name)} back="/" />
+      <Empty text={t("Nobody has it yet.")}>
+        <a class="button primary" href="/market/names">
+          {t("Get a name")}
+        </a>
+      </Empty>
+    </>
+  );
+}

@@ -1,0 +1,185 @@
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import type { Page } from "../../../../../protocol/api/indexerApi";
+import type { IndexedName } from "../../../../../protocol/api/namesApi";
+import type { SponsorNames } from "../../../../../protocol/api/siteNetwork";
+import { labelsOf } from "../../../../../protocol/people/names";
+import { shownName } from "../../../../../protocol/people/shownName";
+import { ask } from "../../../../../sdk/site/server";
+import { connectedAccount, requireAccount } from "../../../account/connectedAccount";
+import { SiteFrame, type AccountProps } from "../../../account/AccountFrame";
+import { currentSite } from "../../../chain/currentSite";
+import { holderOfName, likenessOf, parseName } from "../../../chain/names";
+import type { Site } from "../../../chain/site";
+import { MarketTabs } from "../../market/MarketTabs";
+import { useApi, useCachedQuery } from "../../../app/queries";
+import { TextField } from "../../../ui/fields";
+import { t } from "../../../ui/language";
+import { Age, Badge, Row, Section, Skeleton } from "../../../ui/parts";
+import { amountText } from "../../../ui/text";
+import { ActionForm, Failure } from "../../../ui/useAction";
+import { TYPING_MS } from "./AccountField";
+import { noteName } from "./knownNames";
+import { begunPurchase, buyName, priceOf, primaryOf, showName, takeFreeName } from "./takeName";
+
+/** The market's page on which names are taken, bought and chosen. */
+export function NamesPage() {
+  const site = currentSite.value;
+  return (
+    <SiteFrame title={t("Market")}>
+      <MarketTabs />
+      {site && <Names site={site} />}
+    </SiteFrame>
+  );
+}
+
+function Names({ site }: { readonly site: Site }) {
+  const user = connectedAccount.value;
+  const address = user?.address;
+  const typed = useSignal((user && begunPurchase(user)?.label) ?? "");
+  const [settled, text] = [useSignal(typed.value), typed.value];
+  useEffect(() => {
+    const timer = setTimeout(() => (settled.value = text), TYPING_MS);
+    return () => clearTimeout(timer);
+  }, [text]);
+  const domain = useCachedQuery("free names", () => ask<SponsorNames>(site.server, "/sponsor/names")).value?.domain;
+  const read = async (): Promise<string> => {
+    if (address === undefined) return "";
+    const name = await primaryOf(site, address);
+    noteName(address, name);
+    return name;
+  };
+  const shown = useCachedQuery(`shown name ${address}`, read, { topics: [address], keepsLast: true }).value;
+  const free = shown === "" ? domain : undefined;
+  return (
+    <div class="column">
+      <TextField label={t("The name that you want")} value={typed} placeholder={t("a to z, digits and hyphens")} />
+      {text.trim() !== "" && text === settled.value ? (
+        <Offers {...{ site, text, free, shown }} />
+      ) : (
+        <p class="muted">
+          {t("A name stands in the place of your address, and others can pay to it. It never expires.")}{" "}
+          {free && t("One that ends in @{free} is free, and needs no gas.", { free })}
+        </p>
+      )}
+      {user && shown !== undefined && <Own key={address} user={user} shown={shown} />}
+    </div>
+  );
+}
+
+interface OfferProps {
+  readonly site: Site;
+  /** The domain in which the visitor may take a free name. */
+  readonly free: string | undefined;
+  /** ENS form of the name that the visitor shows. */
+  readonly shown: string | undefined;
+}
+
+/** Lists the names that a text may mean, or says why it is none. */
+function Offers({ text, ...offer }: OfferProps & { readonly text: string }) {
+  let name: string;
+  try {
+    name = parseName(text);
+  } catch (error) {
+    return <Failure problem={(error as Error).message} />;
+  }
+  const [label, domain] = labelsOf(name);
+  const names = domain === undefined && offer.free ? [`${label}.${offer.free}.cos`, name] : [name];
+  return (
+    <ul class="rows">
+      {names.map((each) => (
+        <Offer key={each} name={each} {...offer} />
+      ))}
+    </ul>
+  );
+}
+
+function Offer({ site, name, free, shown }: OfferProps & { readonly name: string }) {
+  const [[label = "", domain], user, isWaiting] = [labelsOf(name), connectedAccount.value, useSignal(false)];
+  const read = () => Promise.all([holderOfName(site, name), priceOf(site, label), likenessOf(site, name)]);
+  const query = useCachedQuery(`name ${name}`, read);
+  const title = <span translate={false}>{shownName(name)}</span>;
+  if (query.value === undefined)
+    return (
+      <Row
+        title={title}
+        detail={query.failure ? t("The chain does not answer. This page tries again.") : <Skeleton />}
+      />
+    );
+  const [owner, price, likeness] = query.value;
+  if (user && owner === user.address) return <Held user={user} name={name} shown={shown} />;
+  if (owner !== undefined)
+    return <Row title={title} detail={<a href={`/players/${owner}`}>{t("Somebody has it.")}</a>} />;
+  if (domain !== undefined && domain !== free)
+    return <Row title={title} detail={t("Only the holder of @{domain} can give it.", { domain })} />;
+  const done = t("{name} is yours", { name: shownName(name) });
+  const take = async (): Promise<string> => takeFreeName(await requireAccount(), name).then(() => done);
+  const buy = async (): Promise<string> => {
+    await buyName(await requireAccount(), label, () => (isWaiting.value = true)).finally(
+      () => (isWaiting.value = false),
+    );
+    return done;
+  };
+  const isBegun = user !== undefined && domain === undefined && begunPurchase(user)?.label === label;
+  const state = isWaiting.value
+    ? t("Wait ten seconds, so that nobody can buy it ahead of you.")
+    : (likeness ?? (isBegun ? t("You have begun to buy it.") : t("Nobody has it yet.")));
+  return (
+    <Row
+      title={title}
+      detail={
+        <span key={state} role="status">
+          {state}
+        </span>
+      }
+    >
+      {domain === undefined ? (
+        <ActionForm
+          label={t("Buy for {price}", { price: amountText(price, site.cos) })}
+          action={buy}
+          look={free ? undefined : "primary"}
+        />
+      ) : (
+        <ActionForm label={t("Take it for free")} action={take} look="primary" />
+      )}
+    </Row>
+  );
+}
+
+function Held({ user, name, shown }: AccountProps & Pick<OfferProps, "shown"> & { readonly name: string }) {
+  const [text, label] = [shownName(name), t("Show this name")];
+  const action = () => showName(user, name, label).then(() => t("Others now see you as {text}", { text }));
+  return (
+    <Row
+      title={
+        <a href={`/@${text.replace(/^@/, "")}`} translate={false}>
+          {text}
+        </a>
+      }
+      detail={t("It is yours.")}
+    >
+      {name === shown ? <Badge word="active" text={t("shown")} /> : <ActionForm label={label} action={action} />}
+    </Row>
+  );
+}
+
+/** Lists the account's names, the shown one first. Strangers can give it any number, so the field finds each one too. */
+function Own({ user, shown }: AccountProps & { readonly shown: string }) {
+  const query = useApi<Page<IndexedName>>(`/players/${user.address.toLowerCase()}/names`);
+  const names = [...new Set([shown, ...(query.value?.rows ?? []).map(({ name }) => name)])].filter(Boolean);
+  if (names.length === 0) return null;
+  const label = t("Show no name");
+  const hide = () => showName(user, undefined, label).then(() => t("Others now see your address"));
+  return (
+    <Section title={t("Your names")}>
+      <ul class="rows">
+        {names.map((name) => (
+          <Held key={name} {...{ user, name, shown }} />
+        ))}
+      </ul>
+      <Age of={query} source={t("The index")} />
+      {query.value?.next && <p class="muted">{t("You have more names. Type one above to find it.")}</p>}
+      {shown !== "" && <ActionForm look="plain" label={label} action={hide} />}
+    </Section>
+  );
+}

@@ -1,0 +1,44 @@
+import "./savings.css";
+import { currentSite } from "../../../chain/currentSite";
+import type { Site } from "../../../chain/site";
+import { accountText } from "../names/knownNames";
+import { useCachedQuery } from "../../../app/queries";
+import { momentText } from "../../../ui/text";
+import { scheduledTxTerms, scheduledTxText } from "./scheduledTxs";
+import { readWaiting, warningsOf, type Waiting } from "./savings";
+import { t } from "../../../ui/language";
+
+interface BannerProps {
+  readonly account: string;
+  readonly safe: string;
+  /** Numbers of the payments that the account has found right. */
+  readonly known: readonly number[];
+}
+
+export const titleOf = ({ key }: Waiting, account: string): string =>
+  key === account ? t("Your savings") : t("The savings of {holder}", { holder: accountText(key) });
+
+export const recoveryText = ({ readyAt }: Waiting): string =>
+  readyAt === 0
+    ? t("A partner has named a new key.")
+    : t("The partners can replace the key from {time} on.", { time: momentText(readyAt) });
+
+/** Warns an owner of all that waits in one Safe. */
+export function Banner({ account, safe, known }: BannerProps) {
+  const site = currentSite.value as Site;
+  const { value: waiting } = useCachedQuery(`waiting in ${safe}`, () => readWaiting(site, safe), { topics: [safe] });
+  const scheduledTxs = waiting && warningsOf(waiting, known);
+  if (!scheduledTxs || !waiting.owners.includes(account)) return null;
+  const [[first, ...more], title] = [scheduledTxs, titleOf(waiting, account)];
+  return (
+    <div class="savings-banner" role="alert">
+      <strong>{t("{savings}: something waits.", { savings: title })}</strong>{" "}
+      {waiting.votes.length > 0 && `${recoveryText(waiting)} `}
+      {first && `${scheduledTxText(site, safe, first, accountText)} (${scheduledTxTerms(site, first)}) `}
+      {!first && waiting.hasMore && `${t("More may wait than is listed.")} `}
+      <a href={`/wallet/savings/${waiting.safe}`}>
+        {more.length > 0 ? t("{count} more", { count: more.length + (waiting.hasMore ? "+" : "") }) : t("Details")}
+      </a>
+    </div>
+  );
+}

@@ -1,0 +1,65 @@
+import { useMemo } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { accountText } from "../names/knownNames";
+import { ActionForm } from "../../../ui/useAction";
+import type { SavingsProps } from "./forms";
+import { jointOf, sendJoint, signJoint, type Joint } from "./joint";
+import { t } from "../../../ui/language";
+
+export const CopyLink = ({ path }: { readonly path: string }) => (
+  <ActionForm
+    label={t("Copy this page’s link")}
+    action={() => navigator.clipboard.writeText(location.origin + path).then(() => t("Copied"))}
+  />
+);
+
+/** A joint action from a link: what it does, who has signed, and the next step. */
+export function JointCard({ user, savings, query }: SavingsProps & { readonly query: string }) {
+  const [{ route }, path] = [useLocation(), `/wallet/savings/${savings.safe}`];
+  const joint = useMemo((): Joint | string => {
+    try {
+      return jointOf(user.site, savings, query);
+    } catch (error) {
+      return (error as Error).message;
+    }
+  }, [savings, query]);
+  if (typeof joint === "string") return <p class="problem">{joint}</p>;
+  const others = joint.missing.filter((owner) => owner !== user.address);
+  const sign = async (): Promise<string> => {
+    route(`${path}?${await signJoint(user, joint)}`, true);
+    return t("Signed. Pass the link on.");
+  };
+  const send = async (): Promise<string> => {
+    const { label } = await sendJoint(user, joint);
+    route(path, true);
+    return label;
+  };
+  return (
+    <section class="panel" aria-label={t("All owners together")}>
+      <h2>{t("All owners together")}</h2>
+      <ul>
+        {joint.steps.map(({ text }) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
+      <p class="problem">
+        {t(
+          "A thief with the key can send such a link too. Hear the holder’s own voice first, and compare the addresses.",
+        )}
+      </p>
+      {others.length > 0 && (
+        <p>{t("Still to sign: {owners}", { owners: joint.missing.map((owner) => accountText(owner)).join(", ") })}</p>
+      )}
+      {others.length === 0 && <ActionForm key="send" look="primary" label={t("Carry it out")} action={send} />}
+      {joint.missing.includes(user.address) && (
+        <ActionForm
+          key="sign"
+          look={others.length > 0 ? "primary" : undefined}
+          label={t("Sign, without gas")}
+          action={sign}
+        />
+      )}
+      {joint.signatures.size > 0 && <CopyLink path={`${path}?${query}`} />}
+    </section>
+  );
+}

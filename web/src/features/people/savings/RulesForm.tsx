@@ -1,0 +1,66 @@
+import { signal, useSignal } from "@preact/signals";
+import { useMemo } from "preact/hooks";
+import { nativeTokenOf, type Site } from "../../../chain/site";
+import { AccountField, useTypedAccount } from "../names/AccountField";
+import { SelectField, TextField } from "../../../ui/fields";
+import { exactAmount, parseAmountOrZero } from "../../../ui/text";
+import { ActionForm } from "../../../ui/useAction";
+import { exactDuration, type Change } from "./joint";
+import type { Savings } from "./savings";
+import { requireKeys } from "./setUp";
+import { t } from "../../../ui/language";
+
+export const DAY = 86_400;
+const DELAYS = [0, 3_600, DAY, 3 * DAY, 7 * DAY, 30 * DAY];
+const IDLE_TIMES = [30 * DAY, 90 * DAY, 365 * DAY];
+/** A day's allowance of new savings: a tenth of a coin. */
+const ALLOWANCE = 10n ** 17n;
+
+export const durations = (all: readonly number[]) =>
+  [...new Set(all)].map((seconds) => [`${seconds}`, exactDuration(seconds)] as const);
+
+interface RulesProps {
+  readonly site: Site;
+  /** Absent for new savings. */
+  readonly of?: Savings;
+  readonly label: string;
+  readonly submit: (change: Change) => Promise<string | void>;
+}
+
+/** The form for partners, allowances and waiting times. */
+export function RulesForm({ site, of, label, submit }: RulesProps) {
+  const { delaySeconds = DAY, idleSeconds = 30 * DAY } = of ?? {};
+  const partners = [useTypedAccount(site), useTypedAccount(site), useTypedAccount(site)];
+  const [delay, idle] = [useSignal(`${delaySeconds}`), useSignal(`${idleSeconds}`)];
+  const allowances = useMemo(() => {
+    for (const [at, { text }] of partners.entries()) text.value = of?.partners[at] ?? "";
+    const all = of?.holdings ?? [{ token: nativeTokenOf(site.home), perDay: ALLOWANCE }];
+    return all.map(({ token, perDay }) => ({ token, typed: signal(exactAmount(perDay, token)) }));
+  }, []);
+  const filled = partners.filter(({ text }) => text.value.trim() !== "");
+  const shown = partners.slice(0, partners.indexOf(filled.at(-1) as (typeof filled)[number]) + 2);
+  const action = async (): Promise<string | void> => {
+    const addresses = (await Promise.all(filled.map((each) => each.resolve()))).map(({ address }) => address);
+    await requireKeys(site, addresses);
+    return submit({
+      ...{ partners: addresses, delaySeconds: Number(delay.value), idleSeconds: Number(idle.value) },
+      allowances: allowances.map(({ token, typed }) => ({ token, perDay: parseAmountOrZero(typed.value, token) })),
+    });
+  };
+  return (
+    <ActionForm look="primary" label={label} action={action}>
+      {shown.map((partner, at) => (
+        <AccountField key={at} label={t("Partner {number}", { number: at + 1 })} of={partner} />
+      ))}
+      {allowances.map(({ token: { symbol }, typed }) => (
+        <TextField key={symbol} label={t("{symbol} a day without waiting", { symbol })} value={typed} />
+      ))}
+      <SelectField label={t("Larger payments wait")} value={delay} options={durations([...DELAYS, delaySeconds])} />
+      <SelectField
+        label={t("A key counts as lost after")}
+        value={idle}
+        options={durations([...IDLE_TIMES, idleSeconds])}
+      />
+    </ActionForm>
+  );
+}

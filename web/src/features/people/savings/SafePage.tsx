@@ -1,0 +1,147 @@
+import "./savings.css";
+import { isAddress } from "ethers";
+import { useMemo } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
+import { Send } from "../../../account/wallets/Positions";
+import { UserFacingError } from "../../../chain/userFacingError";
+import type { ConnectedAccount } from "../../../chain/transact";
+import { AccountName } from "../names/AccountName";
+import { MINUTE_MS, useCachedQuery } from "../../../app/queries";
+import { Age, Empty, Pending, Row, Section } from "../../../ui/parts";
+import { amountText } from "../../../ui/text";
+import { ActionForm } from "../../../ui/useAction";
+import { Folded, Forms, type SavingsProps } from "./forms";
+import { CopyLink, JointCard } from "./JointCard";
+import { moduleOf, readSavings, type Savings } from "./savings";
+import { WaitingList } from "./WaitingList";
+import { IGNORED, MAX_WATCHED, note, notesOf, saverOf, watchedBy } from "./watched";
+import { t } from "../../../ui/language";
+
+export function SafePage({ id }: { readonly id: string }) {
+  const Content = useMemo(
+    () =>
+      ({ user }: AccountProps) => <Safe user={user} safe={id.toLowerCase()} />,
+    [id],
+  );
+  return <AccountFrame title={t("Savings")} back="/wallet/savings" Content={Content} />;
+}
+
+async function read({ site, address }: ConnectedAccount, safe: string) {
+  const [savings, watched, saver] = await Promise.all([
+    safe.startsWith("0x") && isAddress(safe) ? readSavings(site, safe) : null,
+    watchedBy(address),
+    saverOf(address).catch(() => undefined),
+  ]);
+  // The index's word is enough for warnings, but not for money: anybody can make a Safe with this key and a back door.
+  const isAccepted = watched.includes(safe) && (savings?.key !== address || safe in notesOf(address));
+  return { savings, watched, isAccepted, isLocalOnly: saver?.accepted.includes(safe) === false };
+}
+
+function Safe({ user, safe }: AccountProps & { readonly safe: string }) {
+  const [{ site, address }, [, query = ""]] = [user, useLocation().url.split(/[?#]/)];
+  const result = useCachedQuery(`savings ${safe} ${address}`, () => read(user, safe), {
+    topics: [safe],
+    // No event tells that a plan or a recovery has become due.
+    everyMs: (last) => (last?.savings?.scheduledTxs.length || last?.savings?.readyAt ? 2 * MINUTE_MS : undefined),
+  });
+  if (result.value === undefined) return <Pending of={result} source={site.home.name} />;
+  const { savings, watched, isAccepted, isLocalOnly } = result.value;
+  const isWatched = watched.includes(safe);
+  const ignore = isWatched && (
+    <ActionForm label={t("Stop all warnings")} action={async () => note(address, safe, IGNORED)} />
+  );
+  if (savings === null) return <Empty text={t("This address is no genuine Safe with savings.")}>{ignore}</Empty>;
+  const [props, isOwner] = [{ user, savings }, savings.owners.includes(address)];
+  return (
+    <div class="column savings">
+      <Age of={result} source={site.home.name} />
+      {new URLSearchParams(query).has("nonce") && <JointCard {...props} query={query} />}
+      {isOwner && !isAccepted && <Accept {...props} count={watched.length - Number(isWatched)} />}
+      {savings.threshold < savings.owners.length && (
+        <p class="problem">{t("Not all owners must sign here, so some of them can take everything at once.")}</p>
+      )}
+      <WaitingList {...props} />
+      <Holdings savings={savings} />
+      <Owners {...props} />
+      {isOwner && <Forms {...props} isAccepted={isAccepted} />}
+      {isWatched && (
+        <Folded title={t("Warnings")}>
+          <p>{t("Every page of this site warns you of all that waits here.")}</p>
+          {isOwner && isLocalOnly && <Everywhere {...props} />}
+          {ignore}
+        </Folded>
+      )}
+    </div>
+  );
+}
+
+function Accept({ user: { address }, savings, count }: SavingsProps & { readonly count: number }) {
+  const accept = async (): Promise<void> => {
+    if (count >= MAX_WATCHED)
+      throw new UserFacingError("TOO_MANY", t("You watch eight savings already. Stop the warnings of one first."));
+    note(address, savings.safe, []);
+  };
+  return (
+    <div class="panel">
+      <p>
+        {savings.key === address
+          ? t("You are named as the key. Accept only savings that you have set up: others may have a back door.")
+          : t("You are named as a partner. Accept if you know the holder: then this site warns you of all that waits.")}
+      </p>
+      <ActionForm look="primary" label={t("Accept these savings")} action={accept} />
+    </div>
+  );
+}
+
+/** Records the acceptance on the chain. A partner's only call for that ends all payments, so none may wait. */
+function Everywhere({ user: { site, address }, savings: { safe, key, scheduledTxs, hasMore } }: SavingsProps) {
+  const call = moduleOf(site).call(key === address ? "checkIn" : "cancelAll", [safe]);
+  const isPossible = key === address || (scheduledTxs.length === 0 && !hasMore);
+  return (
+    <>
+      <p>{t("So far only in this browser. On another device, open the link of this page and accept again.")}</p>
+      {isPossible && <Send action={{ label: t("Warn me on all devices"), call }} />}
+    </>
+  );
+}
+
+const Holdings = ({ savings }: { readonly savings: Savings }) => (
+  <ul class="rows" aria-label={t("Balances")}>
+    {savings.holdings
+      .filter(({ amount, perDay }, at) => at === 0 || amount + perDay > 0n)
+      .map(({ token, amount, perDay, left }) => (
+        <Row
+          key={token.address}
+          title={<span translate={false}>{amountText(amount, token)}</span>}
+          detail={t("{left} of {perDay} left today", {
+            left: amountText(left, token),
+            perDay: amountText(perDay, token),
+          })}
+        />
+      ))}
+  </ul>
+);
+
+function Owners({ user, savings: { safe, key, partners } }: SavingsProps) {
+  return (
+    <Section title={t("Owners")}>
+      <ul class="rows">
+        {[key, ...partners].map((owner) => (
+          <Row key={owner} title={<AccountName address={owner} />}>
+            <span>{owner === key ? t("Key") : t("Partner")}</span>
+          </Row>
+        ))}
+      </ul>
+      {partners.length === 0 && (
+        <p class="problem">{t("There is no partner, so the key alone can take everything.")}</p>
+      )}
+      {key === user.address && partners.length > 0 && (
+        <>
+          <p>{t("Partners are warned only after they have accepted. Send them the link of this page.")}</p>
+          <CopyLink path={`/wallet/savings/${safe}`} />
+        </>
+      )}
+    </Section>
+  );
+}

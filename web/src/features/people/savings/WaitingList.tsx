@@ -1,0 +1,91 @@
+import { Send } from "../../../account/wallets/Positions";
+import { Section } from "../../../ui/parts";
+import { ActionForm } from "../../../ui/useAction";
+import { recoveryText } from "./Banner";
+import type { SavingsProps } from "./forms";
+import { scheduledTxTerms, scheduledTxText } from "./scheduledTxs";
+import { moduleOf, type ScheduledTx } from "./savings";
+import { note, notesOf } from "./watched";
+import { t } from "../../../ui/language";
+
+/** The plans and the recovery that wait, each with what the account can do about it. */
+export function WaitingList(props: SavingsProps) {
+  const { site, address } = props.user;
+  const { safe, key, owners, scheduledTxs, hasMore, votes } = props.savings;
+  if (scheduledTxs.length + votes.length === 0 && !hasMore) return null;
+  const isOwner = owners.includes(address);
+  const shown = scheduledTxs.map(({ txId }) => txId);
+  const isKnown = !hasMore && scheduledTxs.every(({ call, administers }) => call !== undefined && !administers);
+  const cancelAll = {
+    label: key === address ? t("Cancel all") : t("Cancel all payments"),
+    call: moduleOf(site).call("cancelAll", [safe]),
+  };
+  return (
+    <Section title={t("Waiting")}>
+      <ul class="positions">
+        {votes.length > 0 && <Recovery {...props} />}
+        {scheduledTxs.map((scheduledTx) => (
+          <ScheduledTxRow key={scheduledTx.txId} {...props} scheduledTx={scheduledTx} />
+        ))}
+      </ul>
+      {hasMore && <p class="problem">{t("More may wait than is listed.")}</p>}
+      {isOwner && (scheduledTxs.length > 0 || hasMore) && (
+        <>
+          <p>{t("If the holder has not planned this, the key is stolen: cancel all, and replace the key together.")}</p>
+          <Send action={cancelAll} />
+          {isKnown && shown.some((txId) => !notesOf(address)[safe.toLowerCase()]?.includes(txId)) && (
+            <ActionForm label={t("These payments are right")} action={async () => note(address, safe, shown)} />
+          )}
+        </>
+      )}
+    </Section>
+  );
+}
+
+function ScheduledTxRow({
+  user: { site, address },
+  savings,
+  scheduledTx,
+}: SavingsProps & { readonly scheduledTx: ScheduledTx }) {
+  const [{ safe, key, owners, now }, { txId, call, dueAt, administers }] = [savings, scheduledTx];
+  const [module, text, terms] = [
+    moduleOf(site),
+    scheduledTxText(site, safe, scheduledTx),
+    scheduledTxTerms(site, scheduledTx),
+  ];
+  const mayCancel = address === key || (owners.includes(address) && administers !== true);
+  const cancel = { label: t("Cancel plan {txId}", { txId }), call: module.call("cancel", [safe, txId]) };
+  const run = call && {
+    label: t("Run plan {txId}", { txId }),
+    call: module.call("run", [safe, txId, { ...call, value: BigInt(call.value), tip: BigInt(call.tip) }]),
+  };
+  return (
+    <li>
+      <strong key={text}>{text}</strong>
+      <p key={terms}>{terms}</p>
+      <div class="row">
+        {mayCancel && <Send action={cancel} look="plain" />}
+        {run && dueAt <= now && (address === key || !administers) && (
+          <Send action={{ ...run, terms: { effect: text } }} />
+        )}
+      </div>
+    </li>
+  );
+}
+
+function Recovery({ user: { site, address }, savings }: SavingsProps) {
+  const { safe, key, votes, readyAt, now } = savings;
+  const module = moduleOf(site);
+  return (
+    <li>
+      <strong>{recoveryText(savings)}</strong>
+      {votes.map((vote) => (
+        <p key={vote.partner + vote.newOwner}>{t("{partner} names {newOwner}.", vote)}</p>
+      ))}
+      {key === address && <Send action={{ label: t("I still have my key"), call: module.call("checkIn", [safe]) }} />}
+      {key !== address && readyAt !== 0 && readyAt <= now && (
+        <Send action={{ label: t("Let the new key take over"), call: module.call("recover", [safe]) }} />
+      )}
+    </li>
+  );
+}

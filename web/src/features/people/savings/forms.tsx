@@ -1,0 +1,230 @@
+import { useSignal } from "@preact/signals";
+import { ZeroAddress } from "ethers";
+import type { ComponentChildren } from "preact";
+import { useLocation } from "preact-iso/router";
+import type { AccountProps } from "../../../account/AccountFrame";
+import { CalendarButton, Send } from "../../../account/wallets/Positions";
+import { UserFacingError } from "../../../chain/userFacingError";
+import { payingTo } from "../../../chain/receiver";
+import { balanceOf } from "../../../chain/spend";
+import { requireFunds, transact } from "../../../chain/transact";
+import { AccountField, useTypedAccount } from "../names/AccountField";
+import { useCachedQuery } from "../../../app/queries";
+import { AmountField, DayField, SelectField, TextField } from "../../../ui/fields";
+import { amountText, dayText, exactText, parseAmount } from "../../../ui/text";
+import { ActionForm } from "../../../ui/useAction";
+import { queryOf, stepsOf, type Change } from "./joint";
+import { ONCE, callOf, goingAlone, paying, type Timing } from "./scheduledTxs";
+import { DAY, RulesForm, durations } from "./RulesForm";
+import { moduleOf, type Holding, type Savings } from "./savings";
+import { requireKeys } from "./setUp";
+import { t } from "../../../ui/language";
+
+/** Time by which the calendar reminds before the key counts as lost. */
+const REMINDER_SECONDS = 3 * DAY;
+
+export interface SavingsProps extends AccountProps {
+  readonly savings: Savings;
+}
+
+export const Folded = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+  <details>
+    <summary>{title}</summary>
+    {children}
+  </details>
+);
+
+/** Returns a function that leads to the link of a joint action. */
+function useProposal({ user, savings }: SavingsProps) {
+  const { route } = useLocation();
+  return async (change: Change): Promise<void> => {
+    stepsOf(user.site, savings, change);
+    route(`/wallet/savings/${savings.safe}?${queryOf(savings, change)}`);
+    scrollTo(0, 0);
+  };
+}
+
+/** All that an owner can begin. Nothing is put into savings that the account has not accepted. */
+export function Forms({ isAccepted, ...props }: SavingsProps & { readonly isAccepted: boolean }) {
+  const [{ site, address }, { savings }, propose] = [props.user, props, useProposal(props)];
+  const isKey = address === savings.key;
+  return (
+    <>
+      {isKey && isAccepted && <PutIn {...props} />}
+      {isKey && <Pay {...props} />}
+      <Folded title={t("Partners and rules")}>
+        <RulesForm key={`${savings.nonce}`} site={site} of={savings} label={t("Propose the change")} submit={propose} />
+      </Folded>
+      <Stolen {...props} />
+      {isKey ? <Alive {...props} /> : <Lost {...props} />}
+      {isKey && savings.partners.length > 0 && (
+        <Folded title={t("Go on alone")}>
+          <p>
+            {t(
+              "If a partner is gone or will not sign, remove all of them: it takes 30 days, and they cannot stop it. Then add new ones.",
+            )}
+          </p>
+          <ActionForm
+            label={t("Remove the partners in 30 days")}
+            action={async () => {
+              for (const action of goingAlone(site, savings)) await transact(props.user, action);
+            }}
+          />
+        </Folded>
+      )}
+    </>
+  );
+}
+
+function useHolding({ holdings }: Savings) {
+  const chosen = useSignal(ZeroAddress);
+  const options = holdings.map(({ token }) => [token.address, token.symbol] as const);
+  const holding = holdings.find(({ token }) => token.address === chosen.value) as Holding;
+  return { ...holding, field: <SelectField label={t("Asset")} value={chosen} options={options} /> };
+}
+
+function PutIn({ user, savings }: SavingsProps) {
+  const [{ token, field }, typed, { site, address }] = [useHolding(savings), useSignal(""), user];
+  const held = useCachedQuery(`held ${token.address} ${address}`, () => balanceOf(token, address)).value;
+  const action = async (): Promise<string> => {
+    const [amount, to] = [parseAmount(typed.value, token), savings.safe];
+    requireFunds(await balanceOf(token, address), amount, token, site.home.name);
+    const label = t("Save {amount}", { amount: amountText(amount, token) });
+    const call = { ...callOf({ token, to, amount }), chainId: site.home.chainId };
+    return (await transact(user, { label, call, terms: { leaves: exactText(amount, token), to } })).label;
+  };
+  // The key keeps a hundredth of a coin: it pays the gas of all that it does here.
+  const max = token.address === ZeroAddress && held !== undefined ? held - 10n ** 16n : held;
+  return (
+    <Folded title={t("Put in")}>
+      <ActionForm look="primary" clears={typed} label={t("Put it in")} action={action}>
+        {field}
+        <AmountField
+          label={t("Amount to put in")}
+          value={typed}
+          unit={token}
+          held={held}
+          max={max && max > 0n ? max : 0n}
+        />
+      </ActionForm>
+    </Folded>
+  );
+}
+
+function timingOf(day: string, every: string, times: string): Timing {
+  const notBefore = day === "" ? 0 : Date.parse(`${day}T00:00`) / 1_000;
+  if (!(notBefore >= 0 && notBefore < 2 ** 33)) throw new UserFacingError("BAD_DAY", t("Give a day in this century."));
+  if (every === "") return { ...ONCE, notBefore };
+  if (!/^[1-9]\d{0,3}$/.test(times.trim())) throw new UserFacingError("BAD_RUNS", t("Give 1 to 9999 payments."));
+  return { notBefore, everySeconds: Number(every), runs: Number(times) };
+}
+
+function Pay(props: SavingsProps) {
+  const [{ user, savings }, propose] = [props, useProposal(props)];
+  const [{ token, amount: held, field }, receiver] = [useHolding(savings), useTypedAccount(user.site, user.address)];
+  const [typed, day, every, times] = [useSignal(""), useSignal(""), useSignal(""), useSignal("12")];
+  const action = async (): Promise<string> => {
+    const [account, amount] = [await receiver.resolve(), parseAmount(typed.value, token)];
+    const timing = timingOf(day.value, every.value, times.value);
+    const payment = await paying(user.site, savings, { token, to: account.address, amount }, timing);
+    return (await transact(payingTo(user, account), payment)).label;
+  };
+  const together = async (): Promise<void> =>
+    propose({ payment: { token, amount: parseAmount(typed.value, token), to: (await receiver.resolve()).address } });
+  const repeats = [["", t("Never")] as const, ...durations([DAY, 7 * DAY, 30 * DAY])];
+  return (
+    <Folded title={t("Pay or take out")}>
+      <ActionForm look="primary" clears={typed} label={t("Pay from the savings")} action={action}>
+        {field}
+        <AccountField label={t("Receiver")} of={receiver} placeholder={t("Your own account")} />
+        <AmountField label={t("Amount to pay")} value={typed} unit={token} held={held} />
+        <div class="pair">
+          <DayField label={t("Not before")} value={day} />
+          <SelectField label={t("Repeat after")} value={every} options={repeats} />
+        </div>
+        {every.value !== "" && <TextField label={t("Number of payments")} value={times} />}
+      </ActionForm>
+      <ActionForm look="plain" label={t("Or pay once and now, with all owners’ signatures")} action={together} />
+    </Folded>
+  );
+}
+
+/** A field for a new key, and a function that resolves it. */
+function useNewKey({ user: { site } }: SavingsProps, label: string) {
+  const typed = useTypedAccount(site);
+  const resolve = async (): Promise<string> => {
+    const { address } = await typed.resolve();
+    await requireKeys(site, [address]);
+    return address;
+  };
+  return [<AccountField label={label} of={typed} />, resolve] as const;
+}
+
+function Stolen(props: SavingsProps) {
+  const [[field, newKey], propose] = [useNewKey(props, t("New key")), useProposal(props)];
+  return (
+    <Folded title={t("The key is stolen")}>
+      <p>
+        {t(
+          "The holder makes a new account on a clean device. The old key and all partners sign; anybody pays the gas. That ends all that waits.",
+        )}
+      </p>
+      <ActionForm look="primary" label={t("Replace the key")} action={async () => propose({ key: await newKey() })}>
+        {field}
+      </ActionForm>
+    </Folded>
+  );
+}
+
+function Alive({ user: { site }, savings: { safe, activeAt, idleSeconds, now } }: SavingsProps) {
+  const times = { from: BigInt(now), until: BigInt(Math.max(now, activeAt + idleSeconds - REMINDER_SECONDS)) };
+  return (
+    <Folded title={t("Sign of life")}>
+      <p>
+        {t("Unless the key acts here before {day}, all partners together can replace it, with seven days’ notice.", {
+          day: dayText(activeAt + idleSeconds),
+        })}
+      </p>
+      <div class="row">
+        <Send action={{ label: t("Give a sign of life"), call: moduleOf(site).call("checkIn", [safe]) }} />
+        <CalendarButton
+          name="savings"
+          id={`${safe}-${activeAt}`}
+          text={t("Give your savings a sign of life")}
+          times={times}
+        />
+      </div>
+    </Folded>
+  );
+}
+
+function Lost(props: SavingsProps) {
+  const [{ user, savings }, [field, newKey]] = [props, useNewKey(props, t("The holder’s new account"))];
+  const { safe, activeAt, idleSeconds, now, votes } = savings;
+  const naming = (newOwner: string) => moduleOf(user.site).call("voteForRecovery", [safe, newOwner]);
+  const action = async (): Promise<string> => {
+    const [newOwner, label] = [await newKey(), t("Name the new key")];
+    const effect = t("{partner} names {newOwner}.", { partner: user.address, newOwner });
+    return (await transact(user, { label, call: naming(newOwner), terms: { effect } })).label;
+  };
+  return (
+    <Folded title={t("The key is lost")}>
+      <p>
+        {t(
+          "From {day} on, all partners can name the same new key. It counts seven days later, unless the old one acts.",
+          {
+            day: dayText(activeAt + idleSeconds),
+          },
+        )}
+      </p>
+      {now >= activeAt + idleSeconds && (
+        <ActionForm look="primary" label={t("Name the new key")} action={action}>
+          {field}
+        </ActionForm>
+      )}
+      {votes.some(({ partner }) => partner === user.address) && (
+        <Send action={{ label: t("Take my vote back"), call: naming(ZeroAddress) }} look="plain" />
+      )}
+    </Folded>
+  );
+}

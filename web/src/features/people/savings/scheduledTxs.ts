@@ -1,0 +1,127 @@
+import { ZeroAddress, getAddress } from "ethers";
+import { COS_TOKEN } from "../../../../../protocol/abi/cosToken";
+import { SAFE } from "../../../../../protocol/abi/safe";
+import { SENTINEL, type SafeCall } from "../../../../../protocol/people/safe";
+import { UserFacingError } from "../../../chain/userFacingError";
+import { nativeTokenOf, type Site, type Token } from "../../../chain/site";
+import type { Action } from "../../../chain/transact";
+import { amountText, durationText, exactText, ifValid, isSameAddress, momentText, shortHex } from "../../../ui/text";
+import { moduleOf, type Holding, type ScheduledTx, type Savings, type Waiting } from "./savings";
+import { t } from "../../../ui/language";
+
+/** Gas that a tip pays for: twice the limit of a keeper's run, so that it is enough at twice the price. */
+const TIP_GAS = 500_000n;
+
+export interface Payment {
+  readonly token: Token;
+  readonly to: string;
+  readonly amount: bigint;
+}
+
+export interface Timing {
+  /** Unix seconds; 0: as soon as possible. */
+  readonly notBefore: number;
+  readonly everySeconds: number;
+  readonly runs: number;
+}
+
+export const ONCE: Timing = { notBefore: 0, everySeconds: 0, runs: 1 };
+
+export const callOf = ({ token, to, amount }: Payment): SafeCall =>
+  token.address === ZeroAddress
+    ? { to, value: amount, data: "0x" }
+    : { to: token.address, value: 0n, data: COS_TOKEN.encodeFunctionData("transfer", [to, amount]) };
+
+/** Returns the key's transaction for a payment: at once if it is within today's allowance, else as a plan. */
+export async function paying(site: Site, savings: Savings, payment: Payment, timing = ONCE): Promise<Action> {
+  const [{ safe, holdings, now, delaySeconds }, { token, to, amount }] = [savings, payment];
+  const { notBefore, everySeconds, runs } = timing;
+  const { amount: held, left } = holdings.find((each) => each.token.address === token.address) as Holding;
+  const names = { amount: amountText(amount, token), to: shortHex(to) };
+  if (amount > held) {
+    throw new UserFacingError("TOO_LITTLE", t("The savings have only {amount}.", { amount: amountText(held, token) }));
+  }
+  const terms = { leaves: exactText(amount, token), to };
+  if (notBefore === 0 && runs === 1 && amount <= left) {
+    const call = moduleOf(site).call("pay", [safe, token.address, to, amount]);
+    return { label: t("Pay {amount} to {to}", names), call, terms: { ...terms, when: t("At once") } };
+  }
+  const [call, wanted] = [callOf(payment), TIP_GAS * BigInt(await site.home.rpc("eth_gasPrice"))];
+  // A tip that the Safe cannot pay would fail the run.
+  const tip = (holdings[0] as Holding).amount < call.value + wanted ? 0n : wanted;
+  return {
+    label: t("Schedule {amount} to {to}", names),
+    call: moduleOf(site).call("schedule", [safe, { ...call, tip }, notBefore, everySeconds, runs]),
+    terms: {
+      ...terms,
+      when: timesOf({ dueAt: Math.max(notBefore, now + delaySeconds), everySeconds, runs }),
+      ...(tip === 0n
+        ? { warning: t("No coins are left for a tip, so run it yourself, within 14 days of its time.") }
+        : { fee: t("{tip} each time, for whoever runs it", { tip: exactText(tip, nativeTokenOf(site.home)) }) }),
+    },
+  };
+}
+
+export const timesOf = ({ dueAt, everySeconds = 0, runs }: Omit<ScheduledTx, "txId">): string =>
+  runs === 1 || everySeconds === 0
+    ? momentText(dueAt)
+    : t("From {time}, {runs} times, {interval} apart", {
+        ...{ time: momentText(dueAt), runs },
+        interval: durationText(everySeconds),
+      });
+
+/**
+ * Returns the plans by which the key removes partners without them. Each names the same predecessor in the Safe's
+ * list, so they run in this order only, and all owners that are left must sign after each. Partners behind the key
+ * take a second round, if some stand before it.
+ */
+export function goingAlone(site: Site, { safe, key, owners }: Waiting): readonly Action[] {
+  const at = owners.indexOf(key);
+  const [previous, partners] = at === 0 ? [key, owners.slice(1)] : [SENTINEL, owners.slice(0, at)];
+  return partners.map((partner, count) => {
+    const data = SAFE.encodeFunctionData("removeOwner", [previous, partner, owners.length - count - 1]);
+    return {
+      label: t("Remove the partner {partner}", { partner: shortHex(partner) }),
+      call: moduleOf(site).call("schedule", [safe, { to: safe, value: 0n, data, tip: 0n }, 0, 0, 1]),
+      terms: { when: t("In 30 days. Then run it here within 14 days, the lowest number first.") },
+    };
+  });
+}
+
+/** Tells what a plan does, by its call alone. @param who Shows an address. */
+export function scheduledTxText(
+  site: Site,
+  safe: string,
+  { call, administers }: ScheduledTx,
+  who = getAddress,
+): string {
+  if (call === undefined && administers !== true) return t("A call whose details the index does not have");
+  const [, removed, threshold] = ifValid(() => [...SAFE.decodeFunctionData("removeOwner", call?.data ?? "")]) ?? [];
+  if (removed !== undefined && isSameAddress(call?.to, safe))
+    return threshold === 1n
+      ? t("Remove the partner {partner}, after which the key alone can take everything", { partner: who(removed) })
+      : t("Remove the partner {partner}, after which any {threshold} owners can take everything", {
+          partner: who(removed),
+          threshold: `${threshold}`,
+        });
+  if (call === undefined || administers === true) return t("A change of the Safe itself, which can take everything");
+  const [nativeToken, value] = [nativeTokenOf(site.home), BigInt(call.value)];
+  if (call.data === "0x") return t("Pay {amount} to {to}", { amount: exactText(value, nativeToken), to: who(call.to) });
+  const token = site.listedAt(call.to);
+  const [to, amount] = ifValid(() => [...COS_TOKEN.decodeFunctionData("transfer", call.data)]) ?? [];
+  if (token !== undefined && to !== undefined && value === 0n)
+    return t("Pay {amount} to {to}", { amount: exactText(amount as bigint, token), to: who(to as string) });
+  return t("An unknown call to {to}, which can take tokens, with {amount}", {
+    to: who(call.to),
+    amount: exactText(value, nativeToken),
+  });
+}
+
+/** Tells a plan's times, and its tip, by which a thief can take coins too. */
+export const scheduledTxTerms = (site: Site, scheduledTx: ScheduledTx): string =>
+  scheduledTx.call === undefined || scheduledTx.call.tip === "0"
+    ? timesOf(scheduledTx)
+    : t("{times}. Tip: {tip}", {
+        times: timesOf(scheduledTx),
+        tip: exactText(BigInt(scheduledTx.call.tip), nativeTokenOf(site.home)),
+      });

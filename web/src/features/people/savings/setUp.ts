@@ -1,0 +1,97 @@
+import { ZeroAddress, concat, getCreate2Address, id, keccak256, toBeHex } from "ethers";
+import { SAFE } from "../../../../../protocol/abi/safe";
+import { SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../../../protocol/people/safe";
+import { getNativeBalance, isContract } from "../../../chain/chain";
+import { UserFacingError } from "../../../chain/userFacingError";
+import { nativeTokenOf, type Site } from "../../../chain/site";
+import { requireFunds, reviewSteps, transact, type ConnectedAccount } from "../../../chain/transact";
+import { effectOf, stepsOf, type Change } from "./joint";
+import { moduleOf, safeAt } from "./savings";
+import { t } from "../../../ui/language";
+
+/** The first salt. Safe's own app counts from 0, for Safes that are no savings. */
+const SALT = BigInt(id("COS GameNet savings"));
+/** Savings that one key can set up. */
+const MAX_OWN = 8;
+/** More gas than all transactions take. None can be estimated before the one ahead of it. */
+const SETUP_GAS = 1_000_000n;
+
+const initializerOf = (key: string): string =>
+  SAFE.encodeFunctionData("setup", [
+    [key],
+    1,
+    ZeroAddress,
+    "0x",
+    SAFE_CONTRACTS.CompatibilityFallbackHandler,
+    ZeroAddress,
+    0,
+    ZeroAddress,
+  ]);
+
+/** Returns the Safes that begin with `key` as their only owner, whether they exist or not. Throws UserFacingError `NO_SAFE`. */
+export async function ownSafes(site: Site, key: string) {
+  const { home } = site;
+  if ((await Promise.all(Object.values(SAFE_CONTRACTS).map((each) => isContract(home, each)))).includes(false)) {
+    const sentence = t("{name} lacks the contracts of Safe 1.4.1, so there are no savings here.", { name: home.name });
+    throw new UserFacingError("NO_SAFE", sentence);
+  }
+  const factory = safeAt(site, SAFE_CONTRACTS.SafeProxyFactory);
+  const code = await site.constant(factory, "proxyCreationCode");
+  const codeHash = keccak256(concat([code, toBeHex(SAFE_CONTRACTS.SafeL2, 32)]));
+  const safeOf = async (salt: bigint) => {
+    const mixed = keccak256(concat([keccak256(initializerOf(key)), toBeHex(salt, 32)]));
+    const safe = getCreate2Address(factory.address, mixed, codeHash);
+    const exists = await isContract(home, safe);
+    return { safe, salt, exists, isUsed: exists && (await safeAt(site, safe).read("nonce")) > 0n };
+  };
+  return Promise.all(Array.from({ length: MAX_OWN }, (_, count) => safeOf(SALT + BigInt(count))));
+}
+
+/** Refuses contracts as owners: these pages take only a key's signature. */
+export async function requireKeys({ home }: Site, accounts: readonly string[]): Promise<void> {
+  for (const account of accounts) {
+    if (await isContract(home, account))
+      throw new UserFacingError("NOT_A_KEY", t("{account} is a contract. Owners of savings need a key.", { account }));
+  }
+}
+
+/**
+ * Creates a Safe, and then gives it the module, the partners and the rules in one transaction. Returns its address.
+ * After an interruption it goes on with the same Safe.
+ */
+export async function setUp(user: ConnectedAccount, change: Change): Promise<string> {
+  const { site, address: key } = user;
+  const { home, contracts } = site;
+  await requireKeys(site, [key, ...(change.partners ?? [])]);
+  const free = (await ownSafes(site, key)).find(({ isUsed }) => !isUsed);
+  if (free === undefined) throw new UserFacingError("TOO_MANY", t("This key has set up as many savings as it can."));
+  const { safe, salt, exists } = free;
+  const blank = { safe, key, owners: [key], threshold: 1, delaySeconds: 0, idleSeconds: 0, holdings: [] };
+  const steps = stepsOf(site, blank, change);
+  const enabling = { to: safe, value: 0n, data: SAFE.encodeFunctionData("enableModule", [contracts.SavingsModule]) };
+  const data = executionOf(safeTransaction([enabling, ...steps], 0n), [key], new Map());
+
+  const [label, nativeToken] = [t("Set up savings"), nativeTokenOf(home)];
+  const wei = SETUP_GAS * BigInt(await home.rpc("eth_gasPrice"));
+  requireFunds(await getNativeBalance(home, key), wei, nativeToken, home.name, t("for gas"));
+  const alone = !change.partners?.length && {
+    warning: t(
+      "Without a partner, a thief with your key can take everything at once, and nobody can replace a lost key.",
+    ),
+  };
+  const reviewed = await reviewSteps(user, {
+    title: label,
+    effect: effectOf(steps),
+    gas: { wei, nativeToken },
+    ...alone,
+  });
+  if (!exists) {
+    const factory = safeAt(site, SAFE_CONTRACTS.SafeProxyFactory);
+    const call = factory.call("createProxyWithNonce", [SAFE_CONTRACTS.SafeL2, initializerOf(key), salt]);
+    await transact(reviewed, { label, call });
+  }
+  await transact(reviewed, { label, call: { chainId: home.chainId, to: safe, data } });
+  // The key's first call makes the index warn it on every device. The savings stand without it, and their page offers it again.
+  await transact(reviewed, { label, call: moduleOf(site).call("checkIn", [safe]) }).catch(() => undefined);
+  return safe;
+}

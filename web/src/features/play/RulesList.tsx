@@ -1,0 +1,7 @@
+import type { Manifest } from "../../../../protocol/game/manifest";
+import { localize } from "./games";
+
+export function RulesList({ manifest }: { readonly manifest: Manifest }) {
+  const { line, rules } = localize(manifest);
+  return (rules.length === 0 ? [line] : rules).map((rule) => <p>{rule}</p>);
+}

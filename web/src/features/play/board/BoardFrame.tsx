@@ -1,0 +1,64 @@
+import "../play.css";
+import { useSignal } from "@preact/signals";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { frameBoard, type Frame, type FramedBoard } from "../../../../../sdk/board/frame";
+import type { Play, Position } from "../../../../../sdk/board/host";
+import { language } from "../../../app/settings";
+import { t } from "../../../ui/language";
+
+// The server's policy cannot name a path without knowing the public host name. This one narrows it.
+document.head.append(
+  Object.assign(document.createElement("meta"), {
+    httpEquiv: "content-security-policy",
+    content: `frame-src ${location.origin}/boards/`,
+  }),
+);
+
+interface BoardFrameProps {
+  /** CID of the board. */
+  readonly board: string;
+  readonly position: Position | undefined;
+  /** The position before it, for a board that has not shown that one. */
+  readonly earlier?: Position | undefined;
+  readonly play?: Play;
+  /** True for a hidden board that plays its seat by itself. */
+  readonly isBot?: boolean;
+}
+
+/** A game's board in its sandbox. */
+export function BoardFrame({ board, position, earlier, play, isBot = false }: BoardFrameProps) {
+  const [box, framed, latest] = [
+    useRef<HTMLDivElement>(null),
+    useRef<FramedBoard | undefined>(undefined),
+    useRef(play),
+  ];
+  const hasEscaped = useSignal(false);
+  latest.current = play;
+  useLayoutEffect(() => {
+    const frame = Object.assign(document.createElement("iframe"), { title: t("Board") });
+    framed.current = frameBoard(frame as Frame, {
+      ...{ url: `/boards/${board}`, isBot, language: language() },
+      play: async (move) => (latest.current === undefined ? "BUSY" : latest.current(move)),
+      onEscape: () => (hasEscaped.value = true),
+    });
+    box.current?.append(frame);
+    return framed.current.close;
+  }, [board]);
+  useLayoutEffect(() => {
+    for (const each of [earlier, position]) if (each !== undefined) framed.current?.show(each);
+  }, [board, JSON.stringify(position)]);
+  return (
+    <div class={isBot ? "bot" : "board"} ref={box} aria-hidden={isBot} inert={isBot}>
+      {hasEscaped.value && (
+        <p class="problem" role="alert">
+          {t("This board tried to leave its frame, and was closed.")}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Stands below each board that takes input. */
+export const BoardNotice = () => (
+  <small>{t("The board is the studio’s. Never type your twelve words on this page.")}</small>
+);

@@ -1,0 +1,68 @@
+import { useSignal } from "@preact/signals";
+import { useEffect, useRef } from "preact/hooks";
+import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
+import type { Position } from "../../../../../sdk/board/host";
+import { LocalTable } from "../../../../../sdk/board/localTable";
+import { rulesOfCode } from "../../../../../sdk/rules/ruleBook";
+import { t } from "../../../ui/language";
+import { BoardFrame, BoardNotice } from "./BoardFrame";
+
+/** A game against the board's own program, run in the page by the deployed rules. */
+export function Practice({ game }: { readonly game: GameWithRules }) {
+  const count = useSignal(0);
+  return (
+    <section class="practice" aria-label={t("Practice")}>
+      <Round key={count.value} game={game} again={() => count.value++} />
+      <BoardNotice />
+    </section>
+  );
+}
+
+function Round({ game: { code, callGas, manifest }, again }: { readonly game: GameWithRules; again(): void }) {
+  const shown = useSignal<
+    { readonly positions: readonly Position[]; readonly turn: bigint | undefined } | "failed" | undefined
+  >(undefined);
+  const table = useRef<LocalTable | undefined>(undefined);
+  const seats = Math.min(...manifest.tables.map((each) => each.seats));
+  useEffect(() => {
+    const start = async (): Promise<void> => {
+      const items = Array<bigint>(seats).fill(0n);
+      table.current = await LocalTable.start(
+        await rulesOfCode(code, callGas),
+        items,
+        (positions, turn) => (shown.value = { positions, turn }),
+      );
+      if (table.current === undefined) shown.value = "failed";
+    };
+    start().catch(() => (shown.value = "failed"));
+  }, []);
+  if (shown.value === "failed")
+    return <p class="problem">{t("The practice board did not load. Load the page again.")}</p>;
+  const { positions = [], turn = 0n } = shown.value ?? {};
+  const shares = positions[0]?.shares;
+  const isTheirs = turn > 0n && turn < seats;
+  return (
+    <>
+      <p class="turn" role="status" ref={shares ? scrollIntoView : null}>
+        {shares ? ending(shares) : isTheirs ? t("Practice: the program thinks") : t("Practice: your move")}
+        {shares && <button onClick={again}>{t("Again")}</button>}
+      </p>
+      {Array.from({ length: seats }, (_, seat) => (
+        <BoardFrame
+          board={manifest.board.cid}
+          position={positions[seat]}
+          play={async (move) => table.current?.play(seat, move)}
+          isBot={seat > 0}
+        />
+      ))}
+    </>
+  );
+}
+
+/** On a phone, the result and its button are above the screen while the board is played. */
+const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: "nearest" });
+
+function ending([own = 0, ...others]: readonly number[]): string {
+  if (own === Math.max(...others)) return t("A draw");
+  return own > Math.max(...others) ? t("You beat the program") : t("The program wins");
+}

@@ -1,0 +1,146 @@
+import { useSignal, type Signal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import type { HostedGame } from "../../../../../protocol/api/hostedGames";
+import type { TableSettings, WaitingPlayers } from "../../../../../protocol/api/lobby";
+import { equipmentId } from "../../../../../protocol/game/assetId";
+import { isFast } from "../../../../../sdk/site/tableSettings";
+import { useStanding } from "../../../account/standing";
+import { readyNetwork } from "../../../app/networkState";
+import { Starting } from "../../../app/Starting";
+import { t } from "../../../ui/language";
+import { Failure } from "../../../ui/useAction";
+import { useWaiting, localize } from "../games";
+import { useItems } from "../items";
+import { clockText, invitationPath, keyOf, newRoom, stakeText, useOffered } from "./tableSettings";
+import { joinedGame, tournamentOf } from "./tournament";
+import { useSeeking } from "./useSeeking";
+import { Waiting } from "./Waiting";
+
+/** The choice of a table, and the wait for it. With `room` and `table` in the page's query it is an invitation. */
+export function SeatCard({ game }: { readonly game: HostedGame }) {
+  const { room, table = "" } = useLocation().query;
+  const sizes = game.manifest.tables.map(({ seats }) => `${seats}`);
+  const [seats, chosen, item] = [
+    useSignal(room ? `${Number.parseInt(table)}` : (sizes[0] as string)),
+    useSignal(table),
+    useSignal("0"),
+  ];
+  const [offered, seeking, waiting] = [useOffered(game, Number(seats.value)), useSeeking(), useWaiting(game.id)];
+  // The clock runs from the last seat on.
+  useEffect(() => void (seeking.stage && import("../pages/TablePage").catch(() => undefined)), [seeking.stage]);
+  const settings = offered?.find((each) => keyOf(each) === chosen.value) ?? (room ? undefined : offered?.[0]);
+  const { ticket, stage, isBusy } = seeking;
+  if (stage !== undefined) {
+    const link = ticket?.room && location.origin + invitationPath(game, ticket.room, ticket);
+    return <Waiting seeking={seeking} link={link} />;
+  }
+  if (room && offered && !settings)
+    return <p class="problem">{t("This invitation is for a table that this site does not offer.")}</p>;
+  const isReady = settings !== undefined && settings.gameId !== 0 && readyNetwork() !== undefined && !isBusy;
+  const seek =
+    (name?: string, joins = false) =>
+    (): void => {
+      joinedGame.value = joins ? game.id : undefined;
+      if (settings) seeking.seek({ ...settings, room: name }, BigInt(item.value));
+    };
+  return (
+    <>
+      {room ? (
+        <h2>
+          {t("You are invited: {stake}, {seats} players", {
+            stake: settings && stakeText(settings),
+            seats: seats.value,
+          })}
+        </h2>
+      ) : (
+        <>
+          <Pills
+            label={t("Stake")}
+            value={chosen}
+            selected={settings && keyOf(settings)}
+            of={offered?.map((each) => [keyOf(each), labelOf(each, offered, waiting)]) ?? []}
+          />
+          {sizes.length > 1 && <Pills label={t("Players")} value={seats} of={sizes.map((size) => [size, size])} />}
+        </>
+      )}
+      {game.manifest.items.length > 0 && <Equip game={game} value={item} />}
+      <div class="actions">
+        <button class="primary" disabled={!isReady} onClick={seek(room)}>
+          {isBusy ? t("One moment…") : room ? t("Take the seat") : t("Play now")}
+        </button>
+        {!room && (
+          <button disabled={!isReady} onClick={seek(newRoom())}>
+            {t("Invite a friend")}
+          </button>
+        )}
+      </div>
+      {!room && settings?.stake === "0" && tournamentOf(game.id)?.isRunning && (
+        <button class="plain" disabled={!isReady} onClick={seek(undefined, true)}>
+          {t("Join the tournament")}
+        </button>
+      )}
+      {/* Above the failure, which may come a moment later and would move it from under a finger. */}
+      <AddFunds stake={BigInt(settings?.stake ?? 0)} />
+      <Failure problem={seeking.problem} />
+      <p class="muted clock-text">{settings && clockText(settings)}</p>
+      {!game.isListed && <p class="note">{t("This site has not tried this game, so it is played without stakes.")}</p>}
+      <Starting />
+    </>
+  );
+}
+
+function labelOf(
+  settings: TableSettings,
+  offered: readonly TableSettings[],
+  waiting: readonly WaitingPlayers[],
+): string {
+  const count = waiting.find((row) => keyOf(row) === keyOf(settings))?.count;
+  const isTwice = !isFast(settings) && offered.some((other) => other !== settings && other.stake === settings.stake);
+  return [stakeText(settings), isTwice && t("protected"), count && t("{count} waiting", { count })]
+    .filter(Boolean)
+    .join(" · ");
+}
+
+function AddFunds({ stake }: { readonly stake: bigint }) {
+  const nativeBalance = useStanding().value?.nativeBalance;
+  if (readyNetwork()?.isTestnet !== false || nativeBalance === undefined || nativeBalance >= stake) return null;
+  return (
+    <a class="button primary" href="/wallet/add">
+      {t("Add coins")}
+    </a>
+  );
+}
+
+function Equip({ game, value }: { readonly game: HostedGame; readonly value: Signal<string> }) {
+  const held = useItems().value;
+  const owned = game.manifest.items
+    .map((item) => [`${equipmentId(game.id, item.number)}`, localize(item).name] as const)
+    .filter(([id]) => held?.some((each) => `${each.id}` === id));
+  return (
+    <div class="equip">
+      <Pills label={t("Item")} value={value} of={[["0", t("None")], ...owned]} />
+      <a href={`/market/${game.path}`}>{t("Shop")}</a>
+    </div>
+  );
+}
+
+interface PillsProps {
+  readonly label: string;
+  readonly value: Signal<string>;
+  /** Default: the value. */
+  readonly selected?: string | undefined;
+  readonly of: readonly (readonly [value: string, label: string])[];
+}
+
+const Pills = ({ label, value, selected = value.value, of }: PillsProps) => (
+  <div class="pills" role="radiogroup" aria-label={label}>
+    <small>{label}</small>
+    {of.map(([each, text]) => (
+      <label key={each}>
+        <input type="radio" name={label} checked={each === selected} onChange={() => (value.value = each)} />
+        <span key={text}>{text}</span>
+      </label>
+    ))}
+  </div>
+);

@@ -1,0 +1,35 @@
+import type { Score } from "../../../../../protocol/api/indexerApi";
+import { useApi } from "../../../app/queries";
+import { t } from "../../../ui/language";
+import { Row, Section } from "../../../ui/parts";
+import { momentText } from "../../../ui/text";
+import { PlayerLink } from "../PlayerLink";
+import { tournamentOf } from "./tournament";
+
+/** A game's tournament with its points; empty without one. */
+export function TournamentCard({ gameId }: { readonly gameId: number }) {
+  const found = tournamentOf(gameId);
+  if (found === undefined) return null;
+  const [from, until] = [found.from, found.until].map(momentText);
+  return (
+    <Section title={t("Tournament")}>
+      <p>
+        {t(
+          "From {from} to {until}, at free tables: two points for a win, one for a draw. The same opponent counts three times a day.",
+          { from, until },
+        )}
+      </p>
+      {found.hasBegun && <Scores path={`/games/${gameId}/points?from=${found.from}&until=${found.until}`} />}
+    </Section>
+  );
+}
+
+const Scores = ({ path }: { readonly path: string }) => (
+  <ol class="rows">
+    {useApi<Score[]>(path).value?.map(({ owner, points, games }) => (
+      <Row key={owner} title={<PlayerLink owner={owner} />} detail={t("Games: {games}", { games })}>
+        <strong>{points}</strong>
+      </Row>
+    ))}
+  </ol>
+);

@@ -1,0 +1,88 @@
+import "../play.css";
+import type { GameResult, Page, Player } from "../../../../../protocol/api/indexerApi";
+import { Inventory } from "../../market/Inventory";
+import { knownName } from "../../people/names/knownNames";
+import { Lazy } from "../../../app/Lazy";
+import { NoSuchPage } from "../../../app/NoSuchPage";
+import { money } from "../../../app/networkState";
+import { useApi } from "../../../app/queries";
+import { Identity } from "../../../ui/Identity";
+import { t } from "../../../ui/language";
+import { Age, Row, Section, Title } from "../../../ui/parts";
+import { momentText } from "../../../ui/text";
+import { useGames, localize } from "../games";
+import { nameOf } from "../PlayerLink";
+import { QuestList } from "../QuestList";
+import { placeOf } from "../table/format";
+
+const friendButtons = async () => (await import("../../friends/FriendButtons")).FriendButtons;
+
+/** A player's ratings, items, quests and games. */
+export const PlayerPage = ({ id }: { readonly id: string }) =>
+  /^0x[0-9a-f]{40}$/i.test(id) ? <Profile owner={id.toLowerCase()} /> : <NoSuchPage />;
+
+function Profile({ owner }: { readonly owner: string }) {
+  const [player, results] = [
+    useApi<Player>(`/players/${owner}`),
+    useApi<Page<GameResult>>(`/players/${owner}/results`).value?.rows,
+  ];
+  const games = useGames().value;
+  const gameName = (gameId: number): string => {
+    const game = games?.find(({ id }) => id === gameId);
+    return game === undefined ? t("Game {gameId}", { gameId }) : localize(game.manifest).name;
+  };
+  return (
+    <div class="column">
+      <Title text={knownName(owner) ?? nameOf(owner)} back="/" />
+      <p>
+        <a href={`/explorer/addresses/${owner}`}>
+          <Identity address={owner} />
+        </a>
+      </p>
+      <Lazy isQuiet load={friendButtons} props={{ owner }} />
+      <Age of={player} source={t("The index")} />
+      <Section title={t("Ratings")}>
+        {results?.length === 0 && <p class="muted">{t("No game has been posted yet.")}</p>}
+        <ul class="rows">
+          {player.value?.ratings.map(({ gameId, rating, wins, games }) => (
+            <Row
+              key={gameId}
+              title={<a href={`/play/${gameId}`}>{gameName(gameId)}</a>}
+              detail={t("{wins} of {games} won", { wins, games })}
+            >
+              <strong>{rating}</strong>
+            </Row>
+          ))}
+        </ul>
+      </Section>
+      <Inventory owner={owner} />
+      {games
+        ?.filter(({ id }) => player.value?.ratings.some(({ gameId }) => gameId === id))
+        .map((game) => (
+          <QuestList key={game.id} game={game} owner={owner} />
+        ))}
+      <Section title={t("Games")}>
+        <ul class="rows">
+          {results?.map(({ table, gameId, seats, shares, paid, stake, asset, time }) => {
+            const seat = seats.indexOf(owner);
+            const gain = asset === 0 ? BigInt(paid[seat] ?? 0) - BigInt(stake) : 0n;
+            const place = { won: t("Won"), drawn: t("Drawn"), lost: t("Defeat") }[placeOf(shares, seat)];
+            const others = seats
+              .filter((each) => each !== owner)
+              .map(nameOf)
+              .join(", ");
+            return (
+              <Row
+                key={table}
+                title={<a href={`/table/${table}`}>{`${place}: ${gameName(gameId)}`}</a>}
+                detail={`${others} · ${momentText(time)}`}
+              >
+                <strong translate={false}>{gain !== 0n && (gain < 0n ? `−${money(-gain)}` : `+${money(gain)}`)}</strong>
+              </Row>
+            );
+          })}
+        </ul>
+      </Section>
+    </div>
+  );
+}

@@ -1,0 +1,116 @@
+import { useEffect } from "preact/hooks";
+import type { HostedGame } from "../../../../../protocol/api/hostedGames";
+import type { GameResult } from "../../../../../protocol/api/indexerApi";
+import { rematchOf, type WaitingPlayers } from "../../../../../protocol/api/lobby";
+import { ask } from "../../../../../sdk/site/server";
+import { money, server } from "../../../app/networkState";
+import { useCachedQuery } from "../../../app/queries";
+import { t } from "../../../ui/language";
+import { Failure } from "../../../ui/useAction";
+import { useArmed } from "../../../ui/useArmed";
+import { useOffered } from "../lobby/tableSettings";
+import { joinedGame, tournamentOf } from "../lobby/tournament";
+import { useSeeking } from "../lobby/useSeeking";
+import { nameOf } from "../PlayerLink";
+import { backPath } from "../tablePaths";
+import { sound } from "./attention";
+import { placeOf } from "./format";
+
+/** Interval at which the others' wish for a rematch is looked for, and the time for which that goes on. */
+const REMATCH_MS = { every: 6_000, max: 180_000 } as const;
+/** Time for which a tournament's player sees a result before the next pairing. */
+const RESULT_MS = 4_000;
+
+interface EndingProps {
+  readonly game: HostedGame;
+  readonly result: Pick<GameResult, "table" | "sessionId" | "seats" | "shares" | "stake" | "paid" | "moveSeconds">;
+  readonly seat: number | undefined;
+  readonly isPaid: boolean;
+  /** True if the game has ended on this page. */
+  readonly isFresh?: boolean;
+}
+
+/** The result with what was paid, and the ways on. */
+export function Ending({ game, result, seat, isPaid, isFresh = false }: EndingProps) {
+  const { shares, seats, paid, stake, sessionId } = result;
+  const place = seat === undefined ? undefined : placeOf(shares, seat);
+  useEffect(() => void (isFresh && place && sound(place === "lost" ? "lost" : "won")), []);
+  const winner = seats.findIndex((_, at) => placeOf(shares, at) === "won");
+  const title =
+    place === "won"
+      ? t("You won.")
+      : winner < 0 && place !== "lost"
+        ? t("A draw.")
+        : winner < 0
+          ? t("You lost.")
+          : t("{name} won.", { name: nameOf(seats[winner] ?? "") });
+  const [amount, staked] = [money(BigInt(paid[seat ?? Math.max(winner, 0)] ?? 0)), money(BigInt(stake))];
+  const payment =
+    seat === undefined
+      ? t("{amount} was paid, for a stake of {staked}.", { amount, staked })
+      : t("You staked {staked}, and got {amount}.", { amount, staked });
+  return (
+    <section class="ending" role="status">
+      <h2>{title}</h2>
+      {stake !== "0" && <p key={isPaid}>{isPaid ? payment : t("The pot is being paid…")}</p>}
+      <div class="actions">
+        {seat !== undefined && isPaid && <Rematch game={game} result={result} isFresh={isFresh} />}
+        <a class="button" href={backPath(game)}>
+          {t("New game")}
+        </a>
+        <a class="button" href={`/explorer/sessions/${sessionId}`}>
+          {t("Replay")}
+        </a>
+      </div>
+    </section>
+  );
+}
+
+function Rematch({
+  game,
+  result: { table, seats, stake, moveSeconds },
+  isFresh,
+}: Pick<EndingProps, "game" | "result" | "isFresh">) {
+  const [seeking, isArmed, isLate] = [useSeeking(), useArmed(), useArmed(REMATCH_MS.max)];
+  const settings = useOffered(game, seats.length)?.find(
+    (each) => each.stake === stake && each.moveSeconds === moveSeconds,
+  );
+  const read = () => ask<WaitingPlayers[]>(server, `/lobby?room=${table}`);
+  const isAsked = useCachedQuery(`rematch ${table}`, read, {
+    everyMs: () => (isFresh && !isLate ? REMATCH_MS.every : undefined),
+  }).value?.length;
+  const item = BigInt(sessionStorage.getItem(`item ${game.id}`) ?? 0);
+  const isInTournament = isFresh && stake === "0" && joinedGame.value === game.id && tournamentOf(game.id)?.isRunning;
+  const goesOn = useArmed(RESULT_MS) && isInTournament && settings !== undefined;
+  useEffect(() => void (goesOn && seeking.seek(settings, item)), [goesOn]);
+  if (settings === undefined) return null;
+  if (isInTournament) {
+    const leave = (): void => {
+      joinedGame.value = undefined;
+      seeking.cancel();
+    };
+    return (
+      <>
+        <button aria-busy onClick={leave}>
+          {t("Leave the tournament")}
+        </button>
+        <Failure problem={seeking.problem} />
+      </>
+    );
+  }
+  const ticket = rematchOf(settings, table, seats);
+  return (
+    <>
+      {seeking.stage === undefined ? (
+        <button class="primary" disabled={!isArmed || seeking.isBusy} onClick={() => seeking.seek(ticket, item)}>
+          {isAsked ? t("Accept the rematch") : t("Rematch")}
+        </button>
+      ) : (
+        <button aria-busy onClick={seeking.cancel}>
+          {t("Stop waiting")}
+        </button>
+      )}
+      <Failure problem={seeking.problem} />
+    </>
+  );
+}

@@ -1,0 +1,54 @@
+import type { GameResult } from "../../../../../protocol/api/indexerApi";
+import { remembered } from "../../../account/remembered";
+import { useApi } from "../../../app/queries";
+import { t } from "../../../ui/language";
+import { Skeleton } from "../../../ui/parts";
+import { BoardFrame } from "../board/BoardFrame";
+import { useGame } from "../games";
+import { Ending } from "./Ending";
+import { TableFrame } from "./TableFrame";
+import { showMenu } from "./tableMenu";
+
+/** Interval at which a result is looked for that is not posted yet. */
+const POSTED_MS = 8_000;
+
+/** The result of a table, for ever. @param name As `tableName` gives it, or a leaf. */
+export function FinishedTable({ name }: { readonly name: string }) {
+  const { value, failure } = useApi<GameResult>(`/results/${name.includes("-") ? name : `${name}-0`}`, (found) =>
+    found ? undefined : POSTED_MS,
+  );
+  if (value !== undefined) return <Result result={value} />;
+  if (failure === undefined) return <Skeleton />;
+  return (
+    <section>
+      <h1>{t("This table is over.")}</h1>
+      <p>{t("If its game has just ended, the result appears here within a minute.")}</p>
+      <a class="button primary" href="/">
+        {t("Choose a game")}
+      </a>
+      <p>
+        <a href={`/explorer/tables/${Number.parseInt(name)}`}>{t("See how games at this table ended")}</a>
+      </p>
+    </section>
+  );
+}
+
+function Result({ result }: { readonly result: GameResult }) {
+  const { gameId, seats, state, shares, stake, sessionId } = result;
+  const { value: game, failure } = useGame(gameId);
+  if (game === undefined) return failure ? <a href={`/explorer/sessions/${sessionId}`}>{t("Replay")}</a> : <Skeleton />;
+  const own = seats.indexOf(remembered.value?.address.toLowerCase() ?? "");
+  const seat = own < 0 ? undefined : own;
+  const position = { seat: seat ?? null, seats: seats.length, state, note: null, shares, canPlay: false };
+  return (
+    <TableFrame
+      {...{ game, seat }}
+      owners={seats}
+      stake={BigInt(stake)}
+      menu={() => showMenu(game, result)}
+      board={<BoardFrame board={game.manifest.board.cid} position={position} />}
+    >
+      <Ending {...{ game, result, seat }} isPaid />
+    </TableFrame>
+  );
+}

@@ -1,0 +1,166 @@
+import { useSignal } from "@preact/signals";
+import { useEffect, useMemo, useRef } from "preact/hooks";
+import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
+import { wordToHex } from "../../../../../protocol/hex";
+import { tableName } from "../../../../../protocol/layer2/tableName";
+import { paidOf } from "../../../../../protocol/layer2/transition/turns";
+import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
+import type { PlayerAccount } from "../../../../../sdk/site/playerAccount";
+import type { Table, TableView } from "../../../../../sdk/site/table";
+import { playOnHere } from "../../../account/player";
+import { ChatButton } from "../../friends/ChatButton";
+import { isUnavailable } from "../../../app/networkState";
+import { t } from "../../../ui/language";
+import { showSheet } from "../../../ui/Sheet";
+import { timeText } from "../../../ui/text";
+import { ActionForm, Failure } from "../../../ui/useAction";
+import { useArmed } from "../../../ui/useArmed";
+import { BoardFrame } from "../board/BoardFrame";
+import { localize } from "../games";
+import { stakeText } from "../lobby/tableSettings";
+import { nameOf } from "../PlayerLink";
+import { useCounting } from "../quests";
+import { keepSeat, signedSeat } from "../signedSeats";
+import { sound, useTurnAlert } from "./attention";
+import { Ending } from "./Ending";
+import { FinishedTable } from "./FinishedTable";
+import { TableFrame } from "./TableFrame";
+import { showMenu } from "./tableMenu";
+import { useTable } from "./useTable";
+import { turnOf } from "./format";
+
+/** Time in which a new table takes no input: a tap in it was meant for what stood there before. */
+const GREETING_MS = 1_200;
+
+interface LiveTableProps {
+  readonly game: GameWithRules;
+  /** The session when the page opened. */
+  readonly session: L2Session;
+  /** Undefined for a spectator. */
+  readonly playerAccount: PlayerAccount | undefined;
+}
+
+/** A table from its first move to its payment. */
+export function LiveTable({ game, session: first, playerAccount }: LiveTableProps) {
+  const { table, view, problem } = useTable(game, first, playerAccount);
+  const { session = first, seat, position, due = [], phase } = view ?? {};
+  const [loads, isArmed, hasRun] = [useSignal(0), useArmed(GREETING_MS) || playerAccount === undefined, useRef(false)];
+  const board = useMemo(() => (playerAccount ? boardOf(first, game) : game.manifest.board.cid), []);
+  const [owners, { stake, deadline, moveSeconds }] = [session.players.map(({ owner }) => owner), session];
+  const uncounted = useCounting(game, first, seat);
+  hasRun.current ||= phase === "playing";
+  useEffect(() => playerAccount && sound("begin"), []);
+  useTurnAlert(isArmed && position?.canPlay === true && due.includes(seat ?? -1), localize(game.manifest).name);
+  // A paid table opens as a running one until its last batch is posted.
+  if (phase === "gone") return <FinishedTable name={tableName(first)} />;
+  const others = session.players
+    .filter(({ account }) => account !== playerAccount?.account.index)
+    .map(({ owner }) => nameOf(owner));
+  const shown = (
+    <>
+      <BoardFrame
+        key={loads.value}
+        board={board}
+        position={position && { ...position, canPlay: position.canPlay && isArmed }}
+        play={async (move) => (table && isArmed ? table.play(move) : "BUSY")}
+      />
+      {!isArmed && (
+        <p class="greeting" role="status">
+          <strong>{t("You play {names}", { names: others.join(", ") })}</strong>
+          {stake === 0n ? t("Free") : t("{amount} each", { amount: stakeText(session) })}
+        </p>
+      )}
+    </>
+  );
+  const shares = position?.shares;
+  const result = shares && {
+    ...{
+      table: tableName(session),
+      sessionId: wordToHex(session.opening),
+      seats: owners,
+      shares: [...shares],
+      moveSeconds,
+    },
+    ...{ stake: `${stake}`, paid: paidOf(stake, session.game.rakeBps, shares.map(BigInt)).map(String) },
+  };
+  return (
+    <TableFrame
+      {...{ game, owners, seat, stake, board: shown }}
+      turn={{ due: phase === "playing" ? due : [], deadline }}
+      menu={() => showMenu(game, session, () => loads.value++)}
+      chat={<ChatButton table={tableName(session)} owners={owners} />}
+    >
+      <Failure problem={problem ?? (result ? uncounted : undefined)} />
+      {view && <Trouble view={view} table={table} />}
+      {result ? (
+        <Ending {...{ game, result, seat }} isPaid={view?.isPaid === true} isFresh={hasRun.current} />
+      ) : (
+        <div class="status">
+          <p class="turn" role="status">
+            {isArmed &&
+              view &&
+              (phase === "playing" ? !view.isElsewhere && turnOf(view) : t("Waiting for the other players…"))}
+          </p>
+          {table && view?.canResign && phase === "playing" && (
+            <button onClick={() => resign(table)}>{t("Resign")}</button>
+          )}
+        </div>
+      )}
+    </TableFrame>
+  );
+}
+
+/** Returns the board with which this browser has begun a table. With a stake it is one that the operator has listed. */
+function boardOf(session: L2Session, { manifest, listedBoard }: GameWithRules): string {
+  const [table, { moveSeconds }] = [tableName(session), session];
+  const seat = signedSeat(table) ?? { table, stake: `${session.stake}`, moveSeconds };
+  const board = seat.board ?? (seat.stake === "0" ? undefined : listedBoard) ?? manifest.board.cid;
+  if (signedSeat(table) !== undefined) keepSeat({ ...seat, board });
+  return board;
+}
+
+function resign(table: Table): void {
+  showSheet(t("Resign"), (done) => (
+    <>
+      <p>{t("You lose this game, and your stake if it has one.")}</p>
+      <button class="primary" onClick={done}>
+        {t("I resign")}
+      </button>
+    </>
+  )).then(
+    () => table.play({ move: "0x" }),
+    () => undefined,
+  );
+}
+
+/** Says that the sequencer is silent or contradicts the blockchain, or that another device has the seat. */
+function Trouble({ view, table }: { readonly view: TableView; readonly table: Table | undefined }) {
+  const { unavailableSince, differs, isSending, forcing, delay, rejection, isElsewhere, phase, session } = view;
+  return (
+    <>
+      {unavailableSince !== undefined && !isUnavailable.value && (
+        <Failure
+          problem={t(
+            "The game server has not answered since {time}. Your coins and moves are kept; this page goes on by itself.",
+            { time: timeText(unavailableSince / 1_000) },
+          )}
+        />
+      )}
+      {differs && (
+        <Failure
+          problem={t(
+            "The game server shows another table than the blockchain has. This page goes by the blockchain, and sends your moves there.",
+          )}
+        />
+      )}
+      {isSending && forcing === undefined && (unavailableSince ?? delay ?? rejection) !== undefined && (
+        <button onClick={() => table?.forceNow()}>{t("Send my move through the blockchain")}</button>
+      )}
+      {isElsewhere && phase === "playing" && session && (
+        <ActionForm label={t("Play on here")} action={() => playOnHere(session).then(() => location.reload())}>
+          <Failure problem={t("You went on playing on another device.")} />
+        </ActionForm>
+      )}
+    </>
+  );
+}

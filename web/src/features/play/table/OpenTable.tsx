@@ -1,0 +1,70 @@
+import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
+import { tableName } from "../../../../../protocol/layer2/tableName";
+import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
+import { seatOf } from "../../../../../sdk/site/playerAccount";
+import { PostedApi } from "../../../../../sdk/site/postedApi";
+import { apiOf } from "../../../../../sdk/site/siteL2";
+import { remembered } from "../../../account/remembered";
+import { server } from "../../../app/networkState";
+import { MINUTE_MS, useCachedQuery } from "../../../app/queries";
+import { t } from "../../../ui/language";
+import { isSameAddress } from "../../../ui/text";
+import { readGame, localize } from "../games";
+import { useTurnAlert } from "./attention";
+import { Clock } from "./Clock";
+import { useTable } from "./useTable";
+
+/** A line on each page for a table at which the account sits. */
+export function OpenTable({ index }: { readonly index: number }) {
+  const { value } = useCachedQuery(`open table ${index}`, async () => {
+    const session = await apiOf(server).session(index);
+    return session && { session, game: await readGame(session.game.gameId) };
+  });
+  return value === undefined ? (
+    <Line href={`/table/${index}`} text={t("You still sit at table {table}.", { table: index })} />
+  ) : (
+    <Turn {...value} />
+  );
+}
+
+/** The same for a table that the sequencer denies, once a batch shows that it runs. */
+export function HiddenTable({ name }: { readonly name: string }) {
+  const index = Number.parseInt(name);
+  const read = async () => {
+    const session = await (await new PostedApi(server).table(index))?.whole();
+    const sits = session?.players.some(({ owner }) => isSameAddress(remembered.value?.address, owner));
+    return session !== undefined && sits === true && tableName(session) === name;
+  };
+  return useCachedQuery(`hidden table ${name}`, read, { everyMs: () => MINUTE_MS }).value === true ? (
+    <Line href={`/table/${name}`} text={t("You still sit at table {table}.", { table: index })} />
+  ) : null;
+}
+
+function Turn({ game, session }: { readonly game: GameWithRules; readonly session: L2Session }) {
+  const { view } = useTable(game, session, undefined);
+  const seat = seatOf(session, remembered.value?.address)?.player ?? -1;
+  const [{ name }, isDue] = [localize(game.manifest), view?.phase === "playing" && view.due.includes(seat)];
+  useTurnAlert(isDue, name);
+  const text = isDue ? t("Your move at {name}", { name }) : t("You still play {name}.", { name });
+  return (
+    <Line href={`/table/${tableName(session)}`} text={text} deadline={isDue ? view?.session?.deadline : undefined} />
+  );
+}
+
+const Line = ({
+  href,
+  text,
+  deadline,
+}: {
+  readonly href: string;
+  readonly text: string;
+  readonly deadline?: bigint | undefined;
+}) => (
+  <p class="open-table">
+    <strong key={text}>{text}</strong>
+    {deadline !== undefined && <Clock deadline={deadline} />}
+    <a class="button primary" href={href}>
+      {t("Return")}
+    </a>
+  </p>
+);

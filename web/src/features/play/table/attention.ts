@@ -1,0 +1,56 @@
+import { signal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { t } from "../../../ui/language";
+
+/** Parameters of ZzFX: volume, randomness, frequency, attack, sustain, release, shape, and so on to the jump of the pitch and its time. */
+const SOUNDS = {
+  begin: [0.6, 0, 392, 0.01, 0.2, 0.3, 1, 1, 0, 0, 196, 0.1],
+  turn: [0.4, 0, 660, 0.005, 0.02, 0.12, 0],
+  won: [0.6, 0, 523, 0.01, 0.3, 0.4, 1, 1, 0, 0, 262, 0.08, 0.16],
+  lost: [0.5, 0, 294, 0.01, 0.2, 0.4, 1, 1, 0, 0, -74, 0.15],
+} as const;
+/** Time for which a turn must last: a board makes some moves by itself. */
+const SETTLE_MS = 400;
+const MARK = `● ${t("Your move")} · `;
+
+export const isMuted = signal(localStorage.getItem("muted") !== null);
+
+export function mute(muted: boolean): void {
+  isMuted.value = muted;
+  if (muted) localStorage.setItem("muted", "");
+  else localStorage.removeItem("muted");
+}
+
+/** Plays a sound, unless the player has turned them off or has not touched the page yet. */
+export function sound(name: keyof typeof SOUNDS): void {
+  if (isMuted.value || !navigator.userActivation?.hasBeenActive) return;
+  import("zzfx").then(({ zzfx }) => zzfx(...SOUNDS[name])).catch(() => undefined);
+}
+
+/** Tells of a turn by the title, a sound, and in a hidden tab by a notification if those are allowed. */
+export function useTurnAlert(isDue: boolean, game: string): void {
+  useEffect(() => {
+    if (!isDue) return;
+    const mark = (): void => void (document.title.startsWith(MARK) || (document.title = MARK + document.title));
+    const titles = new MutationObserver(mark);
+    const timer = setTimeout(() => {
+      mark();
+      titles.observe(document.head, { childList: true, subtree: true });
+      sound("turn");
+      if (document.hidden) notify(game);
+    }, SETTLE_MS);
+    return () => {
+      clearTimeout(timer);
+      titles.disconnect();
+      document.title = document.title.replace(MARK, "");
+    };
+  }, [isDue]);
+}
+
+function notify(game: string): void {
+  try {
+    if (Notification.permission === "granted") new Notification(t("Your move"), { body: game, tag: game });
+  } catch {
+    // Phones have notifications only for service workers.
+  }
+}

@@ -1,0 +1,54 @@
+import type { TableView } from "../../../../../sdk/site/table";
+import { chainSeconds } from "../../../../../sdk/site/server";
+import { requireNetwork } from "../../../app/networkState";
+import { t } from "../../../ui/language";
+
+/** Reasons why a move waits, by layer 2's code. */
+const DELAYS: Readonly<Record<string, string>> = {
+  RATE_LIMITED: t("the game server limits how fast you may play"),
+  BUSY: t("the game server is busy"),
+  WRONG_TIME: t("games are halted, or this one has run out of time"),
+};
+
+/** Returns the seconds until a deadline by the chain's clock. */
+export const secondsUntil = (deadline: bigint): number => Number(deadline) - chainSeconds(requireNetwork());
+
+/** Formats the time that is left, such as 0:42. */
+export function clockOf(seconds: number): string {
+  const left = Math.max(0, seconds);
+  const parts = [Math.floor(left / 3_600), Math.floor(left / 60) % 60, left % 60].slice(left < 3_600 ? 1 : 0);
+  return parts.map((part, at) => `${part}`.padStart(at === 0 ? 1 : 2, "0")).join(":");
+}
+
+export function placeOf(shares: readonly number[], seat: number): "won" | "drawn" | "lost" {
+  const [own, best] = [shares[seat] ?? 0, Math.max(...shares.filter((_, at) => at !== seat))];
+  return own === best ? "drawn" : own > best ? "won" : "lost";
+}
+
+/** Says whose move it is, or why the player's move waits. */
+export function turnOf({
+  isSending,
+  delay,
+  rejection,
+  forcing,
+  awaitsCertificate,
+  session,
+  seat,
+  due,
+}: TableView): string {
+  if (awaitsCertificate) return t("Your secret is shown once the validators have certified both choices.");
+  if (forcing === "accepted") return t("The game server does not take your move, so it goes through the blockchain.");
+  if (forcing === "rejected")
+    return t("Your move waits: neither the game server nor the blockchain takes it yet. Keep this page open.");
+  if ((delay ?? rejection) !== undefined && isSending) {
+    const reason = DELAYS[delay ?? ""] ?? t("the game server has refused it");
+    return t("Your move waits: {reason}. Keep this page open: it tries again.", { reason });
+  }
+  if (isSending) return t("Sending your move…");
+  if (seat === undefined) return t("You are watching.");
+  const isLate = secondsUntil(session?.deadline ?? 0n) < 0;
+  if (!due.includes(seat))
+    return isLate ? t("Their move is overdue. It counts until they are timed out") : t("Their move");
+  if (isLate) return t("Your move, at once: it is overdue, and counts only until you are timed out");
+  return session?.extensions ? t("Your move, with time given again") : t("Your move");
+}

@@ -1,0 +1,57 @@
+import { useSignal } from "@preact/signals";
+import { useEffect, useRef } from "preact/hooks";
+import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
+import { wordToHex } from "../../../../../protocol/hex";
+import { tableName } from "../../../../../protocol/layer2/tableName";
+import type { SessionId } from "../../../../../sdk/layer2/terms";
+import { rulesOfCode } from "../../../../../sdk/rules/ruleBook";
+import type { PlayerAccount } from "../../../../../sdk/site/playerAccount";
+import { apiOf } from "../../../../../sdk/site/siteL2";
+import { Table, type TableView } from "../../../../../sdk/site/table";
+import { forcingAt } from "../../../../../sdk/site/watch";
+import { store } from "../../../account/owner";
+import { isLive, onChange } from "../../../app/changes";
+import { requireNetwork, server } from "../../../app/networkState";
+import { formatError } from "../../../app/errorMessages";
+import { signedSeat } from "../signedSeats";
+
+/** Follows a table while a component is shown; without a guest, as a spectator. */
+export function useTable({ code, callGas }: GameWithRules, session: SessionId, player: PlayerAccount | undefined) {
+  const [view, problem] = [useSignal<TableView | undefined>(undefined), useSignal<string | undefined>(undefined)];
+  const table = useRef<Table | undefined>(undefined);
+  useEffect(() => {
+    const closed = new AbortController();
+    const { signal } = closed;
+    const follow = async (): Promise<void> => {
+      const [rules, forcing] = [await rulesOfCode(code, callGas), forcingAt(server, requireNetwork(), session)];
+      if (signal.aborted) return;
+      const own = new Table({
+        api: apiOf(server),
+        player,
+        session,
+        agreed: signedSeat(tableName(session)),
+        rules,
+        store,
+        forcing,
+        onView: (now) => (view.value = now),
+      });
+      table.current = own;
+      // Polls at once after the device wakes up or is online again.
+      const poll = (): void => own.poll();
+      for (const event of ["online", "pageshow"]) addEventListener(event, poll, { signal });
+      document.addEventListener("visibilitychange", poll, { signal });
+      const ends = [
+        onChange(`table:${session.index}`, (pushed) => own.poll(pushed)),
+        onChange(wordToHex(session.opening), () => own.compare()),
+        isLive.subscribe((live) => {
+          own.isTold = live;
+          poll();
+        }),
+      ];
+      await own.follow(signal).finally(() => ends.forEach((end) => end()));
+    };
+    follow().catch((error: unknown) => (problem.value = formatError(error)));
+    return () => closed.abort();
+  }, [session.opening]);
+  return { table: table.current, view: view.value, problem: problem.value };
+}

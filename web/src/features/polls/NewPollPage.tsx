@@ -1,0 +1,42 @@
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { TextArea } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { ActionForm } from "../../ui/useAction";
+import { Secrecy } from "./parts";
+import { createPoll } from "./polls";
+
+/** The form for a poll. The query's `members` fill it in, and a `team` gets the poll's link. */
+export const NewPollPage = () => <AccountFrame title={t("Ask a question")} back="/polls" Content={NewPoll} />;
+
+function NewPoll({ user }: AccountProps) {
+  const { query, route } = useLocation();
+  const [question, choices] = [useSignal(""), useSignal("")];
+  const members = useSignal(`${(query.members ?? user.address).replaceAll(",", "\n")}\n`);
+  const action = async (): Promise<void> => {
+    const pollId = await createPoll(user, {
+      question: question.value,
+      choices: choices.value.split("\n").filter((line) => line.trim() !== ""),
+      members: members.value.split(/[\s,，]+/).filter(Boolean),
+    });
+    // The members also find it in their lists.
+    if (query.team) tellTeam(query.team, `${location.origin}/polls/${pollId}`).catch(console.warn);
+    route(`/polls/${pollId}`, true);
+  };
+  return (
+    <div class="column polls">
+      <ActionForm look="primary" label={t("Start the poll")} action={action}>
+        <TextArea label={t("Your question")} value={question} rows={2} />
+        <TextArea label={t("Choices, one in each line")} value={choices} />
+        <TextArea label={t("Members: 5 to 128 names or addresses")} value={members} rows={5} />
+      </ActionForm>
+      <Secrecy />
+    </div>
+  );
+}
+
+async function tellTeam(team: string, link: string): Promise<void> {
+  const chat = (await import("../friends/session")).currentChat();
+  if (chat?.teamOf(team)) await chat.send(team, link);
+}

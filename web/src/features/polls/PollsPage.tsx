@@ -1,0 +1,75 @@
+import { useSignal } from "@preact/signals";
+import type { Page } from "../../../../protocol/api/indexerApi";
+import type { ListedPoll, PollList } from "../../../../protocol/api/pollsApi";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { askLists } from "../../chain/events";
+import { accountText } from "../people/names/knownNames";
+import { useCachedQuery } from "../../app/queries";
+import { t } from "../../ui/language";
+import { ListState, Pager } from "../../ui/lists";
+import { Badge, Row, Section } from "../../ui/parts";
+import { Secrecy, StageBadge } from "./parts";
+import { readStage } from "./polls";
+import { hasVoted } from "./voting";
+
+const TITLES: Readonly<Record<PollList, string>> = {
+  known: t("New polls that ask you"),
+  own: t("Your polls"),
+  strangers: t("From people who are new to you"),
+};
+
+export const PollsPage = () => <AccountFrame title={t("Secret polls")} Content={Polls} />;
+
+const Polls = ({ user }: AccountProps) => (
+  <div class="column polls">
+    <p>
+      <a class="button primary" href="/polls/new">
+        {t("Ask a question")}
+      </a>
+    </p>
+    {(Object.keys(TITLES) as PollList[]).map((list) => (
+      <List key={list} user={user} list={list} />
+    ))}
+    <Secrecy />
+  </div>
+);
+
+function List({ user, list }: AccountProps & { readonly list: PollList }) {
+  const [{ site, address }, before] = [user, useSignal("")];
+  const path = `/api/polls?account=${address}&list=${list}&limit=10${before.value}`;
+  const read = async () => {
+    const { rows, next } = await askLists<Page<ListedPoll>>(site, path);
+    const staged = rows.map(async (row) => ({ ...row, stage: await readStage(site, row.pollId) }));
+    return { rows: await Promise.all(staged), next };
+  };
+  const query = useCachedQuery(path, read, { topics: [address] });
+  const [page, isOwn] = [query.value, list === "own"];
+  if (!isOwn && !page?.rows.length && !before.value && !query.failure) return null;
+  return (
+    <Section title={TITLES[list]}>
+      <ListState of={query} />
+      <ul class="rows">
+        {page?.rows.map(({ pollId, creator, question, stage }) => {
+          const by = t("A poll by {creator}", { creator: accountText(creator) });
+          // A stranger's text is shown only to a reader who asks for it.
+          const [title, detail] = list === "strangers" ? [by] : [question, by];
+          const link = (
+            <a href={`/polls/${pollId}`}>
+              <bdi>{title}</bdi>
+            </a>
+          );
+          return (
+            <Row key={pollId} title={link} detail={detail}>
+              {stage === "voting" && hasVoted(user, pollId) ? (
+                <Badge word="voted" text={t("You have voted in it")} />
+              ) : (
+                <StageBadge stage={stage} />
+              )}
+            </Row>
+          );
+        })}
+      </ul>
+      <Pager before={before} next={page?.next} />
+    </Section>
+  );
+}

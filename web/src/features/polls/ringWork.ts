@@ -1,0 +1,11 @@
+import type { Ballot, PollPlace } from "../../../../protocol/polls/polls";
+import { proveKey, ringSecretOf, signBallot, type RingPoll } from "../../../../protocol/polls/ringSignature";
+
+/** The computations on the curve. A page runs them in `ring.worker.ts`. */
+export const RING_WORK = {
+  key: async (material: string, poll: PollPlace, member: string) =>
+    proveKey(ringSecretOf(material, poll), poll, member),
+  ballot: async (material: string, poll: RingPoll, ballot: Pick<Ballot, "choice" | "payee">) =>
+    signBallot(ringSecretOf(material, poll), poll, ballot, crypto.getRandomValues(new Uint8Array(32))),
+};
+export type RingWork = typeof RING_WORK;

@@ -1,0 +1,132 @@
+import "../wallet/wallet.css";
+import { useSignal } from "@preact/signals";
+import { ZeroAddress } from "ethers";
+import { useLocation } from "preact-iso/router";
+import { minAmountOut } from "../../../../sdk/chain/swapRouter";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { UserFacingError } from "../../chain/userFacingError";
+import type { Token } from "../../chain/site";
+import { balanceOf } from "../../chain/spend";
+import { useCachedQuery } from "../../app/queries";
+import { AmountField, SelectField, Terms } from "../../ui/fields";
+import { Icon } from "../../ui/Icon";
+import { t } from "../../ui/language";
+import { Age } from "../../ui/parts";
+import { amountText, exactAmount, ifValid, parseAmount, percentText } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { routesOf } from "../wallet/bridge/progress";
+import { offerFor, swap, warningOf, type Offer } from "./swap";
+
+const SLIPPAGES = [50, 100, 300, 1_000].map((bps) => [`${bps}`, percentText(bps)] as const);
+/** Gas whose price Max leaves of the coin: for this swap, and a few more transactions. */
+const RESERVED_GAS = 2_000_000n;
+
+export const SwapPage = () => <AccountFrame title={t("Swap")} back="/wallet" needs="SwapRouter" Content={Swap} />;
+
+const optionsOf = (tokens: readonly Token[]) => tokens.map(({ address, symbol }) => [address, symbol] as const);
+
+function Swap({ user }: AccountProps) {
+  const tokens = user.site.tokensOn(user.site.home);
+  const [sold, bought] = [useSignal(ZeroAddress), useSignal("")];
+  const from = tokens.find(({ address }) => address === sold.value) as Token;
+  const others = tokens.filter((token) => token !== from);
+  const to = others.find(({ address }) => address === bought.value) ?? (others[0] as Token);
+  bought.value = to.address;
+  return (
+    <div class="column">
+      <div class="pair way of-two">
+        <SelectField label={t("You sell")} value={sold} options={optionsOf(tokens)} />
+        <button
+          aria-label={t("The other way")}
+          onClick={() => ([sold.value, bought.value] = [to.address, from.address])}
+        >
+          <Icon name="swap" />
+        </button>
+        <SelectField label={t("You buy")} value={bought} options={optionsOf(others)} />
+      </div>
+      <SwapForm key={`${from.address} ${to.address}`} user={user} from={from} to={to} />
+      <p class="muted">
+        {t(
+          "Each token trades against COS, in public pools that this site does not run. A token’s issuer can freeze what a pool holds.",
+        )}
+      </p>
+    </div>
+  );
+}
+
+/** Reads a balance, and the part of it that Max offers. */
+async function readHeld(token: Token, account: string): Promise<{ readonly held: bigint; readonly max: bigint }> {
+  const held = await balanceOf(token, account);
+  const reserved = token.address === ZeroAddress ? RESERVED_GAS * BigInt(await token.chain.rpc("eth_gasPrice")) : 0n;
+  return { held, max: held > reserved ? held - reserved : 0n };
+}
+
+function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">) {
+  const [{ site, address }, go] = [user, useLocation().route];
+  const [typed, slippage, place] = [useSignal(""), useSignal("50"), useSignal(site.home.name)];
+  const balance = useCachedQuery(`swappable ${from.address} ${address}`, () => readHeld(from, address), {
+    topics: [address],
+  });
+  const amount = ifValid(() => parseAmount(typed.value, from));
+  const read = async (): Promise<{ readonly offer?: Offer; readonly problem?: string }> => {
+    try {
+      return amount === undefined ? {} : { offer: await offerFor(site, from, to, amount) };
+    } catch (error) {
+      if (error instanceof UserFacingError) return { problem: error.message };
+      throw error;
+    }
+  };
+  const query = useCachedQuery(`offer ${from.address} ${to.address} ${amount}`, read);
+  const { offer, problem = offer && warningOf(offer) } = query.value ?? {};
+  const remoteChains = routesOf(site).flatMap((route) => (route.from === to ? [route.to.chain.name] : []));
+  const label = t("Swap {what} for {to}", { what: amount ? amountText(amount, from) : from.symbol, to: to.symbol });
+  const action = async (): Promise<string> => {
+    const shown = offer ?? (await offerFor(site, from, to, parseAmount(typed.value, from)));
+    const [before, target] = [await balanceOf(to, address), place.value];
+    const minOut = await swap(user, shown, BigInt(slippage.value));
+    if (target === site.home.name) return label;
+    // An endpoint may be behind, or silent, although the swap is made.
+    const gained = (await balanceOf(to, address).catch(() => 0n)) - before;
+    const form = { to: target, token: to.symbol, amount: exactAmount(gained > minOut ? gained : minOut, to) };
+    if (location.pathname === "/swap") go(`/wallet/bridge?${new URLSearchParams({ from: site.home.name, ...form })}`);
+    return label;
+  };
+  const places = [
+    [site.home.name, t("Keep it here")] as const,
+    ...remoteChains.map((chain) => [chain, t("Bridge to {chain}", { chain })] as const),
+  ];
+  return (
+    <>
+      <ActionForm look="primary" clears={typed} label={label} action={action}>
+        <AmountField
+          label={t("Amount")}
+          value={typed}
+          unit={from}
+          held={balance.value?.held}
+          max={balance.value?.max}
+        />
+        <div class="pair">
+          <SelectField label={t("Slippage, at most")} value={slippage} options={SLIPPAGES} />
+          <SelectField label={t("After the swap")} value={place} options={places} />
+        </div>
+        <Terms
+          of={{
+            [t("You get about")]: offer ? amountText(offer.amountOut, to) : "–",
+            [t("You get at least")]: offer
+              ? amountText(minAmountOut(offer.amountOut, BigInt(slippage.value)), to)
+              : "–",
+            [t("Price impact and pool fees")]: offer ? percentText(offer.impactBps) : "–",
+          }}
+        />
+      </ActionForm>
+      <Age of={query.failure ? query : balance} source={site.home.name} />
+      <div class="verdict" role="status">
+        {problem && (
+          <p key={problem} class="problem">
+            {problem}
+          </p>
+        )}
+      </div>
+    </>
+  );
+}

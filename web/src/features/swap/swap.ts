@@ -1,0 +1,99 @@
+import { ZeroAddress } from "ethers";
+import type { Args } from "../../../../protocol/contractAbi";
+import { QSC, type QSCAbi } from "../../../../protocol/abi/qsc";
+import { SwapRouter, HIGH_IMPACT_BPS, SWAP_SECONDS, minAmountOut, type SwapQuote } from "../../../../sdk/chain/swapRouter";
+import { Contract, simulate, timeOf } from "../../chain/chain";
+import { UserFacingError } from "../../chain/userFacingError";
+import { Reverted, asReverted } from "../../chain/reverted";
+import type { Site, Token } from "../../chain/site";
+import { balanceOf, spend } from "../../chain/spend";
+import { requireFunds, type ConnectedAccount } from "../../chain/transact";
+import { t } from "../../ui/language";
+import { amountText, exactText, percentText } from "../../ui/text";
+
+/** A quote with its tokens. */
+export interface Offer extends SwapQuote {
+  readonly from: Token;
+  readonly to: Token;
+}
+
+function routerOf({ home, cos }: Site): SwapRouter {
+  const call = (to: string, data: string) => simulate(home, { chainId: home.chainId, to, data });
+  return new SwapRouter(home.optional?.SwapRouter as string, cos.address, call);
+}
+
+/** Quotes a swap. Throws UserFacingError `NO_POOL` or `BAD_AMOUNT`. */
+export async function offerFor(site: Site, from: Token, to: Token, amount: bigint): Promise<Offer> {
+  const quote = await routerOf(site).quote(from.address, to.address, amount);
+  const symbols = { from: from.symbol, to: to.symbol };
+  if (quote === undefined)
+    throw new UserFacingError("NO_POOL", t("No pools lead from {from} to {to} yet. Choose other tokens.", symbols));
+  if (quote.amountOut === 0n)
+    throw new UserFacingError("BAD_AMOUNT", t("That is too little to buy any {to}.", symbols));
+  return { ...quote, from, to };
+}
+
+/** Warns of a swap that is large for its pools. */
+export const warningOf = ({ impactBps }: SwapQuote): string | undefined =>
+  impactBps > HIGH_IMPACT_BPS
+    ? t("The pools are small for this amount: you lose {impact} against their price. Swap less.", {
+        impact: percentText(impactBps),
+      })
+    : undefined;
+
+/** Tries the first and the last transfer by themselves, because the router hides a token's reason. */
+async function requireMovable({ from, to, pools, amountIn, amountOut }: Offer, account: string): Promise<void> {
+  const move = async (
+    { chain, address }: Token,
+    sender: string | undefined,
+    ...args: Args<QSCAbi, "transfer">
+  ): Promise<unknown> =>
+    address === ZeroAddress || simulate(chain, new Contract(chain, address, QSC).call("transfer", args), sender);
+  await move(from, account, pools[0] as string, amountIn);
+  await move(to, pools.at(-1), account, amountOut).catch((error: unknown) => {
+    const message = t("The pool cannot pay out {to}: its issuer may have paused or frozen it.", { to: to.symbol });
+    throw new UserFacingError("POOL_BLOCKED", message, { cause: asReverted(error) });
+  });
+}
+
+/** Refuses an offer that the pools or the tokens would not keep now. */
+async function requireOpen(
+  { site, address }: ConnectedAccount,
+  { from, to, amountIn }: Offer,
+  minOut: bigint,
+): Promise<void> {
+  requireFunds(await balanceOf(from, address), amountIn, from, from.chain.name);
+  const now = await offerFor(site, from, to, amountIn);
+  if (now.amountOut < minOut)
+    throw new UserFacingError(
+      "PRICE_MOVED",
+      t("The price has moved, so nothing was swapped. Look at the new one, and swap again."),
+    );
+  await requireMovable(now, address);
+}
+
+/** Swaps at the offer that was shown, less the tolerance at most. Returns the least output. Throws UserFacingError. */
+export async function swap(user: ConnectedAccount, offer: Offer, slippageBps: bigint): Promise<bigint> {
+  const [{ site, address }, { from, to, amountIn: amount }] = [user, offer];
+  const [minOut, warning] = [minAmountOut(offer.amountOut, slippageBps), warningOf(offer)];
+  await requireOpen(user, offer, minOut);
+  const deadline = (await timeOf(site.home)) + SWAP_SECONDS;
+  const call = { chainId: site.home.chainId, ...routerOf(site).swap(offer, { minOut, to: address, deadline }) };
+  const label = t("Swap {what} for {to}", { what: amountText(amount, from), to: to.symbol });
+  const terms = { arrives: t("{amount} or more", { amount: exactText(minOut, to) }), ...(warning && { warning }) };
+  try {
+    await spend(user, { label, call, token: from, amount, terms });
+    return minOut;
+  } catch (error) {
+    if (!(error instanceof Reverted)) throw error;
+    await requireOpen(user, offer, minOut);
+    if ((await timeOf(site.home)) > deadline)
+      throw new UserFacingError("SWAP_EXPIRED", t("The price was too old, so nothing was swapped. Swap again."));
+    throw new UserFacingError(
+      "LESS_THAN_QUOTED",
+      t(
+        "Nothing was swapped. One of these tokens may take a fee on each transfer: allow more slippage only if you accept that fee.",
+      ),
+    );
+  }
+}

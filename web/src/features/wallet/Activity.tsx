@@ -1,0 +1,65 @@
+import type { IndexedEvent } from "../../../../protocol/api/indexerApi";
+import type { AccountProps } from "../../account/AccountFrame";
+import { eventsOf } from "../../chain/events";
+import { gainsOf, sentenceOf } from "../explorer/sentence";
+import { useCachedQuery } from "../../app/queries";
+import { Row, Section } from "../../ui/parts";
+import { isSameAddress, momentText } from "../../ui/text";
+import { t, withoutGaps } from "../../ui/language";
+
+const [READ, SHOWN] = [100, 12];
+/** Events that tell a holder nothing beside the others of their transaction, or are too many. */
+const LEFT_OUT = /^(SessionMove|MoveMade|Approval|DelegateVotesChanged|MessageSent|OpenBalance|ExitFilled)$/;
+/** Events that stand for their transaction only if it has no other. */
+const LESSER = /^(Transfer|DelegateChanged)$/;
+/** Events that say more than the transfer which follows them. */
+const GREATER = /^ItemRe(ceived|claimed)$/;
+
+/** Tells what a table meant for the holder, where the explorer's sentence names nobody. */
+function ownSentence(event: IndexedEvent, address: string): string | undefined {
+  const [{ name, args }, table] = [event, event.args.session];
+  if (/^Session(Open|Join)$/.test(name) && isSameAddress((args.seats as string[] | undefined)?.at(-1), address))
+    return t("You sat down at table {table}", { table });
+  return name === "SessionSettle" && !gainsOf(event, address) ? t("Table {table} ended", { table }) : undefined;
+}
+
+const pageOf = ({ chainId, transaction, args: { sessionId } }: IndexedEvent): string =>
+  chainId === 0 && sessionId ? `/explorer/sessions/${sessionId}` : `/explorer/transactions/${transaction}`;
+
+/** Lists the holder's newest transactions, each by its most telling event. */
+export function Activity({ user: { site, address } }: AccountProps) {
+  const { value } = useCachedQuery(`activity ${address}`, () => eventsOf(site, address, undefined, 1, READ), {
+    topics: [address],
+  });
+  const events = new Map<string, IndexedEvent>();
+  for (const event of value?.rows ?? []) {
+    const known = events.get(event.transaction);
+    if (LEFT_OUT.test(event.name) || (known !== undefined && !LESSER.test(known.name) && !GREATER.test(event.name)))
+      continue;
+    events.set(event.transaction, event);
+  }
+  // Other parties have no address here: thieves send dust from look-alike ones, to be copied from a history.
+  const who = (party: string, contract?: string): string =>
+    isSameAddress(party, address) ? t("you") : (contract ?? t("another account"));
+  return (
+    <Section title={t("Activity")}>
+      {value?.isComplete && events.size === 0 && (
+        <p class="muted">{t("Nothing yet. What you do shows here once it is final.")}</p>
+      )}
+      <ul class="rows activity">
+        {[...events.values()].slice(0, SHOWN).map((event) => (
+          <Row
+            key={event.key}
+            title={
+              <a href={pageOf(event)}>{ownSentence(event, address) ?? withoutGaps(sentenceOf(event, who).join(""))}</a>
+            }
+            detail={momentText(event.time)}
+          >
+            <strong translate={false}>{gainsOf(event, address)}</strong>
+          </Row>
+        ))}
+      </ul>
+      {value && <a href={`/explorer/addresses/${address}`}>{t("The whole history")}</a>}
+    </Section>
+  );
+}

@@ -1,0 +1,85 @@
+import "./wallet.css";
+import { useSignal } from "@preact/signals";
+import { requestFunds } from "../../../../sdk/site/sponsor";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { remembered } from "../../account/remembered";
+import { Unfinished } from "../../account/wallets/Unfinished";
+import { WalletPicker } from "../../account/wallets/WalletPicker";
+import { getNativeBalance } from "../../chain/chain";
+import { askFaucet } from "../../chain/localNetwork";
+import { connectAccount, type ConnectedAccount } from "../../chain/transact";
+import { useCachedQuery } from "../../app/queries";
+import { Section, Skeleton } from "../../ui/parts";
+import { QrCode } from "../../ui/QrCode";
+import { amountText } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { DepositForm } from "./DepositForm";
+import { t } from "../../ui/language";
+
+/** No event tells that coins have arrived at an address. */
+const ARRIVAL_MS = 8_000;
+
+export const AddPage = () => <AccountFrame title={t("Add coins")} back="/wallet" Content={Add} />;
+
+function Add({ user }: AccountProps) {
+  const { site, address, store, review } = user;
+  const { name: chain, nativeSymbol: coin } = site.home;
+  const token = site.tokens.find(({ asset }) => asset === 0);
+  const payer = useSignal<ConnectedAccount | undefined>(undefined);
+  const held = useCachedQuery(`coins ${address}`, () => getNativeBalance(site.home, address), {
+    everyMs: () => ARRIVAL_MS,
+  });
+  if (token === undefined || (held.value ?? held.failure) === undefined) return <Skeleton />;
+  const requestTestFunds = async (): Promise<string> => {
+    await (site.isLocal ? askFaucet(site, address) : requestFunds(site.server, address));
+    return t("Test coins are here");
+  };
+  return (
+    <div class="column">
+      {(held.value ?? 0n) > 0n && (
+        <Section title={t("{amount} has arrived on {chain}", { amount: amountText(held.value ?? 0n, token), chain })}>
+          <DepositForm user={user} token={token} receiver={address} />
+        </Section>
+      )}
+      <Section title={t("By address")}>
+        <p class="note">
+          {t(
+            "Send {coin} to this address from an exchange or a wallet, on {chain} and on no other network. When it has arrived, make it ready to play here.",
+            { coin, chain },
+          )}
+        </p>
+        <div class="receive">
+          <QrCode text={address} label={t("Your address as a QR code")} />
+          <div class="stack">
+            <code>{address}</code>
+            <ActionForm
+              look={held.value ? undefined : "primary"}
+              label={t("Copy my address")}
+              action={() => navigator.clipboard.writeText(address).then(() => t("Copied"))}
+            />
+          </div>
+        </div>
+      </Section>
+      {remembered.value?.wallet === undefined && (
+        <Section title={t("From a wallet")}>
+          {payer.value === undefined ? (
+            <WalletPicker
+              site={site}
+              use={(account) => void (payer.value = connectAccount(site, account, store, review))}
+            />
+          ) : (
+            <>
+              <Unfinished user={payer.value} />
+              <DepositForm user={payer.value} token={token} receiver={address} />
+            </>
+          )}
+        </Section>
+      )}
+      {site.network.isTestnet && (
+        <Section title={t("For trying")}>
+          <ActionForm label={t("Get test coins")} action={requestTestFunds} />
+        </Section>
+      )}
+    </div>
+  );
+}

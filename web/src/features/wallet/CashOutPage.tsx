@@ -1,0 +1,82 @@
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { remembered } from "../../account/remembered";
+import { payingTo } from "../../chain/receiver";
+import type { Token } from "../../chain/site";
+import { AccountField, useTypedAccount } from "../people/names/AccountField";
+import { useCachedQuery } from "../../app/queries";
+import { AmountField, Terms } from "../../ui/fields";
+import { Age } from "../../ui/parts";
+import { amountText, ifValid, parseAmount } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { cashOut, exitTerms, forceOut, maxInstantWithdrawal } from "./exits";
+import { accountsOf, balancesIn, totalOf } from "./layer2";
+import { t } from "../../ui/language";
+
+export const CashOutPage = () => <AccountFrame title={t("Cash out")} back="/wallet" Content={CashOut} />;
+
+function CashOut({ user }: AccountProps) {
+  const token = user.site.tokens.find(({ asset }) => asset === 0);
+  return <div class="column">{token && <CashOutForm user={user} token={token} />}</div>;
+}
+
+/** The way out of layer 2. */
+export function CashOutForm({ user, token }: AccountProps & { readonly token: Token }) {
+  const { site, address } = user;
+  const [typed, receiver, { route }] = [useSignal(""), useTypedAccount(site, address), useLocation()];
+  const read = () => Promise.all([accountsOf(site, address), maxInstantWithdrawal(site)]);
+  const query = useCachedQuery(`cash out ${address}`, read, { topics: [address] });
+  const [accounts, max = 0n] = query.value ?? [];
+  const amount = ifValid(() => parseAmount(typed.value, token));
+  const terms = accounts && amount !== undefined ? exitTerms(site, token, [amount], max) : undefined;
+  const what = amount === undefined ? token.symbol : amountText(amount, token);
+  const [label, chain] = [t("Cash out {what}", { what }), site.home.name];
+  const hasWallet = remembered.value?.wallet !== undefined;
+  const action = async (): Promise<string> => {
+    const [wanted, to] = [parseAmount(typed.value, token), await receiver.resolve()];
+    await cashOut(payingTo(user, to), token, wanted, to.address);
+    if (location.pathname.startsWith("/wallet")) route("/wallet");
+    return t("{what} is on its way", { what });
+  };
+  const force = async (): Promise<string> => {
+    const to = await receiver.resolve();
+    await forceOut(payingTo(user, to), token, to.address);
+    return t("It is on its way");
+  };
+  return (
+    <>
+      <ActionForm look="primary" clears={typed} label={label} action={action}>
+        <AmountField
+          label={t("Amount")}
+          value={typed}
+          unit={token}
+          held={accounts && totalOf(balancesIn(accounts, token.asset))}
+        />
+        <AccountField
+          label={t("Receiver on {chain}", { chain })}
+          of={receiver}
+          placeholder={hasWallet ? t("Leave empty for your own address") : t("An exchange’s or a wallet’s address")}
+        />
+        <Terms
+          of={{
+            [t("Arrives")]: terms?.arrives ?? "–",
+            [t("Fee")]: terms?.fee ?? "–",
+            [t("When")]: terms?.when ?? "–",
+          }}
+        />
+        <Age of={query} source={t("Layer 2")} />
+      </ActionForm>
+      <details class="formula" open={query.failure !== undefined}>
+        <summary>{t("If the game server fails you")}</summary>
+        <p>
+          {t(
+            "This takes out your balance as the last batch on {chain} shows it; of several, the largest. The game server cannot refuse that.",
+            { chain },
+          )}
+        </p>
+        <ActionForm label={t("Cash out through the blockchain")} action={force} />
+      </details>
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+import { useSignal } from "@preact/signals";
+import { shownName } from "../../../../protocol/people/shownName";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { UserFacingError } from "../../chain/userFacingError";
+import { payingTo } from "../../chain/receiver";
+import { requireFunds } from "../../chain/transact";
+import { AccountField, useTypedAccount } from "../people/names/AccountField";
+import { AmountField, SelectField } from "../../ui/fields";
+import { Age, Empty, Skeleton } from "../../ui/parts";
+import { amountText, ifValid, parseAmount, shortHex } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { useAssets } from "./useAssets";
+import { t } from "../../ui/language";
+
+export const SendPage = () => <AccountFrame title={t("Send")} back="/wallet" Content={Send} />;
+
+function Send({ user }: AccountProps) {
+  const places = useAssets(user);
+  const [chosen, receiver, typed] = [useSignal(""), useTypedAccount(user.site), useSignal("")];
+  const ages = places.map((place) => <Age key={place.name} of={place} source={place.name} />);
+  if (places.some(({ value, failure }) => (value ?? failure) === undefined)) return <Skeleton />;
+  // A choice stays when its balance is gone, so that the form never turns to another asset by itself.
+  const held = places
+    .flatMap(({ value }) => value?.rows ?? [])
+    .filter((each) => each.amount || each.key === chosen.value);
+  const asset = held.find(({ key }) => key === (chosen.value ||= held[0]?.key ?? ""));
+  const options = held.map(({ key, symbol, place }) => [key, t("{symbol} on {place}", { symbol, place })] as const);
+  if (asset === undefined) {
+    return (
+      <Empty text={t("There is nothing to send here.")}>
+        {ages}
+        <a class="button primary" href="/wallet/add">
+          {t("Add")}
+        </a>
+      </Empty>
+    );
+  }
+  const { symbol, place, free, amount: all } = asset;
+  const what = ifValid(() => amountText(parseAmount(typed.value, asset), asset)) ?? symbol;
+  const action = async (): Promise<string> => {
+    const account = await receiver.resolve();
+    const [to, amount] = [account.address, parseAmount(typed.value, asset)];
+    if (to === user.address) throw new UserFacingError("NOT_A_RECEIVER", t("That is your own address."));
+    requireFunds(all, amount, asset, place);
+    await asset.send(payingTo(user, account), to, amount === free ? "all" : amount);
+    const address = account.name ? shownName(account.name) : shortHex(to);
+    return t("Send {what} to {address}", { what, address });
+  };
+  const frozen = amountText(all - free, asset);
+  return (
+    <div class="column">
+      <ActionForm look="primary" clears={typed} label={t("Send {what}", { what })} action={action}>
+        <SelectField label={t("Asset")} value={chosen} options={options} />
+        <AccountField label={t("Receiver on {place}", { place })} of={receiver} />
+        <AmountField label={t("Amount")} value={typed} unit={asset} held={all} max={free} />
+        {free < all && <p class="muted">{t("{frozen} of it is frozen or bound.", { frozen })}</p>}
+      </ActionForm>
+      {ages}
+    </div>
+  );
+}

@@ -1,0 +1,204 @@
+import "./wallet.css";
+import type { ComponentChildren } from "preact";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { Positions } from "../../account/wallets/Positions";
+import type { Found } from "../../chain/events";
+import { amountOf, type Amount, type Position } from "../../chain/position";
+import { nativeTokenOf } from "../../chain/site";
+import type { ConnectedAccount } from "../../chain/transact";
+import { watchedBy } from "../people/savings/watched";
+import { Lazy } from "../../app/Lazy";
+import { SOON_MS, useCachedQuery, type QueryResult } from "../../app/queries";
+import { chainSeconds } from "../../../../sdk/site/server";
+import { requireNetwork } from "../../app/networkState";
+import { Age, Row, Skeleton } from "../../ui/parts";
+import { amountText } from "../../ui/text";
+import { useArmed } from "../../ui/useArmed";
+import { bridgeTransfersOf } from "./bridge/progress";
+import { bridgedItemsOf } from "./bridge/bridgedItems";
+import { owedOn } from "./owed";
+import { useAssets } from "./useAssets";
+import { t } from "../../ui/language";
+
+/** Time for which the lists wait for each other, so that they appear at once. */
+const TIMEOUT_MS = 4_000;
+/** Longest delay of a timer. */
+const MAX_MS = 2 ** 31 - 1;
+
+type NamedQueryResult = QueryResult<Found<unknown>> & { readonly name: string };
+
+const activity = async () => (await import("./Activity")).Activity;
+
+export const WalletPage = () => <AccountFrame title={t("Wallet")} Content={Wallet} />;
+
+/** Adds up amounts by their symbols, and leaves out those of zero. */
+function sumsOf(amounts: readonly (Amount | undefined)[]): readonly Amount[] {
+  const sums = new Map<string, Amount>();
+  for (const each of amounts) {
+    if (each?.amount) sums.set(each.symbol, amountOf(each.amount + (sums.get(each.symbol)?.amount ?? 0n), each));
+  }
+  return [...sums.values()];
+}
+
+/** Returns the milliseconds until positions change without an event. */
+function nextChange(found: Found<Position> | undefined): number | undefined {
+  if (found?.rows.some(({ isMoving }) => isMoving)) return SOON_MS;
+  const ends = found?.rows.flatMap(({ lock, action }) => (lock && !action ? [Number(lock.until)] : [])) ?? [];
+  const ms = 1_000 * (Math.min(...ends) - chainSeconds(requireNetwork()));
+  return ms > MAX_MS ? undefined : Math.max(ms, SOON_MS);
+}
+
+/** Reads the holder's transfers of items. Their code is loaded only for somebody who has made some. */
+async function itemsInTransit(user: ConnectedAccount): Promise<readonly Position[]> {
+  const { site, address, journal } = user;
+  const { sent } = await bridgedItemsOf(site, address);
+  const ends = site.chains.map(({ optional }) => optional?.ItemLockbox ?? optional?.BridgedItems);
+  if (sent.length === 0 && !journal.entries().some(({ to }) => ends.includes(to))) return [];
+  return (await import("./bridge/itemBridgeTransfer")).itemBridgeTransfersOf(user, sent);
+}
+
+/** Reads what is on its way or owed, each source by itself: a silent one hides nothing of the others. */
+function useWaiting(user: ConnectedAccount) {
+  const { site, address } = user;
+  const whole = async (rows: Promise<readonly Position[]>) => ({ rows: await rows, isComplete: true });
+  const sources: readonly (readonly [string, () => Promise<Found<Position>>])[] = [
+    [t("Layer 2"), () => whole(import("./inTransit").then(({ inTransit }) => inTransit(user)))],
+    [t("The bridge"), () => bridgeTransfersOf(user)],
+    [t("The bridge for items"), () => whole(itemsInTransit(user))],
+    ...site.chains.map((chain) => [chain.name, () => whole(owedOn(site, chain, address))] as const),
+  ];
+  return sources.map(([name, read]) => ({
+    name,
+    ...useCachedQuery(`waiting ${name} ${address}`, read, { topics: [address], everyMs: nextChange }),
+  }));
+}
+
+/** Reads the holder's own savings. Their code is loaded only for somebody who has some. */
+function useSaved({ site, address }: ConnectedAccount) {
+  const read = async (): Promise<Found<Amount>> => {
+    const safes = await watchedBy(address);
+    const rows = safes.length === 0 ? [] : await (await import("../people/savings/savings")).savedBy(site, address, safes);
+    return { rows, isComplete: true };
+  };
+  return { name: site.home.name, ...useCachedQuery(`saved ${address}`, read) };
+}
+
+function Wallet({ user }: AccountProps) {
+  const { site, address } = user;
+  const [places, waiting, saved] = [useAssets(user), useWaiting(user), useSaved(user)];
+  const readLocked = async () => (await (await import("../earn/pledgeView")).readPledges(site, address)).positions;
+  const locked = { name: site.home.name, ...useCachedQuery(`locked ${address}`, readLocked, { topics: [address] }) };
+  const results: readonly NamedQueryResult[] = [...places, ...waiting, locked, saved];
+  const isShown = useArmed(TIMEOUT_MS) || results.every(({ value, failure }) => (value ?? failure) !== undefined);
+  const isWhole = results.every(({ value }) => value !== undefined);
+  const moving = waiting.flatMap(({ value }) => value?.rows ?? []);
+  const lockedAmounts = locked.value?.rows.map(({ holds }) => holds);
+  const held = [...places, saved].flatMap(({ value }) => value?.rows.filter(({ decimals }) => decimals > 0) ?? []);
+  const [total, others] = split(user, [...held, ...moving.map(({ holds }) => holds), ...(lockedAmounts ?? [])]);
+  const failed = new Map(results.filter(({ failure }) => failure !== undefined).map((each) => [each.name, each]));
+  const due = locked.value?.rows.filter(({ action }) => action !== undefined) ?? [];
+  const now = BigInt(chainSeconds(requireNetwork()));
+  return (
+    <div class="column">
+      <section class="total" aria-label={t("Total")}>
+        <small>{isWhole || !isShown ? t("All that you have") : t("You have at least")}</small>
+        <strong translate={false}>{isShown ? total : <Skeleton />}</strong>
+        <span translate={false}>{isShown && others && `+ ${others}`}</span>
+      </section>
+      <Actions user={user} />
+      {isShown && (
+        <>
+          {[...failed].map(([name, query]) => (
+            <Age key={name} of={query} source={name} />
+          ))}
+          <Positions rows={moving} now={now} />
+          {moving.length === 0 && <Arrived user={user} places={places} />}
+          <ul class="rows" aria-label={t("Balances")}>
+            {places.map(({ name, isLayer2, value }) => (
+              <Balance
+                user={user}
+                title={isLayer2 ? t("Ready to play") : t("On {name}", { name })}
+                amounts={value?.rows}
+              />
+            ))}
+            <Balance user={user} title={t("Locked")} amounts={lockedAmounts} />
+            <Balance user={user} title={<a href="/wallet/savings">{t("Savings")}</a>} amounts={saved.value?.rows} />
+          </ul>
+          <Positions rows={due} now={now} />
+          {results.some(({ value }) => value?.isComplete === false) && (
+            <p class="note">{t("The index does not answer in full, so you may have more than is listed here.")}</p>
+          )}
+          <Lazy load={activity} props={{ user }} />
+        </>
+      )}
+    </div>
+  );
+}
+
+function Actions({ user }: AccountProps) {
+  const { optional } = user.site.home;
+  const actions = Object.entries({
+    "/wallet/add": t("Add"),
+    "/wallet/send": t("Send"),
+    "/wallet/bridge": t("Bridge"),
+    "/wallet/cash-out": t("Cash out"),
+    ...(optional?.SwapRouter && { "/swap": t("Swap") }),
+    ...(optional?.ConsumptionMining && { "/pay": t("Pay") }),
+  });
+  return (
+    <div class="main-actions">
+      {actions.map(([href, name], at) => (
+        <a key={href} class={at === 0 ? "button primary" : "button"} href={href}>
+          {name}
+        </a>
+      ))}
+    </div>
+  );
+}
+
+/** Leads on from coins that an exchange has paid, which cannot be played with yet. */
+function Arrived({ user, places }: AccountProps & { readonly places: ReturnType<typeof useAssets> }) {
+  const nativeToken = nativeTokenOf(user.site.home);
+  const [ready, home] = places.map(
+    ({ value }) => value?.rows.find(({ symbol }) => symbol === nativeToken.symbol)?.amount,
+  );
+  if (ready === undefined || home === undefined) return null;
+  const stake = BigInt(user.site.network.stake);
+  if (ready >= stake || home <= stake) return null;
+  return (
+    <p class="note">
+      <a href="/wallet/add">
+        {t("{amount} has arrived. Make it ready to play.", { amount: amountText(home, nativeToken) })}
+      </a>
+    </p>
+  );
+}
+
+/** Formats the sum in the home chain's coin, and the sums of all else. */
+function split({ site }: ConnectedAccount, amounts: readonly (Amount | undefined)[]): readonly [string, string] {
+  const [sums, nativeToken] = [sumsOf(amounts), nativeTokenOf(site.home)];
+  const others = sums
+    .filter(({ symbol }) => symbol !== nativeToken.symbol)
+    .map((each) => amountText(each.amount, each));
+  return [
+    amountText(sums.find(({ symbol }) => symbol === nativeToken.symbol)?.amount ?? 0n, nativeToken),
+    others.join(" · "),
+  ];
+}
+
+interface BalanceProps extends AccountProps {
+  readonly title: ComponentChildren;
+  /** Undefined while they are not known. */
+  readonly amounts: readonly (Amount | undefined)[] | undefined;
+}
+
+function Balance({ user, title, amounts }: BalanceProps) {
+  const [nativeAmount, others] = split(user, amounts ?? []);
+  return (
+    <Row title={title} detail={<span translate={false}>{others}</span>}>
+      <strong translate={false}>
+        {amounts === undefined ? "?" : (others === "" || !nativeAmount.startsWith("0 ")) && nativeAmount}
+      </strong>
+    </Row>
+  );
+}

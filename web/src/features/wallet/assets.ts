@@ -1,0 +1,129 @@
+import { ZeroAddress } from "ethers";
+import { GAME_ASSETS } from "../../../../protocol/abi/gameAssets";
+import { QSC } from "../../../../protocol/abi/qsc";
+import { Contract, requireOnBoth, type Chain } from "../../chain/chain";
+import { eventsOf, type Found } from "../../chain/events";
+import { UserFacingError } from "../../chain/userFacingError";
+import { bridgedItemsOf } from "./bridge/bridgedItems";
+import { itemName } from "./itemName";
+import { gather } from "../../chain/position";
+import type { Site } from "../../chain/site";
+import { balanceOf } from "../../chain/spend";
+import { amountText, exactText, shortHex, type Unit } from "../../ui/text";
+import { gasOf, transact, type Action, type ConnectedAccount } from "../../chain/transact";
+import { t } from "../../ui/language";
+
+/** Pages of the index that are searched for items; strangers can send any number. */
+const PAGES = 4;
+/** Most items that are read, the newest first. */
+const MAX_ITEMS = 100;
+
+/** A coin, a token or an item that an account has in one place. */
+export interface WalletAsset extends Unit {
+  readonly key: string;
+  /** Name of the chain, or of layer 2. */
+  readonly place: string;
+  readonly amount: bigint;
+  /** The part that can be sent: not frozen, bound or worn. */
+  readonly free: bigint;
+  /** True for the coin that pays for sending the others. */
+  readonly paysGas?: boolean;
+  /** Sends an amount; `all` leaves only what the sending itself may cost. */
+  send(user: ConnectedAccount, to: string, amount: bigint | "all"): Promise<unknown>;
+}
+
+const paymentOf = (amount: bigint, unit: Unit, to: string, { name }: Chain): Omit<Action, "call"> => ({
+  label: t("Send {amount} to {address}", { amount: amountText(amount, unit), address: shortHex(to) }),
+  terms: { leaves: exactText(amount, unit), to, when: t("At once, on {name}.", { name }) },
+});
+
+async function requireReceiver(site: Site, chain: Chain, to: string): Promise<void> {
+  for (const origin of site.chains) {
+    // A silent chain must not stop payments on another one.
+    await requireOnBoth(origin, chain, to).catch((error: unknown) => {
+      if (error instanceof UserFacingError) throw error;
+    });
+  }
+}
+
+/** Returns an account's coins, listed tokens and items on a chain. */
+export async function assetsOn(site: Site, chain: Chain, account: string): Promise<Found<WalletAsset>> {
+  const tokens = site.tokensOn(chain).map(async (token): Promise<WalletAsset> => {
+    const { symbol, decimals, address, exchange } = token;
+    const contract = new Contract(chain, address, QSC);
+    const [amount, free = amount] = await Promise.all([
+      balanceOf(token, account),
+      exchange === address ? contract.read("spendable", [account]) : undefined,
+    ]);
+    const paysGas = address === ZeroAddress;
+    const send: WalletAsset["send"] = async (user, to, wanted) => {
+      await requireReceiver(site, chain, to);
+      const payment = { chainId: chain.chainId, to, data: "0x" };
+      let value = wanted === "all" ? free : wanted;
+      if (paysGas && wanted === "all") {
+        const [held, { fee }] = await Promise.all([
+          balanceOf(token, account),
+          gasOf(chain, { ...payment, value: 1n }, account),
+        ]);
+        // Twice the fee, because the price may rise until it is signed.
+        if (held > 2n * fee && held - 2n * fee < value) value = held - 2n * fee;
+      }
+      const call = paysGas ? { ...payment, value } : contract.call("transfer", [to, value]);
+      return transact(user, { ...paymentOf(value, token, to, chain), call });
+    };
+    return { key: `${chain.chainId}-${address}`, place: chain.name, symbol, decimals, amount, free, paysGas, send };
+  });
+  const [held, items] = await Promise.all([Promise.all(tokens), itemsOf(site, chain, account)]);
+  return { rows: [...held, ...items.rows], isComplete: items.isComplete };
+}
+
+const isNumber = (text: string): boolean => /^\d+$/.test(text);
+
+/** Returns the ids of the items that an account has had on layer 1, by the index's word. */
+export async function itemIdsOf(site: Site, account: string): Promise<Found<string>> {
+  const found = await Promise.all(
+    (["TransferSingle", "TransferBatch"] as const).map((name) => eventsOf(site, account, name, PAGES)),
+  );
+  // The index leaves out long lists, which any stranger can cause.
+  const named = found.flatMap(({ rows }) =>
+    rows.flatMap(({ name, args }) => (name === "TransferBatch" ? args.ids : args.id)),
+  );
+  const ids = [...new Set(named.filter(isNumber))];
+  return {
+    rows: ids.slice(0, MAX_ITEMS),
+    isComplete: ids.length <= MAX_ITEMS && named.every(isNumber) && found.every(({ isComplete }) => isComplete),
+  };
+}
+
+/** Lists ids that an account may have on another chain. Strangers' gifts cannot push out those that it has sent itself. */
+async function bridgedItemIds(site: Site, account: string): Promise<Found<string>> {
+  const { sent, held, isComplete } = await bridgedItemsOf(site, account);
+  return { rows: [...new Set([...sent, ...held].map(({ id }) => id))], isComplete };
+}
+
+export interface ItemBalance extends WalletAsset {
+  readonly id: string;
+}
+
+/** Returns an account's items on a chain. */
+export async function itemsOf(site: Site, chain: Chain, account: string): Promise<Found<ItemBalance>> {
+  const isHome = chain === site.home;
+  const address = isHome ? site.contracts.GameAssets : chain.optional?.BridgedItems;
+  if (address === undefined) return { rows: [], isComplete: true };
+  const assets = new Contract(chain, address, GAME_ASSETS);
+  const { rows: ids, isComplete } = await (isHome ? itemIdsOf : bridgedItemIds)(site, account);
+  const rows = await gather(ids, async (id): Promise<readonly ItemBalance[]> => {
+    const amount = await assets.read("balanceOf", [account, BigInt(id)]);
+    if (amount === 0n) return [];
+    const free = isHome ? await assets.read("transferableOf", [account, BigInt(id)]) : amount;
+    const unit = { symbol: await itemName(site, BigInt(id)), decimals: 0 };
+    const send: WalletAsset["send"] = async (user, to, wanted) => {
+      await requireReceiver(site, chain, to);
+      const quantity = wanted === "all" ? free : wanted;
+      const call = assets.call("safeTransferFrom", [account, to, BigInt(id), quantity, "0x"]);
+      return transact(user, { ...paymentOf(quantity, unit, to, chain), call });
+    };
+    return [{ ...unit, id, key: `item-${chain.chainId}-${id}`, place: chain.name, amount, free, send }];
+  });
+  return { rows, isComplete };
+}

@@ -1,0 +1,185 @@
+import "../wallet.css";
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
+import { bridgeSeconds } from "../../../chain/events";
+import { UserFacingError } from "../../../chain/userFacingError";
+import { payingTo, type Account } from "../../../chain/receiver";
+import { nativeTokenOf, type Site, type Token } from "../../../chain/site";
+import { balanceOf } from "../../../chain/spend";
+import { AccountField, useTypedAccount } from "../../people/names/AccountField";
+import { explain } from "../../../app/explain";
+import { Lazy } from "../../../app/Lazy";
+import { useCachedQuery } from "../../../app/queries";
+import { AmountField, SelectField, Terms } from "../../../ui/fields";
+import { Icon } from "../../../ui/Icon";
+import { Age } from "../../../ui/parts";
+import { amountText, durationText, ifValid, parseAmount } from "../../../ui/text";
+import { ActionForm } from "../../../ui/useAction";
+import { checkBridgeTransfer, bridgeToken, quote, type BridgeTransfer, type Price } from "./bridgeTransfer";
+import { routesOf, type Route } from "./progress";
+import type { ItemRoute } from "./itemBridgeTransfer";
+import { t } from "../../../ui/language";
+
+const LAYER2 = t("Layer 2");
+
+/** A token's way between two places, which are named as the visitor reads them. */
+interface Way {
+  readonly from: string;
+  readonly to: string;
+  readonly token: Token;
+  /** Absent for the ways into and out of layer 2. */
+  readonly route?: Route;
+  /** Set for items; `token` then only names them. */
+  readonly items?: ItemRoute;
+}
+
+const depositForm = async () => (await import("../DepositForm")).DepositForm;
+const cashOutForm = async () => (await import("../CashOutPage")).CashOutForm;
+const itemForm = async () => (await import("./ItemForm")).ItemForm;
+
+export const BridgePage = () => <AccountFrame title={t("Bridge")} back="/wallet" Content={Bridge} />;
+
+function itemWaysOf({ home, chains }: Site): readonly Way[] {
+  const way = (from: typeof home, to: typeof home): Way => ({
+    from: from.name,
+    to: to.name,
+    token: { ...nativeTokenOf(from), symbol: t("Items") },
+    items: { from, to },
+  });
+  const others = chains.filter(({ optional }) => home.optional?.ItemLockbox && optional?.BridgedItems);
+  return others.flatMap((other) => [way(home, other), way(other, home)]);
+}
+
+function waysOf(site: Site): readonly Way[] {
+  const tokenRoutes = routesOf(site).map((route) => ({
+    from: route.from.chain.name,
+    to: route.to.chain.name,
+    token: route.from,
+    route,
+  }));
+  const listed = site.tokens.filter(({ asset }) => asset !== undefined);
+  const home = site.home.name;
+  return [
+    ...tokenRoutes,
+    ...itemWaysOf(site),
+    ...listed.flatMap((token) => [
+      { from: home, to: LAYER2, token },
+      { from: LAYER2, to: home, token },
+    ]),
+  ];
+}
+
+const optionsOf = (names: readonly string[]) => [...new Set(names)].map((name) => [name, name] as const);
+
+function Bridge({ user }: AccountProps) {
+  const ways = waysOf(user.site);
+  // A link may fill in all but the receiver.
+  const { query } = useLocation();
+  const [from, to, symbol] = [useSignal(query.from ?? ""), useSignal(query.to ?? ""), useSignal(query.token ?? "")];
+  // Each choice narrows the next one, and one that has become impossible gives way to the first that is left.
+  const narrow = (some: readonly Way[], choice: typeof from, nameOf: (way: Way) => string): readonly Way[] => {
+    if (!some.map(nameOf).includes(choice.value)) choice.value = nameOf(some[0] as Way);
+    return some.filter((way) => nameOf(way) === choice.value);
+  };
+  const leaving = narrow(ways, from, (way) => way.from);
+  const arriving = narrow(leaving, to, (way) => way.to);
+  const { token, route, items } = narrow(arriving, symbol, (way) => way.token.symbol)[0] as Way;
+  const key = `${from.value} ${to.value} ${symbol.value}`;
+  return (
+    <div class="column">
+      <div class="pair way">
+        <SelectField label={t("From")} value={from} options={optionsOf(ways.map((way) => way.from))} />
+        <button aria-label={t("The other way")} onClick={() => ([from.value, to.value] = [to.value, from.value])}>
+          <Icon name="swap" />
+        </button>
+        <SelectField label={t("To")} value={to} options={optionsOf(leaving.map((way) => way.to))} />
+        <SelectField label={t("Token")} value={symbol} options={optionsOf(arriving.map((way) => way.token.symbol))} />
+      </div>
+      {items ? (
+        <Lazy key={key} load={itemForm} props={{ user, route: items }} />
+      ) : route === undefined ? (
+        <Lazy key={key} load={to.value === LAYER2 ? depositForm : cashOutForm} props={{ user, token }} />
+      ) : (
+        <BridgeForm key={key} name={key} user={user} route={route} />
+      )}
+    </div>
+  );
+}
+
+function BridgeForm({ user, route, name }: AccountProps & { readonly route: Route; readonly name: string }) {
+  const [{ from, to }, { site, address }] = [route, user];
+  const { route: go, query } = useLocation();
+  const [typed, receiver] = [
+    useSignal((query.token === from.symbol && query.amount) || ""),
+    useTypedAccount(site, address),
+  ];
+  const read = () => Promise.all([quote(route), balanceOf(from, address)]);
+  const result = useCachedQuery(`quote ${name} ${address}`, read, { topics: [address] });
+  const [quoted, held] = result.value ?? [];
+  const seconds = useCachedQuery(`time ${name}`, () => bridgeSeconds(site, from.chain.chainId, to.chain.chainId)).value;
+  const transfer = ({ address: target }: Account): BridgeTransfer => {
+    if (quoted === undefined)
+      throw new UserFacingError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
+    return { ...route, receiver: target, amount: parseAmount(typed.value, from), ...quoted };
+  };
+  const valid = ifValid(() => receiver.account && transfer(receiver.account));
+  const trial = ["trial", name, address, valid?.receiver, valid?.amount, valid?.fee].join();
+  const tried = useCachedQuery(trial, async () => valid && simulateBridgeTransfer(address, valid)).value;
+  const price = tried?.price ?? quoted;
+  const isLimited = quoted !== undefined && held !== undefined && quoted.available < held;
+  const action = async (): Promise<void> => {
+    const account = await receiver.resolve();
+    await bridgeToken(payingTo(user, account), { ...transfer(account), ...price });
+    if (location.pathname.startsWith("/wallet/bridge")) go("/wallet");
+  };
+  const [what, chain] = [valid ? amountText(valid.amount, from) : from.symbol, to.chain.name];
+  return (
+    <>
+      <ActionForm look="primary" clears={typed} label={t("Send {what} to {chain}", { what, chain })} action={action}>
+        <AmountField label={t("Amount")} value={typed} unit={from} held={held} />
+        <AccountField
+          label={t("Receiver on {chain}", { chain })}
+          of={receiver}
+          placeholder={t("Leave empty for your own address")}
+        />
+        <Terms
+          of={{
+            [t("Arrives")]: valid ? amountText(valid.amount, to) : "–",
+            [t("Fee, beside gas")]: price ? amountText(price.fee, nativeTokenOf(from.chain)) : "…",
+            [t("Usually takes")]:
+              seconds === undefined
+                ? t("Not measured yet")
+                : t("about {duration}", { duration: durationText(seconds) }),
+          }}
+        />
+      </ActionForm>
+      <Age of={result} source={t("One of the chains")} />
+      <p class="verdict muted" role="status">
+        <span key={tried?.verdict}>
+          {tried?.verdict ??
+            (isLimited
+              ? t("At most {amount} may cross now.", { amount: amountText(quoted.available, to) })
+              : t("If the other chain refuses it, you reclaim the tokens in your wallet. The fee is spent."))}
+        </span>
+      </p>
+    </>
+  );
+}
+
+/** Tries a crossing on both chains. Returns the outcome in words, and the price at which it would arrive. */
+async function simulateBridgeTransfer(
+  sender: string,
+  transfer: BridgeTransfer,
+): Promise<{ verdict: string; price?: Price }> {
+  try {
+    const price = await checkBridgeTransfer(sender, transfer);
+    const verdict =
+      price.gasLimit > transfer.gasLimit
+        ? t("This token needs more gas than most: the fee includes it.")
+        : t("Tried on both chains: they accept it now.");
+    return { verdict, price };
+  } catch (error) {
+    return { verdict: await explain(error) };
+  }
+}

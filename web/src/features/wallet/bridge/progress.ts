@@ -1,0 +1,133 @@
+import { dataSlice } from "ethers";
+import { GATEWAY } from "../../../../../protocol/abi/gateway";
+import { LOCKBOX } from "../../../../../protocol/abi/lockbox";
+import { QSC } from "../../../../../protocol/abi/qsc";
+import { messageIdSeq } from "../../../../../protocol/crosschain/message";
+import { emittedIn } from "../../../chain/emitted";
+import { Contract, type Chain } from "../../../chain/chain";
+import { eventsOf, type Found } from "../../../chain/events";
+import type { Entry } from "../../../chain/journal";
+import { amountOf, gather, type Position } from "../../../chain/position";
+import type { Site, Token } from "../../../chain/site";
+import { amountText, isSameAddress } from "../../../ui/text";
+import type { ConnectedAccount } from "../../../chain/transact";
+import { t } from "../../../ui/language";
+
+/** Values of `IOutbox.statusOf`. */
+const [UNKNOWN, PENDING, SUCCEEDED] = [0n, 1n, 2n];
+/** Pages of the index that are searched for exchanges. */
+const PAGES = 2;
+/** Newest exchanges that are listed even when they are finished. */
+const SHOWN = 1;
+
+/** A token, and its counterpart on another chain. */
+export interface Route {
+  readonly from: Token;
+  readonly to: Token;
+}
+
+export const gatewayOf = (chain: Chain) => new Contract(chain, chain.gateway, GATEWAY);
+/** A QSC has the same functions for exchanges as a lockbox, except the one with a permit. */
+export const exchangeOf = ({ chain, exchange = "" }: Token) => new Contract(chain, exchange, LOCKBOX, [QSC, GATEWAY]);
+
+export function routesOf({ tokens }: Site): readonly Route[] {
+  const linked = tokens.filter(({ exchange }) => exchange !== undefined);
+  return linked.flatMap((from) =>
+    linked.filter((to) => to !== from && to.symbol === from.symbol).map((to) => ({ from, to })),
+  );
+}
+
+interface Sent {
+  readonly chainId: number;
+  readonly emitter: string;
+  readonly id: string;
+  readonly amount: bigint;
+  /** The receiver's interoperable address. */
+  readonly to: string;
+}
+
+export function sentBy({ tokens }: Site, entry: Entry): readonly Sent[] {
+  const exchanges = tokens.map(({ exchange }) => exchange);
+  return emittedIn(entry, exchanges, LOCKBOX, "Exchanged").map(({ emitter, args }) => {
+    const { sendId: id, to, amount } = args;
+    return { chainId: entry.chainId, emitter, id, amount, to };
+  });
+}
+
+/** Returns the holder's unfinished exchanges and the newest ones, also those from other browsers. */
+export async function bridgeTransfersOf({ site, address, journal }: ConnectedAccount): Promise<Found<Position>> {
+  const indexed = await eventsOf(site, address, "Exchanged", PAGES);
+  const known = indexed.rows
+    .filter(({ args }) => isSameAddress(args.from, address))
+    .map(({ chainId, emitter, args }) => ({
+      chainId,
+      emitter,
+      id: args.sendId,
+      amount: BigInt(args.amount),
+      to: args.to,
+    }));
+  const all = [
+    ...new Map(
+      [...journal.entries().flatMap((entry) => sentBy(site, entry)), ...known].map((sent) => [sent.id, sent]),
+    ).values(),
+  ];
+  const rows = await gather(
+    [...all.entries()],
+    async ([age, { chainId, emitter, id, amount, to: receiver }]): Promise<readonly Position[]> => {
+      const route = routesOf(site).find(
+        ({ from, to }) =>
+          from.chain.chainId === chainId &&
+          isSameAddress(from.exchange, emitter) &&
+          to.chain.chainId === Number(dataSlice(id, 8, 16)),
+      );
+      if (route === undefined || (age >= SHOWN && site.finished.has(id))) return [];
+      const { isFinished, isDelivered, ...progress } = await progressOf(route, id);
+      if (isFinished) site.finished.add(id);
+      const isOwn = receiver.endsWith(address.slice(2).toLowerCase());
+      const title = t("{amount} to {name}", { amount: amountText(amount, route.from), name: route.to.chain.name });
+      const holds = isFinished || isDelivered || !(isOwn || progress.action) ? undefined : amountOf(amount, route.from);
+      return isFinished && age >= SHOWN
+        ? []
+        : [{ key: id, title, link: `/explorer/messages/${id}`, holds, ...progress }];
+    },
+  );
+  return { rows, isComplete: indexed.isComplete };
+}
+
+type Progress = Pick<Position, "state" | "action" | "isMoving"> & {
+  readonly isFinished?: true;
+  readonly isDelivered?: true;
+};
+
+/** Reads a message's state from the chains; undefined if it has failed. */
+export async function messageProgress(from: Chain, to: Chain, id: string): Promise<Progress | undefined> {
+  const status = await gatewayOf(from).read("statusOf", [id]);
+  if (status === SUCCEEDED) return { state: t("Arrived."), isFinished: true };
+  if (status === UNKNOWN) return { state: t("{name} does not show it now.", { name: from.name }) };
+  if (status === PENDING) {
+    const { inSeq, paused } = await gatewayOf(to).read("laneState", [from.chainId]);
+    if (inSeq >= messageIdSeq(id))
+      return { state: t("Delivered. The result is on its way back."), isDelivered: true, isMoving: true };
+    return {
+      state: paused ? t("It waits: messages are paused.") : t("On its way: the validators sign and deliver it."),
+      isMoving: !paused,
+    };
+  }
+  return undefined;
+}
+
+/** Reads an exchange's state from the chains. */
+export async function progressOf({ from, to }: Route, id: string): Promise<Progress> {
+  const progress = await messageProgress(from.chain, to.chain, id);
+  if (progress !== undefined) return progress;
+  const { amount } = await exchangeOf(from).read("exchangeOf", [id]);
+  if (amount === 0n) return { state: t("It failed, and you have it back."), isFinished: true };
+  const action = {
+    label: t("Reclaim {amount}", { amount: amountText(amount, from) }),
+    call: exchangeOf(from).call("qcpReclaim", [id]),
+  };
+  return {
+    state: t("It failed on {name}. Reclaim your tokens: only the fee is spent.", { name: to.chain.name }),
+    action,
+  };
+}

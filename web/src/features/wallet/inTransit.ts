@@ -1,0 +1,109 @@
+import { ZeroAddress, keccak256 } from "ethers";
+import { ROLLUP_VAULT } from "../../../../protocol/abi/rollupVault";
+import { exitBytes } from "../../../../sdk/layer2/exit";
+import type { LeafNamed } from "../../../../sdk/layer2/sequencerApi";
+import { askSponsor } from "../../../../sdk/site/sponsor";
+import { emittedIn } from "../../chain/emitted";
+import { amountOf, gather, type Position } from "../../chain/position";
+import type { Site } from "../../chain/site";
+import type { ConnectedAccount } from "../../chain/transact";
+import { chainSeconds } from "../../../../sdk/site/server";
+import { amountText, isSameAddress, momentText } from "../../ui/text";
+import { itemName } from "./itemName";
+import { sequencerOf, unitOf, vaultOf } from "./layer2";
+import { t } from "../../ui/language";
+
+/** Time after its batch in which an exit's advance is expected. */
+const FILL_SECONDS = 120n;
+
+type AnyExit = LeafNamed<"Exit" | "ItemExit">;
+
+/** Returns the holder's deposits that layer 2 has not credited, and the exits that layer 1 has not paid. */
+export async function inTransit(user: ConnectedAccount): Promise<readonly Position[]> {
+  const { site, address, journal } = user;
+  const api = sequencerOf(site);
+  const [{ pending }, leaves] = await Promise.all([api.info(), api.exitsOf(address.toLowerCase())]);
+  const deposits = journal.entries().flatMap(({ id, logs = [] }): Position[] => {
+    const { args } = emittedIn({ logs }, [site.contracts.RollupVault], ROLLUP_VAULT, "Deposited")[0] ?? {};
+    if (args === undefined || args.entry < pending.queue || !isSameAddress(args.to, address)) return [];
+    const holds = amountOf(args.amount, unitOf(site, Number(args.asset)));
+    const amount = amountText(holds.amount, holds);
+    return [
+      {
+        key: id,
+        title: t("Deposit of {amount}", { amount }),
+        state: t("Paid in. It is ready to play in a moment."),
+        holds,
+        isMoving: true,
+      },
+    ];
+  });
+  return [...deposits, ...(await gather(leaves.toReversed(), (exit) => exitPosition(user, exit)))];
+}
+
+async function exitPosition(user: ConnectedAccount, exit: AnyExit): Promise<readonly Position[]> {
+  const { site, address } = user;
+  const holds = exit.kind === "Exit" ? amountOf(exit.amount - exit.fee, unitOf(site, exit.asset)) : undefined;
+  const amount =
+    exit.kind === "Exit"
+      ? amountText(exit.amount, unitOf(site, exit.asset))
+      : `${exit.amount} × ${await itemName(site, exit.id)}`;
+  const names = {
+    key: `exit-${exit.index}`,
+    title: t("Cash-out of {amount}", { amount }),
+    link: `/explorer/leaves/${exit.index}`,
+  };
+  if (await isPaid(site, exit))
+    return site.awaited.has(exit.index) ? [{ ...names, state: await paidState(site, exit) }] : [];
+  site.awaited.add(exit.index);
+  const progress = await exitState(user, exit, amount);
+  // Refused until the exit is posted.
+  if (exit.kind === "Exit" && exit.asset === 0)
+    askSponsor(site.server, "claims", { leaf: exit.index }).catch(() => undefined);
+  return [{ ...names, ...progress, holds: isSameAddress(exit.receiver, address) ? holds : undefined }];
+}
+
+/** The vault keeps coins that their receiver does not accept. */
+async function paidState(site: Site, exit: AnyExit): Promise<string> {
+  const isNative = exit.kind === "Exit" && exit.asset === 0;
+  if (!isNative || (await vaultOf(site).read("owed", [exit.receiver, ZeroAddress])) === 0n) return t("Paid");
+  return t("This receiver has refused a payment, and must withdraw it from the vault.");
+}
+
+/** True if layer 1 has paid an exit's receiver, by a claim or by an advance. */
+async function isPaid(site: Site, exit: AnyExit): Promise<boolean> {
+  const id = exit.kind === "Exit" ? keccak256(exitBytes(exit)) : exit.index;
+  if (site.finished.has(id)) return true;
+  const vault = vaultOf(site);
+  const [payer, isClaimed] =
+    typeof id === "string" ? await vault.read("fillOf", [id]) : [ZeroAddress, await vault.read("isClaimed", [id])];
+  if (isClaimed || payer !== ZeroAddress) site.finished.add(id);
+  return site.finished.has(id);
+}
+
+async function exitState(
+  { site, store }: ConnectedAccount,
+  exit: AnyExit,
+  amount: string,
+): Promise<Omit<Position, "key" | "title">> {
+  const api = sequencerOf(site);
+  const { index: leaf, receiver } = exit;
+  const final = await api.proof(leaf, "final");
+  // The vault pays what the proof's leaf says, whichever exit it is shown for.
+  if (final !== undefined && (exit.kind !== "Exit" || final.leaf === exitBytes(exit))) {
+    const action = {
+      label: t("Claim {amount}", { amount }),
+      call: vaultOf(site).call("claimExit", [final.batch, final]),
+    };
+    return { state: t("Ready to be collected. It is paid to {receiver}, and to nobody else.", { receiver }), action };
+  }
+  // Proofs are of the newest batch: the first one seen gives the date.
+  const key = `exit:${site.network.id}:${leaf}`;
+  const postedAt = store.getItem(key) ?? (await api.proof(leaf, "posted"))?.batch.postedAt;
+  if (postedAt === undefined) return { state: t("On its way, also with this page closed."), isMoving: true };
+  store.setItem(key, `${postedAt}`);
+  const [from, until] = [BigInt(postedAt), BigInt(postedAt) + BigInt(site.network.challengeSeconds)];
+  const isMoving = exit.kind === "Exit" && exit.fee > 0n && chainSeconds(site.network) < from + FILL_SECONDS;
+  const time = momentText(until);
+  return { state: t("On its way. It is due by {time}.", { time }), lock: { from, until }, isMoving };
+}

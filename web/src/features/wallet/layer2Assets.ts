@@ -1,0 +1,94 @@
+import { payable } from "../../../../sdk/layer2/l2Account";
+import { firstItems, type LeafNamed } from "../../../../sdk/layer2/sequencerApi";
+import type { WalletAsset } from "./assets";
+import type { Found } from "../../chain/events";
+import { UserFacingError } from "../../chain/userFacingError";
+import { itemName } from "./itemName";
+import {
+  accountsOf,
+  asMaybeSent,
+  balancesIn,
+  inParts,
+  l2Account,
+  requireKey,
+  findAccounts,
+  sequencerOf,
+  takeFrom,
+  totalOf,
+  type Balance,
+} from "./layer2";
+import type { Site, Token } from "../../chain/site";
+import type { ConnectedAccount } from "../../chain/transact";
+import { amountText, exactText, shortHex, type Unit } from "../../ui/text";
+import { t } from "../../ui/language";
+
+const place = t("Layer 2");
+
+/** Returns an account's coins, listed tokens and items on layer 2. */
+export async function assetsOnLayer2(site: Site, account: string): Promise<Found<WalletAsset>> {
+  const { rows: accounts, isComplete } = await findAccounts(site, account);
+  const held = await Promise.all(
+    accounts.map(({ index }) => firstItems((after) => sequencerOf(site).itemsOf(index, after))),
+  );
+  const tokens = site.tokens
+    .filter(({ asset }) => asset !== undefined)
+    .map((token): WalletAsset => {
+      const { symbol, decimals, asset } = token;
+      const amount = totalOf(balancesIn(accounts, asset));
+      const send: WalletAsset["send"] = (user, to, wanted) => pay(user, token, to, wanted === "all" ? amount : wanted);
+      return { key: `asset-${asset}`, place, symbol, decimals, amount, free: amount, send };
+    });
+  const items = held.flatMap(({ rows }) => rows).filter(({ amount }) => amount > 0n);
+  const named = await Promise.all(items.map((item) => itemOf(site, item)));
+  return { rows: [...tokens, ...named], isComplete: isComplete && held.every((each) => each.isComplete) };
+}
+
+function reviewTransfer(
+  { review }: ConnectedAccount,
+  amount: bigint,
+  unit: Unit,
+  to: string,
+  isNew = false,
+): Promise<void> {
+  const title = t("Send {amount} to {address}", { amount: amountText(amount, unit), address: shortHex(to) });
+  const warning = t(
+    "This address has never been used here. An exchange would not see the coins: use Cash out for one.",
+  );
+  const terms = { title, leaves: exactText(amount, unit), to, when: t("At once, on layer 2."), fee: t("None") };
+  return review({ ...terms, ...(isNew && { warning }) });
+}
+
+async function pay(user: ConnectedAccount, token: Token, receiver: string, amount: bigint): Promise<void> {
+  await requireKey(user.site, receiver);
+  let to = balancesIn(await accountsOf(user.site, receiver), token.asset)[0]?.index;
+  const parts = (await takeFrom(user, token, amount)).flatMap(payableParts);
+  await reviewTransfer(user, amount, token, receiver, to === undefined);
+  await inParts(parts, token, async ({ account, index, asset, amount: part }) => {
+    const client = await l2Account(user, account);
+    if (to === undefined) [, to] = (await client.transferToNew(index, receiver, part, asset)).leaves;
+    else await client.transfer(index, to, part, { receiver, asset });
+  });
+}
+
+/** A transfer carries about ten digits: an amount with more takes a further one. */
+function payableParts(part: Balance): readonly Balance[] {
+  const amount = payable(part.amount);
+  return amount === 0n ? [] : [{ ...part, amount }, ...payableParts({ ...part, amount: part.amount - amount })];
+}
+
+async function itemOf(site: Site, item: LeafNamed<"Item">): Promise<WalletAsset> {
+  const { index, id, amount } = item;
+  const unit = { symbol: await itemName(site, id), decimals: 0 };
+  const send: WalletAsset["send"] = async (user, owner, wanted) => {
+    const [[to]] = await Promise.all([accountsOf(user.site, owner), requireKey(user.site, owner)]);
+    if (to === undefined)
+      throw new UserFacingError("NO_ACCOUNT", t("The receiver has no account on layer 2. Send a coin first."));
+    const quantity = wanted === "all" ? amount : wanted;
+    await reviewTransfer(user, quantity, unit, owner);
+    const client = await l2Account(user, item.account);
+    return client
+      .transferItem(item, { index: to.index, owner }, quantity)
+      .catch((error: unknown) => Promise.reject(asMaybeSent(error)));
+  };
+  return { key: `leaf-${index}`, place, ...unit, amount, free: amount, send };
+}

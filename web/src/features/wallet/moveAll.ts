@@ -1,0 +1,30 @@
+import type { WalletAsset } from "./assets";
+import type { Found } from "../../chain/events";
+import { amountText } from "../../ui/text";
+import type { ConnectedAccount } from "../../chain/transact";
+import { t } from "../../ui/language";
+
+/**
+ * Sends all that an account has in one place to another account, and returns what stays behind, in words. The coin for
+ * gas goes last, and stays while anything else may: nothing could follow without it.
+ */
+export async function moveAll(
+  from: ConnectedAccount,
+  to: string,
+  { rows, isComplete }: Found<WalletAsset>,
+): Promise<readonly string[]> {
+  const left = isComplete ? [] : [t("whatever cannot be listed now")];
+  const held = rows.filter(({ amount }) => amount > 0n);
+  for (const each of [...held.filter(({ paysGas }) => !paysGas), ...held.filter(({ paysGas }) => paysGas)]) {
+    const stays = each.free === 0n || (each.paysGas && left.length > 0);
+    const moved = stays
+      ? 0n
+      : await each.send(from, to, "all").then(
+          () => each.free,
+          () => 0n,
+        );
+    if (moved < each.amount)
+      left.push(t("{amount} on {place}", { amount: amountText(each.amount - moved, each), place: each.place }));
+  }
+  return left;
+}

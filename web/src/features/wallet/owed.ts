@@ -1,0 +1,63 @@
+import { ROLLUP_VAULT } from "../../../../protocol/abi/rollupVault";
+import { Contract, type Chain } from "../../chain/chain";
+import { eventsOf } from "../../chain/events";
+import { itemName } from "./itemName";
+import { amountOf, gather, type Position } from "../../chain/position";
+import { nativeTokenOf, type Site, type Token } from "../../chain/site";
+import { amountText } from "../../ui/text";
+import { t } from "../../ui/language";
+
+/** Returns what contracts on a chain keep for an account until it withdraws. */
+export async function owedOn(site: Site, chain: Chain, account: string): Promise<readonly Position[]> {
+  const [nativeToken, all, { contracts }] = [[nativeTokenOf(chain)], site.tokensOn(chain), site];
+  const payers: (readonly [address: string, tokens: readonly Token[], reason: string])[] = [
+    [chain.gateway, nativeToken, t("Fees of messages that you delivered.")],
+  ];
+  if (chain === site.home) {
+    payers.push(
+      [contracts.GameEngine, all, t("From games on the chain.")],
+      [contracts.StateChannels, all, t("From games in channels.")],
+      [contracts.Marketplace, all, t("From the market.")],
+      [contracts.RevenueSplitter, all, t("Revenue of your games.")],
+      [contracts.RollupVault, all, t("From layer 2: the payment did not reach you.")],
+      [site.network.rollup, nativeToken, t("Reward for proving a batch false.")],
+    );
+  }
+  const amounts = gather(payers, ([address, tokens, state]) =>
+    gather(tokens, async (token) => {
+      // All have the same functions of `Payouts` as the vault.
+      const payer = new Contract(chain, address, ROLLUP_VAULT);
+      const amount = await payer.read("owed", [account, token.address]);
+      const title = t("{amount} on {name}", { amount: amountText(amount, token), name: chain.name });
+      const action = {
+        label: t("Withdraw {amount}", { amount: amountText(amount, token) }),
+        call: payer.call("withdraw", [token.address, account]),
+      };
+      return amount === 0n
+        ? []
+        : [
+            {
+              key: `${chain.chainId}-${address}-${token.address}`,
+              title,
+              state,
+              action,
+              holds: amountOf(amount, token),
+            },
+          ];
+    }),
+  );
+  return (await Promise.all([amounts, chain === site.home ? owedItems(site, account) : []])).flat();
+}
+
+async function owedItems(site: Site, account: string): Promise<readonly Position[]> {
+  const vault = site.contract("RollupVault", ROLLUP_VAULT);
+  const { rows } = await eventsOf(site, account, "ItemsOwed", 1);
+  return gather([...new Set(rows.map(({ args }) => BigInt(args.id)))], async (id) => {
+    const amount = await vault.read("owedItems", [account, id]);
+    const title = `${amount} × ${await itemName(site, id)}`;
+    const action = { label: t("Withdraw {title}", { title }), call: vault.call("withdrawOwedItems", [id, account]) };
+    return amount === 0n
+      ? []
+      : [{ key: `owed-${id}`, title, state: t("From layer 2: the transfer did not reach you."), action }];
+  });
+}

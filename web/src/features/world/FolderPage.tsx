@@ -1,0 +1,74 @@
+import { useSignal } from "@preact/signals";
+import { render } from "preact";
+import { TextField } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { keyOf, parseCell } from "./land/grid";
+import { World } from "./world";
+import { WorldView } from "./WorldView";
+
+/* The page of `world.html#servers=https://one,https://other&at=x,y`. It visits and talks: passkeys need a domain. */
+
+/** No stream tells a folder's page of changes. */
+const REFRESH_MS = 61_000;
+
+/** Returns the origins in a list; none if one of them is no web address. */
+function originsIn(text: string): readonly string[] {
+  const given = text.split(/[\s,]+/).filter(Boolean);
+  return given.every((each) => /^https?:\/\//.test(each) && URL.canParse(each))
+    ? given.map((each) => new URL(each).origin)
+    : [];
+}
+
+function FileServerForm() {
+  const [typed, isWrong] = [useSignal(""), useSignal(false)];
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    const origins = originsIn(typed.value);
+    isWrong.value = origins.length === 0;
+    if (!isWrong.value) location.hash = `servers=${origins.join()}`;
+  };
+  return (
+    <main>
+      <h1>{t("World")}</h1>
+      <p>
+        {t("Name a site or a private server, or several. Every file is checked, so no host can change a building.")}
+      </p>
+      <form class="column" onSubmit={submit}>
+        <TextField label={t("Hosts")} value={typed} />
+        {isWrong.value && (
+          <p class="problem" role="alert">
+            {t("Give addresses that begin with https:// or http://.")}
+          </p>
+        )}
+        <button class="primary">{t("Walk in")}</button>
+      </form>
+    </main>
+  );
+}
+
+function FolderPage({ world }: { readonly world: World }) {
+  const { origins, here } = world.land;
+  return (
+    <main class="whole">
+      <WorldView
+        world={world}
+        menu={
+          <a class="button" href="#">
+            {t("Hosts")}
+          </a>
+        }
+      >
+        <a class="button" href={`${origins[0]}/world?at=${keyOf(here.value)}`} target="_blank" rel="noopener">
+          {t("Play, buy and build on the site")}
+        </a>
+      </WorldView>
+    </main>
+  );
+}
+
+const settings = new URLSearchParams(location.hash.slice(1));
+const origins = originsIn(settings.get("servers") ?? "");
+const world = origins.length > 0 ? new World(origins, parseCell(settings.get("at"))) : undefined;
+if (world) setInterval(() => document.hidden || world.land.refresh(), REFRESH_MS);
+addEventListener("hashchange", () => location.reload());
+render(world ? <FolderPage world={world} /> : <FileServerForm />, document.body);

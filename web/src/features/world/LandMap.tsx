@@ -1,0 +1,83 @@
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { GRID_RADIUS } from "../../../../protocol/api/grid";
+import { t } from "../../ui/language";
+import { around, distance, isClaimable, isPlaza, keyOf, readGrid, type Cell, type Grid } from "./land/grid";
+import type { World } from "./world";
+
+/** Parcels from the map's middle to its edge; the list of places reaches farther. */
+const RADIUS = 5;
+const MAX_NODE_CAP = 100;
+
+const KINDS = {
+  built: t("Built"),
+  claimed: t("Claimed"),
+  sale: t("For sale"),
+  free: t("Free to claim"),
+  wild: t("Out of reach"),
+};
+
+function kindOf(grid: Grid, cell: Cell): keyof typeof KINDS {
+  const parcel = grid.get(keyOf(cell));
+  if (parcel?.isForSale) return "sale";
+  if (parcel?.scene || isPlaza(cell)) return "built";
+  return parcel ? "claimed" : isClaimable(grid, cell) ? "free" : "wild";
+}
+
+/** The parcels around the visitor, and a list of places. A press travels there. */
+export function LandMap({ world, onTravel }: { readonly world: World; readonly onTravel: () => void }) {
+  const [here, grid] = [world.land.here.value, useSignal<Grid | undefined>(undefined)];
+  useEffect(() => {
+    let isCurrent = true;
+    void readGrid(world.land.origins, here, GRID_RADIUS).then((read) => isCurrent && (grid.value = read ?? grid.value));
+    return () => void (isCurrent = false);
+  }, [here, world.land.grid.value]);
+  const known = grid.value ?? new Map();
+  const nameOf = (cell: Cell): string | undefined =>
+    isPlaza(cell) ? t("The plaza") : grid.value?.get(keyOf(cell))?.name;
+  const go = (cell: Cell) => (): void => {
+    world.travel({ x: cell.x, y: cell.y });
+    onTravel();
+  };
+  const places = [...(grid.value?.values() ?? [])].filter(({ name, isForSale }) => name || isForSale);
+  places.sort((one, other) => distance(one, here) - distance(other, here));
+  const cells = around(here, RADIUS);
+  return (
+    <section class="land-map" aria-label={t("Map")}>
+      <div>
+        <div class="cells" style={{ "--columns": cells.filter(({ y }) => y === here.y).length }}>
+          {cells.map((cell) => (
+            <button
+              key={keyOf(cell)}
+              data-kind={kindOf(known, cell)}
+              aria-current={distance(cell, here) === 0 ? "location" : undefined}
+              aria-label={`${cell.x}, ${cell.y}: ${nameOf(cell) ?? KINDS[kindOf(known, cell)]}`}
+              // A keyboard steps to a neighbour, or takes the list.
+              tabIndex={distance(cell, here) === 1 ? 0 : -1}
+              onClick={go(cell)}
+            />
+          ))}
+        </div>
+        <ul class="legend">
+          {Object.entries(KINDS)
+            .slice(0, -1)
+            .map(([kind, label]) => (
+              <li key={kind}>
+                <span data-kind={kind} /> {label}
+              </li>
+            ))}
+        </ul>
+      </div>
+      <ul class="places" aria-label={t("Places")}>
+        {[{ x: 0, y: 0, isForSale: false }, ...places.slice(0, MAX_NODE_CAP)].map((cell) => (
+          <li key={keyOf(cell)}>
+            <button onClick={go(cell)}>
+              <bdi>{nameOf(cell)}</bdi>{" "}
+              <small>{`${cell.isForSale ? `${KINDS.sale} · ` : ""}${cell.x}, ${cell.y}`}</small>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,119 @@
+import { useSignal } from "@preact/signals";
+import { useEffect, useMemo } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { remembered } from "../../account/remembered";
+import { onChange } from "../../app/changes";
+import { Lazy } from "../../app/Lazy";
+import { readyNetwork, server } from "../../app/networkState";
+import { Starting } from "../../app/Starting";
+import { t } from "../../ui/language";
+import { Title } from "../../ui/parts";
+import { isSameAddress } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { isClaimable, keyOf, parseCell } from "./land/grid";
+import { World, type TableSpot } from "./world";
+import { WorldView } from "./WorldView";
+
+/** Least time between two readings of the grid for strangers' events. */
+const REFRESH_MS = 1_000;
+
+// Whatever signs is loaded at its first use.
+const deeds = () => import("./deeds/parcel");
+const builder = async () => (await import("./deeds/Builder")).Builder;
+const seat = async () => (await import("./deeds/Seat")).Seat;
+const table = async () => (await import("../play/pages/TablePage")).TablePage;
+
+/** `/world?at=x,y`; with `sit` a table is open over it. */
+export function WorldPage() {
+  const network = readyNetwork();
+  if (network !== undefined) return <Visit key={network.id} contract={network.onchain?.contracts.World} />;
+  return (
+    <>
+      <Title text={t("World")} />
+      <Starting />
+    </>
+  );
+}
+
+function Visit({ contract }: { readonly contract: string | undefined }) {
+  const { at, sit } = useLocation().query;
+  const world = useMemo(() => new World([server.origin], parseCell(at)), []);
+  const [here, account] = [keyOf(world.land.here.value), remembered.value?.address];
+  useEffect(() => {
+    if (sit) return;
+    document.title = `${t("World")} · COS GameNet`;
+    history.replaceState(history.state, "", `/world?at=${here}`);
+  }, [here, sit]);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const refresh = (): void => {
+      timer = undefined;
+      void world.land.refresh();
+    };
+    // A sale is no event of the world's contract, but names its two accounts.
+    const ends = [contract, account].map(
+      (topic) => topic && onChange(topic, () => (timer ??= setTimeout(refresh, REFRESH_MS))),
+    );
+    return () => {
+      clearTimeout(timer);
+      for (const end of ends) if (end) end();
+    };
+  }, [account]);
+  const menu = <ActionForm label={t("More")} action={async () => (await import("./deeds/menu")).showMenu(world)} />;
+  return (
+    <>
+      <div hidden={Boolean(sit)}>
+        <WorldView world={world} menu={menu}>
+          {!sit && <Actions world={world} />}
+        </WorldView>
+      </div>
+      {sit && <Lazy key={sit} load={table} props={{ id: sit }} />}
+    </>
+  );
+}
+
+function Actions({ world }: { readonly world: World }) {
+  const [isBuilding, seated] = [useSignal(false), useSignal<TableSpot | undefined>(undefined)];
+  if (isBuilding.value) return <Lazy load={builder} props={{ world, onEnd: () => (isBuilding.value = false) }} />;
+  if (seated.value) return <Lazy load={seat} props={{ spot: seated.value, onEnd: () => (seated.value = undefined) }} />;
+  const [here, grid] = [world.land.here.value, world.land.grid.value];
+  const [parcel, lock] = [grid?.get(keyOf(here)), world.content.value?.locked?.[0]?.lock];
+  const isOwn = remembered.value !== undefined && isSameAddress(parcel?.holder, remembered.value.address);
+  const tables = world.tables.value.filter((_, at) => world.town.value === undefined || at === world.nearTable.value);
+  return (
+    <>
+      {tables.map((spot) => (
+        <button key={spot.room} class="primary" onClick={() => (seated.value = spot)}>
+          {t("Sit down: {game}", { game: world.gameName(spot.game) })}
+        </button>
+      ))}
+      {lock && (
+        <ActionForm
+          key={lock.item}
+          look="primary"
+          label={t("Enter with a ticket")}
+          action={async () => (await import("./deeds/tokenGate")).enter(world, lock)}
+        />
+      )}
+      {grid && isClaimable(grid, here) && (
+        <ActionForm
+          key={keyOf(here)}
+          label={t("Claim this parcel")}
+          action={async () => (await deeds()).claim(world)}
+        />
+      )}
+      {parcel?.isForSale && !isOwn && (
+        <ActionForm
+          key={parcel.id}
+          label={t("Buy this parcel")}
+          action={async () => (await deeds()).buyParcel(world)}
+        />
+      )}
+      {isOwn && world.town.value && (
+        <button class="primary" onClick={() => (isBuilding.value = true)}>
+          {t("Build")}
+        </button>
+      )}
+    </>
+  );
+}

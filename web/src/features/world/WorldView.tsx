@@ -1,0 +1,134 @@
+import "./world.css";
+import { effect, useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import { t } from "../../ui/language";
+import { keyOf } from "./land/grid";
+import { LandMap } from "./LandMap";
+import { Town } from "./view/town";
+import type { World } from "./world";
+
+interface WorldViewProps {
+  readonly world: World;
+  /** Stands beside the parcel's name. */
+  readonly menu: ComponentChildren;
+  /** The things that can be done here. */
+  readonly children: ComponentChildren;
+}
+
+const isNight = (): boolean =>
+  (document.documentElement.style.colorScheme || (matchMedia("(prefers-color-scheme: dark)").matches && "dark")) ===
+  "dark";
+
+/** The town with its controls; without WebGL, its map. */
+export function WorldView({ world, menu, children }: WorldViewProps) {
+  const [canvas, isFlat, showsMap] = [useRef<HTMLCanvasElement>(null), useSignal(false), useSignal(false)];
+  useEffect(() => {
+    const close = open(world, canvas.current as HTMLCanvasElement);
+    isFlat.value = world.town.value === undefined;
+    return close;
+  }, [world]);
+  const [here, problem, talk] = [world.land.here.value, world.content.value?.problem, world.talk.value];
+  const isBuilding = world.draft.value !== undefined;
+  return (
+    <div class="world" data-at={keyOf(here)}>
+      <canvas
+        ref={canvas}
+        hidden={isFlat.value}
+        role="img"
+        aria-label={t("The town. Walk with the arrow keys, or tap where you want to go.")}
+      />
+      <div class="world-bar">
+        <h1>
+          <bdi key={world.placeName()}>{world.placeName()}</bdi>{" "}
+          <small key={keyOf(here)}>{`${here.x}, ${here.y}`}</small>
+        </h1>
+        {!isBuilding && <VrButton town={world.town.value} />}
+        {!isBuilding && !isFlat.value && (
+          <button aria-pressed={showsMap.value} onClick={() => (showsMap.value = !showsMap.value)}>
+            {t("Map")}
+          </button>
+        )}
+        {!isBuilding && menu}
+      </div>
+      {(isFlat.value || showsMap.value) && !isBuilding && (
+        <LandMap world={world} onTravel={() => (showsMap.value = false)} />
+      )}
+      <div class="world-foot">
+        {!isBuilding && talk && <talk.Log />}
+        {world.land.isUnavailable.value && <p role="alert">{t("No host answers. The town comes back by itself.")}</p>}
+        {problem && (
+          <p role="status" key={problem.message}>
+            {t("This parcel is empty. {why}", { why: problem.message })}{" "}
+            {problem.code === "SLOW" && (
+              <button onClick={() => world.setHidden(here, false)}>{t("Show it anyway")}</button>
+            )}
+          </p>
+        )}
+        <div class="world-actions">{children}</div>
+        {!isBuilding && <div class="world-say">{talk && <talk.Say />}</div>}
+      </div>
+    </div>
+  );
+}
+
+/** Interval at which a request that has failed is made again. */
+const RETRY_MS = 10_000;
+
+/** Connects a visit to its canvas and to the relay. Returns the function that ends it. */
+function open(world: World, canvas: HTMLCanvasElement): () => void {
+  const { land, onMove, gameName } = world;
+  let [town, isOpen]: [Town | undefined, boolean] = [undefined, true];
+  try {
+    town = new Town(canvas, isNight(), { onMove, gameName, onOverload: (cell) => world.setHidden(cell, true) });
+    town.arriveAt(land.here.value);
+    town.people({ key: "" }, []);
+  } catch {
+    // The map stands in its place.
+  }
+  world.town.value = town;
+  const ends = [() => land.close(), () => town?.close()];
+  let [isShown, isBusy] = [false, false];
+  // Signs need the games' names, and the first parcels come before the relay's code.
+  const complete = async (): Promise<void> => {
+    if (!world.hasGames) await world.readGames();
+    if (isOpen && !isShown) ends.push(effect(() => town?.show(world.contents.value)));
+    isShown = true;
+    await land.firstLoaded;
+    if (world.talk.peek()) return;
+    const { Talk, relayAmong } = await import("./talk/talk");
+    const relay = await relayAmong(land.origins);
+    if (!isOpen) return;
+    const talk = (world.talk.value = new Talk(world, relay));
+    ends.push(() => talk.close());
+  };
+  const attempt = (): void => {
+    if (land.isUnavailable.peek()) void land.refresh();
+    if (isBusy) return;
+    isBusy = true;
+    void complete()
+      .catch(() => undefined)
+      .then(() => (isBusy = false));
+  };
+  attempt();
+  const timer = setInterval(attempt, RETRY_MS);
+  return () => {
+    isOpen = false;
+    clearInterval(timer);
+    for (const end of ends.reverse()) end();
+  };
+}
+
+function VrButton({ town }: { readonly town: Town | undefined }) {
+  const isSupported = useSignal(false);
+  useEffect(() => {
+    navigator.xr?.isSessionSupported("immersive-vr").then(
+      (is) => (isSupported.value = is),
+      () => undefined,
+    );
+  }, []);
+  // A refusal is the visitor's own, in the browser's window.
+  return town && isSupported.value ? (
+    <button onClick={() => town.enterVr().catch(() => undefined)}>{t("Enter VR")}</button>
+  ) : null;
+}

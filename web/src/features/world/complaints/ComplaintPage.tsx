@@ -1,0 +1,146 @@
+import { useSignal } from "@preact/signals";
+import type { Page } from "../../../../../protocol/api/indexerApi";
+import type { ComplaintResponse, IndexedComplaint } from "../../../../../protocol/api/worldApi";
+import { BLOCK_BYTES, fileAt } from "../../../../../protocol/files/cid";
+import { requireAccount } from "../../../account/connectedAccount";
+import { transact } from "../../../chain/transact";
+import { NoSuchPage } from "../../../app/NoSuchPage";
+import { StatementField } from "../../../ui/StatementField";
+import { Terms } from "../../../ui/fields";
+import { rich, t } from "../../../ui/language";
+import { ListState, NextPage, usePageQuery } from "../../../ui/lists";
+import { Age, Empty, Pending, Section } from "../../../ui/parts";
+import { amountText, momentText } from "../../../ui/text";
+import { ActionForm } from "../../../ui/useAction";
+import { blockText, filesOf, stageOf, statementOf, subjectName, useFiles, type Stage } from "./arbitration";
+import { ComplaintsFrame, StageBadge, type Arbitration } from "./parts";
+import { RulingForm } from "./RulingForm";
+import { accountText } from "../../people/names/knownNames";
+
+type Props = Arbitration & { readonly complaint: IndexedComplaint };
+
+/** One complaint: its subject, reason and answers, and what can be done about it now. */
+export const ComplaintPage = ({ id }: { readonly id: string }) =>
+  /^[1-9]\d{0,14}$/.test(id) ? (
+    <ComplaintsFrame title={t("Complaint {id}", { id })} back="/complaints">
+      {(arbitration) => <Complaint key={id} {...arbitration} id={id} />}
+    </ComplaintsFrame>
+  ) : (
+    <NoSuchPage />
+  );
+
+const MEANINGS: Readonly<Record<Stage, string>> = {
+  responses: t("Anybody can answer. The complaint itself blocks nothing."),
+  ruling: t("The arbiter can rule now. Until then anybody can answer."),
+  overdue: t("The time for a ruling is over. Anybody can return the fee to the plaintiff."),
+  upheld: t("The arbiter agreed with the plaintiff, who got the fee back."),
+  dismissed: t("The arbiter changed nothing. The fee went to the treasury."),
+  expired: t("Nobody ruled in time, so nothing changed. The plaintiff got the fee back."),
+};
+
+function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }) {
+  const { site, rules } = arbitration;
+  const query = useFiles<IndexedComplaint>(site, `/complaints/${id}`);
+  const { value: complaint, failure } = query;
+  if (failure === "UNKNOWN") return <Empty text={t("There is no such complaint. A new one appears here by itself.")} />;
+  if (complaint === undefined) return <Pending of={query} />;
+  const { opened, closed, plaintiff, reason } = complaint;
+  const [stage, props] = [stageOf(complaint, rules), { ...arbitration, complaint }];
+  const dates = closed
+    ? { [t("Closed on")]: momentText(closed.time) }
+    : {
+        [t("Ruling from")]: momentText(opened.time + rules.responseSeconds),
+        [t("Ruling until")]: momentText(opened.time + rules.expirySeconds),
+      };
+  return (
+    <>
+      <Age of={query} />
+      <p>
+        <StageBadge stage={stage} /> {MEANINGS[stage]}
+      </p>
+      <Terms of={{ [t("Filed on")]: momentText(opened.time), ...dates, [t("Fee")]: amountText(rules.fee, site.cos) }} />
+      {stage === "overdue" && <ExpireForm {...props} />}
+      <Subject {...props} />
+      <Section title={t("The plaintiff’s reason")}>
+        <Statement account={plaintiff} time={opened.time} text={reason} />
+      </Section>
+      <Responses {...props} />
+      {stage === "ruling" && <RulingForm {...props} />}
+    </>
+  );
+}
+
+function Subject({ complaint, rules }: Props) {
+  const { subject, parcel, isCreation, blockedUntil } = complaint;
+  // The contract has only the digest, and a CID also tells whether the file has one block.
+  const [small, large] = [1, BLOCK_BYTES + 1].map((size) => {
+    const { cid } = fileAt(subject, size);
+    return (
+      <a href={`/files/${cid}`} download={cid}>
+        <code>{cid}</code>
+      </a>
+    );
+  });
+  return (
+    <Section title={subjectName(complaint)}>
+      <p>
+        {parcel && <a href={`/world?at=${parcel.x},${parcel.y}`}>{t("Visit the parcel")}</a>}
+        {isCreation && <a href={`/explorer/items/${BigInt(subject)}`}>{t("Show the work")}</a>}
+        {!parcel &&
+          !isCreation &&
+          rich("Its CID is {small} if it has up to 1 MiB, and {large} otherwise.", { small, large })}
+      </p>
+      {blockedUntil > rules.now ? (
+        <p class="note">
+          {blockText(blockedUntil)} <a href={`/complaints?subject=${subject}`}>{t("Appeal")}</a>
+        </p>
+      ) : (
+        <p>{t("It is not blocked.")}</p>
+      )}
+    </Section>
+  );
+}
+
+const Statement = ({ account, time, text }: Pick<ComplaintResponse, "account" | "time" | "text">) => (
+  <>
+    <small class="muted">
+      <a href={`/explorer/addresses/${account}`}>{accountText(account)}</a> · {momentText(time)}
+    </small>
+    <p class="statement" dir="auto" translate={false}>
+      {text}
+    </p>
+  </>
+);
+
+function Responses({ site, rules, complaint: { id, closed } }: Props) {
+  const page = useFiles<Page<ComplaintResponse>>(site, `/complaints/${id}/responses${usePageQuery()}`);
+  const [text, label] = [useSignal(""), t("Publish the answer")];
+  const response = async (): Promise<string> => {
+    const call = filesOf(site).call("respond", [id, statementOf(text.value, rules)]);
+    await transact(await requireAccount(), { label, call });
+    return t("Your answer is published. It appears here in a moment.");
+  };
+  return (
+    <Section title={t("Answers")}>
+      <ListState of={page} />
+      {page.value?.rows.map((each, at) => (
+        <Statement key={at} {...each} />
+      ))}
+      <NextPage next={page.value?.next} />
+      {closed === undefined && (
+        <ActionForm label={label} action={response} clears={text}>
+          <StatementField label={t("Your answer")} value={text} />
+        </ActionForm>
+      )}
+    </Section>
+  );
+}
+
+function ExpireForm({ site, complaint }: Props) {
+  const label = t("Return the fee");
+  const expireComplaint = async (): Promise<string> => {
+    await transact(await requireAccount(), { label, call: filesOf(site).call("expireComplaint", [complaint.id]) });
+    return t("The plaintiff has the fee back.");
+  };
+  return <ActionForm look="primary" label={label} action={expireComplaint} />;
+}

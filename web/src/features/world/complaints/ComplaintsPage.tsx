@@ -1,0 +1,103 @@
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import type { Page } from "../../../../../protocol/api/indexerApi";
+import type { IndexedComplaint } from "../../../../../protocol/api/worldApi";
+import { parseSubject } from "../../../../../protocol/world/subject";
+import { requireAccount } from "../../../account/connectedAccount";
+import { UserFacingError } from "../../../chain/userFacingError";
+import { spend } from "../../../chain/spend";
+import { useCachedQuery } from "../../../app/queries";
+import { StatementField } from "../../../ui/StatementField";
+import { Terms, TextField } from "../../../ui/fields";
+import { t } from "../../../ui/language";
+import { ListState, NextPage, usePageQuery } from "../../../ui/lists";
+import { Row, Section } from "../../../ui/parts";
+import { amountText, dayText, durationText } from "../../../ui/text";
+import { ActionForm } from "../../../ui/useAction";
+import { blockText, filesOf, stageOf, statementOf, subjectName, useFiles } from "./arbitration";
+import { ComplaintsFrame, StageBadge, type Arbitration } from "./parts";
+
+/** The form for a complaint or an appeal, which `?subject=` fills in, and all complaints. */
+export function ComplaintsPage() {
+  const { subject = "" } = useLocation().query;
+  return (
+    <ComplaintsFrame title={t("Complaints")}>
+      {(arbitration) => (
+        <>
+          <p>
+            {t(
+              "Anybody can ask the arbiter to block a file, a parcel or a work. Hosts then delete it, and pages hide it. No ruling takes an item or a pledge.",
+            )}
+          </p>
+          <ComplaintForm key={subject} {...arbitration} given={subject} />
+          <AllComplaints {...arbitration} />
+        </>
+      )}
+    </ComplaintsFrame>
+  );
+}
+
+function ComplaintForm({ site, rules, given }: Arbitration & { readonly given: string }) {
+  const [typed, reason] = [useSignal(given), useSignal("")];
+  const subject = parseSubject(typed.value.trim());
+  const { value: until = 0 } = useCachedQuery(
+    `blocked ${subject}`,
+    async () => (subject === undefined ? 0 : Number(await filesOf(site).read("blockedUntil", [subject]))),
+    { topics: [site.contracts.Files] },
+  );
+  const [isAppeal, fee] = [until > rules.now, amountText(rules.fee, site.cos)];
+  const label = isAppeal ? t("Appeal for {fee}", { fee }) : t("Complain for {fee}", { fee });
+  const complain = async (): Promise<string> => {
+    if (subject === undefined) {
+      throw new UserFacingError("BAD_SUBJECT", t("Give a file’s CID, or the item number of a parcel or a work."));
+    }
+    const call = filesOf(site).call("complain", [subject, statementOf(reason.value, rules)]);
+    await spend(await requireAccount(), { label, call, token: site.cos, amount: rules.fee });
+    return t("Your complaint is filed. It appears in the list in a moment.");
+  };
+  const [from, to] = [durationText(rules.responseSeconds), durationText(rules.expirySeconds)];
+  return (
+    <Section title={isAppeal ? t("Appeal") : t("Complain")}>
+      <ActionForm look="primary" label={label} action={complain} clears={reason}>
+        <TextField label={t("CID of a file, or item number of a parcel or a work")} value={typed} />
+        {isAppeal && (
+          <p class="note">
+            {blockText(until)} {t("Say why the block should end.")}
+          </p>
+        )}
+        <StatementField label={t("Your reason")} value={reason} />
+        <Terms
+          of={{
+            [t("Ruling")]: t("after {from}, within {to}", { from, to }),
+            [t("If it is upheld")]: isAppeal
+              ? t("the block ends or changes; the fee returns")
+              : t("it is blocked; the fee returns"),
+            [t("If it is dismissed")]: t("the fee goes to the treasury"),
+            [t("Without a ruling")]: t("the fee returns"),
+          }}
+        />
+      </ActionForm>
+    </Section>
+  );
+}
+
+function AllComplaints({ site, rules }: Arbitration) {
+  const page = useFiles<Page<IndexedComplaint>>(site, `/complaints${usePageQuery()}`);
+  return (
+    <Section title={t("All complaints")}>
+      <ListState of={page} />
+      <ul class="rows">
+        {page.value?.rows.map((complaint) => (
+          <Row
+            key={complaint.id}
+            title={<a href={`/complaints/${complaint.id}`}>{t("Complaint {id}", { id: complaint.id })}</a>}
+            detail={`${subjectName(complaint)} · ${dayText(complaint.opened.time)}`}
+          >
+            <StageBadge stage={stageOf(complaint, rules)} />
+          </Row>
+        ))}
+      </ul>
+      <NextPage next={page.value?.next} />
+    </Section>
+  );
+}

@@ -1,0 +1,78 @@
+import { useSignal } from "@preact/signals";
+import type { Roles } from "../../../../../protocol/api/indexerApi";
+import type { IndexedComplaint } from "../../../../../protocol/api/worldApi";
+import { connectedAccount } from "../../../account/connectedAccount";
+import { UserFacingError } from "../../../chain/userFacingError";
+import { transact } from "../../../chain/transact";
+import { useApi } from "../../../app/queries";
+import { SelectField } from "../../../ui/fields";
+import { t } from "../../../ui/language";
+import { Section } from "../../../ui/parts";
+import { DAY_SECONDS, durationText, isSameAddress } from "../../../ui/text";
+import { ActionForm } from "../../../ui/useAction";
+import { FOR_EVER, filesOf } from "./arbitration";
+import type { Arbitration } from "./parts";
+import { accountText } from "../../people/names/knownNames";
+import { requireSubject } from "./subject";
+
+type Ruling = readonly [caption: string, upheld: boolean, until: bigint];
+
+/**
+ * Lists what the arbiter can decide. A block's end counts from the first second for a ruling: the owners of a Safe, who
+ * sign on different days, then see one and the same call.
+ */
+function rulingsFrom(start: bigint, isBlocked: boolean): Readonly<Record<string, Ruling>> {
+  const block = (days: bigint): Ruling => {
+    const seconds = days * DAY_SECONDS;
+    return [t("Uphold: block it for {time}", { time: durationText(seconds) }), true, start + seconds];
+  };
+  return {
+    dismiss: [t("Dismiss: the fee goes to the treasury"), false, 0n],
+    lift: [isBlocked ? t("Uphold: lift the block") : t("Uphold, without a block"), true, 0n],
+    quarter: block(90n),
+    year: block(365n),
+    ever: [t("Uphold: block it for ever"), true, FOR_EVER],
+  };
+}
+
+/** The arbiter's form; everybody else sees who the arbiter is. */
+export function RulingForm({ site, rules, complaint }: Arbitration & { readonly complaint: IndexedComplaint }) {
+  const [user, choice] = [connectedAccount.value, useSignal("")];
+  const home = useApi<Roles[]>("/roles").value?.find(({ chainId }) => chainId === site.home.chainId);
+  const arbiters = home?.roles.find(({ name }) => name === "ARBITER")?.members.map(({ account }) => account) ?? [];
+  if (user === undefined || !arbiters.some((account) => isSameAddress(account, user.address))) {
+    if (arbiters.some((account) => isSameAddress(account, site.contracts.StakeGovernor)))
+      return (
+        <a href={`/govern/propose?action=Files.rule&complaint=${complaint.id}`}>
+          {t("A vote rules on this. Propose a ruling")}
+        </a>
+      );
+    const names = arbiters.map(accountText).join(", ");
+    return names === "" ? null : <p class="muted">{t("To rule, sign in as the arbiter: {names}.", { names })}</p>;
+  }
+  const rulings = rulingsFrom(
+    BigInt(complaint.opened.time + rules.responseSeconds),
+    complaint.blockedUntil > rules.now,
+  );
+  const rule = async (): Promise<string> => {
+    const ruling = rulings[choice.value];
+    if (ruling === undefined) throw new UserFacingError("NO_RULING", t("Choose a ruling."));
+    const [label, upheld, until] = ruling;
+    await requireSubject(site, complaint);
+    await transact(user, { label, call: filesOf(site).call("rule", [complaint.id, upheld, until]) });
+    return t("You have ruled.");
+  };
+  const options = Object.entries(rulings).map(([name, [caption]]) => [name, caption] as const);
+  return (
+    <Section title={t("Ruling")}>
+      <ActionForm look="primary" label={t("Rule on this complaint")} action={rule}>
+        <SelectField label={t("Your ruling")} value={choice} options={[["", t("Choose a ruling.")], ...options]} />
+        <p class="muted">
+          {t(
+            "A block counts from the first day for a ruling. Upholding replaces an earlier block, and returns the fee.",
+          )}
+        </p>
+      </ActionForm>
+    </Section>
+  );
+}

@@ -1,0 +1,85 @@
+import { COS_TOKEN } from "../../../../../protocol/abi/cosToken";
+import { FILES } from "../../../../../protocol/abi/files";
+import type { IndexedComplaint } from "../../../../../protocol/api/worldApi";
+import { ask } from "../../../../../sdk/site/server";
+import { timeOf } from "../../../chain/chain";
+import { UserFacingError } from "../../../chain/userFacingError";
+import type { Site } from "../../../chain/site";
+import { MINUTE_MS, useCachedQuery, type QueryResult } from "../../../app/queries";
+import { t } from "../../../ui/language";
+import { momentText } from "../../../ui/text";
+
+/** The end of a block that has none. */
+export const FOR_EVER = 2n ** 64n - 1n;
+/** Unix seconds from which an end is as good as none: the year 5138. */
+const NEVER = 1e11;
+
+/** The rules of `Files`, and the chain's time. Durations are seconds. */
+export interface Rules {
+  readonly fee: bigint;
+  readonly responseSeconds: number;
+  readonly expirySeconds: number;
+  readonly maxBytes: number;
+  readonly now: number;
+}
+
+export const filesOf = (site: Site) => site.contract("Files", FILES, COS_TOKEN);
+
+async function readRules(site: Site): Promise<Rules> {
+  const files = filesOf(site);
+  const [fee, response, expiry, max, now] = await Promise.all([
+    site.constant(files, "COMPLAINT_FEE"),
+    site.constant(files, "RESPONSE_SECONDS"),
+    site.constant(files, "EXPIRY_SECONDS"),
+    site.constant(files, "MAX_TEXT_BYTES"),
+    timeOf(site.home),
+  ]);
+  return {
+    fee,
+    responseSeconds: Number(response),
+    expirySeconds: Number(expiry),
+    maxBytes: Number(max),
+    now: Number(now),
+  };
+}
+
+export const useRules = (site: Site): QueryResult<Rules> =>
+  useCachedQuery("arbitration", () => readRules(site), { everyMs: () => MINUTE_MS });
+
+/** Reads a path of the index, and again after each event of `Files`. */
+export const useFiles = <Value>(site: Site, path: string): QueryResult<Value> =>
+  useCachedQuery(path, () => ask<Value>(site.server, `/api${path}`), { topics: [site.contracts.Files] });
+
+export type Stage = "responses" | "ruling" | "overdue" | NonNullable<IndexedComplaint["closed"]>["outcome"];
+
+export function stageOf({ opened, closed }: IndexedComplaint, { now, responseSeconds, expirySeconds }: Rules): Stage {
+  if (closed !== undefined) return closed.outcome;
+  if (now < opened.time + responseSeconds) return "responses";
+  return now < opened.time + expirySeconds ? "ruling" : "overdue";
+}
+
+export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
+  responses: t("open for answers"),
+  ruling: t("waits for a ruling"),
+  overdue: t("not ruled in time"),
+  upheld: t("upheld"),
+  dismissed: t("dismissed"),
+  expired: t("lapsed"),
+};
+
+export function subjectName({ parcel, isCreation }: IndexedComplaint): string {
+  if (parcel !== undefined) return t("The parcel at {x}, {y}", parcel);
+  return isCreation ? t("A published work") : t("A stored file");
+}
+
+export const blockText = (until: number): string =>
+  until >= NEVER ? t("It is blocked for ever.") : t("It is blocked until {time}.", { time: momentText(until) });
+
+/** Returns a typed reason or answer. Throws UserFacingError if it is empty or too long. */
+export function statementOf(typed: string, { maxBytes: max }: Rules): string {
+  const text = typed.trim();
+  const bytes = new TextEncoder().encode(text).length;
+  if (bytes === 0) throw new UserFacingError("BAD_TEXT", t("Write what the arbiter should know."));
+  if (bytes <= max) return text;
+  throw new UserFacingError("BAD_TEXT", t("This text has {bytes} bytes. Shorten it to {most}.", { bytes, most: max }));
+}

@@ -1,0 +1,16 @@
+import { FILES } from "../../../../../protocol/abi/files";
+import type { IndexedComplaint } from "../../../../../protocol/api/worldApi";
+import { UserFacingError } from "../../../chain/userFacingError";
+import type { Site } from "../../../chain/site";
+import { t } from "../../../ui/language";
+import { parcelOn } from "../deeds/contracts";
+
+/** Throws `SUBJECT_MISMATCH` unless the chain's complaint is about what the index has shown: a ruling names only its number. */
+export async function requireSubject(
+  site: Site,
+  { id, subject, parcel }: Pick<IndexedComplaint, "id" | "subject" | "parcel">,
+): Promise<void> {
+  const [named] = await site.contract("Files", FILES).read("complaintOf", [id]);
+  if (named === subject && (parcel === undefined || (await parcelOn(site, parcel)).id === BigInt(named))) return;
+  throw new UserFacingError("SUBJECT_MISMATCH", t("On the chain this complaint is closed, or about something else."));
+}

@@ -1,0 +1,207 @@
+import { askLists } from "../../../chain/events";
+import "../../market/market.css";
+import "../world.css";
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import type { Page } from "../../../../../protocol/api/indexerApi";
+import type { IndexedCreation } from "../../../../../protocol/api/worldApi";
+import { fetchFile } from "../../../../../sdk/files/fetchFile";
+import { connectedAccount, requireAccount } from "../../../account/connectedAccount";
+import { SiteFrame } from "../../../account/AccountFrame";
+import { currentSite } from "../../../chain/currentSite";
+import type { Site } from "../../../chain/site";
+import { transact, type ConnectedAccount } from "../../../chain/transact";
+import { useCachedQuery } from "../../../app/queries";
+import { AmountField } from "../../../ui/fields";
+import { Icon } from "../../../ui/Icon";
+import { t } from "../../../ui/language";
+import { Age, Empty, Section, Skeleton } from "../../../ui/parts";
+import { showSheet } from "../../../ui/Sheet";
+import { amountText, isSameAddress, parseAmount } from "../../../ui/text";
+import { ActionForm } from "../../../ui/useAction";
+import { buyCreation, worldOf } from "../deeds/contracts";
+import { sidesOf } from "../models/glb";
+import { UNPLACED, WEARABLE, readModels } from "../models/readModels";
+import { useOwnCreations, withMetadata, type ListedCreation } from "./creations";
+import { accountText } from "../../people/names/knownNames";
+
+export const KINDS = { model: t("Model"), wearable: t("Wearable"), ticket: t("Ticket") };
+
+/** The works that anybody has published, and the account's own. */
+export const CreationsPage = () => (
+  <SiteFrame title={t("Works")} back="/world">
+    <p>
+      {t(
+        "Models to build with, things to wear, and tickets that open doors. Anybody can publish one, and nobody has checked them.",
+      )}
+    </p>
+    <p>
+      <a class="button primary" href="/world/publish">
+        {t("Publish a work")}
+      </a>
+    </p>
+    {currentSite.value && <Lists site={currentSite.value} />}
+  </SiteFrame>
+);
+
+function Lists({ site }: { readonly site: Site }) {
+  const [{ before }, own] = [useLocation().query, useOwnCreations()];
+  const read = async () => {
+    const { rows, next } = await askLists<Page<IndexedCreation>>(
+      site,
+      `/api/creations${before ? `?before=${encodeURIComponent(before)}` : ""}`,
+    );
+    return {
+      next,
+      rows: await withMetadata(
+        site,
+        rows.filter(({ price }) => price !== "0"),
+      ),
+    };
+  };
+  const query = useCachedQuery(`works ${before}`, read, { topics: [site.contracts.World] });
+  const { rows, next } = query.value ?? {};
+  return (
+    <>
+      {own.length > 0 && (
+        <Section title={t("Your works")}>
+          <ul class="games">
+            {own.map((each) => (
+              <Tile key={each.id} site={site} listed={each} isOwn />
+            ))}
+          </ul>
+        </Section>
+      )}
+      <Section title={t("For sale")}>
+        <Age of={query} />
+        {rows === undefined ? (
+          <Skeleton />
+        ) : rows.length === 0 ? (
+          <Empty text={t("None so far.")} />
+        ) : (
+          <ul class="games">
+            {rows.map((each) => (
+              <Tile key={each.id} site={site} listed={each} />
+            ))}
+          </ul>
+        )}
+        {next && <a href={`/world/creations?before=${encodeURIComponent(next)}`}>{t("Older")}</a>}
+      </Section>
+    </>
+  );
+}
+
+function Tile({
+  site,
+  listed,
+  isOwn = false,
+}: {
+  readonly site: Site;
+  readonly listed: ListedCreation;
+  readonly isOwn?: boolean;
+}) {
+  const { id, creator, price, cap, sold, bound, creation } = listed;
+  const { name, model } = creation;
+  const left = BigInt(cap) - BigInt(sold);
+  const buy = async (): Promise<string> => {
+    const pay = (user: ConnectedAccount) => buyCreation(user, BigInt(id), name, BigInt(price));
+    // A locked work is paid once its key host has answered; any other once its file has come.
+    if (model) await (await import("../deeds/tokenGate")).modelOf(undefined, model, pay);
+    if (!model?.lock) await pay(await requireAccount());
+    return t("{name} is yours", { name });
+  };
+  const facts = [
+    KINDS[creation.kind],
+    t("by {maker}", { maker: accountText(creator) }),
+    t("{left} left", { left }),
+    bound && t("cannot be passed on"),
+  ];
+  return (
+    <li>
+      <div class="item-tile">
+        <Picture site={site} listed={listed} />
+        <h3>
+          <bdi>{name}</bdi>
+        </h3>
+        <p>
+          <bdi>{creation.description}</bdi>
+        </p>
+        <p>{facts.filter(Boolean).join(" · ")}</p>
+        {!isOwn && model === undefined && (
+          <p>{t("Sold at its door, for {price}.", { price: amountText(BigInt(price), site.cos) })}</p>
+        )}
+        {!isOwn && model && left > 0n && (
+          <ActionForm
+            look="primary"
+            label={t("Buy for {price}", { price: amountText(BigInt(price), site.cos) })}
+            action={buy}
+          />
+        )}
+        {isOwn && isSameAddress(connectedAccount.value?.address, creator) && <Price site={site} listed={listed} />}
+        {!isOwn && (
+          <p>
+            <a href={`/complaints?subject=${id}`}>{t("Complain")}</a>
+          </p>
+        )}
+      </div>
+    </li>
+  );
+}
+
+/** The work's picture; without one, a small model is drawn. */
+function Picture({
+  site,
+  listed: {
+    id,
+    creation: { picture, model },
+  },
+}: {
+  readonly site: Site;
+  readonly listed: ListedCreation;
+}) {
+  const draw = async (): Promise<string | undefined> => {
+    if (picture) {
+      const { buffer, byteOffset, length } = await fetchFile({ origins: [site.server.origin] }, picture);
+      const isSmall = sidesOf(new DataView(buffer, byteOffset, length))?.every((side) => side <= UNPLACED.imageSide);
+      return isSmall ? `/files/${picture.cid}` : undefined;
+    }
+    if (model === undefined || model.lock) return undefined;
+    if (model.size > WEARABLE.BYTES) return undefined;
+    const bytes = await fetchFile({ origins: [site.server.origin] }, model);
+    // As few triangles as a wearable has: a list must not stall.
+    return (await import("../view/picture")).pictureOf(
+      readModels([{ bytes }], { ...UNPLACED, TRIANGLES: WEARABLE.TRIANGLES }),
+    );
+  };
+  const url = useCachedQuery(`picture ${id}`, () => draw().catch(() => undefined)).value;
+  return (
+    <div class="creation-picture">{url ? <img src={url} alt="" /> : <Icon name={model ? "world" : "ticket"} />}</div>
+  );
+}
+
+function Price({ site, listed: { id, price } }: { readonly site: Site; readonly listed: ListedCreation }) {
+  const typed = useSignal("");
+  const set = async (label: string, wanted: bigint): Promise<string> => {
+    await transact(await requireAccount(), { label, call: worldOf(site).call("setPrice", [BigInt(id), wanted]) });
+    return label;
+  };
+  const change = async (): Promise<string> => {
+    await showSheet(t("Change the price"), (done) => (
+      <ActionForm
+        look="primary"
+        label={t("Go on")}
+        action={async () => void (parseAmount(typed.value, site.cos) && done())}
+      >
+        <AmountField label={t("Price in COS")} value={typed} unit={site.cos} held={undefined} />
+      </ActionForm>
+    ));
+    const wanted = parseAmount(typed.value, site.cos);
+    return set(t("Sell for {price}", { price: amountText(wanted, site.cos) }), wanted);
+  };
+  return (
+    <>
+      <ActionForm label={t("Change the price")} action={change} />
+      {price !== "0" && <ActionForm look="plain" label={t("End the sale")} action={() => set(t("End the sale"), 0n)} />}
+    </>
+  );
+}

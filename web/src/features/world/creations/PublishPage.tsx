@@ -1,0 +1,116 @@
+import "../world.css";
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import { SCENE_LIMITS, type UserCreation } from "../../../../../protocol/world/scene";
+import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
+import { UserFacingError } from "../../../chain/userFacingError";
+import { useCachedQuery } from "../../../app/queries";
+import { CheckField, SelectField, TextField } from "../../../ui/fields";
+import { t } from "../../../ui/language";
+import { parseAmount } from "../../../ui/text";
+import { ActionForm, Failure, useAction } from "../../../ui/useAction";
+import { readModels } from "../models/readModels";
+import { pictureOf } from "../view/picture";
+import { keepFiles, limitsOf, publishCreation, sendFiles, unsentOf } from "./publishCreation";
+import { chosenBytes } from "./creations";
+import { KINDS } from "./CreationsPage";
+
+const HINTS = {
+  model: t("Buyers find it among their pieces when they build."),
+  wearable: t("It sits with its origin on top of the head, within a cube of one metre."),
+  ticket: t("When you build, you can lock any piece with it. Only its holders see that piece."),
+};
+
+export const PublishPage = () => <AccountFrame title={t("Publish a work")} back="/world/creations" Content={Publish} />;
+
+function Publish({ user }: AccountProps) {
+  const unsent = useCachedQuery(`unsent ${user.address}`, () => unsentOf(user)).value;
+  return (
+    <div class="column">
+      {unsent?.map((creation) => (
+        <div key={creation.uri} class="note">
+          <p>{t("The files of {name} are only in this browser.", { name: creation.name })}</p>
+          <ActionForm
+            label={t("Upload it now")}
+            action={() => sendFiles(user, creation).then(() => t("Everybody can see it now"))}
+          />
+          <ActionForm look="plain" label={t("Discard")} action={() => keepFiles(user, creation, false)} />
+        </div>
+      ))}
+      <Form user={user} />
+    </div>
+  );
+}
+
+function reject(message: string): never {
+  throw new UserFacingError("BAD_CREATION", message);
+}
+
+function Form({ user }: AccountProps) {
+  const [chosen, name, description, price, cap] = [
+    useSignal("model"),
+    useSignal(""),
+    useSignal(""),
+    useSignal(""),
+    useSignal("1000"),
+  ];
+  const [royalty, bound, isLocked] = [useSignal("500"), useSignal(false), useSignal(true)];
+  const [model, reading] = [
+    useSignal<{ bytes: Uint8Array; picture: string | undefined } | undefined>(undefined),
+    useAction(),
+  ];
+  const [kind, { route }] = [chosen.value as UserCreation["kind"], useLocation()];
+  const choose = (file: File | undefined): void =>
+    reading.run(async () => {
+      model.value = undefined;
+      const bytes = file && (await chosenBytes(file, limitsOf(kind)));
+      model.value = bytes && { bytes, picture: await pictureOf(readModels([{ bytes }], limitsOf(kind))) };
+    });
+  const publish = async (): Promise<void> => {
+    const [title, own] = [
+      name.value.trim(),
+      kind === "ticket" ? undefined : (model.value ?? reject(t("Choose a GLB file."))),
+    ];
+    if (title === "" || title.length > SCENE_LIMITS.name || description.value.length > SCENE_LIMITS.description)
+      reject(t("Give a name of at most {name} characters, and a description of at most {description}.", SCENE_LIMITS));
+    if (!/^[1-9]\d{0,11}$/.test(cap.value.trim())) reject(t("Give the number of pieces, such as 100."));
+    if (own) readModels([{ bytes: own.bytes }], limitsOf(kind));
+    await publishCreation(user, {
+      ...{ kind, name: title, description: description.value, model: own?.bytes, picture: own?.picture },
+      ...{ isLocked: kind === "model" && isLocked.value, cap: BigInt(cap.value), bound: bound.value },
+      ...{ royaltyBps: Number(royalty.value), price: parseAmount(price.value, user.site.cos) },
+    });
+    route("/world/creations");
+  };
+  return (
+    <ActionForm look="primary" label={t("Publish")} action={publish}>
+      <SelectField label={t("Kind")} value={chosen} options={Object.entries(KINDS)} />
+      <p class="muted" key={kind}>
+        {HINTS[kind]}
+      </p>
+      <div hidden={kind === "ticket"}>
+        <label>
+          {t("GLB file")}
+          <input type="file" accept=".glb" onChange={({ currentTarget }) => choose(currentTarget.files?.[0])} />
+        </label>
+        <Failure problem={reading.problem} />
+        {model.value?.picture && <img src={model.value.picture} width="240" alt={t("Picture of the model")} />}
+      </div>
+      <TextField label={t("Name")} value={name} />
+      <TextField label={t("Description")} value={description} />
+      <div class="pair">
+        <TextField label={t("Price in COS")} value={price} />
+        <TextField label={t("Number of pieces")} value={cap} />
+      </div>
+      <SelectField
+        label={t("Your part of each resale")}
+        value={royalty}
+        options={[0, 250, 500, 1_000].map((bps) => [`${bps}`, `${bps / 100} %`])}
+      />
+      <CheckField label={t("A buyer cannot pass it on")} value={bound} />
+      {kind === "model" && (
+        <CheckField label={t("Only buyers get the file. They can still copy it.")} value={isLocked} />
+      )}
+    </ActionForm>
+  );
+}

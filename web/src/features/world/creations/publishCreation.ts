@@ -1,0 +1,110 @@
+import { decodeBase64 } from "ethers";
+import { get, update } from "idb-keyval";
+import type { Page } from "../../../../../protocol/api/indexerApi";
+import type { IndexedCreation } from "../../../../../protocol/api/worldApi";
+import { fileIdOf } from "../../../../../protocol/files/blocks";
+import { MAX_BYTES, jsonFile, type UserCreation } from "../../../../../protocol/world/scene";
+import { LOCK_BYTES } from "../../../../../sdk/nostr/lock";
+import { ask } from "../../../../../sdk/site/server";
+import { UserFacingError, mayHaveGone } from "../../../chain/userFacingError";
+import { asReverted } from "../../../chain/reverted";
+import { transact, type ConnectedAccount } from "../../../chain/transact";
+import { t } from "../../../ui/language";
+import { amountText } from "../../../ui/text";
+import { assetsOf, worldOf } from "../deeds/contracts";
+import { lockWith } from "../deeds/tokenGate";
+import { upload } from "../deeds/upload";
+import { UNPLACED, WEARABLE, type Limits } from "../models/readModels";
+
+export interface NewCreation extends Pick<UserCreation, "kind" | "name" | "description"> {
+  readonly model: Uint8Array | undefined;
+  /** A PNG in a data URL. */
+  readonly picture: string | undefined;
+  readonly isLocked: boolean;
+  readonly cap: bigint;
+  readonly bound: boolean;
+  readonly royaltyBps: number;
+  readonly price: bigint;
+}
+
+/** The files of a work from before its transaction until a host has them. @property files Metadata first. */
+interface Unsent {
+  readonly name: string;
+  /** The id that it has unless somebody else publishes first. */
+  readonly expected: bigint;
+  readonly isLocked: boolean;
+  readonly uri: string;
+  readonly files: readonly Uint8Array[];
+}
+
+export const limitsOf = (kind: UserCreation["kind"]): Limits =>
+  kind === "wearable" ? WEARABLE : { ...UNPLACED, BYTES: UNPLACED.BYTES - LOCK_BYTES };
+
+const keyOf = ({ site, address }: ConnectedAccount): string => `work ${site.network.id} ${address}`;
+export const unsentOf = async (user: ConnectedAccount): Promise<readonly Unsent[]> =>
+  (await get<readonly Unsent[]>(keyOf(user)).catch(() => undefined)) ?? [];
+
+/** Keeps a work's files in this browser, or forgets them. */
+export const keepFiles = (user: ConnectedAccount, creation: Unsent, isSaved: boolean): Promise<void> =>
+  update<readonly Unsent[]>(keyOf(user), (all = []) => [
+    ...all.filter(({ uri }) => uri !== creation.uri),
+    ...(isSaved ? [creation] : []),
+  ]).catch(() => undefined);
+
+/** Finds a work on the chain, uploads its files, and then forgets them. */
+export async function sendFiles(user: ConnectedAccount, creation: Unsent): Promise<void> {
+  const { site, address } = user;
+  const isIt = async (id: bigint): Promise<boolean> =>
+    (await assetsOf(site).read("uri", [id]).catch(asReverted)) === creation.uri;
+  let id = creation.expected;
+  if (!(await isIt(id))) {
+    const { rows } = await ask<Page<IndexedCreation>>(site.server, `/api/creations?creator=${address.toLowerCase()}`);
+    const found = rows.find(({ uri }) => uri === creation.uri);
+    if (found === undefined)
+      throw new UserFacingError("NOT_YET", t("It is not on the chain yet. Try again in a moment."));
+    id = BigInt(found.id);
+  }
+  // The holders of that other work would get the key. Without its files no page offers this one.
+  const isOutrun = creation.isLocked && id !== creation.expected;
+  if (!isOutrun) await upload(creation.files, { creation: id });
+  await keepFiles(user, creation, false);
+  if (isOutrun)
+    throw new UserFacingError(
+      "OUTRUN",
+      t("Somebody published at the same moment, so the lock would be wrong. Nothing was uploaded: publish it again."),
+    );
+}
+
+/** Publishes a work, and uploads its files. */
+export async function publishCreation(user: ConnectedAccount, given: NewCreation): Promise<void> {
+  const [{ site, address }, { kind, name, description, cap, bound, royaltyBps, price }] = [user, given];
+  const [world, terms] = [worldOf(site), [cap, bound, royaltyBps, price] as const];
+  // A work that is its own ticket must name its id before it has one.
+  const expected = await world.read("publish", ["", ...terms], address);
+  const locked = given.isLocked && given.model ? await lockWith(`${expected}`, given.model) : undefined;
+  const drawn = given.picture === undefined ? undefined : decodeBase64(given.picture.split(",")[1] ?? "");
+  const [model, picture] = [
+    locked?.bytes ?? given.model,
+    drawn && drawn.length <= MAX_BYTES.picture ? drawn : undefined,
+  ];
+  const metadata = jsonFile({
+    ...{ kind, name, description, ...(picture && { picture: fileIdOf(picture) }) },
+    ...(model && { model: { ...fileIdOf(model), ...(locked && { lock: locked.lock }) } }),
+  });
+  const files = [metadata, model, picture].filter((each) => each !== undefined);
+  const creation = { name, expected, isLocked: locked !== undefined, uri: `ipfs://${fileIdOf(metadata).cid}`, files };
+  await keepFiles(user, creation, true);
+  await transact(user, {
+    label: t("Publish {name}", { name }),
+    call: world.call("publish", [creation.uri, ...terms]),
+    terms: {
+      when: t("Anybody can buy it for {price}. Only its price can change later.", {
+        price: amountText(price, site.cos),
+      }),
+    },
+  }).catch(async (error: unknown) => {
+    await keepFiles(user, creation, mayHaveGone(error) || !(error instanceof UserFacingError));
+    throw error;
+  });
+  await sendFiles(user, creation);
+}

@@ -1,0 +1,77 @@
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import type { Model } from "../../../../../protocol/world/scene";
+import { t } from "../../../ui/language";
+import { KIT, KIT_NAMES, type KitName } from "../models/kit";
+import { PARCEL, readModels } from "../models/readModels";
+import { pictureOf } from "../view/picture";
+import { chosenBytes, type ListedCreation } from "../creations/creations";
+import type { World } from "../world";
+import { modelOf } from "./tokenGate";
+
+interface PaletteProps {
+  readonly world: World;
+  readonly creations: readonly ListedCreation[];
+  /** @param creation The file as hosts have it, if it is a work. */
+  readonly onModel: (read: () => Promise<Uint8Array>, creation?: Model) => void;
+  readonly onTable: (game: number) => void;
+}
+
+const NAMES = Object.keys(KIT) as readonly KitName[];
+
+/** The pieces to build with: the kit, the account's works, a file of one's own, and tables. */
+export function Palette({ world, creations, onModel, onTable }: PaletteProps) {
+  const pictures = useSignal<readonly (string | undefined)[]>([]);
+  const take = (file: File | undefined): void => file && onModel(() => chosenBytes(file, PARCEL));
+  useEffect(() => {
+    void Promise.all(NAMES.map((name) => pictureOf(readModels([{ bytes: KIT[name] }], PARCEL)))).then(
+      (all) => (pictures.value = all),
+    );
+    const ended = new AbortController();
+    const drop = (event: DragEvent): void => {
+      event.preventDefault();
+      if (event.type === "drop") take(event.dataTransfer?.files[0]);
+    };
+    for (const type of ["dragover", "drop"] as const) addEventListener(type, drop, ended);
+    return () => ended.abort();
+  }, []);
+  const choose = (input: HTMLInputElement): void => {
+    take(input.files?.[0]);
+    input.value = "";
+  };
+  return (
+    <div class="palette" role="group" aria-label={t("Pieces")}>
+      <label class="button">
+        <span aria-hidden>＋</span>
+        {t("Own GLB")}
+        <input
+          class="visually-hidden"
+          type="file"
+          accept=".glb"
+          onChange={({ currentTarget }) => choose(currentTarget)}
+        />
+      </label>
+      {NAMES.map((name, at) => (
+        <button key={name} onClick={() => onModel(async () => KIT[name])}>
+          {pictures.value[at] ? <img src={pictures.value[at]} alt="" /> : <span />}
+          {t(KIT_NAMES[name])}
+        </button>
+      ))}
+      {creations.map(
+        ({ id, creation: { name, model } }) =>
+          model && (
+            <button key={id} onClick={() => onModel(() => modelOf(world.talk.value?.visit, model), model)}>
+              <span aria-hidden>★</span>
+              <bdi>{name}</bdi>
+            </button>
+          ),
+      )}
+      {[...world.games.value].map(([game, name]) => (
+        <button key={game} onClick={() => onTable(game)}>
+          <span aria-hidden>⚄</span>
+          {t("Table: {game}", { game: name })}
+        </button>
+      ))}
+    </div>
+  );
+}

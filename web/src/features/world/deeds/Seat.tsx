@@ -1,0 +1,57 @@
+import { useEffect } from "preact/hooks";
+import type { HostedGame } from "../../../../../protocol/api/hostedGames";
+import { useGame, localize } from "../../play/games";
+import { useOffered } from "../../play/lobby/tableSettings";
+import { useSeeking } from "../../play/lobby/useSeeking";
+import { t } from "../../../ui/language";
+import { Skeleton } from "../../../ui/parts";
+import { Failure } from "../../../ui/useAction";
+import type { TableSpot } from "../world";
+
+interface SeatProps {
+  readonly spot: TableSpot;
+  readonly onEnd: () => void;
+}
+
+/** The wait at a table of the world. It is free and as small as its game allows, so all who sit down want the same. */
+export function Seat({ spot, onEnd }: SeatProps) {
+  const { value: game, failure } = useGame(spot.game);
+  return (
+    <section class="panel" aria-label={t("Table")}>
+      {game ? (
+        <Waiting game={game} room={spot.room} />
+      ) : failure ? (
+        <p>{t("This site cannot show this table.")}</p>
+      ) : (
+        <Skeleton />
+      )}
+      <button onClick={onEnd}>{t("Stand up")}</button>
+    </section>
+  );
+}
+
+function Waiting({ game, room }: { readonly game: HostedGame; readonly room: string }) {
+  const [terms] = useOffered(game, Math.min(...game.manifest.tables.map(({ seats }) => seats))) ?? [];
+  const { seek, stage, problem, isBusy } = useSeeking();
+  const sit = (): void => terms && seek({ ...terms, room });
+  useEffect(sit, [terms === undefined]);
+  return (
+    <>
+      <h2>{localize(game.manifest).name}</h2>
+      <p aria-live="polite" key={stage}>
+        {stage === "sitting"
+          ? t("Everybody is here. Sitting down…")
+          : isBusy && t("The game is free, and begins when somebody else sits down here.")}
+      </p>
+      <Failure problem={problem} />
+      {terms && !isBusy && (
+        <button class="primary" onClick={sit}>
+          {t("Take the seat")}
+        </button>
+      )}
+      <a class="button" href={`/play/${game.path}`}>
+        {t("Find an opponent")}
+      </a>
+    </>
+  );
+}

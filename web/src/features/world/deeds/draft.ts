@@ -1,0 +1,181 @@
+import { signal } from "@preact/signals";
+import { del, get, set } from "idb-keyval";
+import { Vector3 } from "three";
+import { fileIdOf } from "../../../../../protocol/files/blocks";
+import { digestOf } from "../../../../../protocol/files/cid";
+import {
+  SCENE_LIMITS,
+  MAX_BYTES,
+  PARCEL_METRES,
+  jsonFile,
+  parseFile,
+  sceneSchema,
+  type Model,
+  type Scene,
+} from "../../../../../protocol/world/scene";
+import { UserFacingError } from "../../../chain/userFacingError";
+import { transact, type ConnectedAccount } from "../../../chain/transact";
+import { t } from "../../../ui/language";
+import { keyOf, type Cell } from "../land/grid";
+import { fileKey, matrixOf, readScene } from "../land/readScene";
+import { PARCEL, UNPLACED, boundsOf, readModels } from "../models/readModels";
+import type { World } from "../world";
+import { parcelOn, worldOf } from "./contracts";
+import { upload } from "./upload";
+
+export type Placing = Scene["models"][number];
+
+/** A file that hosts may lack: as they get it, and as it is drawn. The two differ if it is locked. */
+export interface OwnFile {
+  readonly stored: Uint8Array;
+  readonly plain: Uint8Array;
+}
+
+interface SavedDraft {
+  readonly scene: Scene;
+  readonly files: ReadonlyMap<string, OwnFile>;
+}
+
+const HALF = PARCEL_METRES / 2;
+/** Metres that a model keeps from the parcel's edge, for the rounding of its place. */
+const MARGIN = 0.02;
+const between = (min: number, value: number, max: number): number =>
+  Math.round(100 * Math.max(min, Math.min(max, value))) / 100;
+
+/** A table's place: its stools stay on the parcel. */
+export const tableAt = (x: number, z: number): [number, number] => [
+  between(1.7 - HALF, x, HALF - 1.7),
+  between(1 - HALF, z, HALF - 1),
+];
+
+/** Moves a model so that it stands on the ground inside the parcel, with its middle as near to a point as it gets. */
+export function fit(model: Placing, bytes: Uint8Array | undefined, x?: number, z?: number): Placing {
+  if (bytes === undefined)
+    return {
+      ...model,
+      at: [between(-HALF, x ?? model.at[0], HALF), model.at[1], between(-HALF, z ?? model.at[2], HALF)],
+    };
+  const box = boundsOf(readModels([{ bytes, place: matrixOf({ ...model, at: [0, 0, 0] }) }], UNPLACED));
+  if (box.isEmpty()) throw new UserFacingError("EMPTY_MODEL", t("This model has no triangles."));
+  const [{ min, max }, middle] = [box, box.getCenter(new Vector3())];
+  const along = (axis: "x" | "z", wanted: number | undefined, now: number): number =>
+    between(MARGIN - HALF - min[axis], wanted === undefined ? now : wanted - middle[axis], HALF - MARGIN - max[axis]);
+  return { ...model, at: [along("x", x, model.at[0]), between(0, -min.y, 32), along("z", z, model.at[2])] };
+}
+
+/** A parcel that is being built. It is kept in this browser until a host has all of it: the chain has only its hash. */
+export class Draft {
+  readonly scene;
+  private readonly files = new Map<string, OwnFile>();
+  private isOpen = true;
+
+  private constructor(
+    private readonly world: World,
+    readonly cell: Cell,
+    private readonly name: string,
+    { scene, files }: SavedDraft,
+  ) {
+    this.scene = signal(scene);
+    for (const file of files.values()) this.add(file);
+  }
+
+  /**
+   * Goes on with the draft of the parcel on which the visitor stands, or begins with what is published there. Throws
+   * ServerError if that cannot be read: an empty draft would replace it.
+   */
+  static async open(world: World, network: string, isEmpty = false): Promise<Draft> {
+    const cell = world.land.here.value;
+    const [name, file] = [
+      `draft ${network} ${keyOf(cell)}`,
+      isEmpty ? undefined : world.land.grid.value?.get(keyOf(cell))?.scene,
+    ];
+    const saved = await get<SavedDraft>(name).catch(() => undefined);
+    const published = saved ? undefined : file && parseFile(sceneSchema, await world.land.download(file));
+    const draft = new Draft(
+      world,
+      cell,
+      name,
+      saved ?? { scene: published ?? { name: "", models: [], tables: [] }, files: new Map() },
+    );
+    const scene = draft.scene.value;
+    world.draft.value = { cell, ...(await readScene(scene, world.land.load).catch(() => ({ scene }))) };
+    return draft;
+  }
+
+  /** Takes a file in, and returns its name. */
+  add(file: OwnFile): Model {
+    const id = fileIdOf(file.stored);
+    this.files.set(fileKey(id), file);
+    this.world.land.given.set(fileKey(id), file.plain);
+    return id;
+  }
+
+  /** Places a GLB file, made smaller if it is too large. Throws ContentError. @param creation Keeps its lock, or anybody could download it. */
+  async place(bytes: Uint8Array, creation?: Model): Promise<void> {
+    const size = boundsOf(readModels([{ bytes }], UNPLACED)).getSize(new Vector3());
+    const excess = Math.max(size.x / PARCEL_METRES, size.z / PARCEL_METRES, size.y / PARCEL.box.max.y);
+    const scale = excess > 0.99 ? { scale: Number((0.6 / excess).toPrecision(3)) } : {};
+    const { models } = this.scene.value;
+    // On a spiral, so that a new piece is not hidden in the last one.
+    const [angle, metres] = [2.4 * models.length, models.length === 0 ? 0 : 6];
+    if (creation) this.world.land.given.set(fileKey(creation), bytes);
+    const model: Placing = {
+      ...(creation ?? this.add({ stored: bytes, plain: bytes })),
+      at: [0, 0, 0],
+      turn: 0,
+      ...scale,
+    };
+    await this.change({ models: [...models, fit(model, bytes, metres * Math.sin(angle), metres * Math.cos(angle))] });
+  }
+
+  /** Shows and keeps a change, if the visitors' reader accepts it. Throws ContentError and UserFacingError. */
+  async change(changed: Partial<Scene>): Promise<void> {
+    const scene = { ...this.scene.value, ...changed };
+    if (
+      scene.models.length > SCENE_LIMITS.models ||
+      scene.tables.length > SCENE_LIMITS.tables ||
+      jsonFile(scene).length > MAX_BYTES.json
+    )
+      throw new UserFacingError(
+        "TOO_MANY",
+        t("A parcel takes {models} models and {tables} tables; of locked models fewer.", SCENE_LIMITS),
+      );
+    if (parseFile(sceneSchema, jsonFile(scene)) === undefined)
+      throw new UserFacingError(
+        "BAD_PLACE",
+        t("This model is too far from its own origin, or too small. Export it again."),
+      );
+    const built = await readScene(scene, this.world.land.load);
+    if (!this.isOpen) return;
+    [this.scene.value, this.world.draft.value] = [scene, { cell: this.cell, ...built }];
+    const used = new Set(scene.models.map(fileKey));
+    // Without storage, as in some private windows, the draft lasts as long as the page.
+    await set(this.name, {
+      scene,
+      files: new Map([...this.files].filter(([key]) => used.has(key))),
+    } satisfies SavedDraft).catch(() => undefined);
+  }
+
+  /** Names the scene on the chain unless it is named there, and uploads its files. It may be repeated. */
+  async publish(user: ConnectedAccount): Promise<void> {
+    await this.change({});
+    const [{ site }, { x, y }, scene] = [user, this.cell, this.scene.value];
+    const bytes = jsonFile(scene);
+    const [digest, now] = [digestOf(fileIdOf(bytes).cid), await parcelOn(site, this.cell)];
+    if (now.digest !== digest || now.size !== bytes.length)
+      await transact(user, { label: t("Publish"), call: worldOf(site).call("build", [x, y, digest, bytes.length]) });
+    const own = [...new Set(scene.models.map(fileKey))].flatMap((key) => this.files.get(key)?.stored ?? []);
+    await upload([bytes, ...own], { parcel: [x, y] });
+    await this.discard();
+    await this.world.land.refresh();
+    this.world.land.reload(this.cell);
+  }
+
+  discard(): Promise<void> {
+    return del(this.name).catch(() => undefined);
+  }
+
+  close(): void {
+    [this.isOpen, this.world.draft.value] = [false, undefined];
+  }
+}

@@ -1,0 +1,138 @@
+import { WORLD_FILE } from "../../../../../protocol/api/siteNetwork";
+import { connectedAccount, requireAccount } from "../../../account/connectedAccount";
+import type { ConnectedAccount } from "../../../chain/transact";
+import { cancel, list } from "../../market/orders";
+import { Sell } from "../../market/Sell";
+import { money } from "../../../app/networkState";
+import { queries, useCachedQuery } from "../../../app/queries";
+import { QueryClientProvider } from "@tanstack/preact-query";
+import { t } from "../../../ui/language";
+import { showSheet } from "../../../ui/Sheet";
+import { isSameAddress } from "../../../ui/text";
+import { ActionForm } from "../../../ui/useAction";
+import { keyOf, type Cell } from "../land/grid";
+import type { Talk } from "../talk/talk";
+import { readWearable } from "../talk/wearable";
+import { heldItems } from "../creations/creations";
+import type { World } from "../world";
+import { assetsOf, parcelOn } from "./contracts";
+import { vouch } from "./tokenGate";
+import { asksOf, parcelName } from "./parcel";
+import { accountText } from "../../people/names/knownNames";
+
+/** Shows the visitor's looks, the parcel's holder, and the world's other pages. */
+export const showMenu = (world: World): Promise<void> =>
+  showSheet(world.placeName(), (done) => (
+    <QueryClientProvider client={queries}>
+      <Menu world={world} done={done} />
+    </QueryClientProvider>
+  ));
+
+function Menu({ world, done }: { readonly world: World; readonly done: () => void }) {
+  const [cell, talk, user] = [world.land.here.value, world.talk.value, connectedAccount.value];
+  const parcel = world.land.grid.value?.get(keyOf(cell));
+  const pages = {
+    "/world/creations": t("Works"),
+    "/files": t("Files"),
+    [parcel ? `/complaints?subject=${parcel.id}` : "/complaints"]: t("Complain"),
+  };
+  return (
+    <div class="stack">
+      {parcel?.holder && (
+        <p>
+          <a href={`/players/${parcel.holder}`} onClick={done}>
+            {t("This parcel is held by {holder}", { holder: accountText(parcel.holder) })}
+          </a>
+        </p>
+      )}
+      {user && isSameAddress(parcel?.holder, user.address) && <Sale user={user} cell={cell} done={done} />}
+      {talk && <Looks talk={talk} user={user} done={done} />}
+      <p class="row">
+        {Object.entries(pages).map(([href, name]) => (
+          <a key={href} href={href} onClick={done}>
+            {name}
+          </a>
+        ))}
+        <a href={`/${WORLD_FILE}`} download>
+          {t("Keep the world in a file")}
+        </a>
+      </p>
+      <p class="muted">{t("Walk with the arrow keys or WASD, or tap the ground. Drag to look round.")}</p>
+    </div>
+  );
+}
+
+function Sale({
+  user,
+  cell,
+  done,
+}: {
+  readonly user: ConnectedAccount;
+  readonly cell: Cell;
+  readonly done: () => void;
+}) {
+  const read = async () => {
+    const { id } = await parcelOn(user.site, cell);
+    return { id, asks: await asksOf(user.site, id) };
+  };
+  const [found, name] = [useCachedQuery(`sale ${keyOf(cell)}`, read).value, parcelName(cell)];
+  if (found === undefined) return null;
+  const [order] = found.asks;
+  if (order === undefined)
+    return <Sell name={name} sell={(price) => list(user, { id: found.id, name }, price).then(done)} />;
+  const label = t("End the offer of {price}", { price: money(BigInt(order.order.unitPrice)) });
+  return <ActionForm label={label} action={() => cancel(user, order, label).then(done)} />;
+}
+
+function Looks({
+  talk,
+  user,
+  done,
+}: {
+  readonly talk: Talk;
+  readonly user: ConnectedAccount | undefined;
+  readonly done: () => void;
+}) {
+  const read = async () => {
+    if (user === undefined) return [];
+    const { site } = user;
+    const found = (await heldItems(user)).map(async (id) => {
+      const wearable = await readWearable(
+        { origins: [site.server.origin] },
+        await assetsOf(site).read("uri", [BigInt(id)]),
+      );
+      return wearable ? [{ id, name: wearable.name }] : [];
+    });
+    return (await Promise.all(found)).flat();
+  };
+  const [wearables = [], { account, wears }] = [
+    useCachedQuery(`wearables ${user?.address}`, read).value,
+    talk.shown.value,
+  ];
+  const show = (id?: string) => async (): Promise<void> => {
+    const signer = await requireAccount();
+    await vouch(talk.visit, signer);
+    talk.shown.value = { account: signer.address.toLowerCase(), ...(id && { wears: id }) };
+    done();
+  };
+  const hide = async (): Promise<void> => {
+    talk.shown.value = {};
+    done();
+  };
+  return (
+    <>
+      {account ? (
+        <ActionForm label={t("Hide my account")} action={hide} />
+      ) : (
+        <ActionForm label={t("Show my account to others")} action={show()} />
+      )}
+      {wearables.map(({ id, name }) => (
+        <ActionForm
+          key={id}
+          label={id === wears ? t("Take off {name}", { name }) : t("Wear {name}", { name })}
+          action={show(id === wears ? undefined : id)}
+        />
+      ))}
+    </>
+  );
+}

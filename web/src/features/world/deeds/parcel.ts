@@ -1,0 +1,42 @@
+import type { IndexedOrder } from "../../../../../protocol/api/indexerApi";
+import { ask } from "../../../../../sdk/site/server";
+import { requireAccount } from "../../../account/connectedAccount";
+import { UserFacingError } from "../../../chain/userFacingError";
+import type { Site } from "../../../chain/site";
+import { spend } from "../../../chain/spend";
+import { fill, sells } from "../../market/orders";
+import { t } from "../../../ui/language";
+import type { Cell } from "../land/grid";
+import type { World } from "../world";
+import { parcelOn, requireUnblocked, worldOf } from "./contracts";
+
+export const parcelName = ({ x, y }: Cell): string => t("Parcel {x}, {y}", { x, y });
+
+/** Claims the parcel on which the visitor stands. */
+export async function claim({ land }: World): Promise<string> {
+  const cell = land.here.value;
+  const user = await requireAccount();
+  const [{ site }, name] = [user, parcelName(cell)];
+  await spend(user, {
+    ...{ label: t("Claim this parcel"), token: site.cos, amount: await site.constant(worldOf(site), "LAND_PRICE") },
+    ...{ call: worldOf(site).call("claim", [cell.x, cell.y]), terms: { arrives: name } },
+  });
+  return t("{name} is yours", { name });
+}
+
+/** Reads the open orders that sell an item for coins, the cheapest first. */
+export async function asksOf(site: Site, id: bigint): Promise<readonly IndexedOrder[]> {
+  return (await ask<IndexedOrder[]>(site.server, `/api/items/${id}/orders`)).filter((order) => sells(order, { id }));
+}
+
+/** Buys the parcel on which the visitor stands from its holder. */
+export async function buyParcel({ land }: World): Promise<string> {
+  const cell = land.here.value;
+  const user = await requireAccount();
+  const [{ id }, name] = [await parcelOn(user.site, cell), parcelName(cell)];
+  const [[order]] = await Promise.all([asksOf(user.site, id), requireUnblocked(user.site, id)]);
+  if (order === undefined)
+    throw new UserFacingError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
+  await fill(user, order, name);
+  return t("{name} is yours", { name });
+}

@@ -1,0 +1,144 @@
+import { useSignal } from "@preact/signals";
+import type { FileAvailability } from "../../../../../protocol/api/fileServerApi";
+import type { FileId } from "../../../../../protocol/files/cid";
+import { PRIVATE_MARK, isPrivate } from "../../../../../sdk/files/privateFile";
+import { ServerError, ask } from "../../../../../sdk/site/server";
+import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
+import { UserFacingError } from "../../../chain/userFacingError";
+import { server } from "../../../app/networkState";
+import { useCachedQuery } from "../../../app/queries";
+import { CheckField, FileField } from "../../../ui/fields";
+import { t } from "../../../ui/language";
+import { Age, Empty, Pending, Section } from "../../../ui/parts";
+import { ActionForm } from "../../../ui/useAction";
+import { unpinFile, pinFile, readStorage, sizeText, type Storage } from "./listedFiles";
+import "./files.css";
+
+/** Newest files whose hosts are asked for at once. */
+const OPEN = 3;
+
+const privateFiles = () => import("./privateFiles");
+
+export const FilesPage = () => <AccountFrame title={t("Files")} Content={Files} />;
+
+function Files({ user }: AccountProps) {
+  const topics = [user.address.toLowerCase()];
+  const query = useCachedQuery(`files ${user.address}`, () => readStorage(user), { topics });
+  const storage = query.value;
+  if (storage === undefined) return <Pending of={query} />;
+  return (
+    <div class="column files">
+      <Age of={query} />
+      {storage.space === 0 ? (
+        <Empty text={t("Each COS that you pledge gives you 1 MiB for files. It earns and returns as any pledge does.")}>
+          <a class="button primary" href="/earn">
+            {t("Pledge COS")}
+          </a>
+        </Empty>
+      ) : (
+        <Upload user={user} storage={storage} />
+      )}
+      {storage.files.length > 0 && (
+        <Section title={t("Your files")}>
+          {!storage.isComplete && <p class="muted">{t("These are your first 1,000 files.")}</p>}
+          <ul class="positions">
+            {[...storage.files].reverse().map((file, at) => (
+              <Listed key={file.cid} user={user} file={file} isOpen={at < OPEN} />
+            ))}
+          </ul>
+        </Section>
+      )}
+    </div>
+  );
+}
+
+function Upload({ user, storage }: AccountProps & { readonly storage: Storage }) {
+  const [chosen, isSecret] = [useSignal<File | undefined>(undefined), useSignal(false)];
+  const action = async (): Promise<string> => {
+    if (chosen.value === undefined) throw new UserFacingError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
+    const file = isSecret.value ? await (await privateFiles()).encrypted(user, chosen.value) : chosen.value;
+    await pinFile(user, file, storage);
+    return t("Upload");
+  };
+  const [used, space] = [sizeText(storage.used), sizeText(storage.space)];
+  return (
+    <ActionForm look="primary" label={t("Upload")} action={action}>
+      <p key={used + space}>{t("You use {used} of the {space} that your pledge gives.", { used, space })}</p>
+      <FileField label={t("File, up to 64 MiB")} value={chosen} />
+      <CheckField label={t("Private")} value={isSecret} />
+      <p key={isSecret.value} class="muted">
+        {isSecret.value
+          ? t("This browser encrypts it and its name. Everybody sees its size. Hosts may lose it, so keep a copy.")
+          : t("Anybody can download it. Hosts may lose it, so keep a copy.")}
+      </p>
+    </ActionForm>
+  );
+}
+
+function Listed(props: AccountProps & { readonly file: Storage["files"][number]; readonly isOpen: boolean }) {
+  const [{ cid, size, isBeyond }, isAsked] = [props.file, useSignal(false)];
+  const unpin = () => unpinFile(props.user, cid).then(() => t("Drop the file"));
+  return (
+    <li>
+      <code>{cid}</code>
+      <p class="muted">{sizeText(size)}</p>
+      {isBeyond && <p class="problem">{t("Your pledge does not cover it. Hosts delete it within seven days.")}</p>}
+      {props.isOpen || isAsked.value ? (
+        <FileServers user={props.user} file={{ cid, size }} />
+      ) : (
+        <button onClick={() => (isAsked.value = true)}>{t("Show its hosts")}</button>
+      )}
+      <p class="links">
+        <a href={`/complaints?subject=${cid}`}>{t("Complain")}</a>
+      </p>
+      <ActionForm label={t("Drop the file")} action={unpin} />
+    </li>
+  );
+}
+
+interface FileProps extends AccountProps {
+  readonly file: FileId;
+}
+
+/** The buttons of a file that begins as a private one does. */
+function Private({ user, file }: FileProps) {
+  const { value } = useCachedQuery(`start ${file.cid}`, async () => {
+    const response = await fetch(`/files/${file.cid}`, { headers: { range: `bytes=0-${PRIVATE_MARK.length - 1}` } });
+    if (!response.ok) throw new ServerError("FILES_UNAVAILABLE");
+    return isPrivate(new Uint8Array(await response.arrayBuffer()));
+  });
+  const [open, share] = [t("Open the private file"), t("Share with a friend")];
+  return value !== true ? null : (
+    <div class="row">
+      <ActionForm label={open} action={async () => (await privateFiles()).saveOwn(user, file)} />
+      <ActionForm label={share} action={async () => (await privateFiles()).share(user, file).then(() => share)} />
+    </div>
+  );
+}
+
+function FileServers({ user, file }: FileProps) {
+  const { cid } = file;
+  const query = useCachedQuery(`hosts ${cid}`, () => ask<FileAvailability>(server, `/files/${cid}/servers`));
+  if (query.failure === "BLOCKED") return <p class="problem">{t("This file is blocked here.")}</p>;
+  if (query.value === undefined) return <Pending of={query} />;
+  const { isHere, peers, magnet } = query.value;
+  const hosts = [...(isHere ? [location.origin] : []), ...peers].map((at) => at.replace(/^\w+:\/\//, "")).join(", ");
+  if (hosts === "") return <p>{t("No known host has it. Upload it again: that costs nothing.")}</p>;
+  return (
+    <>
+      <p>{t("Served now by {hosts}", { hosts })}</p>
+      {isHere && <Private user={user} file={file} />}
+      {isHere && (
+        <p class="links">
+          <a href={`/files/${cid}`} download>
+            {t("Download")}
+          </a>
+          {magnet?.startsWith("magnet:?") && <a href={magnet}>{t("Magnet link")}</a>}
+          <a href={`/torrents/${cid}`} download={`${cid}.torrent`}>
+            {t("Torrent file")}
+          </a>
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,71 @@
+import { COS_STAKING } from "../../../../../protocol/abi/cosStaking";
+import { FILES } from "../../../../../protocol/abi/files";
+import { spaceFor, spaceOf } from "../../../../../protocol/api/fileServerApi";
+import type { Page } from "../../../../../protocol/api/indexerApi";
+import { fileIdOf } from "../../../../../protocol/files/blocks";
+import { MAX_FILE_BYTES, digestOf, type FileId } from "../../../../../protocol/files/cid";
+import { uploadFiles } from "../../../../../sdk/files/uploadFiles";
+import { ask, type ServerError } from "../../../../../sdk/site/server";
+import { UserFacingError, dynamicCode } from "../../../chain/userFacingError";
+import { transact, type ConnectedAccount } from "../../../chain/transact";
+import { t } from "../../../ui/language";
+
+/** Pages of an account's files that are read. */
+const PAGES = 10;
+
+export interface Storage {
+  /** Bytes that the pledge gives, and that the files take. */
+  readonly space: number;
+  readonly used: number;
+  /** In the order of their listing. Hosts keep none that is beyond the space. */
+  readonly files: readonly (FileId & { readonly isBeyond: boolean })[];
+  readonly isComplete: boolean;
+}
+
+export function sizeText(bytes: number): string {
+  const power = Math.min(3, Math.floor(Math.log2(bytes || 1) / 10));
+  return `${(bytes / 1_024 ** power).toLocaleString("en", { maximumFractionDigits: 1 })} ${["B", "KiB", "MiB", "GiB"][power]}`;
+}
+
+export async function readStorage({ site, address }: ConnectedAccount): Promise<Storage> {
+  const space = spaceFor(await site.contract("COSStaking", COS_STAKING).read("stakedOf", [address]));
+  const listed: FileId[] = [];
+  let next: string | undefined;
+  for (let count = 0; count < PAGES && (count === 0 || next !== undefined); count++) {
+    const path = `/api/files?account=${address}&limit=100${next === undefined ? "" : `&before=${next}`}`;
+    const page = await ask<Page<FileId>>(site.server, path);
+    listed.push(...page.rows);
+    next = page.next;
+  }
+  let used = 0;
+  const files = listed.map((file) => ({ ...file, isBeyond: (used += spaceOf(file.size)) > space }));
+  return { space, used, files, isComplete: next === undefined };
+}
+
+/** Lists a file, unless the account has, and uploads it. Throws UserFacingError. */
+export async function pinFile(user: ConnectedAccount, file: File, { space, used }: Storage): Promise<void> {
+  const [{ site, address }, { size }] = [user, file];
+  if (size === 0 || size > MAX_FILE_BYTES)
+    throw new UserFacingError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const [{ cid }, contract] = [fileIdOf(bytes), site.contract("Files", FILES)];
+  if (Number(await contract.read("sizeOf", [address, digestOf(cid)])) !== size) {
+    if (used + spaceOf(size) > space) throw new UserFacingError("OVER_PLEDGE", rejectionOf("OVER_PLEDGE"));
+    await transact(user, { label: t("List a file"), call: contract.call("pin", [digestOf(cid), size]) });
+  }
+  await uploadFiles(site.server.origin, [bytes], { account: address }).catch((cause: ServerError): never => {
+    throw new UserFacingError(dynamicCode(cause.code), rejectionOf(cause.code), { cause });
+  });
+}
+
+export async function unpinFile(user: ConnectedAccount, cid: string): Promise<void> {
+  const call = user.site.contract("Files", FILES).call("pin", [digestOf(cid), 0]);
+  await transact(user, { label: t("Drop the file"), call });
+}
+
+function rejectionOf(code: string): string {
+  if (code === "OVER_PLEDGE") return t("Your pledge has no space for this file. Pledge more COS, or drop a file.");
+  if (code === "BLOCKED") return t("This file is blocked here.");
+  if (code === "FULL") return t("The file is listed, but this host is full. A larger pledge gives it a better rank.");
+  return t("The file is listed, but did not arrive. Upload it again: that costs nothing.");
+}

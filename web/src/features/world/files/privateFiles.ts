@@ -1,0 +1,53 @@
+import { MAX_FILE_BYTES, type FileId } from "../../../../../protocol/files/cid";
+import { MAX_ADDED_BYTES, encryptFile, fileKeyOf } from "../../../../../sdk/files/privateFile";
+import { currentSecret } from "../../../account/currentSecret";
+import { UserFacingError } from "../../../chain/userFacingError";
+import type { ConnectedAccount } from "../../../chain/transact";
+import { t } from "../../../ui/language";
+import { download, opened, save } from "./saveFile";
+import { sharingText } from "./sharedFile";
+
+/** Returns the data whose signature gives a wallet's keys of files. Never change it: they could not be opened. */
+const secretData = ({ site }: ConnectedAccount) => ({
+  domain: {
+    name: "COS GameNet files",
+    version: "1",
+    chainId: site.home.chainId,
+    verifyingContract: site.contracts.Files,
+  },
+  types: { FileSecret: [{ name: "warning", type: "string" }] },
+  message: { warning: "This signature opens all your private files. Give it only to the site that keeps them." },
+});
+
+/** Returns a file as its hosts will have it. Throws UserFacingError. */
+export async function encrypted(user: ConnectedAccount, file: File): Promise<File> {
+  if (file.size + MAX_ADDED_BYTES > MAX_FILE_BYTES)
+    throw new UserFacingError("BAD_FILE", t("A private file must be a little smaller than 64 MiB."));
+  const secret = currentSecret(user);
+  const material = await secret.material(secretData(user));
+  if (material !== (await secret.material(secretData(user))))
+    throw new UserFacingError(
+      "NO_KEY",
+      t("This wallet signs differently each time, and could not open the file again."),
+    );
+  const bytes = await encryptFile(material, { name: file.name, content: new Uint8Array(await file.arrayBuffer()) });
+  return new File([bytes as Uint8Array<ArrayBuffer>], "");
+}
+
+/** The key counts only if it opens the file: a stranger's file could begin with the salt of another one. */
+async function openOwn(user: ConnectedAccount, file: FileId) {
+  const material = await currentSecret(user).material(secretData(user));
+  const bytes = await download(file);
+  const key = await fileKeyOf(material, bytes);
+  return { key, ...(await opened(key, bytes)) };
+}
+
+export const saveOwn = async (user: ConnectedAccount, file: FileId): Promise<void> => save(await openOwn(user, file));
+
+/** Asks for a friend, and sends it the file's key. Rejects with `CANCELLED`. */
+export async function share(user: ConnectedAccount, file: FileId): Promise<void> {
+  const { key, name } = await openOwn(user, file);
+  const { sendToFriend } = await import("../../friends/friendSheet");
+  const note = t("Your friend can open {name} for good, and pass it on.", { name });
+  await sendToFriend(t("Share with a friend"), note, sharingText({ ...file, key }));
+}

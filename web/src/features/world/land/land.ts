@@ -1,0 +1,159 @@
+import { signal } from "@preact/signals";
+import type { FileId } from "../../../../../protocol/files/cid";
+import { parseFile, sceneSchema, type Model } from "../../../../../protocol/world/scene";
+import { fetchFile } from "../../../../../sdk/files/fetchFile";
+import { ContentError, asContentError } from "../models/contentError";
+import { around, distance, keyOf, readGrid, type Cell, type Grid } from "./grid";
+import { fileKey, readScene, type Built } from "./readScene";
+
+/** Parcels from the visitor's to the farthest one that is loaded. */
+const SIGHT = 2;
+/** Parcels that load at once. With more, a slow connection would miss every host's time limit. */
+const AT_ONCE = 3;
+/** Pauses before a missing file is asked for again: a builder uploads just after its transaction. */
+const RETRY_MS = [1_000, 2_000, 4_000, 8_000, 30_000, 60_000];
+
+/** A parcel's content, or the reason why it is empty. */
+export interface Content extends Partial<Built> {
+  readonly cell: Cell;
+  readonly problem?: ContentError;
+}
+
+interface Wanted {
+  readonly cell: Cell;
+  readonly file: FileId;
+  /** Keys of the files that it has asked for. */
+  readonly uses: Set<string>;
+  isBegun: boolean;
+  tries: number;
+}
+
+/** The parcels around a visitor, from hosts that are not trusted. It draws nothing. */
+export class Land {
+  readonly here;
+  /** Undefined until a host has answered for the parcels around `here`. */
+  readonly grid = signal<Grid | undefined>(undefined);
+  readonly isUnavailable = signal(false);
+  /** Contents by `keyOf`. */
+  readonly contents = signal<ReadonlyMap<string, Content>>(new Map());
+  /** GLB files by `fileKey` that no host gives as they are: opened ones, and a builder's own. */
+  readonly given = new Map<string, Uint8Array>();
+  private readonly wanted = new Map<string, Wanted>();
+  private readonly files = new Map<string, Promise<Uint8Array>>();
+  private readonly ended = new AbortController();
+  private loading = 0;
+  private readings = 0;
+  /** The newest reading of the grid that has ended. Strangers can begin new ones faster than they end. */
+  private applied = 0;
+  private onLoaded = (): void => undefined;
+  /** Resolves once a parcel is loaded, or it is known that none is near. */
+  readonly firstLoaded = new Promise<void>((resolve) => (this.onLoaded = resolve));
+
+  constructor(
+    readonly origins: readonly string[],
+    start: Cell,
+  ) {
+    this.here = signal(start);
+    void this.refresh();
+  }
+
+  moveTo(cell: Cell): void {
+    const steps = distance(cell, this.here.peek());
+    if (steps === 0) return;
+    if (steps >= SIGHT) this.grid.value = undefined;
+    this.here.value = cell;
+    void this.refresh();
+  }
+
+  /** Reads the grid again, loads what is new, and frees what is out of sight. */
+  async refresh(): Promise<void> {
+    const [here, reading] = [this.here.peek(), ++this.readings];
+    const grid = await readGrid(this.origins, here, SIGHT);
+    if (reading < this.applied || here !== this.here.peek() || this.ended.signal.aborted) return;
+    this.applied = reading;
+    this.isUnavailable.value = grid === undefined;
+    if (grid === undefined) return;
+    const [before, contents] = [new Map(this.wanted), new Map<string, Content>()];
+    this.wanted.clear();
+    for (const cell of around(here, SIGHT).sort((one, other) => distance(one, here) - distance(other, here))) {
+      const key = keyOf(cell);
+      const [{ scene: file, isBlocked } = {}, known] = [grid.get(key), before.get(key)];
+      const shown = isBlocked ? { cell, problem: new ContentError("BLOCKED") } : file && this.contents.peek().get(key);
+      if (shown) contents.set(key, shown);
+      if (file === undefined || isBlocked) continue;
+      const isSame = known !== undefined && fileKey(known.file) === fileKey(file);
+      this.wanted.set(key, isSame ? known : { cell, file, uses: new Set(), isBegun: false, tries: 0 });
+    }
+    for (const key of this.files.keys())
+      if (![...this.wanted.values()].some(({ uses }) => uses.has(key))) this.files.delete(key);
+    [this.grid.value, this.contents.value] = [grid, contents];
+    if (this.wanted.size === 0) this.onLoaded();
+    this.loadNext();
+  }
+
+  /** Reads a parcel again, as after one of its models was opened. */
+  reload(cell: Cell): void {
+    const known = this.wanted.get(keyOf(cell));
+    if (known) this.wanted.set(keyOf(cell), { ...known, isBegun: false });
+    this.loadNext();
+  }
+
+  /** Downloads a file, once for all parcels in sight. Throws ServerError. */
+  download(file: FileId): Promise<Uint8Array> {
+    const key = fileKey(file);
+    const found = this.files.get(key) ?? fetchFile({ origins: this.origins, signal: this.ended.signal }, file);
+    this.files.set(key, found);
+    found.catch(() => this.files.get(key) === found && this.files.delete(key));
+    return found;
+  }
+
+  /** Returns a model's GLB file; undefined while it is locked. */
+  readonly load = async (model: Model): Promise<Uint8Array | undefined> =>
+    this.given.get(fileKey(model)) ?? (model.lock ? undefined : this.download(model));
+
+  close(): void {
+    this.ended.abort();
+    this.wanted.clear();
+  }
+
+  private loadNext(): void {
+    for (const wanted of this.wanted.values()) {
+      if (wanted.isBegun || this.loading >= AT_ONCE) continue;
+      wanted.isBegun = true;
+      this.loading++;
+      void this.read(wanted).then((content) => {
+        this.loading--;
+        this.show(wanted, content);
+        this.onLoaded();
+        this.loadNext();
+      });
+    }
+  }
+
+  private async read(wanted: Wanted): Promise<Content> {
+    const { cell, file, uses } = wanted;
+    try {
+      uses.add(fileKey(file));
+      const scene = parseFile(sceneSchema, await this.download(file));
+      if (scene === undefined) throw new ContentError("NOT_A_SCENE");
+      for (const model of scene.models) uses.add(fileKey(model));
+      const load = async (model: Model) => (this.isWanted(wanted) ? this.load(model) : undefined);
+      return { cell, ...(await readScene(scene, load)) };
+    } catch (error) {
+      return { cell, problem: asContentError(error) };
+    }
+  }
+
+  private isWanted(wanted: Wanted): boolean {
+    return this.wanted.get(keyOf(wanted.cell)) === wanted;
+  }
+
+  private show(wanted: Wanted, content: Content): void {
+    if (!this.isWanted(wanted)) return;
+    this.contents.value = new Map(this.contents.peek()).set(keyOf(wanted.cell), content);
+    const pause = content.problem?.code === "FILE_MISSING" ? RETRY_MS[wanted.tries++] : undefined;
+    if (pause === undefined) return;
+    const timer = setTimeout(() => this.isWanted(wanted) && this.reload(wanted.cell), pause);
+    this.ended.signal.addEventListener("abort", () => clearTimeout(timer));
+  }
+}

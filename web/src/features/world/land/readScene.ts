@@ -1,0 +1,41 @@
+import { Matrix4, Vector3 } from "three";
+import type { Model, Scene } from "../../../../../protocol/world/scene";
+import { PARCEL, readModels, type Part } from "../models/readModels";
+import { ContentError } from "../models/contentError";
+
+type Placing = Scene["models"][number];
+
+/** Key of a file. Its CID alone is none: a stranger may name a popular model with a false size. */
+export const fileKey = ({ cid, size }: Model): string => `${cid} ${size}`;
+
+export const matrixOf = ({ at, turn, scale = 1 }: Pick<Placing, "at" | "turn" | "scale">): Matrix4 =>
+  new Matrix4()
+    .makeRotationY((turn * Math.PI) / 180)
+    .scale(new Vector3().setScalar(scale))
+    .setPosition(...at);
+
+/** A scene with its triangles. */
+export interface Built {
+  readonly scene: Scene;
+  readonly parts: readonly Part[];
+  /** The models that are still locked. */
+  readonly locked: readonly Placing[];
+}
+
+/**
+ * Reads a scene's models within a parcel's limits. Throws ContentError, and what `load` throws.
+ * @param load Returns a model's GLB file; undefined while it is locked.
+ */
+export async function readScene(scene: Scene, load: (model: Model) => Promise<Uint8Array | undefined>): Promise<Built> {
+  const models = new Map(scene.models.map((model) => [fileKey(model), model]));
+  if ([...models.values()].reduce((sum, { size }) => sum + size, 0) > PARCEL.BYTES)
+    throw new ContentError("BYTES", PARCEL.BYTES);
+  const files = new Map<string, Uint8Array | undefined>();
+  for (const [key, model] of models) files.set(key, await load(model));
+  const placed = scene.models.flatMap((model) => {
+    const bytes = files.get(fileKey(model));
+    return bytes === undefined ? [] : [{ bytes, place: matrixOf(model) }];
+  });
+  const locked = scene.models.filter((model) => model.lock !== undefined && files.get(fileKey(model)) === undefined);
+  return { scene, parts: readModels(placed, PARCEL), locked };
+}

@@ -1,0 +1,158 @@
+import { Box3, Matrix3, Matrix4, Quaternion, Triangle, Vector3 } from "three";
+import { MAX_BYTES, PARCEL_METRES } from "../../../../../protocol/world/scene";
+import { Glb, entry, natural, type Primitive } from "./glb";
+import { ContentError } from "./contentError";
+
+/** Limits for a group of models together, counted on their vertices after placing. */
+export interface Limits {
+  readonly BYTES: number;
+  readonly TRIANGLES: number;
+  readonly NODES: number;
+  /** Square metres. */
+  readonly AREA: number;
+  readonly IMAGES: number;
+  readonly imageSide: number;
+  readonly box: Box3;
+}
+
+const boxOf = (half: number, bottom: number, top: number): Box3 =>
+  new Box3(new Vector3(-half, bottom, -half), new Vector3(half, top, half));
+
+export const PARCEL: Limits = {
+  ...{ BYTES: MAX_BYTES.models, TRIANGLES: 20_000, NODES: 2_000, AREA: 8_000, IMAGES: 4, imageSide: 1_024 },
+  box: boxOf(PARCEL_METRES / 2, -1, 32),
+};
+/** A wearable's origin is the top of the head. */
+export const WEARABLE: Limits = {
+  ...{ BYTES: 262_144, TRIANGLES: 2_000, NODES: 50, AREA: 10, IMAGES: 1, imageSide: 256 },
+  box: boxOf(0.5, -0.5, 0.5),
+};
+/** The limits of a parcel's model before it has a place and a scale. */
+export const UNPLACED: Limits = { ...PARCEL, AREA: Infinity, box: boxOf(1e5, -1e5, 1e5) };
+
+/** Triangles that share an image and a kind of light: three numbers for each corner, and two in `uv`. */
+export interface Part<Numbers = Float32Array> extends Readonly<
+  Record<"position" | "normal" | "color" | "uv", Numbers>
+> {
+  readonly image: Uint8Array | undefined;
+  /** True if it needs no light. */
+  readonly glows: boolean;
+}
+
+export interface Placed {
+  /** A GLB file. The same array counts once in bytes and images. */
+  readonly bytes: Uint8Array;
+  readonly place?: Matrix4;
+}
+
+/** Reads the still triangles, colours and base-colour images of GLB files. Throws ContentError. */
+export function readModels(models: readonly Placed[], limits: Limits): readonly Part[] {
+  const [reader, files] = [new Reader(limits), new Map<Uint8Array, Glb>()];
+  try {
+    for (const { bytes, place = new Matrix4() } of models) {
+      if (!files.has(bytes)) reader.spend("BYTES", bytes.length);
+      const glb = files.get(bytes) ?? new Glb(bytes);
+      files.set(bytes, glb);
+      for (const root of entry(glb.json.scenes, glb.json.scene ?? 0).nodes) reader.addNode(glb, root, place);
+    }
+  } catch (error) {
+    throw error instanceof ContentError ? error : new ContentError("NOT_GLB");
+  }
+  return reader.parts.map(({ position, normal, color, uv, image, glows }) => ({
+    ...{ position: new Float32Array(position), normal: new Float32Array(normal) },
+    ...{ color: new Float32Array(color), uv: new Float32Array(uv), image, glows },
+  }));
+}
+
+export const boundsOf = (parts: readonly Part[]): Box3 =>
+  parts.reduce((box, { position }) => box.union(new Box3().setFromArray(position)), new Box3());
+
+class Reader {
+  readonly parts: Part<number[]>[] = [];
+  private readonly images = new Map<object, Uint8Array>();
+  private readonly spent = { BYTES: 0, TRIANGLES: 0, NODES: 0, AREA: 0, IMAGES: 0 };
+
+  constructor(private readonly limits: Limits) {}
+
+  spend(name: keyof Reader["spent"], amount: number): void {
+    if ((this.spent[name] += amount) > this.limits[name]) throw new ContentError(name, this.limits[name]);
+  }
+
+  addNode(glb: Glb, index: number, parent: Matrix4): void {
+    this.spend("NODES", 1);
+    const { matrix, translation, rotation, scale, mesh, children = [] } = entry(glb.json.nodes, index);
+    const own = matrix
+      ? new Matrix4().fromArray(numbers(matrix, 16))
+      : new Matrix4().compose(
+          new Vector3().fromArray(numbers(translation ?? [0, 0, 0], 3)),
+          new Quaternion().fromArray(numbers(rotation ?? [0, 0, 0, 1], 4)),
+          new Vector3().fromArray(numbers(scale ?? [1, 1, 1], 3)),
+        );
+    own.premultiply(parent);
+    if (mesh !== undefined)
+      for (const primitive of entry(glb.json.meshes, mesh).primitives) this.addPrimitive(glb, primitive, own);
+    for (const child of children) this.addNode(glb, child, own);
+  }
+
+  private addPrimitive(glb: Glb, { attributes, indices, material, mode = 4 }: Primitive, matrix: Matrix4): void {
+    this.spend("NODES", 1);
+    // Points, lines and strips.
+    if (mode !== 4) return;
+    const { part, tint } = this.lookOf(glb, material);
+    const count = Math.floor(natural(entry(glb.json.accessors, indices ?? attributes.POSITION).count) / 3);
+    this.spend("TRIANGLES", count);
+    const [index, normals, colors, uvs] = [indices, attributes.NORMAL, attributes.COLOR_0, attributes.TEXCOORD_0].map(
+      (accessor) => (accessor === undefined ? undefined : glb.values(accessor)),
+    );
+    const [positions, turn] = [glb.values(attributes.POSITION), new Matrix3().getNormalMatrix(matrix)];
+    const [triangle, normal, { box }] = [new Triangle(), new Vector3(), this.limits];
+    // A mirror turns a triangle's back to the front.
+    const order = matrix.determinant() < 0 ? [0, 2, 1] : [0, 1, 2];
+    for (let first = 0; first < 3 * count; first += 3) {
+      const corners = order.map((corner) => index?.(first + corner, 0) ?? first + corner);
+      for (const [corner, point] of [triangle.a, triangle.b, triangle.c].entries()) {
+        const at = corners[corner] as number;
+        point.set(positions(at, 0), positions(at, 1), positions(at, 2)).applyMatrix4(matrix);
+        if (!Number.isFinite(point.lengthSq()) || !box.containsPoint(point))
+          throw new ContentError("BOX", `${2 * box.max.x} × ${2 * box.max.z} × ${box.max.y - box.min.y}`);
+        part.position.push(point.x, point.y, point.z);
+      }
+      this.spend("AREA", triangle.getArea());
+      for (const at of corners) {
+        if (normals) normal.set(normals(at, 0), normals(at, 1), normals(at, 2)).applyNormalMatrix(turn);
+        else triangle.getNormal(normal);
+        part.normal.push(normal.x, normal.y, normal.z);
+        part.color.push(...tint.map((value, channel) => Math.min(1, value * (colors?.(at, channel) ?? 1))));
+        part.uv.push(uvs?.(at, 0) ?? 0, uvs?.(at, 1) ?? 0);
+      }
+    }
+  }
+
+  private lookOf(glb: Glb, index: number | undefined): { part: Part<number[]>; tint: readonly number[] } {
+    const material = index === undefined ? {} : entry(glb.json.materials, index);
+    const { baseColorFactor = [1, 1, 1], baseColorTexture } = material.pbrMetallicRoughness ?? {};
+    // With an image of its own, only parts of a material would glow.
+    const glow = numbers((material.emissiveTexture ? undefined : material.emissiveFactor) ?? [0, 0, 0], 3);
+    const glows = glow.some((value) => value > 0);
+    const source = baseColorTexture && entry(glb.json.textures, baseColorTexture.index).source;
+    const image = source === undefined ? undefined : this.imageOf(glb, source);
+    let part = this.parts.find((each) => each.image === image && each.glows === glows);
+    if (part === undefined) this.parts.push((part = { position: [], normal: [], color: [], uv: [], image, glows }));
+    return { part, tint: glows ? glow : numbers(baseColorFactor, 3) };
+  }
+
+  private imageOf(glb: Glb, source: number): Uint8Array {
+    const key = entry(glb.json.images, source);
+    if (!this.images.has(key)) {
+      this.spend("IMAGES", 1);
+      this.images.set(key, glb.image(source, this.limits.imageSide));
+    }
+    return this.images.get(key) as Uint8Array;
+  }
+}
+
+function numbers(list: readonly number[], length: number): number[] {
+  const found = list.slice(0, length);
+  if (found.length < length || !found.every(Number.isFinite)) throw new ContentError("NOT_GLB");
+  return found;
+}

@@ -1,0 +1,61 @@
+import { useComputed, useSignal, type ReadonlySignal } from "@preact/signals";
+import { MAX_CHAT_LENGTH } from "../../../../../protocol/world/nostr";
+import { t } from "../../../ui/language";
+
+export interface Line {
+  readonly key: string;
+  readonly name: string;
+  readonly text: string;
+}
+
+interface Conversation {
+  readonly visit: { readonly key: string };
+  readonly lines: ReadonlySignal<readonly Line[]>;
+  readonly others: ReadonlySignal<readonly unknown[]>;
+  readonly isConnected: ReadonlySignal<boolean>;
+  say(text: string): Promise<void>;
+  mute(key: string): void;
+}
+
+export const ChatLog = ({ talk }: { readonly talk: Conversation }) => (
+  <ul class="world-log" aria-live="polite" aria-label={t("Chat")}>
+    {talk.lines.value.map((line) => (
+      <li key={line}>
+        <strong translate={false}>{line.name}</strong>{" "}
+        {line.key !== talk.visit.key && (
+          <button class="plain" onClick={() => talk.mute(line.key)}>
+            {t("Mute")}
+          </button>
+        )}{" "}
+        <bdi>{line.text}</bdi>
+      </li>
+    ))}
+  </ul>
+);
+
+export function ChatForm({ talk }: { readonly talk: Conversation }) {
+  const [typed, count] = [useSignal(""), useComputed(() => talk.others.value.length).value];
+  const isConnected = talk.isConnected.value;
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    if (typed.value.trim() === "" || !isConnected) return;
+    void talk.say(typed.value.trim());
+    typed.value = "";
+    // The keys walk again.
+    (document.activeElement as HTMLElement | null)?.blur();
+  };
+  const hint = count === 0 ? t("Nobody is near") : t("Say something to {count} nearby", { count });
+  return (
+    <form onSubmit={submit}>
+      <input
+        aria-label={t("Say")}
+        placeholder={isConnected ? hint : t("Connecting…")}
+        maxLength={MAX_CHAT_LENGTH}
+        enterKeyHint="send"
+        value={typed.value}
+        onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
+      />
+      <button>{t("Say")}</button>
+    </form>
+  );
+}

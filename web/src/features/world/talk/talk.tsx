@@ -1,0 +1,135 @@
+import { effect, signal, type ReadonlySignal } from "@preact/signals";
+import type { Pose } from "../../../../../protocol/world/nostr";
+import { relayInfo, wornUri } from "../../../../../sdk/nostr/relayInfo";
+import type { Visitor } from "../../../../../sdk/nostr/sight";
+import { joinRelay, type Visit } from "../../../../../sdk/nostr/visit";
+import { t } from "../../../ui/language";
+import type { Land } from "../land/land";
+import type { Part } from "../models/readModels";
+import type { Town } from "../view/town";
+import { ChatForm, ChatLog, type Line } from "./Chat";
+import { readWearable } from "./wearable";
+import { accountText } from "../../people/names/knownNames";
+
+/** Lines that are shown, and the time for which each is. */
+const [MAX_LINES, LINE_MS] = [4, 30_000];
+/** Least time between two requests for one visitor's wearable: the relay answers few. */
+const LOOK_UP_MS = 15_000;
+/** Wearables that are kept. A visitor who changes its own all the time fills only one place. */
+const MAX_WORN = 64;
+
+/** The visit in which one talks. */
+interface Surroundings {
+  readonly land: Land;
+  readonly pose: ReadonlySignal<Pose>;
+  readonly town: ReadonlySignal<Town | undefined>;
+}
+
+/** The account that a visitor shows, and the item that it wears. */
+export type Shown = Pick<Visitor, "account" | "wears">;
+
+/** Returns the first host that runs a relay, or else the first one, which may come back. */
+export async function relayAmong(origins: readonly string[]): Promise<string> {
+  for (const origin of origins.length > 1 ? origins : [])
+    if (await relayInfo(origin).catch(() => undefined)) return origin;
+  return origins[0] as string;
+}
+
+/** The other visitors of a visit, and what they say. */
+export class Talk {
+  readonly visit: Visit;
+  readonly others = signal<readonly Visitor[]>([]);
+  readonly lines = signal<readonly Line[]>([]);
+  readonly isConnected = signal(false);
+  readonly shown = signal<Shown>({});
+  private readonly muted = new Set<string>();
+  /** Each visitor's wearable; `loading` until it may be looked up again. */
+  private readonly worn = new Map<
+    string,
+    { readonly wears: string; parts?: readonly Part[] | undefined; loading: boolean }
+  >();
+  private readonly dressed = signal(0);
+  private readonly ends: (() => void)[];
+
+  readonly Log = () => <ChatLog talk={this} />;
+  readonly Say = () => <ChatForm talk={this} />;
+
+  constructor(
+    private readonly world: Surroundings,
+    private readonly relay: string,
+  ) {
+    this.visit = joinRelay(relay, {
+      onNear: (visitors) => (this.others.value = visitors),
+      onChat: (key, text) => this.hear(this.others.peek().find((each) => each.key === key) ?? { key }, text),
+      onState: (isConnected) => (this.isConnected.value = isConnected),
+    });
+    const { visit, shown, others, dressed } = this;
+    this.ends = [
+      effect(() => visit.move(world.pose.value)),
+      effect(() => visit.show(shown.value.account ? { wears: shown.value.wears } : undefined)),
+      effect(() => {
+        void dressed.value;
+        const people = others.value.map((visitor) => ({ ...this.looksOf(visitor), pose: visitor.pose }));
+        world.town.value?.people(this.looksOf({ key: visit.key, ...shown.value }), people);
+      }),
+      () => visit.close(),
+    ];
+  }
+
+  async say(text: string): Promise<void> {
+    this.hear({ key: this.visit.key }, text);
+    const near = this.others.peek().length;
+    if ((await this.visit.say(text)) < near)
+      this.hear({ key: this.visit.key }, t("(Not everybody got that. Wait a moment.)"));
+  }
+
+  /** Hides a visitor's words for the rest of the visit, also under a new key if it shows its account. */
+  mute(key: string): void {
+    this.muted.add(key).add(this.others.peek().find((each) => each.key === key)?.account ?? key);
+    this.lines.value = this.lines.peek().filter((line) => line.key !== key);
+  }
+
+  close(): void {
+    for (const end of this.ends) end();
+  }
+
+  private hear({ key, account }: Pick<Visitor, "key" | "account">, text: string): void {
+    if (this.muted.has(key) || this.muted.has(account ?? key)) return;
+    const name =
+      key === this.visit.key ? t("Me") : account ? accountText(account) : t("Visitor {key}", { key: key.slice(0, 4) });
+    const line = { key, name, text };
+    this.lines.value = [...this.lines.peek(), line].slice(-MAX_LINES);
+    setTimeout(() => (this.lines.value = this.lines.peek().filter((each) => each !== line)), LINE_MS);
+  }
+
+  private looksOf({ key, account, wears }: Shown & Pick<Visitor, "key">) {
+    const words = this.lines.value.findLast((line) => line.key === key)?.text;
+    return {
+      key,
+      words,
+      name: account && accountText(account),
+      wearable: account && wears ? this.wearableOf(key, account, wears) : undefined,
+    };
+  }
+
+  private wearableOf(key: string, account: string, wears: string): readonly Part[] | undefined {
+    const known = this.worn.get(key);
+    if (known?.wears === wears || known?.loading) return known.parts;
+    if (this.worn.size >= MAX_WORN) this.worn.delete(this.worn.keys().next().value as string);
+    const entry: NonNullable<typeof known> = { wears, loading: true };
+    this.worn.set(key, entry);
+    const isOwn = key === this.visit.key;
+    const settle = (found: Partial<typeof entry>): void => {
+      Object.assign(entry, found);
+      this.dressed.value++;
+    };
+    void wornUri(this.relay, account, wears)
+      .then(async (uri = "") => settle({ parts: (await readWearable(this.world.land, uri))?.parts }))
+      .then(
+        () => (isOwn ? 0 : LOOK_UP_MS),
+        () => (settle({ wears: "" }), LOOK_UP_MS),
+      )
+      .then((pause) => setTimeout(() => settle({ loading: false }), pause));
+    return undefined;
+  }
+}

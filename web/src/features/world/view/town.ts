@@ -1,0 +1,241 @@
+import { Plane, Raycaster, Vector3, type Vector2 } from "three";
+import type { Pose } from "../../../../../protocol/world/nostr";
+import { PITCH_METRES } from "../../../../../protocol/world/scene";
+import { cellAt, isPlaza, keyOf, type Cell } from "../land/grid";
+import type { Content } from "../land/land";
+import { Controls } from "./controls";
+import { Figure, type Looks } from "./figure";
+import { free } from "./meshes";
+import { ParcelView } from "./parcelView";
+import { Stage } from "./stage";
+import { UP, Walker } from "./walker";
+import { Watchdog } from "./watchdog";
+
+const METRES_PER_SECOND = 7;
+/** The camera's distance from a walker and from a parcel that is being built, and the height of the point that it looks at. */
+const CAMERA = { behind: 7.5, overview: 24, eyes: 2.4 } as const;
+/** Frames that the loop goes on after a drawing: browsers queue a few, and only then show that the GPU is slow. */
+const TRAILING_FRAMES = 4;
+
+export interface TownEvents {
+  onMove(pose: Pose): void;
+  /** This device cannot draw the view; that parcel is the nearest one with models. */
+  onOverload(cell: Cell): void;
+  gameName(id: number): string;
+}
+
+/** A parcel that is being built: the camera circles it, and taps are the builder's. */
+export interface Workshop {
+  readonly cell: Cell;
+  /** Gets metres east and south of the parcel's centre. */
+  onTap(x: number, z: number): void;
+}
+
+/** The town in 3D. It draws only when something has changed. */
+export class Town {
+  private readonly stage: Stage;
+  private readonly controls: Controls;
+  private readonly parcels = new Map<string, ParcelView>();
+  private readonly others = new Map<string, Figure>();
+  private readonly walker = new Walker((point) => this.parcels.get(keyOf(cellAt(point)))?.solids ?? []);
+  private readonly me = new Figure(() => this.redraw());
+  private readonly watchdog = new Watchdog();
+  private readonly ended = new AbortController();
+  private workshop: Workshop | undefined;
+  private goal: Vector3 | undefined;
+  private isStale = false;
+  /** Frames until the loop rests; 0 while it does. */
+  private awake = 0;
+  private lastFrame = 0;
+
+  /** Throws if the browser has no WebGL 2. */
+  constructor(
+    canvas: HTMLCanvasElement,
+    isNight: boolean,
+    private readonly events: TownEvents,
+  ) {
+    const { signal } = this.ended;
+    this.stage = new Stage(canvas, isNight);
+    this.stage.scene.add(this.me);
+    this.controls = new Controls(
+      canvas,
+      () => this.redraw(),
+      (point) => this.tap(point),
+      signal,
+    );
+    const resize = (): void => {
+      this.stage.resize(canvas.clientWidth, canvas.clientHeight);
+      this.redraw();
+    };
+    const sizes = new ResizeObserver(resize);
+    sizes.observe(canvas);
+    signal.addEventListener("abort", () => sizes.disconnect());
+    this.stage.renderer.xr.addEventListener("sessionend", resize);
+    document.addEventListener("visibilitychange", () => this.watchdog.reset(), { signal });
+    // A phone also takes the context of a tab that is out of sight.
+    canvas.addEventListener("webglcontextlost", () => document.hidden || this.blame(), { signal });
+    canvas.addEventListener("webglcontextrestored", () => this.recentre(), { signal });
+  }
+
+  arriveAt(cell: Cell): void {
+    this.walker.arriveAt(cell);
+    [this.controls.yaw, this.goal] = [0, undefined];
+    this.moved();
+    this.recentre();
+  }
+
+  /** Shows these parcels, and frees all others. */
+  show(contents: ReadonlyMap<string, Content>): void {
+    const gone = [...this.parcels].filter(([key, view]) => contents.get(key) !== view.content);
+    for (const [key] of gone) this.parcels.delete(key);
+    const added = [...contents].filter(([key]) => !this.parcels.has(key));
+    for (const [key, content] of added) {
+      const view = new ParcelView(content, this.events.gameName, () => this.redraw());
+      this.parcels.set(key, view);
+      this.stage.scene.add(view);
+    }
+    for (const [, view] of gone) free(view);
+    if (gone.length + added.length > 0) this.recentre();
+  }
+
+  /** Shows the visitor, and these others. */
+  people(own: Looks, others: readonly (Looks & { readonly pose: Pose })[]): void {
+    this.me.dress(own);
+    for (const [key, figure] of this.others) {
+      if (others.some((each) => each.key === key)) continue;
+      this.others.delete(key);
+      free(figure);
+      this.redraw();
+    }
+    for (const {
+      pose: [x, y, z, heading],
+      ...looks
+    } of others) {
+      const figure = this.others.get(looks.key) ?? new Figure(() => this.redraw());
+      if (figure.parent === null) this.stage.scene.add(figure.translateX(x).translateZ(z));
+      this.others.set(looks.key, figure);
+      figure.dress(looks);
+      if (figure.goal.equals(new Vector3(x, y, z)) && figure.rotation.y === heading) continue;
+      figure.goal.set(x, y, z);
+      figure.rotation.y = heading;
+      this.redraw();
+    }
+  }
+
+  build(workshop: Workshop | undefined): void {
+    const cell = (workshop ?? this.workshop)?.cell;
+    [this.workshop, this.controls.pitch] = [workshop, workshop ? 0.75 : 0.16];
+    // A new wall could stand where the builder does.
+    if (cell) this.arriveAt(cell);
+  }
+
+  async enterVr(): Promise<void> {
+    const session = await navigator.xr?.requestSession("immersive-vr", { optionalFeatures: ["local-floor"] });
+    await this.stage.renderer.xr.setSession(session ?? null);
+    this.redraw();
+  }
+
+  close(): void {
+    this.ended.abort();
+    this.stage.renderer.setAnimationLoop(null);
+    this.stage.close();
+  }
+
+  private redraw(): void {
+    if (this.ended.signal.aborted) return;
+    if (this.awake === 0) {
+      this.lastFrame = performance.now();
+      this.stage.renderer.setAnimationLoop(() => this.frame(performance.now()));
+    }
+    [this.isStale, this.awake] = [true, TRAILING_FRAMES];
+  }
+
+  private recentre(): void {
+    this.stage.centreOn(cellAt(this.walker.position));
+    this.redraw();
+  }
+
+  private frame(now: number): void {
+    const { renderer, scene, camera } = this.stage;
+    const seconds = Math.min(0.25, (now - this.lastFrame) / 1_000);
+    this.lastFrame = now;
+    if (this.watchdog.barks(now)) this.blame();
+    this.walk(seconds);
+    for (const figure of this.others.values()) if (figure.follow(seconds)) this.redraw();
+    if (this.controls.isPressed || renderer.xr.isPresenting) this.redraw();
+    // The canvas is hidden while a table is open.
+    if (this.isStale && (renderer.domElement.clientWidth > 0 || renderer.xr.isPresenting)) {
+      this.aim();
+      renderer.render(scene, camera);
+      this.watchdog.drew(now);
+    } else if (--this.awake === 0) renderer.setAnimationLoop(null);
+    this.isStale = false;
+  }
+
+  private walk(seconds: number): void {
+    const { renderer, camera } = this.stage;
+    const [direction, metres] = [this.controls.read(seconds, renderer.xr.getSession()), METRES_PER_SECOND * seconds];
+    if (direction.length() > 0) this.goal = undefined;
+    if (this.workshop || (direction.length() === 0 && this.goal === undefined)) return;
+    const ahead = camera.getWorldDirection(new Vector3());
+    const yaw = renderer.xr.isPresenting ? Math.atan2(-ahead.x, -ahead.z) : this.controls.yaw;
+    const step =
+      this.goal?.clone().sub(this.walker.position).setY(0).clampLength(0, metres) ??
+      new Vector3(direction.x, 0, direction.y).applyAxisAngle(UP, yaw).multiplyScalar(metres);
+    const before = keyOf(cellAt(this.walker.position));
+    if (!this.walker.step(step)) return void (this.goal = undefined);
+    this.moved();
+    if (keyOf(cellAt(this.walker.position)) !== before) this.recentre();
+  }
+
+  private moved(): void {
+    const { position, heading } = this.walker;
+    this.me.position.copy(position);
+    this.me.rotation.y = heading;
+    this.events.onMove([position.x, position.y, position.z, heading]);
+    this.redraw();
+  }
+
+  /** Puts the camera behind the walker, but before any wall. */
+  private aim(): void {
+    const [{ rig, camera, renderer }, { yaw, pitch }, cell] = [this.stage, this.controls, this.workshop?.cell];
+    rig.position.copy(cell ? new Vector3(cell.x, 0, cell.y).multiplyScalar(PITCH_METRES) : this.walker.position);
+    rig.rotation.y = yaw;
+    this.me.visible = !renderer.xr.isPresenting;
+    if (renderer.xr.isPresenting) return;
+    const [eyes, down] = [new Vector3(0, cell ? -2 : CAMERA.eyes, 0), Math.max(pitch, cell ? 0.3 : -0.15)];
+    const back = new Vector3(0, Math.sin(down), Math.cos(down));
+    const wall = cell
+      ? undefined
+      : this.walker.reach(eyes.clone().add(rig.position), back.clone().applyAxisAngle(UP, yaw), CAMERA.behind);
+    camera.position
+      .copy(eyes)
+      .addScaledVector(back, wall === undefined ? CAMERA[cell ? "overview" : "behind"] : Math.max(0, wall - 0.5));
+    camera.rotation.set(cell ? -down : 0.02 - pitch, 0, 0);
+  }
+
+  private tap(point: Vector2): void {
+    const [caster, { position }] = [new Raycaster(), this.walker];
+    caster.setFromCamera(point, this.stage.camera);
+    // A tap into the sky walks that way.
+    const target =
+      caster.ray.intersectPlane(new Plane(UP, -position.y), new Vector3()) ??
+      caster.ray.at(2 * PITCH_METRES, new Vector3());
+    const { workshop } = this;
+    if (workshop)
+      return workshop.onTap(target.x - workshop.cell.x * PITCH_METRES, target.z - workshop.cell.y * PITCH_METRES);
+    this.goal = target
+      .sub(position)
+      .clampLength(0, 2 * PITCH_METRES)
+      .add(position);
+    this.redraw();
+  }
+
+  private blame(): void {
+    const camera = this.stage.camera.getWorldPosition(new Vector3());
+    const [nearest] = [...this.parcels.values()]
+      .filter(({ content, solids }) => solids.length > 0 && !isPlaza(content.cell))
+      .sort((one, other) => one.position.distanceTo(camera) - other.position.distanceTo(camera));
+    if (nearest) this.events.onOverload(nearest.content.cell);
+  }
+}

@@ -1,0 +1,49 @@
+import { Raycaster, Vector3, type Object3D } from "three";
+import { EDGE, PITCH_METRES } from "../../../../../protocol/world/scene";
+import type { Cell } from "../land/grid";
+
+export const UP = new Vector3(0, 1, 0);
+const DOWN = new Vector3(0, -1, 0);
+/** Metres: the highest stair, and the distance that a walker keeps from walls. */
+const [KNEE, RADIUS] = [0.5, 0.4];
+const BORDER = (EDGE + 0.5) * PITCH_METRES;
+
+/** A visitor's feet. Walls stop them, stairs and floors carry them. */
+export class Walker {
+  readonly position = new Vector3();
+  /** Radians against the clock from north. */
+  heading = 0;
+  private readonly ray = new Raycaster();
+
+  /** @param solidsAt Returns the meshes of the parcel at a point. */
+  constructor(private readonly solidsAt: (point: Vector3) => Object3D[]) {}
+
+  /** Goes to the street south of a parcel, where nobody can build. */
+  arriveAt({ x, y }: Cell): void {
+    this.position.set(x * PITCH_METRES, 0, (y + 0.45) * PITCH_METRES);
+    this.heading = 0;
+  }
+
+  /** Takes a level step, along a wall if one is in its way. Returns false if it gets nowhere. */
+  step(wanted: Vector3): boolean {
+    const knee = this.position.clone().addScaledVector(UP, KNEE);
+    const isOpen = (way: Vector3): boolean => {
+      const [length, end] = [way.length(), knee.clone().add(way)];
+      if (length < wanted.length() / 4 || Math.max(Math.abs(end.x), Math.abs(end.z)) > BORDER) return false;
+      return this.reach(knee, way.clone().normalize(), length + RADIUS) === undefined;
+    };
+    const way = [wanted, wanted.clone().setX(0), wanted.clone().setZ(0)].find(isOpen);
+    if (way === undefined || wanted.length() < 1e-4) return false;
+    knee.add(way);
+    this.position.add(way).setY(knee.y - (this.reach(knee, DOWN, knee.y) ?? knee.y));
+    this.heading = Math.atan2(-wanted.x, -wanted.z);
+    return true;
+  }
+
+  /** Returns the metres to the first solid thing in a direction; undefined if there is none within `far`. */
+  reach(from: Vector3, direction: Vector3, far: number): number | undefined {
+    const solids = new Set([from, from.clone().addScaledVector(direction, far)].flatMap(this.solidsAt));
+    Object.assign(this.ray, { far }).set(from, direction);
+    return this.ray.intersectObjects([...solids], false)[0]?.distance;
+  }
+}
