@@ -3,7 +3,7 @@ import { setLanguage } from "../ui/language";
 /** Languages by their tags, each in its own words. */
 export const LANGUAGES = { en: "English", "zh-Hans": "简体中文" } as const;
 
-const CHINESE = import.meta.glob<string>("../*/zh.json", { eager: true, query: "?url", import: "default" });
+const CHINESE = import.meta.glob<string>("../**/zh.json", { eager: true, query: "?url", import: "default" });
 
 export const language = (): string =>
   localStorage.getItem("language") ?? (navigator.language.startsWith("zh") ? "zh-Hans" : "en");
