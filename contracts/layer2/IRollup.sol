@@ -65,7 +65,7 @@ struct FraudProof {
 /// @param batchMicros Microseconds charged per batch.
 /// @param blobMicros Microseconds charged per blob.
 /// @param segmentMicros Microseconds charged per segment.
-/// @param gasPerMicro Amount of gas granted to game rules contracts for which one microsecond is charged.
+/// @param gasPerMicro Game moves are charged one microsecond for every `gasPerMicro` gas that their rules may use.
 /// @param leafMillis Milliseconds charged to the state growth limit per new leaf.
 struct WorkRates {
     uint32 batchMicros;
@@ -79,11 +79,12 @@ struct WorkRates {
 /// slot.
 /// @dev Each batch moves two timestamps forward, one for execution work and one for state growth. Posting reverts if
 /// either would exceed `block.timestamp`.
-/// @param gas The `gas` counter of the latest batch's state.
-/// @param nextLeaf The `nextLeaf` counter of the latest batch's state.
+/// @param gas Total gas granted to game rules contracts, up to and including the latest batch.
+/// @param nextLeaf Index of the next unused leaf of the state tree after the latest batch.
 /// @param busyUntil Time up to which execution work has been charged, in Unix microseconds. It never decreases.
 /// @param grownUntil Time up to which state growth has been charged, in Unix milliseconds. A rollback resets it.
-/// @param postingGwei A lower bound on the total transaction fees that posters have paid for batches, in gwei.
+/// @param postingGwei A lower bound on the total transaction fees that posters have paid for batches, in gwei. It is
+/// not part of the rate limit. The vault reads it to limit how much it repays for posting.
 struct RateLimitState {
     uint64 gas;
     uint32 nextLeaf;
@@ -193,11 +194,13 @@ interface IRollup is IPayouts {
     error WindowTooShort(uint256 seconds_, uint256 min);
     /// @notice The batch's timestamp is in the future, before its parent's, or more than `MAX_CLOCK_LAG` in the past.
     error BatchTimeOutOfRange(uint256 time, uint256 min, uint256 max);
-    /// @notice The batch's `queueTime` is later than its timestamp.
+    /// @notice The batch's `queueTime`, the Unix time up to which it consumes all L1 queue entries, is later than the
+    /// batch's own timestamp.
     error QueueTimeTooLate(uint256 queueTime, uint256 time);
     /// @notice The batch's `queueTime` is too far in the past, which would prevent game timeouts from taking effect.
     error QueueTimeTooEarly(uint256 queueTime, uint256 min);
-    /// @notice The batch must also consume entry number `queue`, which is overdue or not later than its `queueTime`.
+    /// @notice The batch stops before L1 queue entry number `queue`, but must consume it. Either the entry is overdue
+    /// (`FORCED_AFTER`), or it was queued no later than the batch's `queueTime`.
     error QueueSkipped(uint256 queue, uint256 queuedAt);
     /// @notice The batch's count of consumed entries is below its parent's, or above the length of the L1 queue.
     error QueueOutOfRange(uint256 queue, uint256 min, uint256 max);
@@ -303,7 +306,8 @@ interface IRollup is IPayouts {
     /// Anyone can call this once the first batch is posted. `msg.value` must be at least `forcePrice(transaction)`, and
     /// any excess is refunded.
     /// @param transaction The packed transaction, at most `MAX_FORCED_BYTES` long. If it has no signature, the caller
-    /// counts as its signer and can append a context hash and a last nonce, as defined in `DESIGN.md`. The nonce
+    /// counts as its signer and can append two conditions, whose encoding is defined in `DESIGN.md`. A context hash
+    /// makes the transaction valid only if the state leaves that it refers to have the expected content. A last nonce
     /// prevents a second execution if the caller previously signed the same transaction.
     /// @return number Position of the entry in the L1 queue.
     function force(bytes calldata transaction) external payable returns (uint64 number);
@@ -377,8 +381,9 @@ interface IRollup is IPayouts {
     /// @notice Returns true if the batch was proven invalid. Validators who signed a certificate for it can be slashed.
     function isProvenInvalid(bytes32 batchHash) external view returns (bool);
 
-    /// @notice Returns the halt of game moves that is used to execute a batch with the timestamp `time`. This is the
-    /// latest halt that starts no later than `time + MAX_CLOCK_LAG`, or all zeros if there is none.
+    /// @notice Returns the halt of game moves that is used to execute a batch with the timestamp `time`. A halt is a
+    /// period, announced with `setMovesHalt`, during which no moves are executed and game clocks stop. The result is
+    /// the latest halt that starts no later than `time + MAX_CLOCK_LAG`, or all zeros if there is none.
     function movesHaltAt(uint64 time) external view returns (Halt memory);
 
     /// @notice Returns the current price in wei of a deposit or another vault entry. It rises with the L1 queue's

@@ -72,7 +72,8 @@ interface ICOSStaking is IStakePool {
     /// @notice Stakes the caller's COS in a new position. If the caller has no voting delegate in this contract yet,
     /// it becomes its own delegate, and can change that with `delegate`.
     /// @dev Reverts with `UnknownTerm` if the lock period does not exist, and with `PledgeBelowMinimum` or
-    /// `PledgeAboveLimit` if the amount is out of range. Reverts with `PokeFirst` if the pool cannot be synced.
+    /// `PledgeAboveLimit` if the amount is out of range. Reverts with `PokeFirst` if more than 100 expired positions
+    /// are unsettled.
     /// @param term The index of the lock period. See `termOf`.
     /// @param amount The amount in wei of COS, which the caller must have approved to this contract.
     /// @param minEmissionEnd The call reverts with `EmissionEndsTooEarly` unless rewards are funded until this Unix
@@ -95,7 +96,7 @@ interface ICOSStaking is IStakePool {
     /// immediately. Only the owner can call this.
     /// @dev Reverts with `UnknownPosition` or `NotPositionOwner` unless the caller owns the position, with
     /// `NoEarlyExit` if it has a fixed lock period, and with `AlreadyLeft` on a second call. Reverts with `PokeFirst`
-    /// if the pool cannot be synced.
+    /// if more than 100 expired positions are unsettled.
     function leave(uint256 position) external;
 
     /// @notice Pays a position's staked COS to `to`. Only the owner can call this. A withdrawal cannot be paused, and

@@ -120,7 +120,8 @@ interface INodeStaking is IStakePool, IRegistryBound {
     /// become available after `CORE_OPENS_AT` cellular nodes have been created, but a genesis operator can create its
     /// first one at any time.
     /// @dev Reverts with `WrongPledge` if the value is wrong, with `NodeCapReached` if the cap is reached, and with
-    /// `CoreNotOpen` if core nodes are not available yet. Reverts with `PokeFirst` if the pool cannot be synced.
+    /// `CoreNotOpen` if core nodes are not available yet. Reverts with `PokeFirst` if more than 100 expired nodes are
+    /// unsettled.
     /// @param minEmissionEnd The call reverts with `EmissionEndsTooEarly` unless rewards are funded until this Unix
     /// time. Pass 0 to skip the check.
     /// @return position The ID of the new node.
@@ -130,8 +131,8 @@ interface INodeStaking is IStakePool, IRegistryBound {
     /// not blocked by the node cap, and it takes over any role as collateral. The old node's reward stays claimable.
     /// Only the owner can call this.
     /// @dev Reverts with `UnknownPosition` or `NotPositionOwner` unless the caller owns the node, with `NotEnded` if it
-    /// has not expired, and with `WrongNodeState` unless it is `Held`. Reverts with `PokeFirst` if the pool cannot be
-    /// synced.
+    /// has not expired, and with `WrongNodeState` unless it is `Held`. Reverts with `PokeFirst` if more than 100
+    /// expired nodes are unsettled.
     /// @param minEmissionEnd The call reverts with `EmissionEndsTooEarly` unless rewards are funded until this Unix
     /// time. Pass 0 to skip the check.
     /// @return renewal The ID of the new node.
@@ -167,7 +168,7 @@ interface INodeStaking is IStakePool, IRegistryBound {
     /// the owner keeps the reward earned so far and can claim it from `endOf`. Only the validator registry can call
     /// this.
     /// @dev Reverts with `NothingToSlash` if no collateral is left. Reverts with `PokeFirst` if the node has not
-    /// expired and the pool cannot be synced.
+    /// expired and more than 100 expired nodes are unsettled.
     /// @return amount The confiscated BNB, in wei.
     function slash(address operator) external returns (uint256 amount);
 

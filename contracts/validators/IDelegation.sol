@@ -11,7 +11,8 @@ import {IRegistryBound} from "./IRegistryBound.sol";
 /// @param cos The COS token, in which delegations and rewards are paid.
 /// @param vault The only account that can call `fund`. Rewards above the yearly cap are returned to it.
 /// @param treasury The account that receives slashed COS.
-/// @param community The account that receives any unearned part of the proposer's bonus, and rounding remainders.
+/// @param community The account that receives rounding remainders, and any unearned part of the bonus that is reserved
+/// for each period's proposer. See `ILiveness` for how the proposer is chosen.
 /// @param epochSeconds The length of a reward period, in seconds.
 /// @param maxYearlyBps The cap on rewards per 365 days, in basis points of the delegated COS that earns them.
 struct DelegationParams {
@@ -157,7 +158,8 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
     error PoolExists(address validator);
     /// @notice The account has no pool, because it has not registered as a validator.
     error UnknownPool(address validator);
-    /// @notice The validator was closed or slashed for an offence, and no longer accepts delegations.
+    /// @notice The validator's registration has ended, or it was slashed for an offence. Its pool no longer accepts
+    /// delegations.
     error PoolClosed(address validator);
     /// @notice The pool has been fully slashed, and no longer accepts delegations.
     error PoolFullySlashed(address validator);
@@ -312,7 +314,7 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
     function fund(uint256 amount, uint64 newEnd) external override;
 
     /// @notice Adds the caller's COS to the rewards of the next settlement. Anyone can call this, but the caller is
-    /// usually the release schedule.
+    /// usually `ReleaseSchedule`, the contract that issues the validators' COS over time.
     /// @dev The amount actually received is credited. Reverts with `ZeroFunding` if it is zero.
     /// @param amount The amount in wei of COS, which the caller must have approved to this contract.
     function credit(uint256 amount) external override;

@@ -246,7 +246,12 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
-    sources: ["apps/items/ItemBridge.sol", "apps/items/ItemLockbox.sol", "apps/items/ItemCustody.sol", "apps/items/BridgedItems.sol"],
+    sources: [
+      "apps/items/ItemBridge.sol",
+      "apps/items/ItemLockbox.sol",
+      "apps/items/ItemCustody.sol",
+      "apps/items/BridgedItems.sol",
+    ],
     contracts: { ItemLockbox: "apps/items/ItemLockbox.sol", BridgedItems: "apps/items/BridgedItems.sol" },
     tests: ["test/contracts/apps/items/ItemBridge.test.ts"],
   },

@@ -24,8 +24,9 @@ struct GovernorRules {
 /// quorum and has more votes for it than against it. Members of the GUARDIAN role can cancel any proposal until it is
 /// executed.
 ///
-/// Each account votes once, with its voting power at the proposal's snapshot. That is the staked COS whose votes are
-/// delegated to the account and, for a validator, all COS delegated to that validator. A delegator can override its
+/// Each account votes once, with its voting power at the proposal's snapshot. Voting power has two sources. The first
+/// is COS staked in `COSStaking` by stakers who chose the account as their voting delegate. The second applies only to
+/// validators: all COS bonded to the validator in `Delegation`. A delegator who has bonded COS there can override its
 /// validators by passing their addresses as `params`, encoded as `abi.encode(address[])` in ascending order. Its
 /// delegations then count for its own choice instead of theirs, regardless of who voted first.
 ///

@@ -1,6 +1,11 @@
 import { id as hashOf } from "ethers";
 import { task } from "hardhat/config";
-import { callArguments, proposalIdOf, signedDescription, type ProposalCall } from "../../../protocol/governance/proposal";
+import {
+  callArguments,
+  proposalIdOf,
+  signedDescription,
+  type ProposalCall,
+} from "../../../protocol/governance/proposal";
 import { formatTime } from "../../explain";
 import { parseWhole, parseAmount } from "../../parseValues";
 import { callOf } from "../../role/functions";

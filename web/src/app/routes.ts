@@ -76,10 +76,16 @@ export const ROUTES: Readonly<Record<string, Load>> = {
   "/explorer/batches": explorer(async () => (await batches()).BatchesPage),
   "/explorer/batches/:id": explorer(async () => (await batches()).BatchPage),
   "/explorer/tokens": explorer(async () => (await import("../features/explorer/pages/TokensPage")).TokensPage),
-  "/explorer/validators": explorer(async () => (await import("../features/explorer/pages/ValidatorsPage")).ValidatorsPage),
-  "/explorer/slashings/:id": explorer(async () => (await import("../features/explorer/pages/SlashingPage")).SlashingPage),
+  "/explorer/validators": explorer(
+    async () => (await import("../features/explorer/pages/ValidatorsPage")).ValidatorsPage,
+  ),
+  "/explorer/slashings/:id": explorer(
+    async () => (await import("../features/explorer/pages/SlashingPage")).SlashingPage,
+  ),
   "/explorer/roles": explorer(async () => (await import("../features/explorer/pages/RolesPage")).RolesPage),
-  "/explorer/operations": explorer(async () => (await import("../features/explorer/pages/OperationsPage")).OperationsPage),
+  "/explorer/operations": explorer(
+    async () => (await import("../features/explorer/pages/OperationsPage")).OperationsPage,
+  ),
   "/explorer/api": explorer(async () => (await import("../features/explorer/pages/ApiPage")).ApiPage),
   "/explorer/sessions/:id": explorer(async () => (await import("../features/explorer/pages/SessionPage")).SessionPage),
   "/explorer/search": explorer(async () => (await things()).SearchPage),

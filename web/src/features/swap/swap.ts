@@ -1,7 +1,13 @@
 import { ZeroAddress } from "ethers";
 import type { Args } from "../../../../protocol/contractAbi";
 import { QSC, type QSCAbi } from "../../../../protocol/abi/qsc";
-import { SwapRouter, HIGH_IMPACT_BPS, SWAP_SECONDS, minAmountOut, type SwapQuote } from "../../../../sdk/chain/swapRouter";
+import {
+  SwapRouter,
+  HIGH_IMPACT_BPS,
+  SWAP_SECONDS,
+  minAmountOut,
+  type SwapQuote,
+} from "../../../../sdk/chain/swapRouter";
 import { Contract, simulate, timeOf } from "../../chain/chain";
 import { UserFacingError } from "../../chain/userFacingError";
 import { Reverted, asReverted } from "../../chain/reverted";

@@ -77,7 +77,8 @@ function useWaiting(user: ConnectedAccount) {
 function useSaved({ site, address }: ConnectedAccount) {
   const read = async (): Promise<Found<Amount>> => {
     const safes = await watchedBy(address);
-    const rows = safes.length === 0 ? [] : await (await import("../people/savings/savings")).savedBy(site, address, safes);
+    const rows =
+      safes.length === 0 ? [] : await (await import("../people/savings/savings")).savedBy(site, address, safes);
     return { rows, isComplete: true };
   };
   return { name: site.home.name, ...useCachedQuery(`saved ${address}`, read) };
