@@ -3,6 +3,7 @@ import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 
 export const CONSUMPTION_MINING = new ContractAbi<ConsumptionMiningAbi>([
   "constructor(address cos, uint256 commissionBps)",
+  "error CampaignExists(address token)",
   "error IncompleteCampaign()",
   "error InvalidPayee(address payee)",
   "error MiningCommissionOutOfRange(uint256 bps, uint256 max)",
@@ -10,20 +11,19 @@ export const CONSUMPTION_MINING = new ContractAbi<ConsumptionMiningAbi>([
   "error NotTokenOwner(address caller)",
   "error NothingToMine(address token)",
   "error NothingToTransfer()",
-  "error CampaignExists(address token)",
   "error ReentrancyGuardReentrantCall()",
   "error SafeERC20FailedOperation(address token)",
   "error TokenTookFee(uint256 balance, uint256 expected)",
   "error UnknownCampaign(address token)",
   "error UnlockExceedsLocked(uint256 amount, uint256 locked)",
+  "event CampaignCreated(address indexed token, address indexed operator, uint256 dailyIssue, uint256 ceiling)",
+  "event CampaignFunded(address indexed token, uint256 amount, uint256 reserve)",
   "event CommissionCollected(address indexed token, address indexed account, uint256 amount)",
   "event MinedClaimed(address indexed token, address indexed account, uint256 amount)",
   "event MiningDayClosed(address indexed token, uint256 day, uint256 points, uint256 issue, uint256 released)",
   "event MiningTokensLocked(address indexed token, address indexed account, uint256 amount)",
   "event MiningTokensUnlocked(address indexed token, address indexed account, uint256 amount)",
   "event PaymentMade(address indexed payer, address indexed payee, bytes16 indexed bill, address token, uint256 amount, uint256 commission)",
-  "event CampaignCreated(address indexed token, address indexed operator, uint256 dailyIssue, uint256 ceiling)",
-  "event CampaignFunded(address indexed token, uint256 amount, uint256 reserve)",
   "function COMMISSION_BPS() view returns (uint256)",
   "function COS() view returns (address)",
   "function claim(address token, bool acceptsFee)",
@@ -56,16 +56,17 @@ export interface ConsumptionMiningAbi {
     unlock: { args: readonly [token: string, amount: Integer, acceptsFee: boolean]; outputs: readonly [] };
   };
   events: {
+    CampaignCreated: { token: string; operator: string; dailyIssue: Integer; ceiling: Integer };
+    CampaignFunded: { token: string; amount: Integer; reserve: Integer };
     CommissionCollected: { token: string; account: string; amount: Integer };
     MinedClaimed: { token: string; account: string; amount: Integer };
     MiningDayClosed: { token: string; day: Integer; points: Integer; issue: Integer; released: Integer };
     MiningTokensLocked: { token: string; account: string; amount: Integer };
     MiningTokensUnlocked: { token: string; account: string; amount: Integer };
     PaymentMade: { payer: string; payee: string; bill: Bytes; token: string; amount: Integer; commission: Integer };
-    CampaignCreated: { token: string; operator: string; dailyIssue: Integer; ceiling: Integer };
-    CampaignFunded: { token: string; amount: Integer; reserve: Integer };
   };
   errors: {
+    CampaignExists: readonly [token: string];
     IncompleteCampaign: readonly [];
     InvalidPayee: readonly [payee: string];
     MiningCommissionOutOfRange: readonly [bps: Integer, max: Integer];
@@ -73,7 +74,6 @@ export interface ConsumptionMiningAbi {
     NotTokenOwner: readonly [caller: string];
     NothingToMine: readonly [token: string];
     NothingToTransfer: readonly [];
-    CampaignExists: readonly [token: string];
     ReentrancyGuardReentrantCall: readonly [];
     SafeERC20FailedOperation: readonly [token: string];
     TokenTookFee: readonly [balance: Integer, expected: Integer];

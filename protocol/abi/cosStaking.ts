@@ -2,10 +2,7 @@
 import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 
 export const COS_STAKING = new ContractAbi<COSStakingAbi>([
-  "constructor(address authority, address cos, address ecosystem, (uint256 minimum, uint64 cooldownSeconds, uint64[] termSeconds, uint128 maxYearlyBps) params)",
-  "error AccessManagedInvalidAuthority(address authority)",
-  "error AccessManagedRequiredDelay(address caller, uint32 delay)",
-  "error AccessManagedUnauthorized(address caller)",
+  "constructor(address cos, address ecosystem, (uint256 minimum, uint64 cooldownSeconds, uint64[] termSeconds, uint128 maxYearlyBps) params)",
   "error AlreadyLeft(uint256 position, uint256 since)",
   "error AlreadyWithdrawn(uint256 position)",
   "error CheckpointUnorderedInsertion()",
@@ -20,7 +17,6 @@ export const COS_STAKING = new ContractAbi<COSStakingAbi>([
   "error InvalidAccountNonce(address account, uint256 currentNonce)",
   "error InvalidShortString()",
   "error MinimumTooLow(uint256 minimum, uint256 min)",
-  "error MultiplierOutOfRange(uint256 multiplierBps, uint256 min, uint256 max)",
   "error NoEarlyExit(uint256 position, uint256 end)",
   "error NotAContract(address account)",
   "error NotEcosystem(address caller, address ecosystem)",
@@ -45,34 +41,30 @@ export const COS_STAKING = new ContractAbi<COSStakingAbi>([
   "error VotesExpiredSignature(uint256 expiry)",
   "error WeekNotReached(uint256 week, uint256 syncedWeek)",
   "error ZeroReceiver()",
-  "event AuthorityUpdated(address authority)",
   "event CooldownStarted(uint256 indexed position, uint64 withdrawableAt)",
   "event DelegateChanged(address indexed delegator, address indexed fromDelegate, address indexed toDelegate)",
   "event DelegateVotesChanged(address indexed delegate, uint256 previousVotes, uint256 newVotes)",
   "event EIP712DomainChanged()",
+  "event EarningPeriodEnded(uint256 indexed position, uint64 endedAt, uint256 reward)",
   "event Funded(uint256 amount, uint256 rate, uint64 emissionEnd, uint256 undistributed)",
-  "event MultiplierSet(uint256 indexed term, uint256 multiplierBps)",
   "event PledgeWithdrawn(uint256 indexed position, address indexed to, uint256 amount)",
   "event Pledged(uint256 indexed position, address indexed owner, uint256 term, uint256 amount, uint256 weight, uint64 end)",
   "event RewardClaimed(uint256 indexed position, address indexed to, uint256 amount)",
-  "event EarningPeriodEnded(uint256 indexed position, uint64 endedAt, uint256 reward)",
   "event UndistributedSwept(uint256 amount)",
   "function CLOCK_MODE() pure returns (string)",
   "function COOLDOWN_SECONDS() view returns (uint64)",
   "function COS() view returns (address)",
   "function ECOSYSTEM() view returns (address)",
-  "function MAX_MULTIPLIER_BPS() view returns (uint256)",
   "function MAX_STEPS() view returns (uint256)",
   "function MAX_TERMS() view returns (uint256)",
   "function MAX_YEARLY_BPS() view returns (uint256)",
   "function MINIMUM() view returns (uint256)",
-  "function MIN_MULTIPLIER_BPS() view returns (uint256)",
-  "function authority() view returns (address)",
   "function claim(uint256 position, address to) returns (uint256 reward)",
   "function clock() view returns (uint48)",
   "function delegate(address delegatee)",
   "function delegateBySig(address delegatee, uint256 nonce, uint256 expiry, uint8 v, bytes32 r, bytes32 s)",
   "function delegates(address account) view returns (address)",
+  "function earningPeriodOf(uint256 position) view returns ((address owner, uint256 weight, uint64 from, uint64 to, uint256 integralFrom, uint256 integralTo))",
   "function eip712Domain() view returns (bytes1 fields, string name, string version, uint256 chainId, address verifyingContract, bytes32 salt, uint256[] extensions)",
   "function emissionEnd() view returns (uint64)",
   "function emitted() view returns (uint256)",
@@ -85,7 +77,6 @@ export const COS_STAKING = new ContractAbi<COSStakingAbi>([
   "function idleAt(uint256 week) view returns (uint256 value)",
   "function integral() view returns (uint256)",
   "function integralAt(uint256 week) view returns (uint256 value)",
-  "function isConsumingScheduledOp() view returns (bytes4)",
   "function lastPosition() view returns (uint256)",
   "function leave(uint256 position)",
   "function nonces(address owner) view returns (uint256)",
@@ -97,9 +88,6 @@ export const COS_STAKING = new ContractAbi<COSStakingAbi>([
   "function principalOf(uint256 position) view returns (uint256)",
   "function rewardOf(uint256 position) view returns (uint256)",
   "function rewardRate() view returns (uint256)",
-  "function setAuthority(address newAuthority)",
-  "function setMultiplier(uint256 term, uint256 multiplierBps)",
-  "function earningPeriodOf(uint256 position) view returns ((address owner, uint256 weight, uint64 from, uint64 to, uint256 integralFrom, uint256 integralTo))",
   "function stakedOf(address account) view returns (uint256)",
   "function sweepUndistributed()",
   "function sync()",
@@ -121,18 +109,16 @@ export interface COSStakingAbi {
     COOLDOWN_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     COS: { args: readonly []; outputs: readonly [string] };
     ECOSYSTEM: { args: readonly []; outputs: readonly [string] };
-    MAX_MULTIPLIER_BPS: { args: readonly []; outputs: readonly [Integer] };
     MAX_STEPS: { args: readonly []; outputs: readonly [Integer] };
     MAX_TERMS: { args: readonly []; outputs: readonly [Integer] };
     MAX_YEARLY_BPS: { args: readonly []; outputs: readonly [Integer] };
     MINIMUM: { args: readonly []; outputs: readonly [Integer] };
-    MIN_MULTIPLIER_BPS: { args: readonly []; outputs: readonly [Integer] };
-    authority: { args: readonly []; outputs: readonly [string] };
     claim: { args: readonly [position: Integer, to: string]; outputs: readonly [reward: Integer] };
     clock: { args: readonly []; outputs: readonly [Integer] };
     delegate: { args: readonly [delegatee: string]; outputs: readonly [] };
     delegateBySig: { args: readonly [delegatee: string, nonce: Integer, expiry: Integer, v: Integer, r: Bytes, s: Bytes]; outputs: readonly [] };
     delegates: { args: readonly [account: string]; outputs: readonly [string] };
+    earningPeriodOf: { args: readonly [position: Integer]; outputs: readonly [{ owner: string; weight: Integer; from: Integer; to: Integer; integralFrom: Integer; integralTo: Integer }] };
     eip712Domain: { args: readonly []; outputs: readonly [fields: Bytes, name: string, version: string, chainId: Integer, verifyingContract: string, salt: Bytes, extensions: readonly Integer[]]; named: { fields: Bytes; name: string; version: string; chainId: Integer; verifyingContract: string; salt: Bytes; extensions: readonly Integer[] } };
     emissionEnd: { args: readonly []; outputs: readonly [Integer] };
     emitted: { args: readonly []; outputs: readonly [Integer] };
@@ -145,7 +131,6 @@ export interface COSStakingAbi {
     idleAt: { args: readonly [week: Integer]; outputs: readonly [value: Integer] };
     integral: { args: readonly []; outputs: readonly [Integer] };
     integralAt: { args: readonly [week: Integer]; outputs: readonly [value: Integer] };
-    isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     lastPosition: { args: readonly []; outputs: readonly [Integer] };
     leave: { args: readonly [position: Integer]; outputs: readonly [] };
     nonces: { args: readonly [owner: string]; outputs: readonly [Integer] };
@@ -157,9 +142,6 @@ export interface COSStakingAbi {
     principalOf: { args: readonly [position: Integer]; outputs: readonly [Integer] };
     rewardOf: { args: readonly [position: Integer]; outputs: readonly [Integer] };
     rewardRate: { args: readonly []; outputs: readonly [Integer] };
-    setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
-    setMultiplier: { args: readonly [term: Integer, multiplierBps: Integer]; outputs: readonly [] };
-    earningPeriodOf: { args: readonly [position: Integer]; outputs: readonly [{ owner: string; weight: Integer; from: Integer; to: Integer; integralFrom: Integer; integralTo: Integer }] };
     stakedOf: { args: readonly [account: string]; outputs: readonly [Integer] };
     sweepUndistributed: { args: readonly []; outputs: readonly [] };
     sync: { args: readonly []; outputs: readonly [] };
@@ -175,23 +157,18 @@ export interface COSStakingAbi {
     withdrawableAt: { args: readonly [position: Integer]; outputs: readonly [Integer] };
   };
   events: {
-    AuthorityUpdated: { authority: string };
     CooldownStarted: { position: Integer; withdrawableAt: Integer };
     DelegateChanged: { delegator: string; fromDelegate: string; toDelegate: string };
     DelegateVotesChanged: { delegate: string; previousVotes: Integer; newVotes: Integer };
     EIP712DomainChanged: Record<never, never>;
+    EarningPeriodEnded: { position: Integer; endedAt: Integer; reward: Integer };
     Funded: { amount: Integer; rate: Integer; emissionEnd: Integer; undistributed: Integer };
-    MultiplierSet: { term: Integer; multiplierBps: Integer };
     PledgeWithdrawn: { position: Integer; to: string; amount: Integer };
     Pledged: { position: Integer; owner: string; term: Integer; amount: Integer; weight: Integer; end: Integer };
     RewardClaimed: { position: Integer; to: string; amount: Integer };
-    EarningPeriodEnded: { position: Integer; endedAt: Integer; reward: Integer };
     UndistributedSwept: { amount: Integer };
   };
   errors: {
-    AccessManagedInvalidAuthority: readonly [authority: string];
-    AccessManagedRequiredDelay: readonly [caller: string, delay: Integer];
-    AccessManagedUnauthorized: readonly [caller: string];
     AlreadyLeft: readonly [position: Integer, since: Integer];
     AlreadyWithdrawn: readonly [position: Integer];
     CheckpointUnorderedInsertion: readonly [];
@@ -206,7 +183,6 @@ export interface COSStakingAbi {
     InvalidAccountNonce: readonly [account: string, currentNonce: Integer];
     InvalidShortString: readonly [];
     MinimumTooLow: readonly [minimum: Integer, min: Integer];
-    MultiplierOutOfRange: readonly [multiplierBps: Integer, min: Integer, max: Integer];
     NoEarlyExit: readonly [position: Integer, end: Integer];
     NotAContract: readonly [account: string];
     NotEcosystem: readonly [caller: string, ecosystem: string];

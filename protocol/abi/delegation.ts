@@ -49,8 +49,8 @@ export const DELEGATION = new ContractAbi<DelegationAbi>([
   "event Delegated(address indexed validator, address indexed delegator, uint256 amount, uint256 shares)",
   "event EpochSettled(uint256 indexed epoch, uint256 reward, uint256 toCommunity, uint256 toVault)",
   "event LivenessSet(address indexed liveness)",
-  "event PoolOpened(address indexed validator, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps)",
   "event PoolDeactivated(address indexed validator)",
+  "event PoolOpened(address indexed validator, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps)",
   "event RegistrySet(address indexed registry)",
   "event RewardClaimed(address indexed validator, address indexed delegator, address to, uint256 amount)",
   "event RewardCredited(uint256 indexed epoch, address indexed validator, uint256 commission, uint256 toDelegators, uint256 rewardPerShare)",
@@ -94,7 +94,6 @@ export const DELEGATION = new ContractAbi<DelegationAbi>([
   "function poolOf(address validator) view returns ((bool opened, bool closed, uint256 index, uint256 activeShares, uint256 unbondingShares, uint256 bond, uint256 rewardPerShare, uint16 commissionBps, uint16 chargedBps, uint16 maxCommissionBps, uint16 maxChangeBps, uint64 commissionSetAt))",
   "function positionOf(address validator, address delegator) view returns ((uint256 shares, uint256 bond, uint256 reward, uint256 unbondings))",
   "function registry() view returns (address)",
-  "function updateActiveSet(address leaving, address entering)",
   "function rewardRate() view returns (uint128)",
   "function setAuthority(address newAuthority)",
   "function setCommission(uint16 commissionBps)",
@@ -116,6 +115,7 @@ export const DELEGATION = new ContractAbi<DelegationAbi>([
   "function unsettled() view returns (uint256)",
   "function unsweptCommunity() view returns (uint256)",
   "function unsweptSlashed() view returns (uint256)",
+  "function updateActiveSet(address leaving, address entering)",
   "function withdraw(address validator, uint256 id, address to) returns (uint256 amount)",
 ]);
 
@@ -154,7 +154,6 @@ export interface DelegationAbi {
     poolOf: { args: readonly [validator: string]; outputs: readonly [{ opened: boolean; closed: boolean; index: Integer; activeShares: Integer; unbondingShares: Integer; bond: Integer; rewardPerShare: Integer; commissionBps: Integer; chargedBps: Integer; maxCommissionBps: Integer; maxChangeBps: Integer; commissionSetAt: Integer }] };
     positionOf: { args: readonly [validator: string, delegator: string]; outputs: readonly [{ shares: Integer; bond: Integer; reward: Integer; unbondings: Integer }] };
     registry: { args: readonly []; outputs: readonly [string] };
-    updateActiveSet: { args: readonly [leaving: string, entering: string]; outputs: readonly [] };
     rewardRate: { args: readonly []; outputs: readonly [Integer] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
     setCommission: { args: readonly [commissionBps: Integer]; outputs: readonly [] };
@@ -176,6 +175,7 @@ export interface DelegationAbi {
     unsettled: { args: readonly []; outputs: readonly [Integer] };
     unsweptCommunity: { args: readonly []; outputs: readonly [Integer] };
     unsweptSlashed: { args: readonly []; outputs: readonly [Integer] };
+    updateActiveSet: { args: readonly [leaving: string, entering: string]; outputs: readonly [] };
     withdraw: { args: readonly [validator: string, id: Integer, to: string]; outputs: readonly [amount: Integer] };
   };
   events: {
@@ -187,8 +187,8 @@ export interface DelegationAbi {
     Delegated: { validator: string; delegator: string; amount: Integer; shares: Integer };
     EpochSettled: { epoch: Integer; reward: Integer; toCommunity: Integer; toVault: Integer };
     LivenessSet: { liveness: string };
-    PoolOpened: { validator: string; maxCommissionBps: Integer; maxChangeBps: Integer; commissionBps: Integer };
     PoolDeactivated: { validator: string };
+    PoolOpened: { validator: string; maxCommissionBps: Integer; maxChangeBps: Integer; commissionBps: Integer };
     RegistrySet: { registry: string };
     RewardClaimed: { validator: string; delegator: string; to: string; amount: Integer };
     RewardCredited: { epoch: Integer; validator: string; commission: Integer; toDelegators: Integer; rewardPerShare: Integer };

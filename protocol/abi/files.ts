@@ -16,27 +16,27 @@ export const FILES = new ContractAbi<FilesAbi>([
   "error TextTooLong(uint256 length, uint256 max)",
   "event AuthorityUpdated(address authority)",
   "event Complained(uint256 indexed complaintId, bytes32 indexed subject, address indexed plaintiff, string reason)",
-  "event ComplaintResponded(uint256 indexed complaintId, address indexed account, string response)",
   "event ComplaintExpired(uint256 indexed complaintId)",
+  "event ComplaintResponded(uint256 indexed complaintId, address indexed account, string response)",
   "event ComplaintRuled(uint256 indexed complaintId, bytes32 indexed subject, bool upheld, uint64 until)",
   "event FilePinned(address indexed account, bytes32 indexed digest, uint32 size)",
-  "function RESPONSE_SECONDS() view returns (uint256)",
   "function COMPLAINT_FEE() view returns (uint256)",
   "function COS() view returns (address)",
   "function EXPIRY_SECONDS() view returns (uint256)",
   "function MAX_FILE_BYTES() view returns (uint32)",
   "function MAX_TEXT_BYTES() view returns (uint256)",
+  "function RESPONSE_SECONDS() view returns (uint256)",
   "function SPLITTER() view returns (address)",
   "function STAKING() view returns (address)",
-  "function respond(uint256 complaintId, string text)",
   "function authority() view returns (address)",
   "function blockedUntil(bytes32 subject) view returns (uint64)",
   "function complain(bytes32 subject, string reason) returns (uint256 complaintId)",
   "function complaintCount() view returns (uint256)",
   "function complaintOf(uint256 complaintId) view returns (bytes32 subject, address plaintiff, uint64 openedAt)",
+  "function expireComplaint(uint256 complaintId)",
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function pin(bytes32 digest, uint32 size)",
-  "function expireComplaint(uint256 complaintId)",
+  "function respond(uint256 complaintId, string text)",
   "function rule(uint256 complaintId, bool upheld, uint64 until)",
   "function setAuthority(address newAuthority)",
   "function sizeOf(address account, bytes32 digest) view returns (uint32)",
@@ -44,23 +44,23 @@ export const FILES = new ContractAbi<FilesAbi>([
 
 export interface FilesAbi {
   functions: {
-    RESPONSE_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     COMPLAINT_FEE: { args: readonly []; outputs: readonly [Integer] };
     COS: { args: readonly []; outputs: readonly [string] };
     EXPIRY_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     MAX_FILE_BYTES: { args: readonly []; outputs: readonly [Integer] };
     MAX_TEXT_BYTES: { args: readonly []; outputs: readonly [Integer] };
+    RESPONSE_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     SPLITTER: { args: readonly []; outputs: readonly [string] };
     STAKING: { args: readonly []; outputs: readonly [string] };
-    respond: { args: readonly [complaintId: Integer, text: string]; outputs: readonly [] };
     authority: { args: readonly []; outputs: readonly [string] };
     blockedUntil: { args: readonly [subject: Bytes]; outputs: readonly [Integer] };
     complain: { args: readonly [subject: Bytes, reason: string]; outputs: readonly [complaintId: Integer] };
     complaintCount: { args: readonly []; outputs: readonly [Integer] };
     complaintOf: { args: readonly [complaintId: Integer]; outputs: readonly [subject: Bytes, plaintiff: string, openedAt: Integer]; named: { subject: Bytes; plaintiff: string; openedAt: Integer } };
+    expireComplaint: { args: readonly [complaintId: Integer]; outputs: readonly [] };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     pin: { args: readonly [digest: Bytes, size: Integer]; outputs: readonly [] };
-    expireComplaint: { args: readonly [complaintId: Integer]; outputs: readonly [] };
+    respond: { args: readonly [complaintId: Integer, text: string]; outputs: readonly [] };
     rule: { args: readonly [complaintId: Integer, upheld: boolean, until: Integer]; outputs: readonly [] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
     sizeOf: { args: readonly [account: string, digest: Bytes]; outputs: readonly [Integer] };
@@ -68,8 +68,8 @@ export interface FilesAbi {
   events: {
     AuthorityUpdated: { authority: string };
     Complained: { complaintId: Integer; subject: Bytes; plaintiff: string; reason: string };
-    ComplaintResponded: { complaintId: Integer; account: string; response: string };
     ComplaintExpired: { complaintId: Integer };
+    ComplaintResponded: { complaintId: Integer; account: string; response: string };
     ComplaintRuled: { complaintId: Integer; subject: Bytes; upheld: boolean; until: Integer };
     FilePinned: { account: string; digest: Bytes; size: Integer };
   };

@@ -71,6 +71,7 @@ export const GAME_ASSETS = new ContractAbi<GameAssetsAbi>([
   "function defineItem(uint256 gameId, (uint8 kind, bool unique, bool bound, uint128 cap, address royaltyReceiver, uint16 royaltyBps, string uri) params) returns (uint256 itemId)",
   "function eip712Domain() view returns (bytes1 fields, string name, string version, uint256 chainId, address verifyingContract, bytes32 salt, uint256[] extensions)",
   "function equip(address holder, uint256 character, uint8 slot, uint256 equipmentId)",
+  "function equippedCount(uint256 character) view returns (uint256)",
   "function equippedIn(uint256 character, uint8 slot) view returns (uint256 equipmentId)",
   "function isApprovedForAll(address account, address operator) view returns (bool)",
   "function isVoucherUsed(uint256 gameId, uint256 nonce) view returns (bool)",
@@ -81,7 +82,6 @@ export const GAME_ASSETS = new ContractAbi<GameAssetsAbi>([
   "function mintBatch(uint256 gameId, address to, uint256[] itemIds, uint256[] amounts) returns (uint256[] firstIds)",
   "function multicall(bytes[] data) returns (bytes[] results)",
   "function nonces(address owner) view returns (uint256)",
-  "function equippedCount(uint256 character) view returns (uint256)",
   "function redeem((address to, uint256 itemId, uint256 amount, uint256 nonce, uint256 expiry) voucher, address signer, bytes signature) returns (uint256 firstId)",
   "function royaltyInfo(uint256 id, uint256 salePrice) view returns (address receiver, uint256 amount)",
   "function safeBatchTransferFrom(address from, address to, uint256[] ids, uint256[] values, bytes data)",
@@ -117,6 +117,7 @@ export interface GameAssetsAbi {
     defineItem: { args: readonly [gameId: Integer, params: { kind: Integer; unique: boolean; bound: boolean; cap: Integer; royaltyReceiver: string; royaltyBps: Integer; uri: string }]; outputs: readonly [itemId: Integer] };
     eip712Domain: { args: readonly []; outputs: readonly [fields: Bytes, name: string, version: string, chainId: Integer, verifyingContract: string, salt: Bytes, extensions: readonly Integer[]]; named: { fields: Bytes; name: string; version: string; chainId: Integer; verifyingContract: string; salt: Bytes; extensions: readonly Integer[] } };
     equip: { args: readonly [holder: string, character: Integer, slot: Integer, equipmentId: Integer]; outputs: readonly [] };
+    equippedCount: { args: readonly [character: Integer]; outputs: readonly [Integer] };
     equippedIn: { args: readonly [character: Integer, slot: Integer]; outputs: readonly [equipmentId: Integer] };
     isApprovedForAll: { args: readonly [account: string, operator: string]; outputs: readonly [boolean] };
     isVoucherUsed: { args: readonly [gameId: Integer, nonce: Integer]; outputs: readonly [boolean] };
@@ -127,7 +128,6 @@ export interface GameAssetsAbi {
     mintBatch: { args: readonly [gameId: Integer, to: string, itemIds: readonly Integer[], amounts: readonly Integer[]]; outputs: readonly [firstIds: readonly Integer[]] };
     multicall: { args: readonly [data: readonly Bytes[]]; outputs: readonly [results: readonly Bytes[]] };
     nonces: { args: readonly [owner: string]; outputs: readonly [Integer] };
-    equippedCount: { args: readonly [character: Integer]; outputs: readonly [Integer] };
     redeem: { args: readonly [voucher: { to: string; itemId: Integer; amount: Integer; nonce: Integer; expiry: Integer }, signer: string, signature: Bytes]; outputs: readonly [firstId: Integer] };
     royaltyInfo: { args: readonly [id: Integer, salePrice: Integer]; outputs: readonly [receiver: string, amount: Integer]; named: { receiver: string; amount: Integer } };
     safeBatchTransferFrom: { args: readonly [from: string, to: string, ids: readonly Integer[], values: readonly Integer[], data: Bytes]; outputs: readonly [] };

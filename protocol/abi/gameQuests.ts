@@ -4,9 +4,9 @@ import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 export const GAME_QUESTS = new ContractAbi<GameQuestsAbi>([
   "constructor(address registry, address engine, address assets, address rollup)",
   "error AchievementMissing(uint256 bit, uint256 earnedAt, uint256 since)",
+  "error LeafReferenceMismatch(uint32 index, uint256 named)",
   "error NotAuthorizedForGame(uint256 gameId, address account)",
   "error NotEnoughGas(uint256 left, uint256 required)",
-  "error LeafReferenceMismatch(uint32 index, uint256 named)",
   "error QuestClaimedAlready(uint256 questId, address account)",
   "error QuestDefinerGone(uint256 questId, address definer)",
   "error QuestEmpty()",
@@ -68,9 +68,9 @@ export interface GameQuestsAbi {
   };
   errors: {
     AchievementMissing: readonly [bit: Integer, earnedAt: Integer, since: Integer];
+    LeafReferenceMismatch: readonly [index: Integer, named: Integer];
     NotAuthorizedForGame: readonly [gameId: Integer, account: string];
     NotEnoughGas: readonly [left: Integer, required: Integer];
-    LeafReferenceMismatch: readonly [index: Integer, named: Integer];
     QuestClaimedAlready: readonly [questId: Integer, account: string];
     QuestDefinerGone: readonly [questId: Integer, definer: string];
     QuestEmpty: readonly [];

@@ -9,6 +9,7 @@ export const GAME_REGISTRY = new ContractAbi<GameRegistryAbi>([
   "error CallGasOutOfRange(uint256 callGas, uint256 min, uint256 max)",
   "error FailedDeployment()",
   "error GameCallFailed(uint256 gameId, bytes4 selector)",
+  "error GameIdMismatch(uint256 gameId, uint256 expected)",
   "error GameIsRetired(uint256 gameId)",
   "error ImpureCode(address account, uint256 offset, uint8 opcode)",
   "error NoCode(address account)",
@@ -16,7 +17,6 @@ export const GAME_REGISTRY = new ContractAbi<GameRegistryAbi>([
   "error NotDeveloper(address caller, address developer)",
   "error NotEnoughGas(uint256 left, uint256 required)",
   "error NotOfferedDeveloper(address caller, address offered)",
-  "error GameIdMismatch(uint256 gameId, uint256 expected)",
   "error RakeTooHigh(uint256 rakeBps, uint256 max)",
   "error RevenueNotWhole(uint256 bps, uint256 whole)",
   "error UnknownGame(uint256 gameId)",
@@ -36,6 +36,7 @@ export const GAME_REGISTRY = new ContractAbi<GameRegistryAbi>([
   "function gameCount() view returns (uint256)",
   "function gameOf(uint256 gameId) view returns ((address rules, uint16 rakeBps, uint32 callGas, bool retired, address developer, uint16 developerBps, uint16 stakersBps, uint16 treasuryBps))",
   "function isConsumingScheduledOp() view returns (bytes4)",
+  "function isDeveloperOrOperator(uint256 gameId, address account) view returns (bool)",
   "function metadataOf(uint256 gameId) view returns (string)",
   "function offerDeveloper(uint256 gameId, address developer)",
   "function offeredDeveloper(uint256 gameId) view returns (address)",
@@ -48,7 +49,6 @@ export const GAME_REGISTRY = new ContractAbi<GameRegistryAbi>([
   "function setOperator(uint256 gameId, address operator, bool admitted)",
   "function setShares(uint16 developerBps, uint16 stakersBps, uint16 treasuryBps)",
   "function sharesOf(uint256 gameId) view returns ((address developer, uint16 developerBps, uint16 stakersBps, uint16 treasuryBps))",
-  "function isDeveloperOrOperator(uint256 gameId, address account) view returns (bool)",
 ]);
 
 export interface GameRegistryAbi {
@@ -61,6 +61,7 @@ export interface GameRegistryAbi {
     gameCount: { args: readonly []; outputs: readonly [Integer] };
     gameOf: { args: readonly [gameId: Integer]; outputs: readonly [{ rules: string; rakeBps: Integer; callGas: Integer; retired: boolean; developer: string; developerBps: Integer; stakersBps: Integer; treasuryBps: Integer }] };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
+    isDeveloperOrOperator: { args: readonly [gameId: Integer, account: string]; outputs: readonly [boolean] };
     metadataOf: { args: readonly [gameId: Integer]; outputs: readonly [string] };
     offerDeveloper: { args: readonly [gameId: Integer, developer: string]; outputs: readonly [] };
     offeredDeveloper: { args: readonly [gameId: Integer]; outputs: readonly [string] };
@@ -73,7 +74,6 @@ export interface GameRegistryAbi {
     setOperator: { args: readonly [gameId: Integer, operator: string, admitted: boolean]; outputs: readonly [] };
     setShares: { args: readonly [developerBps: Integer, stakersBps: Integer, treasuryBps: Integer]; outputs: readonly [] };
     sharesOf: { args: readonly [gameId: Integer]; outputs: readonly [{ developer: string; developerBps: Integer; stakersBps: Integer; treasuryBps: Integer }] };
-    isDeveloperOrOperator: { args: readonly [gameId: Integer, account: string]; outputs: readonly [boolean] };
   };
   events: {
     AuthorityUpdated: { authority: string };
@@ -92,6 +92,7 @@ export interface GameRegistryAbi {
     CallGasOutOfRange: readonly [callGas: Integer, min: Integer, max: Integer];
     FailedDeployment: readonly [];
     GameCallFailed: readonly [gameId: Integer, selector: Bytes];
+    GameIdMismatch: readonly [gameId: Integer, expected: Integer];
     GameIsRetired: readonly [gameId: Integer];
     ImpureCode: readonly [account: string, offset: Integer, opcode: Integer];
     NoCode: readonly [account: string];
@@ -99,7 +100,6 @@ export interface GameRegistryAbi {
     NotDeveloper: readonly [caller: string, developer: string];
     NotEnoughGas: readonly [left: Integer, required: Integer];
     NotOfferedDeveloper: readonly [caller: string, offered: string];
-    GameIdMismatch: readonly [gameId: Integer, expected: Integer];
     RakeTooHigh: readonly [rakeBps: Integer, max: Integer];
     RevenueNotWhole: readonly [bps: Integer, whole: Integer];
     UnknownGame: readonly [gameId: Integer];

@@ -3,25 +3,25 @@ import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 
 export const LIVENESS = new ContractAbi<LivenessAbi>([
   "constructor(address registry, address schedule, uint64 slots, uint64 grace)",
+  "error CheckEpochExpired(uint64 epoch, uint256 timestamp, uint256 validUntil)",
+  "error CheckExists(uint256 slot)",
+  "error CheckNotFound(uint256 slot)",
   "error GraceTooLong(uint256 grace, uint256 max)",
   "error InvalidSlots(uint256 slots, uint256 period)",
   "error NoQuorum(uint256 signatures, uint256 setSize)",
-  "error CheckNotFound(uint256 slot)",
   "error NotAContract(address account)",
   "error NotAnEpochOfRegistry(uint64 epoch)",
   "error NotSignedByMember(uint256 index, address recovered, address member)",
   "error PeriodAlreadyClosed(uint256 period, uint256 next)",
   "error PeriodStillOpen(uint256 period, uint256 timestamp, uint256 closableAt)",
-  "error CheckExists(uint256 slot)",
-  "error CheckEpochExpired(uint64 epoch, uint256 timestamp, uint256 validUntil)",
   "error SignaturesMismatch(uint256 length, uint256 expected)",
   "error SignersOutsideSet(uint256 signers, uint256 setSize)",
   "error SourceBlockOutOfRange(uint256 sourceBlock, uint256 min, uint256 max)",
   "error WrongSource(uint256 source, uint256 chainId)",
+  "event CheckOpened(uint256 indexed slot, uint64 indexed target, uint64 epoch, uint64 sourceBlock, bytes32 digest, uint256 signers)",
   "event DowntimeLimitExceeded(address indexed operator, uint256 indexed period, uint256 missed)",
   "event PeriodClosed(uint256 indexed period, uint256 checks, address proposer, address[] signed)",
   "event ProposerElected(uint256 indexed period, address proposer)",
-  "event CheckOpened(uint256 indexed slot, uint64 indexed target, uint64 epoch, uint64 sourceBlock, bytes32 digest, uint256 signers)",
   "event SignaturesAdded(uint256 indexed slot, uint256 signers)",
   "function ATTESTATIONS_PER_CHECK() view returns (uint256)",
   "function DELEGATION() view returns (address)",
@@ -35,16 +35,16 @@ export const LIVENESS = new ContractAbi<LivenessAbi>([
   "function SLOTS() view returns (uint64)",
   "function WINDOW_CHECKS() view returns (uint256)",
   "function addSignatures(uint256 slot, uint256 signers, bytes signatures)",
-  "function uptimeOf(address operator) view returns ((uint128 window, uint64 period, uint32 checked, uint32 missed))",
+  "function checkOf(uint256 slot) view returns ((bytes32 digest, uint64 epoch, uint32 signed))",
   "function closableAt() view returns (uint256)",
   "function closePeriod() returns (uint256 period)",
   "function currentSlot() view returns (uint256)",
   "function lastCheckedBlock() view returns (uint64)",
   "function missedOf(address operator) view returns (uint256)",
-  "function openPeriod() view returns (uint256)",
   "function openCheck(uint64 target, (uint64 source, uint64 sourceBlock, uint64 epoch, uint64 toSeq, bytes32 acc, uint64 ackSeq, bytes32 resAcc) header, uint256 signers, bytes signatures) returns (uint256 slot)",
+  "function openPeriod() view returns (uint256)",
   "function proposer() view returns (address)",
-  "function checkOf(uint256 slot) view returns ((bytes32 digest, uint64 epoch, uint32 signed))",
+  "function uptimeOf(address operator) view returns ((uint128 window, uint64 period, uint32 checked, uint32 missed))",
 ]);
 
 export interface LivenessAbi {
@@ -61,36 +61,36 @@ export interface LivenessAbi {
     SLOTS: { args: readonly []; outputs: readonly [Integer] };
     WINDOW_CHECKS: { args: readonly []; outputs: readonly [Integer] };
     addSignatures: { args: readonly [slot: Integer, signers: Integer, signatures: Bytes]; outputs: readonly [] };
-    uptimeOf: { args: readonly [operator: string]; outputs: readonly [{ window: Integer; period: Integer; checked: Integer; missed: Integer }] };
+    checkOf: { args: readonly [slot: Integer]; outputs: readonly [{ digest: Bytes; epoch: Integer; signed: Integer }] };
     closableAt: { args: readonly []; outputs: readonly [Integer] };
     closePeriod: { args: readonly []; outputs: readonly [period: Integer] };
     currentSlot: { args: readonly []; outputs: readonly [Integer] };
     lastCheckedBlock: { args: readonly []; outputs: readonly [Integer] };
     missedOf: { args: readonly [operator: string]; outputs: readonly [Integer] };
-    openPeriod: { args: readonly []; outputs: readonly [Integer] };
     openCheck: { args: readonly [target: Integer, header: { source: Integer; sourceBlock: Integer; epoch: Integer; toSeq: Integer; acc: Bytes; ackSeq: Integer; resAcc: Bytes }, signers: Integer, signatures: Bytes]; outputs: readonly [slot: Integer] };
+    openPeriod: { args: readonly []; outputs: readonly [Integer] };
     proposer: { args: readonly []; outputs: readonly [string] };
-    checkOf: { args: readonly [slot: Integer]; outputs: readonly [{ digest: Bytes; epoch: Integer; signed: Integer }] };
+    uptimeOf: { args: readonly [operator: string]; outputs: readonly [{ window: Integer; period: Integer; checked: Integer; missed: Integer }] };
   };
   events: {
+    CheckOpened: { slot: Integer; target: Integer; epoch: Integer; sourceBlock: Integer; digest: Bytes; signers: Integer };
     DowntimeLimitExceeded: { operator: string; period: Integer; missed: Integer };
     PeriodClosed: { period: Integer; checks: Integer; proposer: string; signed: readonly string[] };
     ProposerElected: { period: Integer; proposer: string };
-    CheckOpened: { slot: Integer; target: Integer; epoch: Integer; sourceBlock: Integer; digest: Bytes; signers: Integer };
     SignaturesAdded: { slot: Integer; signers: Integer };
   };
   errors: {
+    CheckEpochExpired: readonly [epoch: Integer, timestamp: Integer, validUntil: Integer];
+    CheckExists: readonly [slot: Integer];
+    CheckNotFound: readonly [slot: Integer];
     GraceTooLong: readonly [grace: Integer, max: Integer];
     InvalidSlots: readonly [slots: Integer, period: Integer];
     NoQuorum: readonly [signatures: Integer, setSize: Integer];
-    CheckNotFound: readonly [slot: Integer];
     NotAContract: readonly [account: string];
     NotAnEpochOfRegistry: readonly [epoch: Integer];
     NotSignedByMember: readonly [index: Integer, recovered: string, member: string];
     PeriodAlreadyClosed: readonly [period: Integer, next: Integer];
     PeriodStillOpen: readonly [period: Integer, timestamp: Integer, closableAt: Integer];
-    CheckExists: readonly [slot: Integer];
-    CheckEpochExpired: readonly [epoch: Integer, timestamp: Integer, validUntil: Integer];
     SignaturesMismatch: readonly [length: Integer, expected: Integer];
     SignersOutsideSet: readonly [signers: Integer, setSize: Integer];
     SourceBlockOutOfRange: readonly [sourceBlock: Integer, min: Integer, max: Integer];

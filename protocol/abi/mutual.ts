@@ -41,9 +41,9 @@ export const MUTUAL = new ContractAbi<MutualAbi>([
   "function claimOf(uint64 claimId) view returns ((address claimant, uint96 asked, uint64 clubId, uint64 payers, uint64 voters, uint40 openedAt, bool isSettled, bytes32 document, uint96[64] votes))",
   "function clubCount() view returns (uint64)",
   "function clubOf(uint64 clubId) view returns ((address token, uint96 cap, string name, address[] seats) club, (uint128 balance, uint40 coveredFrom, uint40 paidAt, uint40 leavesAt, uint8 seat, uint40 invitedUntil, uint40 motionEndsAt, uint64 backers, uint64 claimId)[] members)",
+  "function createClub(address token, uint96 cap, string name, address[] friends) returns (uint64 clubId)",
   "function deposit(uint64 clubId, uint256 amount)",
   "function expel(uint64 clubId, address account)",
-  "function createClub(address token, uint96 cap, string name, address[] friends) returns (uint64 clubId)",
   "function freeBalanceOf(uint64 clubId, address account) view returns (uint256)",
   "function giveNotice(uint64 clubId)",
   "function join(uint64 clubId)",
@@ -63,9 +63,9 @@ export interface MutualAbi {
     claimOf: { args: readonly [claimId: Integer]; outputs: readonly [{ claimant: string; asked: Integer; clubId: Integer; payers: Integer; voters: Integer; openedAt: Integer; isSettled: boolean; document: Bytes; votes: readonly Integer[] }] };
     clubCount: { args: readonly []; outputs: readonly [Integer] };
     clubOf: { args: readonly [clubId: Integer]; outputs: readonly [club: { token: string; cap: Integer; name: string; seats: readonly string[] }, members: readonly { balance: Integer; coveredFrom: Integer; paidAt: Integer; leavesAt: Integer; seat: Integer; invitedUntil: Integer; motionEndsAt: Integer; backers: Integer; claimId: Integer }[]]; named: { club: { token: string; cap: Integer; name: string; seats: readonly string[] }; members: readonly { balance: Integer; coveredFrom: Integer; paidAt: Integer; leavesAt: Integer; seat: Integer; invitedUntil: Integer; motionEndsAt: Integer; backers: Integer; claimId: Integer }[] } };
+    createClub: { args: readonly [token: string, cap: Integer, name: string, friends: readonly string[]]; outputs: readonly [clubId: Integer] };
     deposit: { args: readonly [clubId: Integer, amount: Integer]; outputs: readonly [] };
     expel: { args: readonly [clubId: Integer, account: string]; outputs: readonly [] };
-    createClub: { args: readonly [token: string, cap: Integer, name: string, friends: readonly string[]]; outputs: readonly [clubId: Integer] };
     freeBalanceOf: { args: readonly [clubId: Integer, account: string]; outputs: readonly [Integer] };
     giveNotice: { args: readonly [clubId: Integer]; outputs: readonly [] };
     join: { args: readonly [clubId: Integer]; outputs: readonly [] };

@@ -44,19 +44,19 @@ export const NODE_STAKING = new ContractAbi<NodeStakingAbi>([
   "error ZeroTreasury()",
   "event AuthorityUpdated(address authority)",
   "event CoreOpened()",
+  "event EarningPeriodEnded(uint256 indexed position, uint64 endedAt, uint256 reward)",
   "event Funded(uint256 amount, uint256 rate, uint64 emissionEnd, uint256 undistributed)",
   "event NodeBound(address indexed operator, uint256 indexed position)",
   "event NodePledged(uint256 indexed position, address indexed owner, uint8 kind, uint64 end)",
+  "event NodeReleased(uint256 indexed position, uint8 kind)",
   "event NodeRenewed(uint256 indexed position, uint256 indexed renewal)",
   "event NodeSlashSwept(address indexed treasury, uint256 amount)",
   "event NodeSlashed(address indexed operator, uint256 indexed position, uint256 amount)",
   "event NodeTreasurySet(address treasury)",
   "event NodeUnbound(address indexed operator, uint256 indexed position, uint64 bondedUntil)",
   "event NodeWithdrawn(uint256 indexed position, address indexed to, uint256 amount)",
-  "event NodeReleased(uint256 indexed position, uint8 kind)",
   "event RegistrySet(address indexed registry)",
   "event RewardClaimed(uint256 indexed position, address indexed to, uint256 amount)",
-  "event EarningPeriodEnded(uint256 indexed position, uint64 endedAt, uint256 reward)",
   "event UndistributedSwept(uint256 amount)",
   "function BOND_SECONDS() view returns (uint256)",
   "function CELLULAR_CAP() view returns (uint32)",
@@ -76,12 +76,12 @@ export const NODE_STAKING = new ContractAbi<NodeStakingAbi>([
   "function claim(uint256 position, address to) returns (uint256 reward)",
   "function coreOpen() view returns (bool)",
   "function depositOf(address operator) view returns (uint256 position, uint64 bondedUntil)",
+  "function earningPeriodOf(uint256 position) view returns ((address owner, uint256 weight, uint64 from, uint64 to, uint256 integralFrom, uint256 integralTo))",
   "function emissionEnd() view returns (uint64)",
   "function emitted() view returns (uint256)",
   "function endOf(uint256 position) view returns (uint64)",
   "function fund(uint256 amount, uint64 newEnd)",
   "function funded() view returns (uint256)",
-  "function reservedCoreNodes() view returns (uint32)",
   "function idleAt(uint256 week) view returns (uint256 value)",
   "function integral() view returns (uint256)",
   "function integralAt(uint256 week) view returns (uint256 value)",
@@ -89,9 +89,9 @@ export const NODE_STAKING = new ContractAbi<NodeStakingAbi>([
   "function isGenesisOperator(address account) view returns (bool)",
   "function kindOf(uint256 position) view returns (uint8)",
   "function lastPosition() view returns (uint256)",
+  "function nodeCount(uint8 kind) view returns (uint32)",
   "function paid() view returns (uint256)",
   "function paidRate() view returns (uint256)",
-  "function nodeCount(uint8 kind) view returns (uint32)",
   "function pledge(uint8 kind, uint64 minEmissionEnd) payable returns (uint256 position)",
   "function poke(uint256 maxSteps) returns (bool done)",
   "function priceOf(uint8 kind) view returns (uint256)",
@@ -99,13 +99,13 @@ export const NODE_STAKING = new ContractAbi<NodeStakingAbi>([
   "function registry() view returns (address)",
   "function release(uint256 position)",
   "function repledge(uint256 position, uint64 minEmissionEnd) returns (uint256 renewal)",
+  "function reservedCoreNodes() view returns (uint32)",
   "function rewardOf(uint256 position) view returns (uint256)",
   "function rewardRate() view returns (uint256)",
   "function setAuthority(address newAuthority)",
   "function setRegistry(address account)",
   "function setTreasury(address account)",
   "function slash(address operator) returns (uint256 amount)",
-  "function earningPeriodOf(uint256 position) view returns ((address owner, uint256 weight, uint64 from, uint64 to, uint256 integralFrom, uint256 integralTo))",
   "function stateOf(uint256 position) view returns (uint8)",
   "function sweepSlashed()",
   "function sweepUndistributed()",
@@ -142,12 +142,12 @@ export interface NodeStakingAbi {
     claim: { args: readonly [position: Integer, to: string]; outputs: readonly [reward: Integer] };
     coreOpen: { args: readonly []; outputs: readonly [boolean] };
     depositOf: { args: readonly [operator: string]; outputs: readonly [position: Integer, bondedUntil: Integer]; named: { position: Integer; bondedUntil: Integer } };
+    earningPeriodOf: { args: readonly [position: Integer]; outputs: readonly [{ owner: string; weight: Integer; from: Integer; to: Integer; integralFrom: Integer; integralTo: Integer }] };
     emissionEnd: { args: readonly []; outputs: readonly [Integer] };
     emitted: { args: readonly []; outputs: readonly [Integer] };
     endOf: { args: readonly [position: Integer]; outputs: readonly [Integer] };
     fund: { args: readonly [amount: Integer, newEnd: Integer]; outputs: readonly [] };
     funded: { args: readonly []; outputs: readonly [Integer] };
-    reservedCoreNodes: { args: readonly []; outputs: readonly [Integer] };
     idleAt: { args: readonly [week: Integer]; outputs: readonly [value: Integer] };
     integral: { args: readonly []; outputs: readonly [Integer] };
     integralAt: { args: readonly [week: Integer]; outputs: readonly [value: Integer] };
@@ -155,9 +155,9 @@ export interface NodeStakingAbi {
     isGenesisOperator: { args: readonly [account: string]; outputs: readonly [boolean] };
     kindOf: { args: readonly [position: Integer]; outputs: readonly [Integer] };
     lastPosition: { args: readonly []; outputs: readonly [Integer] };
+    nodeCount: { args: readonly [kind: Integer]; outputs: readonly [Integer] };
     paid: { args: readonly []; outputs: readonly [Integer] };
     paidRate: { args: readonly []; outputs: readonly [Integer] };
-    nodeCount: { args: readonly [kind: Integer]; outputs: readonly [Integer] };
     pledge: { args: readonly [kind: Integer, minEmissionEnd: Integer]; outputs: readonly [position: Integer] };
     poke: { args: readonly [maxSteps: Integer]; outputs: readonly [done: boolean] };
     priceOf: { args: readonly [kind: Integer]; outputs: readonly [Integer] };
@@ -165,13 +165,13 @@ export interface NodeStakingAbi {
     registry: { args: readonly []; outputs: readonly [string] };
     release: { args: readonly [position: Integer]; outputs: readonly [] };
     repledge: { args: readonly [position: Integer, minEmissionEnd: Integer]; outputs: readonly [renewal: Integer] };
+    reservedCoreNodes: { args: readonly []; outputs: readonly [Integer] };
     rewardOf: { args: readonly [position: Integer]; outputs: readonly [Integer] };
     rewardRate: { args: readonly []; outputs: readonly [Integer] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
     setRegistry: { args: readonly [account: string]; outputs: readonly [] };
     setTreasury: { args: readonly [account: string]; outputs: readonly [] };
     slash: { args: readonly [operator: string]; outputs: readonly [amount: Integer] };
-    earningPeriodOf: { args: readonly [position: Integer]; outputs: readonly [{ owner: string; weight: Integer; from: Integer; to: Integer; integralFrom: Integer; integralTo: Integer }] };
     stateOf: { args: readonly [position: Integer]; outputs: readonly [Integer] };
     sweepSlashed: { args: readonly []; outputs: readonly [] };
     sweepUndistributed: { args: readonly []; outputs: readonly [] };
@@ -190,19 +190,19 @@ export interface NodeStakingAbi {
   events: {
     AuthorityUpdated: { authority: string };
     CoreOpened: Record<never, never>;
+    EarningPeriodEnded: { position: Integer; endedAt: Integer; reward: Integer };
     Funded: { amount: Integer; rate: Integer; emissionEnd: Integer; undistributed: Integer };
     NodeBound: { operator: string; position: Integer };
     NodePledged: { position: Integer; owner: string; kind: Integer; end: Integer };
+    NodeReleased: { position: Integer; kind: Integer };
     NodeRenewed: { position: Integer; renewal: Integer };
     NodeSlashSwept: { treasury: string; amount: Integer };
     NodeSlashed: { operator: string; position: Integer; amount: Integer };
     NodeTreasurySet: { treasury: string };
     NodeUnbound: { operator: string; position: Integer; bondedUntil: Integer };
     NodeWithdrawn: { position: Integer; to: string; amount: Integer };
-    NodeReleased: { position: Integer; kind: Integer };
     RegistrySet: { registry: string };
     RewardClaimed: { position: Integer; to: string; amount: Integer };
-    EarningPeriodEnded: { position: Integer; endedAt: Integer; reward: Integer };
     UndistributedSwept: { amount: Integer };
   };
   errors: {

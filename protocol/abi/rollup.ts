@@ -9,19 +9,23 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "error BatchIsFinal(uint64 number)",
   "error BatchIsValid(uint64 number, uint256 segment)",
   "error BatchNotFinal(uint64 number, uint256 finalAt)",
+  "error BatchRateLimitExceeded(uint256 busyUntil, uint256 max)",
   "error BatchTimeOutOfRange(uint256 time, uint256 min, uint256 max)",
   "error BondInUse(uint256 until)",
   "error BondMissing(address poster, uint256 bond, uint256 required)",
   "error CertificateFromOldEpoch(uint64 epoch, uint64 validUntil)",
   "error CommitmentTooYoung(bytes32 commitment, uint256 provableFrom)",
   "error CounterFalls(uint256 claimed, uint256 min)",
-  "error L1QueueGasPriceTooHigh(uint256 weiPerGas, uint256 max)",
-  "error ForcedTransactionTooLong(uint256 length, uint256 max)",
   "error FailedCall()",
+  "error ForcedTransactionTooLong(uint256 length, uint256 max)",
   "error FreezeTooEarly(uint256 at)",
   "error InsufficientBalance(uint256 balance, uint256 needed)",
+  "error InsufficientL1QueueFee(uint256 value, uint256 fee)",
   "error InvalidShortString()",
   "error InvalidSignature(uint256 index, address recovered, address expected)",
+  "error L1QueueEntryMismatch(uint256 number, bytes27 given, bytes27 expected)",
+  "error L1QueueGasPriceTooHigh(uint256 weiPerGas, uint256 max)",
+  "error LeafRateLimitExceeded(uint256 grownUntil, uint256 max)",
   "error MovesHaltOutOfRange(uint64 from, uint64 to, uint256 min)",
   "error NoCommitment(bytes32 commitment)",
   "error NotAVault(address account)",
@@ -48,13 +52,9 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "error SignaturesLength(uint256 length, uint256 expected)",
   "error SignerBitOutOfRange(uint256 signers, uint256 setSize)",
   "error StringTooLong(string str)",
-  "error LeafRateLimitExceeded(uint256 grownUntil, uint256 max)",
-  "error BatchRateLimitExceeded(uint256 busyUntil, uint256 max)",
   "error VaultIsSet(address vault)",
   "error WindowTooShort(uint256 seconds_, uint256 min)",
   "error WrongBond(uint256 value, uint256 required)",
-  "error L1QueueEntryMismatch(uint256 number, bytes27 given, bytes27 expected)",
-  "error InsufficientL1QueueFee(uint256 value, uint256 fee)",
   "error WrongParent(bytes32 given, bytes32 expected)",
   "error WrongParentBlock(uint64 given, uint64 expected)",
   "error WrongSignatureCount(uint256 given, uint256 needed)",
@@ -68,10 +68,10 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "event BondPaid(address indexed poster, uint256 bond)",
   "event BondWithdrawn(address indexed poster, address indexed to, uint256 bond)",
   "event EIP712DomainChanged()",
+  "event FraudProven(uint64 indexed number, bytes32 indexed batchHash, address indexed poster, address prover, uint256 reward)",
+  "event L1QueueEntryAdded(uint64 indexed number, bytes entry)",
   "event L1QueueFeesWithdrawn(address indexed to, uint256 amount)",
   "event L1QueueGasPriceSet(uint256 weiPerGas)",
-  "event L1QueueEntryAdded(uint64 indexed number, bytes entry)",
-  "event FraudProven(uint64 indexed number, bytes32 indexed batchHash, address indexed poster, address prover, uint256 reward)",
   "event LeavingAnnounced(address indexed poster, uint256 withdrawableAt)",
   "event MovesHaltSet(uint64 from, uint64 to)",
   "event PayoutDeferred(address indexed account, address indexed token, uint256 amount)",
@@ -88,9 +88,9 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function GATEWAY() view returns (address)",
   "function HALT_NOTICE() view returns (uint256)",
   "function MAX_CLOCK_LAG() view returns (uint256)",
-  "function MAX_L1_QUEUE_GAS_PRICE() view returns (uint256)",
   "function MAX_FORCED() view returns (uint256)",
   "function MAX_FORCED_BYTES() view returns (uint256)",
+  "function MAX_L1_QUEUE_GAS_PRICE() view returns (uint256)",
   "function OPEN_SECONDS() view returns (uint256)",
   "function PEAK_L1_QUEUE_GAS_PRICE() view returns (uint256)",
   "function PROOF_DELAY_BLOCKS() view returns (uint256)",
@@ -108,8 +108,6 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function domainSeparator() view returns (bytes32)",
   "function eip712Domain() view returns (bytes1 fields, string name, string version, uint256 chainId, address verifyingContract, bytes32 salt, uint256[] extensions)",
   "function enqueue(bytes entry) payable returns (uint64 number)",
-  "function l1QueueEntryOf(uint64 number) view returns ((bytes27 queueHash, uint40 queuedAt))",
-  "function l1QueueGasPrice() view returns (uint256)",
   "function finalState((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch) view returns ((bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas))",
   "function force(bytes transaction) payable returns (uint64 number)",
   "function forcePrice(bytes transaction) view returns (uint256)",
@@ -118,6 +116,8 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function isCertified(bytes32 batchHash) view returns (bool)",
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function isProvenInvalid(bytes32 batchHash) view returns (bool)",
+  "function l1QueueEntryOf(uint64 number) view returns ((bytes27 queueHash, uint40 queuedAt))",
+  "function l1QueueGasPrice() view returns (uint256)",
   "function movesHaltAt(uint64 time) view returns ((uint64 from, uint64 to, uint64 before))",
   "function owed(address account, address token) view returns (uint256)",
   "function payBond() payable",
@@ -126,6 +126,7 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function posterOf(address account) view returns ((uint128 bond, uint64 leavingAt, bool sequencer))",
   "function proveFraud(((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, (uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) parent, uint256 segment, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) before, bytes opening, (uint256[] indices, bytes[] leaves, bytes32[] siblings, bytes[] entries) witness, address prover, bytes32 salt) proof)",
   "function queueUntil() view returns (uint64)",
+  "function rateLimitState() view returns ((uint64 gas, uint32 nextLeaf, uint56 busyUntil, uint48 grownUntil, uint56 postingGwei))",
   "function setAuthority(address newAuthority)",
   "function setL1QueueGasPrice(uint256 weiPerGas)",
   "function setMovesHalt(uint64 from, uint64 to)",
@@ -135,7 +136,6 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function withdraw(address token, address to) returns (uint256 amount)",
   "function withdrawBond(address to)",
   "function withdrawL1QueueFees(address to)",
-  "function rateLimitState() view returns ((uint64 gas, uint32 nextLeaf, uint56 busyUntil, uint48 grownUntil, uint56 postingGwei))",
   "function workRates() view returns ((uint32 batchMicros, uint32 blobMicros, uint32 segmentMicros, uint32 gasPerMicro, uint32 leafMillis))",
 ]);
 
@@ -149,9 +149,9 @@ export interface RollupAbi {
     GATEWAY: { args: readonly []; outputs: readonly [string] };
     HALT_NOTICE: { args: readonly []; outputs: readonly [Integer] };
     MAX_CLOCK_LAG: { args: readonly []; outputs: readonly [Integer] };
-    MAX_L1_QUEUE_GAS_PRICE: { args: readonly []; outputs: readonly [Integer] };
     MAX_FORCED: { args: readonly []; outputs: readonly [Integer] };
     MAX_FORCED_BYTES: { args: readonly []; outputs: readonly [Integer] };
+    MAX_L1_QUEUE_GAS_PRICE: { args: readonly []; outputs: readonly [Integer] };
     OPEN_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     PEAK_L1_QUEUE_GAS_PRICE: { args: readonly []; outputs: readonly [Integer] };
     PROOF_DELAY_BLOCKS: { args: readonly []; outputs: readonly [Integer] };
@@ -169,8 +169,6 @@ export interface RollupAbi {
     domainSeparator: { args: readonly []; outputs: readonly [Bytes] };
     eip712Domain: { args: readonly []; outputs: readonly [fields: Bytes, name: string, version: string, chainId: Integer, verifyingContract: string, salt: Bytes, extensions: readonly Integer[]]; named: { fields: Bytes; name: string; version: string; chainId: Integer; verifyingContract: string; salt: Bytes; extensions: readonly Integer[] } };
     enqueue: { args: readonly [entry: Bytes]; outputs: readonly [number: Integer] };
-    l1QueueEntryOf: { args: readonly [number: Integer]; outputs: readonly [{ queueHash: Bytes; queuedAt: Integer }] };
-    l1QueueGasPrice: { args: readonly []; outputs: readonly [Integer] };
     finalState: { args: readonly [batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }]; outputs: readonly [{ root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }] };
     force: { args: readonly [transaction: Bytes]; outputs: readonly [number: Integer] };
     forcePrice: { args: readonly [transaction: Bytes]; outputs: readonly [Integer] };
@@ -179,6 +177,8 @@ export interface RollupAbi {
     isCertified: { args: readonly [batchHash: Bytes]; outputs: readonly [boolean] };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     isProvenInvalid: { args: readonly [batchHash: Bytes]; outputs: readonly [boolean] };
+    l1QueueEntryOf: { args: readonly [number: Integer]; outputs: readonly [{ queueHash: Bytes; queuedAt: Integer }] };
+    l1QueueGasPrice: { args: readonly []; outputs: readonly [Integer] };
     movesHaltAt: { args: readonly [time: Integer]; outputs: readonly [{ from: Integer; to: Integer; before: Integer }] };
     owed: { args: readonly [account: string, token: string]; outputs: readonly [Integer] };
     payBond: { args: readonly []; outputs: readonly [] };
@@ -187,6 +187,7 @@ export interface RollupAbi {
     posterOf: { args: readonly [account: string]; outputs: readonly [{ bond: Integer; leavingAt: Integer; sequencer: boolean }] };
     proveFraud: { args: readonly [proof: { batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }; parent: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }; segment: Integer; before: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; opening: Bytes; witness: { indices: readonly Integer[]; leaves: readonly Bytes[]; siblings: readonly Bytes[]; entries: readonly Bytes[] }; prover: string; salt: Bytes }]; outputs: readonly [] };
     queueUntil: { args: readonly []; outputs: readonly [Integer] };
+    rateLimitState: { args: readonly []; outputs: readonly [{ gas: Integer; nextLeaf: Integer; busyUntil: Integer; grownUntil: Integer; postingGwei: Integer }] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
     setL1QueueGasPrice: { args: readonly [weiPerGas: Integer]; outputs: readonly [] };
     setMovesHalt: { args: readonly [from: Integer, to: Integer]; outputs: readonly [] };
@@ -196,7 +197,6 @@ export interface RollupAbi {
     withdraw: { args: readonly [token: string, to: string]; outputs: readonly [amount: Integer] };
     withdrawBond: { args: readonly [to: string]; outputs: readonly [] };
     withdrawL1QueueFees: { args: readonly [to: string]; outputs: readonly [] };
-    rateLimitState: { args: readonly []; outputs: readonly [{ gas: Integer; nextLeaf: Integer; busyUntil: Integer; grownUntil: Integer; postingGwei: Integer }] };
     workRates: { args: readonly []; outputs: readonly [{ batchMicros: Integer; blobMicros: Integer; segmentMicros: Integer; gasPerMicro: Integer; leafMillis: Integer }] };
   };
   events: {
@@ -206,10 +206,10 @@ export interface RollupAbi {
     BondPaid: { poster: string; bond: Integer };
     BondWithdrawn: { poster: string; to: string; bond: Integer };
     EIP712DomainChanged: Record<never, never>;
+    FraudProven: { number: Integer; batchHash: Bytes; poster: string; prover: string; reward: Integer };
+    L1QueueEntryAdded: { number: Integer; entry: Bytes };
     L1QueueFeesWithdrawn: { to: string; amount: Integer };
     L1QueueGasPriceSet: { weiPerGas: Integer };
-    L1QueueEntryAdded: { number: Integer; entry: Bytes };
-    FraudProven: { number: Integer; batchHash: Bytes; poster: string; prover: string; reward: Integer };
     LeavingAnnounced: { poster: string; withdrawableAt: Integer };
     MovesHaltSet: { from: Integer; to: Integer };
     PayoutDeferred: { account: string; token: string; amount: Integer };
@@ -226,19 +226,23 @@ export interface RollupAbi {
     BatchIsFinal: readonly [number: Integer];
     BatchIsValid: readonly [number: Integer, segment: Integer];
     BatchNotFinal: readonly [number: Integer, finalAt: Integer];
+    BatchRateLimitExceeded: readonly [busyUntil: Integer, max: Integer];
     BatchTimeOutOfRange: readonly [time: Integer, min: Integer, max: Integer];
     BondInUse: readonly [until: Integer];
     BondMissing: readonly [poster: string, bond: Integer, required: Integer];
     CertificateFromOldEpoch: readonly [epoch: Integer, validUntil: Integer];
     CommitmentTooYoung: readonly [commitment: Bytes, provableFrom: Integer];
     CounterFalls: readonly [claimed: Integer, min: Integer];
-    L1QueueGasPriceTooHigh: readonly [weiPerGas: Integer, max: Integer];
-    ForcedTransactionTooLong: readonly [length: Integer, max: Integer];
     FailedCall: readonly [];
+    ForcedTransactionTooLong: readonly [length: Integer, max: Integer];
     FreezeTooEarly: readonly [at: Integer];
     InsufficientBalance: readonly [balance: Integer, needed: Integer];
+    InsufficientL1QueueFee: readonly [value: Integer, fee: Integer];
     InvalidShortString: readonly [];
     InvalidSignature: readonly [index: Integer, recovered: string, expected: string];
+    L1QueueEntryMismatch: readonly [number: Integer, given: Bytes, expected: Bytes];
+    L1QueueGasPriceTooHigh: readonly [weiPerGas: Integer, max: Integer];
+    LeafRateLimitExceeded: readonly [grownUntil: Integer, max: Integer];
     MovesHaltOutOfRange: readonly [from: Integer, to: Integer, min: Integer];
     NoCommitment: readonly [commitment: Bytes];
     NotAVault: readonly [account: string];
@@ -265,13 +269,9 @@ export interface RollupAbi {
     SignaturesLength: readonly [length: Integer, expected: Integer];
     SignerBitOutOfRange: readonly [signers: Integer, setSize: Integer];
     StringTooLong: readonly [str: string];
-    LeafRateLimitExceeded: readonly [grownUntil: Integer, max: Integer];
-    BatchRateLimitExceeded: readonly [busyUntil: Integer, max: Integer];
     VaultIsSet: readonly [vault: string];
     WindowTooShort: readonly [seconds_: Integer, min: Integer];
     WrongBond: readonly [value: Integer, required: Integer];
-    L1QueueEntryMismatch: readonly [number: Integer, given: Bytes, expected: Bytes];
-    InsufficientL1QueueFee: readonly [value: Integer, fee: Integer];
     WrongParent: readonly [given: Bytes, expected: Bytes];
     WrongParentBlock: readonly [given: Integer, expected: Integer];
     WrongSignatureCount: readonly [given: Integer, needed: Integer];

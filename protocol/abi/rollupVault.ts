@@ -10,13 +10,15 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "error AssetNotListed(uint32 asset)",
   "error DepositToNobody()",
   "error DepositTooLarge(uint256 total, uint256 max)",
-  "error L1QueueEntryConsumed(uint64 number)",
-  "error L1QueueEntryRefunded(uint64 number)",
   "error ExitPaid(bytes32 exitHash)",
   "error FailedCall()",
   "error GameNotRetired(uint256 gameId)",
   "error InsufficientBalance(uint256 balance, uint256 needed)",
+  "error L1QueueEntryConsumed(uint64 number)",
+  "error L1QueueEntryMismatch(uint256 number, bytes27 given, bytes27 expected)",
+  "error L1QueueEntryRefunded(uint64 number)",
   "error LeafClaimed(uint32 index)",
+  "error LeafReferenceMismatch(uint32 index, uint256 named)",
   "error ListedAlready(uint256 id, uint32 asset)",
   "error ListingTooEarly(uint256 at)",
   "error NotADeposit(address operator)",
@@ -27,17 +29,15 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "error NotTheLastFinal(uint64 number)",
   "error NothingOwed(address token)",
   "error NothingToRefund(uint64 number)",
-  "error LeafReferenceMismatch(uint32 index, uint256 named)",
   "error ReentrancyGuardReentrantCall()",
   "error RepaymentTooHigh(uint256 shareBps, uint256 max)",
   "error RollupIsNotFrozen()",
   "error SafeERC20FailedOperation(address token)",
   "error SiblingsLeft(uint256 given, uint256 used)",
   "error TokenNotAllowed(address token)",
-  "error WrongFillPayment(uint256 value, uint256 required)",
   "error WrongAmountReceived(uint256 received, uint256 amount)",
   "error WrongDepositPayment(uint256 value, uint256 required)",
-  "error L1QueueEntryMismatch(uint256 number, bytes27 given, bytes27 expected)",
+  "error WrongFillPayment(uint256 value, uint256 required)",
   "error WrongLeaf(uint32 index, bytes32 root, bytes32 expected)",
   "error WrongLeafKind(uint32 index, uint256 kind)",
   "error WrongPlayers(uint256 given, uint256 joined)",
@@ -47,8 +47,8 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "event AssetListed(uint32 indexed asset, address indexed token)",
   "event AuthorityUpdated(address authority)",
   "event Deposited(uint64 indexed entry, address indexed from, address indexed to, uint32 asset, uint128 amount)",
-  "event ExitFilled(bytes32 indexed exitHash, address indexed payer, address indexed receiver, uint256 amount)",
   "event ExitClaimed(uint32 indexed leaf, address indexed owner, uint32 indexed asset, uint256 amount)",
+  "event ExitFilled(bytes32 indexed exitHash, address indexed payer, address indexed receiver, uint256 amount)",
   "event FeesClaimed(uint32 indexed leaf, uint256 indexed gameId, uint32 indexed asset, uint256 amount, uint256 reserved)",
   "event GameClosed(uint64 indexed entry, uint256 indexed gameId, uint32 game)",
   "event GameListed(uint64 indexed entry, uint256 indexed gameId, uint32 indexed asset)",
@@ -68,8 +68,6 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "function MAX_REPAYMENT_BPS() view returns (uint256)",
   "function REVENUE() view returns (address)",
   "function ROLLUP() view returns (address)",
-  "function fillExit(bytes exit) payable",
-  "function fillOf(bytes32 exitHash) view returns (address payer, bool claimed)",
   "function assetCount() view returns (uint32)",
   "function authority() view returns (address)",
   "function claimExit((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, (uint32 index, bytes leaf, bytes32[] siblings) exit)",
@@ -80,6 +78,8 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "function depositItems(uint256 id, uint64 amount, address to, uint32 account) payable returns (uint64 entry)",
   "function escape((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, (uint32 index, bytes leaf, bytes32[] siblings) leaf, (uint32 index, bytes leaf, bytes32[] siblings) account)",
   "function escapeSession((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, (uint32 index, bytes leaf, bytes32[] siblings) session, (uint32 index, bytes leaf, bytes32[] siblings) game, (uint32 index, bytes leaf, bytes32[] siblings)[] balances, (uint32 index, bytes leaf, bytes32[] siblings)[] accounts)",
+  "function fillExit(bytes exit) payable",
+  "function fillOf(bytes32 exitHash) view returns (address payer, bool claimed)",
   "function heldItemsOf(uint256 id) view returns (uint256)",
   "function heldOf(uint32 asset) view returns (uint256)",
   "function isClaimed(uint32 index) view returns (bool)",
@@ -110,8 +110,6 @@ export interface RollupVaultAbi {
     MAX_REPAYMENT_BPS: { args: readonly []; outputs: readonly [Integer] };
     REVENUE: { args: readonly []; outputs: readonly [string] };
     ROLLUP: { args: readonly []; outputs: readonly [string] };
-    fillExit: { args: readonly [exit: Bytes]; outputs: readonly [] };
-    fillOf: { args: readonly [exitHash: Bytes]; outputs: readonly [payer: string, claimed: boolean]; named: { payer: string; claimed: boolean } };
     assetCount: { args: readonly []; outputs: readonly [Integer] };
     authority: { args: readonly []; outputs: readonly [string] };
     claimExit: { args: readonly [batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }, exit: { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }]; outputs: readonly [] };
@@ -122,6 +120,8 @@ export interface RollupVaultAbi {
     depositItems: { args: readonly [id: Integer, amount: Integer, to: string, account: Integer]; outputs: readonly [entry: Integer] };
     escape: { args: readonly [batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }, leaf: { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }, account: { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }]; outputs: readonly [] };
     escapeSession: { args: readonly [batch: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }, session: { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }, game: { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }, balances: readonly { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }[], accounts: readonly { index: Integer; leaf: Bytes; siblings: readonly Bytes[] }[]]; outputs: readonly [] };
+    fillExit: { args: readonly [exit: Bytes]; outputs: readonly [] };
+    fillOf: { args: readonly [exitHash: Bytes]; outputs: readonly [payer: string, claimed: boolean]; named: { payer: string; claimed: boolean } };
     heldItemsOf: { args: readonly [id: Integer]; outputs: readonly [Integer] };
     heldOf: { args: readonly [asset: Integer]; outputs: readonly [Integer] };
     isClaimed: { args: readonly [index: Integer]; outputs: readonly [boolean] };
@@ -149,8 +149,8 @@ export interface RollupVaultAbi {
     AssetListed: { asset: Integer; token: string };
     AuthorityUpdated: { authority: string };
     Deposited: { entry: Integer; from: string; to: string; asset: Integer; amount: Integer };
-    ExitFilled: { exitHash: Bytes; payer: string; receiver: string; amount: Integer };
     ExitClaimed: { leaf: Integer; owner: string; asset: Integer; amount: Integer };
+    ExitFilled: { exitHash: Bytes; payer: string; receiver: string; amount: Integer };
     FeesClaimed: { leaf: Integer; gameId: Integer; asset: Integer; amount: Integer; reserved: Integer };
     GameClosed: { entry: Integer; gameId: Integer; game: Integer };
     GameListed: { entry: Integer; gameId: Integer; asset: Integer };
@@ -174,13 +174,15 @@ export interface RollupVaultAbi {
     AssetNotListed: readonly [asset: Integer];
     DepositToNobody: readonly [];
     DepositTooLarge: readonly [total: Integer, max: Integer];
-    L1QueueEntryConsumed: readonly [number: Integer];
-    L1QueueEntryRefunded: readonly [number: Integer];
     ExitPaid: readonly [exitHash: Bytes];
     FailedCall: readonly [];
     GameNotRetired: readonly [gameId: Integer];
     InsufficientBalance: readonly [balance: Integer, needed: Integer];
+    L1QueueEntryConsumed: readonly [number: Integer];
+    L1QueueEntryMismatch: readonly [number: Integer, given: Bytes, expected: Bytes];
+    L1QueueEntryRefunded: readonly [number: Integer];
     LeafClaimed: readonly [index: Integer];
+    LeafReferenceMismatch: readonly [index: Integer, named: Integer];
     ListedAlready: readonly [id: Integer, asset: Integer];
     ListingTooEarly: readonly [at: Integer];
     NotADeposit: readonly [operator: string];
@@ -191,17 +193,15 @@ export interface RollupVaultAbi {
     NotTheLastFinal: readonly [number: Integer];
     NothingOwed: readonly [token: string];
     NothingToRefund: readonly [number: Integer];
-    LeafReferenceMismatch: readonly [index: Integer, named: Integer];
     ReentrancyGuardReentrantCall: readonly [];
     RepaymentTooHigh: readonly [shareBps: Integer, max: Integer];
     RollupIsNotFrozen: readonly [];
     SafeERC20FailedOperation: readonly [token: string];
     SiblingsLeft: readonly [given: Integer, used: Integer];
     TokenNotAllowed: readonly [token: string];
-    WrongFillPayment: readonly [value: Integer, required: Integer];
     WrongAmountReceived: readonly [received: Integer, amount: Integer];
     WrongDepositPayment: readonly [value: Integer, required: Integer];
-    L1QueueEntryMismatch: readonly [number: Integer, given: Bytes, expected: Bytes];
+    WrongFillPayment: readonly [value: Integer, required: Integer];
     WrongLeaf: readonly [index: Integer, root: Bytes, expected: Bytes];
     WrongLeafKind: readonly [index: Integer, kind: Integer];
     WrongPlayers: readonly [given: Integer, joined: Integer];

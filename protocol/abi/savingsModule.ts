@@ -11,20 +11,20 @@ export const SAVINGS_MODULE = new ContractAbi<SavingsModuleAbi>([
   "error NotPartner(address account)",
   "error NotSafeOwner(address account)",
   "error NotSavingsKey(address account)",
-  "error ScheduledTxNotDue(uint256 timestamp, uint256 dueAt)",
-  "error ScheduledTxNotOpen(uint64 txId)",
   "error RecoveryNotReady(uint256 timestamp, uint256 readyAt)",
   "error SafeCallFailed(bytes reason)",
+  "error ScheduledTxNotDue(uint256 timestamp, uint256 dueAt)",
+  "error ScheduledTxNotOpen(uint64 txId)",
   "error WrongCall(uint64 txId)",
+  "event AllScheduledTxsCancelled(address indexed safe, address indexed by)",
   "event AllowanceSet(address indexed safe, address indexed token, uint112 perDay)",
   "event AllowanceSpent(address indexed safe, address indexed token, address indexed to, uint112 amount)",
-  "event RecoveryVoteCast(address indexed safe, address indexed partner, address indexed newOwner, uint256 readyAt)",
   "event CheckedIn(address indexed safe)",
+  "event RecoveryVoteCast(address indexed safe, address indexed partner, address indexed newOwner, uint256 readyAt)",
+  "event SavingsConfigured(address indexed safe, address indexed key, uint24 delaySeconds, uint32 idleSeconds)",
   "event ScheduledTxCancelled(address indexed safe, uint64 indexed txId, address indexed by)",
   "event ScheduledTxExecuted(address indexed safe, uint64 indexed txId, address indexed runner, uint40 dueAt, uint32 runs)",
   "event TxScheduled(address indexed safe, uint64 indexed txId, (address to, uint256 value, bytes data, uint256 tip) call, uint40 dueAt, uint32 everySeconds, uint32 runs, bool administers)",
-  "event AllScheduledTxsCancelled(address indexed safe, address indexed by)",
-  "event SavingsConfigured(address indexed safe, address indexed key, uint24 delaySeconds, uint32 idleSeconds)",
   "function ADMIN_DELAY_SECONDS() view returns (uint256)",
   "function MIN_IDLE_SECONDS() view returns (uint256)",
   "function MIN_REPEAT_SECONDS() view returns (uint256)",
@@ -34,16 +34,16 @@ export const SAVINGS_MODULE = new ContractAbi<SavingsModuleAbi>([
   "function allowanceOf(address safe, address token) view returns (uint256 perDay, uint256 left)",
   "function cancel(address safe, uint64 txId)",
   "function cancelAll(address safe)",
-  "function configure(address key, uint24 delaySeconds, uint32 idleSeconds)",
-  "function voteForRecovery(address safe, address newOwner)",
-  "function pay(address safe, address token, address to, uint112 amount)",
-  "function scheduledTxOf(address safe, uint64 txId) view returns (uint40 dueAt, uint32 runs)",
   "function checkIn(address safe)",
+  "function configure(address key, uint24 delaySeconds, uint32 idleSeconds)",
+  "function pay(address safe, address token, address to, uint112 amount)",
   "function recover(address safe)",
   "function recoveryOf(address safe) view returns (address newOwner, uint256 readyAt)",
   "function run(address safe, uint64 txId, (address to, uint256 value, bytes data, uint256 tip) call)",
   "function schedule(address safe, (address to, uint256 value, bytes data, uint256 tip) call, uint40 notBefore, uint32 everySeconds, uint32 runs) returns (uint64 txId)",
+  "function scheduledTxOf(address safe, uint64 txId) view returns (uint40 dueAt, uint32 runs)",
   "function setAllowance(address token, uint112 perDay)",
+  "function voteForRecovery(address safe, address newOwner)",
   "function voteOf(address safe, address partner) view returns (address newOwner)",
 ]);
 
@@ -58,28 +58,28 @@ export interface SavingsModuleAbi {
     allowanceOf: { args: readonly [safe: string, token: string]; outputs: readonly [perDay: Integer, left: Integer]; named: { perDay: Integer; left: Integer } };
     cancel: { args: readonly [safe: string, txId: Integer]; outputs: readonly [] };
     cancelAll: { args: readonly [safe: string]; outputs: readonly [] };
-    configure: { args: readonly [key: string, delaySeconds: Integer, idleSeconds: Integer]; outputs: readonly [] };
-    voteForRecovery: { args: readonly [safe: string, newOwner: string]; outputs: readonly [] };
-    pay: { args: readonly [safe: string, token: string, to: string, amount: Integer]; outputs: readonly [] };
-    scheduledTxOf: { args: readonly [safe: string, txId: Integer]; outputs: readonly [dueAt: Integer, runs: Integer]; named: { dueAt: Integer; runs: Integer } };
     checkIn: { args: readonly [safe: string]; outputs: readonly [] };
+    configure: { args: readonly [key: string, delaySeconds: Integer, idleSeconds: Integer]; outputs: readonly [] };
+    pay: { args: readonly [safe: string, token: string, to: string, amount: Integer]; outputs: readonly [] };
     recover: { args: readonly [safe: string]; outputs: readonly [] };
     recoveryOf: { args: readonly [safe: string]; outputs: readonly [newOwner: string, readyAt: Integer]; named: { newOwner: string; readyAt: Integer } };
     run: { args: readonly [safe: string, txId: Integer, call: { to: string; value: Integer; data: Bytes; tip: Integer }]; outputs: readonly [] };
     schedule: { args: readonly [safe: string, call: { to: string; value: Integer; data: Bytes; tip: Integer }, notBefore: Integer, everySeconds: Integer, runs: Integer]; outputs: readonly [txId: Integer] };
+    scheduledTxOf: { args: readonly [safe: string, txId: Integer]; outputs: readonly [dueAt: Integer, runs: Integer]; named: { dueAt: Integer; runs: Integer } };
     setAllowance: { args: readonly [token: string, perDay: Integer]; outputs: readonly [] };
+    voteForRecovery: { args: readonly [safe: string, newOwner: string]; outputs: readonly [] };
     voteOf: { args: readonly [safe: string, partner: string]; outputs: readonly [newOwner: string] };
   };
   events: {
+    AllScheduledTxsCancelled: { safe: string; by: string };
     AllowanceSet: { safe: string; token: string; perDay: Integer };
     AllowanceSpent: { safe: string; token: string; to: string; amount: Integer };
-    RecoveryVoteCast: { safe: string; partner: string; newOwner: string; readyAt: Integer };
     CheckedIn: { safe: string };
+    RecoveryVoteCast: { safe: string; partner: string; newOwner: string; readyAt: Integer };
+    SavingsConfigured: { safe: string; key: string; delaySeconds: Integer; idleSeconds: Integer };
     ScheduledTxCancelled: { safe: string; txId: Integer; by: string };
     ScheduledTxExecuted: { safe: string; txId: Integer; runner: string; dueAt: Integer; runs: Integer };
     TxScheduled: { safe: string; txId: Integer; call: { to: string; value: Integer; data: Bytes; tip: Integer }; dueAt: Integer; everySeconds: Integer; runs: Integer; administers: boolean };
-    AllScheduledTxsCancelled: { safe: string; by: string };
-    SavingsConfigured: { safe: string; key: string; delaySeconds: Integer; idleSeconds: Integer };
   };
   errors: {
     AllowanceExceeded: readonly [amount: Integer, left: Integer];
@@ -91,10 +91,10 @@ export interface SavingsModuleAbi {
     NotPartner: readonly [account: string];
     NotSafeOwner: readonly [account: string];
     NotSavingsKey: readonly [account: string];
-    ScheduledTxNotDue: readonly [timestamp: Integer, dueAt: Integer];
-    ScheduledTxNotOpen: readonly [txId: Integer];
     RecoveryNotReady: readonly [timestamp: Integer, readyAt: Integer];
     SafeCallFailed: readonly [reason: Bytes];
+    ScheduledTxNotDue: readonly [timestamp: Integer, dueAt: Integer];
+    ScheduledTxNotOpen: readonly [txId: Integer];
     WrongCall: readonly [txId: Integer];
   };
 }

@@ -9,11 +9,11 @@ export const SLASHING = new ContractAbi<SlashingAbi>([
   "error LeavesLength(uint256 length, uint256 expected)",
   "error MalformedSignature(uint256 index)",
   "error NoConflict(bytes32 content)",
-  "error StatementIsValid(bytes32 content)",
   "error NotInEpoch(address signer, uint64 epoch)",
   "error NotInEpochBefore(address signer, uint64 epoch)",
   "error NotOfThisChain(uint64 source, uint256 chainId)",
   "error NotTheChain(bytes32 acc, bytes32 expected)",
+  "error StatementIsValid(bytes32 content)",
   "error UnknownSigner(address signer)",
   "error UnknownTarget(uint256 chainId, address gateway)",
   "error WrongRecord(uint64 first, uint64 last, uint64 ackSeq)",
@@ -48,11 +48,11 @@ export interface SlashingAbi {
     LeavesLength: readonly [length: Integer, expected: Integer];
     MalformedSignature: readonly [index: Integer];
     NoConflict: readonly [content: Bytes];
-    StatementIsValid: readonly [content: Bytes];
     NotInEpoch: readonly [signer: string, epoch: Integer];
     NotInEpochBefore: readonly [signer: string, epoch: Integer];
     NotOfThisChain: readonly [source: Integer, chainId: Integer];
     NotTheChain: readonly [acc: Bytes, expected: Bytes];
+    StatementIsValid: readonly [content: Bytes];
     UnknownSigner: readonly [signer: string];
     UnknownTarget: readonly [chainId: Integer, gateway: string];
     WrongRecord: readonly [first: Integer, last: Integer, ackSeq: Integer];

@@ -2,7 +2,7 @@
 import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 
 export const STAKE_GOVERNOR = new ContractAbi<StakeGovernorAbi>([
-  "constructor(string title, address manager, address pledges, address bonds, address vestings, (uint96 threshold, uint96 quorum, uint32 votingDelaySeconds, uint32 votingPeriodSeconds, uint32 extensionSeconds, uint32 delaySeconds, uint8 majorityRatio, bool guarded) given)",
+  "constructor(address manager, address pledges, address bonds, address vestings, (uint96 threshold, uint96 quorum, uint32 votingDelaySeconds, uint32 votingPeriodSeconds, uint32 extensionSeconds, uint32 delaySeconds) given)",
   "error FailedCall()",
   "error GovernorAlreadyCastVote(address voter)",
   "error GovernorAlreadyQueuedProposal(uint256 proposalId)",
@@ -88,7 +88,7 @@ export const STAKE_GOVERNOR = new ContractAbi<StakeGovernorAbi>([
   "function queue(address[] targets, uint256[] values, bytes[] calldatas, bytes32 descriptionHash) returns (uint256)",
   "function quorum(uint256) view returns (uint256)",
   "function relay(address target, uint256 value, bytes data) payable",
-  "function rules() view returns ((uint96 threshold, uint96 quorum, uint32 votingDelaySeconds, uint32 votingPeriodSeconds, uint32 extensionSeconds, uint32 delaySeconds, uint8 majorityRatio, bool guarded))",
+  "function rules() view returns ((uint96 threshold, uint96 quorum, uint32 votingDelaySeconds, uint32 votingPeriodSeconds, uint32 extensionSeconds, uint32 delaySeconds))",
   "function setAccessManagerIgnored(address target, bytes4[] selectors, bool ignored)",
   "function setBaseDelaySeconds(uint32) pure",
   "function state(uint256 proposalId) view returns (uint8 current)",
@@ -145,7 +145,7 @@ export interface StakeGovernorAbi {
     queue: { args: readonly [targets: readonly string[], values: readonly Integer[], calldatas: readonly Bytes[], descriptionHash: Bytes]; outputs: readonly [Integer] };
     quorum: { args: readonly [Integer]; outputs: readonly [Integer] };
     relay: { args: readonly [target: string, value: Integer, data: Bytes]; outputs: readonly [] };
-    rules: { args: readonly []; outputs: readonly [{ threshold: Integer; quorum: Integer; votingDelaySeconds: Integer; votingPeriodSeconds: Integer; extensionSeconds: Integer; delaySeconds: Integer; majorityRatio: Integer; guarded: boolean }] };
+    rules: { args: readonly []; outputs: readonly [{ threshold: Integer; quorum: Integer; votingDelaySeconds: Integer; votingPeriodSeconds: Integer; extensionSeconds: Integer; delaySeconds: Integer }] };
     setAccessManagerIgnored: { args: readonly [target: string, selectors: readonly Bytes[], ignored: boolean]; outputs: readonly [] };
     setBaseDelaySeconds: { args: readonly [Integer]; outputs: readonly [] };
     state: { args: readonly [proposalId: Integer]; outputs: readonly [current: Integer] };

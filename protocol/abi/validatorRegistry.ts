@@ -9,7 +9,6 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "error AdmissionShareOutOfRange(uint256 bps, uint256 min, uint256 max)",
   "error AlreadySet(address account)",
   "error CloseTooEarly(uint256 timestamp, uint256 earliest)",
-  "error PublicUrlLengthOutOfRange(uint256 length, uint256 min, uint256 max)",
   "error FailedDeployment()",
   "error InvalidShortString()",
   "error JailTooEarly(uint256 timestamp, uint256 earliest)",
@@ -23,6 +22,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "error NotSlashable(address operator, uint8 status)",
   "error ProposalExpired(address candidate, uint256 timestamp, uint256 expiresAt)",
   "error ProposalOpen(address candidate, uint256 timestamp, uint256 expiresAt)",
+  "error PublicUrlLengthOutOfRange(uint256 length, uint256 min, uint256 max)",
   "error PublishedTooEarly(uint256 timestamp, uint256 earliest)",
   "error RenewalOutOfRange(uint256 renewAfter, uint256 min, uint256 max)",
   "error ReturnTooLate(uint256 timestamp, uint256 deadline)",
@@ -41,7 +41,6 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "event AdmissionVoted(address indexed candidate, address indexed voter)",
   "event AuthorityUpdated(address authority)",
   "event EIP712DomainChanged()",
-  "event PublicUrlSet(address indexed operator, string publicUrl)",
   "event EpochPublished(uint64 indexed epoch, uint64 validUntil, bytes32 setHash)",
   "event LivenessSet(address indexed liveness)",
   "event OperatorRegistered(address indexed operator, uint256 position)",
@@ -49,6 +48,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "event PauseDone()",
   "event PauseDue(uint64 indexed epoch, uint256 slashed, uint256 setSize)",
   "event PayoutSet(address indexed operator, address payout)",
+  "event PublicUrlSet(address indexed operator, string publicUrl)",
   "event SignerChanged(address indexed operator, address indexed signer)",
   "event SlashersSet(address indexed slashing, address indexed certificateSlashing)",
   "event StatusSet(address indexed operator, uint8 status, uint8 absence)",
@@ -56,11 +56,11 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function DELEGATION() view returns (address)",
   "function GATEWAY() view returns (address)",
   "function JAIL_INTERVAL_SECONDS() view returns (uint64)",
-  "function MAX_PUBLIC_URL_BYTES() view returns (uint256)",
   "function MAX_ACTIVE_VALIDATORS() view returns (uint256)",
+  "function MAX_PUBLIC_URL_BYTES() view returns (uint256)",
+  "function MIN_ACTIVE_VALIDATORS() view returns (uint256)",
   "function MIN_ELECTORATE() view returns (uint256)",
   "function MIN_INTERVAL() view returns (uint64)",
-  "function MIN_ACTIVE_VALIDATORS() view returns (uint256)",
   "function MISSED_BPS() view returns (uint256)",
   "function NODES() view returns (address)",
   "function OFFENCE_BPS() view returns (uint256)",
@@ -68,7 +68,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function RETURN_SECONDS() view returns (uint64)",
   "function VALIDITY_SECONDS() view returns (uint64)",
   "function VOTING_SECONDS() view returns (uint64)",
-  "function activeOperators() view returns (address[] seated)",
+  "function activeOperators() view returns (address[] active)",
   "function activeSigners() view returns (address[] signers)",
   "function admit(address candidate)",
   "function authority() view returns (address)",
@@ -76,6 +76,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function closableAt(address operator) view returns (uint256)",
   "function close(address operator)",
   "function eip712Domain() view returns (bytes1 fields, string name, string version, uint256 chainId, address verifyingContract, bytes32 salt, uint256[] extensions)",
+  "function enterActiveSet(address operator)",
   "function epochRecord(uint64 epoch) view returns (uint64 validUntil, address[] signers)",
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function jail(address operator)",
@@ -98,15 +99,14 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function register((uint256 position, address signer, address payout, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps, string publicUrl, bytes consent) registration)",
   "function revoke()",
   "function setAuthority(address newAuthority)",
-  "function setPublicUrl(string publicUrl)",
   "function setLiveness(address account)",
   "function setPayout(address payout)",
+  "function setPublicUrl(string publicUrl)",
   "function setSigner(address signer, bytes consent)",
   "function setSlashers(address ofStatements, address ofCertificates)",
   "function signerClaimDigest(address operator, address signer) view returns (bytes32)",
   "function slash(address signer, uint8 offence, bytes32 evidence)",
   "function slashing() view returns (address)",
-  "function enterActiveSet(address operator)",
   "function unjail()",
   "function vote(address candidate)",
 ]);
@@ -117,11 +117,11 @@ export interface ValidatorRegistryAbi {
     DELEGATION: { args: readonly []; outputs: readonly [string] };
     GATEWAY: { args: readonly []; outputs: readonly [string] };
     JAIL_INTERVAL_SECONDS: { args: readonly []; outputs: readonly [Integer] };
-    MAX_PUBLIC_URL_BYTES: { args: readonly []; outputs: readonly [Integer] };
     MAX_ACTIVE_VALIDATORS: { args: readonly []; outputs: readonly [Integer] };
+    MAX_PUBLIC_URL_BYTES: { args: readonly []; outputs: readonly [Integer] };
+    MIN_ACTIVE_VALIDATORS: { args: readonly []; outputs: readonly [Integer] };
     MIN_ELECTORATE: { args: readonly []; outputs: readonly [Integer] };
     MIN_INTERVAL: { args: readonly []; outputs: readonly [Integer] };
-    MIN_ACTIVE_VALIDATORS: { args: readonly []; outputs: readonly [Integer] };
     MISSED_BPS: { args: readonly []; outputs: readonly [Integer] };
     NODES: { args: readonly []; outputs: readonly [string] };
     OFFENCE_BPS: { args: readonly []; outputs: readonly [Integer] };
@@ -129,7 +129,7 @@ export interface ValidatorRegistryAbi {
     RETURN_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     VALIDITY_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     VOTING_SECONDS: { args: readonly []; outputs: readonly [Integer] };
-    activeOperators: { args: readonly []; outputs: readonly [seated: readonly string[]] };
+    activeOperators: { args: readonly []; outputs: readonly [active: readonly string[]] };
     activeSigners: { args: readonly []; outputs: readonly [signers: readonly string[]] };
     admit: { args: readonly [candidate: string]; outputs: readonly [] };
     authority: { args: readonly []; outputs: readonly [string] };
@@ -137,6 +137,7 @@ export interface ValidatorRegistryAbi {
     closableAt: { args: readonly [operator: string]; outputs: readonly [Integer] };
     close: { args: readonly [operator: string]; outputs: readonly [] };
     eip712Domain: { args: readonly []; outputs: readonly [fields: Bytes, name: string, version: string, chainId: Integer, verifyingContract: string, salt: Bytes, extensions: readonly Integer[]]; named: { fields: Bytes; name: string; version: string; chainId: Integer; verifyingContract: string; salt: Bytes; extensions: readonly Integer[] } };
+    enterActiveSet: { args: readonly [operator: string]; outputs: readonly [] };
     epochRecord: { args: readonly [epoch: Integer]; outputs: readonly [validUntil: Integer, signers: readonly string[]]; named: { validUntil: Integer; signers: readonly string[] } };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     jail: { args: readonly [operator: string]; outputs: readonly [] };
@@ -159,15 +160,14 @@ export interface ValidatorRegistryAbi {
     register: { args: readonly [registration: { position: Integer; signer: string; payout: string; maxCommissionBps: Integer; maxChangeBps: Integer; commissionBps: Integer; publicUrl: string; consent: Bytes }]; outputs: readonly [] };
     revoke: { args: readonly []; outputs: readonly [] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
-    setPublicUrl: { args: readonly [publicUrl: string]; outputs: readonly [] };
     setLiveness: { args: readonly [account: string]; outputs: readonly [] };
     setPayout: { args: readonly [payout: string]; outputs: readonly [] };
+    setPublicUrl: { args: readonly [publicUrl: string]; outputs: readonly [] };
     setSigner: { args: readonly [signer: string, consent: Bytes]; outputs: readonly [] };
     setSlashers: { args: readonly [ofStatements: string, ofCertificates: string]; outputs: readonly [] };
     signerClaimDigest: { args: readonly [operator: string, signer: string]; outputs: readonly [Bytes] };
     slash: { args: readonly [signer: string, offence: Integer, evidence: Bytes]; outputs: readonly [] };
     slashing: { args: readonly []; outputs: readonly [string] };
-    enterActiveSet: { args: readonly [operator: string]; outputs: readonly [] };
     unjail: { args: readonly []; outputs: readonly [] };
     vote: { args: readonly [candidate: string]; outputs: readonly [] };
   };
@@ -177,7 +177,6 @@ export interface ValidatorRegistryAbi {
     AdmissionVoted: { candidate: string; voter: string };
     AuthorityUpdated: { authority: string };
     EIP712DomainChanged: Record<never, never>;
-    PublicUrlSet: { operator: string; publicUrl: string };
     EpochPublished: { epoch: Integer; validUntil: Integer; setHash: Bytes };
     LivenessSet: { liveness: string };
     OperatorRegistered: { operator: string; position: Integer };
@@ -185,6 +184,7 @@ export interface ValidatorRegistryAbi {
     PauseDone: Record<never, never>;
     PauseDue: { epoch: Integer; slashed: Integer; setSize: Integer };
     PayoutSet: { operator: string; payout: string };
+    PublicUrlSet: { operator: string; publicUrl: string };
     SignerChanged: { operator: string; signer: string };
     SlashersSet: { slashing: string; certificateSlashing: string };
     StatusSet: { operator: string; status: Integer; absence: Integer };
@@ -196,7 +196,6 @@ export interface ValidatorRegistryAbi {
     AdmissionShareOutOfRange: readonly [bps: Integer, min: Integer, max: Integer];
     AlreadySet: readonly [account: string];
     CloseTooEarly: readonly [timestamp: Integer, earliest: Integer];
-    PublicUrlLengthOutOfRange: readonly [length: Integer, min: Integer, max: Integer];
     FailedDeployment: readonly [];
     InvalidShortString: readonly [];
     JailTooEarly: readonly [timestamp: Integer, earliest: Integer];
@@ -210,6 +209,7 @@ export interface ValidatorRegistryAbi {
     NotSlashable: readonly [operator: string, status: Integer];
     ProposalExpired: readonly [candidate: string, timestamp: Integer, expiresAt: Integer];
     ProposalOpen: readonly [candidate: string, timestamp: Integer, expiresAt: Integer];
+    PublicUrlLengthOutOfRange: readonly [length: Integer, min: Integer, max: Integer];
     PublishedTooEarly: readonly [timestamp: Integer, earliest: Integer];
     RenewalOutOfRange: readonly [renewAfter: Integer, min: Integer, max: Integer];
     ReturnTooLate: readonly [timestamp: Integer, deadline: Integer];

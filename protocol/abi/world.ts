@@ -15,10 +15,10 @@ export const WORLD = new ContractAbi<WorldAbi>([
   "error PriceAboveLimit(uint256 price, uint256 limit)",
   "error SafeERC20FailedOperation(address token)",
   "error SceneTooLarge(uint32 size, uint32 max)",
-  "event ParcelBuilt(int16 indexed x, int16 indexed y, address indexed holder, bytes32 digest, uint32 size)",
-  "event ParcelClaimed(int16 indexed x, int16 indexed y, uint256 indexed id, address holder)",
   "event CreationBought(uint256 indexed itemId, address indexed buyer, uint256 price, uint256 fee)",
   "event CreationPriced(uint256 indexed itemId, address indexed creator, uint96 price)",
+  "event ParcelBuilt(int16 indexed x, int16 indexed y, address indexed holder, bytes32 digest, uint32 size)",
+  "event ParcelClaimed(int16 indexed x, int16 indexed y, uint256 indexed id, address holder)",
   "function ASSETS() view returns (address)",
   "function COS() view returns (address)",
   "function EDGE() view returns (int16)",
@@ -30,12 +30,12 @@ export const WORLD = new ContractAbi<WorldAbi>([
   "function build(int16 x, int16 y, bytes32 digest, uint32 size)",
   "function buy(uint256 itemId, uint256 maxPrice)",
   "function claim(int16 x, int16 y) returns (uint256 id)",
+  "function creationOf(uint256 itemId) view returns (address creator, uint96 price)",
   "function creditRevenue()",
   "function parcelAt(int16 x, int16 y) view returns (bytes32 digest, uint32 size, uint32 serial)",
   "function payTreasury(address token)",
   "function publish(string uri, uint128 cap, bool bound, uint16 royaltyBps, uint96 price) returns (uint256 itemId)",
   "function setPrice(uint256 itemId, uint96 price)",
-  "function creationOf(uint256 itemId) view returns (address creator, uint96 price)",
 ]);
 
 export interface WorldAbi {
@@ -51,18 +51,18 @@ export interface WorldAbi {
     build: { args: readonly [x: Integer, y: Integer, digest: Bytes, size: Integer]; outputs: readonly [] };
     buy: { args: readonly [itemId: Integer, maxPrice: Integer]; outputs: readonly [] };
     claim: { args: readonly [x: Integer, y: Integer]; outputs: readonly [id: Integer] };
+    creationOf: { args: readonly [itemId: Integer]; outputs: readonly [creator: string, price: Integer]; named: { creator: string; price: Integer } };
     creditRevenue: { args: readonly []; outputs: readonly [] };
     parcelAt: { args: readonly [x: Integer, y: Integer]; outputs: readonly [digest: Bytes, size: Integer, serial: Integer]; named: { digest: Bytes; size: Integer; serial: Integer } };
     payTreasury: { args: readonly [token: string]; outputs: readonly [] };
     publish: { args: readonly [uri: string, cap: Integer, bound: boolean, royaltyBps: Integer, price: Integer]; outputs: readonly [itemId: Integer] };
     setPrice: { args: readonly [itemId: Integer, price: Integer]; outputs: readonly [] };
-    creationOf: { args: readonly [itemId: Integer]; outputs: readonly [creator: string, price: Integer]; named: { creator: string; price: Integer } };
   };
   events: {
-    ParcelBuilt: { x: Integer; y: Integer; holder: string; digest: Bytes; size: Integer };
-    ParcelClaimed: { x: Integer; y: Integer; id: Integer; holder: string };
     CreationBought: { itemId: Integer; buyer: string; price: Integer; fee: Integer };
     CreationPriced: { itemId: Integer; creator: string; price: Integer };
+    ParcelBuilt: { x: Integer; y: Integer; holder: string; digest: Bytes; size: Integer };
+    ParcelClaimed: { x: Integer; y: Integer; id: Integer; holder: string };
   };
   errors: {
     Create2EmptyBytecode: readonly [];
