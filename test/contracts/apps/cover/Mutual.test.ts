@@ -2,7 +2,7 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import type { ContractTransactionResponse } from "ethers";
 import { ethers } from "hardhat";
-import type { ERC20 } from "../../../typechain-types";
+import type { ERC20 } from "../../../../typechain-types";
 import { CAP, DAY, DOCUMENT, accountAt, accountsAt, coveredClub, deployMutual } from "../../../support/contracts/cover";
 
 const NEVER = 2 ** 40 - 1;

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { ZeroAddress } from "ethers";
 import { ethers } from "hardhat";
 import { lockedAt } from "../../../../protocol/token/allocation";
-import { Vesting__factory } from "../../../typechain-types";
+import { Vesting__factory } from "../../../../typechain-types";
 import { deployDistributions } from "../../../support/contracts/distributions";
 import { paramsOf } from "../../../support/contracts/qsc";
 

@@ -5,7 +5,7 @@ import { ZeroAddress, ZeroHash, id, parseEther, toBeHex } from "ethers";
 import { ethers } from "hardhat";
 import { pollIdOf, prepaymentOf, type PollTerms } from "../../../../protocol/polls/polls";
 import { proveKey } from "../../../../protocol/polls/ringSignature";
-import type { Polls } from "../../../typechain-types";
+import type { Polls } from "../../../../typechain-types";
 import * as support from "../../../support/contracts/polls";
 import { POLL_VECTORS as VECTORS } from "../../../support/pollVectors";
 
