@@ -1,6 +1,6 @@
 import { NonceManager, Wallet, hexlify, randomBytes, sha256, toUtf8Bytes, type Signer } from "ethers";
-import { attestedIn } from "../../protocol/eas/eas";
-import { ATTESTATION_KINDS, encodeAttest, type AttestationContent } from "../../protocol/eas/attestations";
+import { attestedIn } from "../../protocol/apps/eas/eas";
+import { ATTESTATION_KINDS, encodeAttest, type AttestationContent } from "../../protocol/apps/eas/attestations";
 import { EasReader } from "../../sdk/eas/easReader";
 import { ACCOUNTS } from "../network";
 import type { Seeding } from "./seeding";

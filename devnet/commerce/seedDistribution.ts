@@ -2,8 +2,8 @@ import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { ZeroAddress } from "ethers";
 import { parse } from "yaml";
-import { declaredHoldings } from "../../protocol/token/declaredHoldings";
-import { parseDistribution } from "../../protocol/token/distributionFile";
+import { declaredHoldings } from "../../protocol/apps/distribution/declaredHoldings";
+import { parseDistribution } from "../../protocol/apps/distribution/distributionFile";
 import { ACCOUNTS } from "../network";
 import type { Seeding } from "./seeding";
 

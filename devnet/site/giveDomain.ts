@@ -1,7 +1,7 @@
 import { Wallet, hexlify, randomBytes } from "ethers";
 import { COS_TOKEN } from "../../protocol/abi/cosToken";
 import { NAMES } from "../../protocol/abi/names";
-import { nameCommitment } from "../../protocol/people/nameClaims";
+import { nameCommitment } from "../../protocol/apps/people/nameClaims";
 import { ContractClient } from "../../sdk/chain/contractClient";
 import { waitFor, withStudio } from "../../sdk/command/studio";
 

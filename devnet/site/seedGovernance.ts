@@ -2,7 +2,7 @@ import { parseEther } from "ethers";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { AdminTxReader, withAdminTx } from "../../deploy/roles/adminTxs";
 import { handoverCalls } from "../../deploy/roles/handovers";
-import { callArguments } from "../../protocol/governance/proposal";
+import { callArguments } from "../../protocol/apps/governance/proposal";
 import { AMPLE_GAS } from "../economy";
 import { ACCOUNTS, type LocalNetwork } from "../network";
 import { until } from "./passTime";

@@ -5,7 +5,7 @@ import { COS_TOKEN } from "../../protocol/abi/cosToken";
 import { WORLD } from "../../protocol/abi/world";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { digestOf } from "../../protocol/files/cid";
-import { jsonFile, type UserCreation } from "../../protocol/world/scene";
+import { jsonFile, type UserCreation } from "../../protocol/apps/world/scene";
 import { waitFor, withStudio, type Studio } from "../../sdk/command/studio";
 import { uploadFiles } from "../../sdk/files/uploadFiles";
 import { lockFile } from "../../sdk/nostr/lock";

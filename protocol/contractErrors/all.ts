@@ -1,19 +1,19 @@
 import { ASSET_ERRORS } from "./assets";
 import { CHANNEL_ERRORS } from "./channels";
-import { COVER_ERRORS } from "./cover";
+import { COVER_ERRORS } from "../apps/cover/errors";
 import { GAME_ERRORS } from "./games";
-import { GOVERNANCE_ERRORS } from "./governance";
-import { ITEM_BRIDGE_ERRORS } from "./itemBridge";
+import { GOVERNANCE_ERRORS } from "../apps/governance/errors";
+import { ITEM_BRIDGE_ERRORS } from "../apps/items/errors";
 import { LAYER2_ERRORS } from "./layer2";
 import { MESSAGE_ERRORS } from "./messages";
-import { MINING_ERRORS } from "./mining";
-import { PEOPLE_ERRORS } from "./people";
-import { POLL_ERRORS } from "./polls";
+import { MINING_ERRORS } from "../apps/mining/errors";
+import { PEOPLE_ERRORS } from "../apps/people/errors";
+import { POLL_ERRORS } from "../apps/polls/errors";
 import { ROLE_ERRORS } from "./roles";
 import { STAKING_ERRORS } from "./staking";
 import { TOKEN_ERRORS } from "./tokens";
 import { VALIDATOR_ERRORS } from "./validators";
-import { WORLD_ERRORS } from "./world";
+import { WORLD_ERRORS } from "../apps/world/errors";
 import type { ErrorCatalogue } from "./explanation";
 
 /** Explanations of all contract errors. To keep bundles small, browser code can import just the part that it needs. */

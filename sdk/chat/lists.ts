@@ -1,8 +1,8 @@
 import { decrypt, encrypt, getConversationKey } from "nostr-tools/nip44";
 import { finalizeEvent, getPublicKey, verifyEvent } from "nostr-tools/pure";
 import * as z from "zod/mini";
-import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, TEAM_SLOTS, friendMark, isTeam, valuesOf } from "../../protocol/people/chat";
-import { hex32, parseJson, tagOf, type NostrEvent } from "../../protocol/world/nostr";
+import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, TEAM_SLOTS, friendMark, isTeam, valuesOf } from "../../protocol/apps/people/chat";
+import { hex32, parseJson, tagOf, type NostrEvent } from "../../protocol/apps/world/nostr";
 import { ChatError } from "./chatError";
 
 export const MAX_TEAM_NAME_LENGTH = 40;

@@ -1,5 +1,5 @@
-import { CHAT_KINDS, bindingData, type ChatRealm } from "../../protocol/people/chat";
-import type { NostrEvent } from "../../protocol/world/nostr";
+import { CHAT_KINDS, bindingData, type ChatRealm } from "../../protocol/apps/people/chat";
+import type { NostrEvent } from "../../protocol/apps/world/nostr";
 import { recoverByNoble } from "../keys/nobleSignatures";
 import { typedDigest } from "../nostr/typedDigest";
 

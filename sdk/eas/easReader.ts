@@ -1,11 +1,11 @@
 import { ZeroHash, toBeHex } from "ethers";
 import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
 import { QSC_FACTORY } from "../../protocol/abi/qscFactory";
-import type { EasAttestationPage } from "../../protocol/api/easApi";
+import type { EasAttestationPage } from "../../protocol/apps/eas/easApi";
 import { EAS } from "../../protocol/abi/eas";
 import { SCHEMA_REGISTRY } from "../../protocol/abi/schemaRegistry";
-import * as format from "../../protocol/eas/attestations";
-import type { Branch, AttestationKind, EasAttestation } from "../../protocol/eas/attestations";
+import * as format from "../../protocol/apps/eas/attestations";
+import type { Branch, AttestationKind, EasAttestation } from "../../protocol/apps/eas/attestations";
 
 /** More than one line can have, so a longer trace shows a fork among these. */
 const MAX_LISTED = 100;

@@ -4,8 +4,8 @@
  *
  * @packageDocumentation
  */
-export { ensName, nodeOf } from "../../protocol/people/names";
-export { nameCommitment, nameConsent } from "../../protocol/people/nameClaims";
-export { shownName } from "../../protocol/people/shownName";
+export { ensName, nodeOf } from "../../protocol/apps/people/names";
+export { nameCommitment, nameConsent } from "../../protocol/apps/people/nameClaims";
+export { shownName } from "../../protocol/apps/people/shownName";
 export { addressOf } from "../chain/addressOf";
 export { namesNetwork } from "../chain/namesNetwork";

@@ -1,8 +1,8 @@
 import { generateSecretKey } from "nostr-tools/pure";
-import { KINDS, MAX_CHAT_LENGTH, MAX_POSE, SIGHT, VOUCHER_SECONDS } from "../../protocol/world/nostr";
-import { keyResponseSchema, cardSchema, parseJson, tagOf, visitData } from "../../protocol/world/nostr";
-import type { KeyResponse, NostrEvent, Pose, Question, Voucher } from "../../protocol/world/nostr";
-import type { Lock } from "../../protocol/world/scene";
+import { KINDS, MAX_CHAT_LENGTH, MAX_POSE, SIGHT, VOUCHER_SECONDS } from "../../protocol/apps/world/nostr";
+import { keyResponseSchema, cardSchema, parseJson, tagOf, visitData } from "../../protocol/apps/world/nostr";
+import type { KeyResponse, NostrEvent, Pose, Question, Voucher } from "../../protocol/apps/world/nostr";
+import type { Lock } from "../../protocol/apps/world/scene";
 import { headerOf } from "./lock";
 import { RelayError } from "./relayError";
 import { relayInfo } from "./relayInfo";

@@ -1,4 +1,4 @@
-import type { IndexedDistribution } from "../../protocol/api/distributionApi";
+import type { IndexedDistribution } from "../../protocol/apps/distribution/distributionApi";
 import type {
   Execution,
   GameResult,
@@ -12,14 +12,14 @@ import type {
   ReplayData,
   Validators,
 } from "../../protocol/api/indexerApi";
-import type { BridgedItems, SentItem } from "../../protocol/api/itemBridgeApi";
+import type { BridgedItems, SentItem } from "../../protocol/apps/items/itemBridgeApi";
 import type {
   ComplaintResponse,
   IndexedComplaint,
   IndexedParcel,
   IndexedCreation,
   ListedFile,
-} from "../../protocol/api/worldApi";
+} from "../../protocol/apps/world/worldApi";
 
 /** Chain id under which layer 2 is indexed; its blocks are batches. */
 export const LAYER2 = 0;

@@ -2,7 +2,7 @@ import { ZeroAddress, formatEther, toQuantity } from "ethers";
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
 import { POLLS } from "../../protocol/abi/polls";
-import { KEEPER_PATH, POLL_LIMITS, REGISTRATION_GAS, voteGas } from "../../protocol/polls/polls";
+import { KEEPER_PATH, POLL_LIMITS, REGISTRATION_GAS, voteGas } from "../../protocol/apps/polls/polls";
 import { revertData } from "../../protocol/revertData";
 import { FairQueue } from "../../runtime/async/fairQueue";
 import { clientIp } from "../../runtime/http/clientIp";

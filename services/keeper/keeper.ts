@@ -1,7 +1,7 @@
 import { formatEther, toQuantity } from "ethers";
 import { SAVINGS_MODULE } from "../../protocol/abi/savingsModule";
 import type { Page } from "../../protocol/api/indexerApi";
-import type { IndexedScheduledTx } from "../../protocol/api/savingsApi";
+import type { IndexedScheduledTx } from "../../protocol/apps/people/savingsApi";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
 import type { Clock, GasMarket, TransactionOutcome, TxManager } from "../../runtime/ports";

@@ -1,7 +1,7 @@
 import { toQuantity } from "ethers";
 import { STAKE_GOVERNOR } from "../../protocol/abi/stakeGovernor";
-import type { IndexedProposal, OpenProposals, WholeProposal } from "../../protocol/api/governanceApi";
-import { PROPOSAL_STATES, callArguments } from "../../protocol/governance/proposal";
+import type { IndexedProposal, OpenProposals, WholeProposal } from "../../protocol/apps/governance/governanceApi";
+import { PROPOSAL_STATES, callArguments } from "../../protocol/apps/governance/proposal";
 import { gasLimitFor } from "../../runtime/txManager/fees/gasLimit";
 import { requireGasBalance, type KeeperDeps } from "./keeper";
 

@@ -1,6 +1,6 @@
 import { Wallet } from "ethers";
 import type { Page } from "../../protocol/api/indexerApi";
-import type { IndexedScheduledTx } from "../../protocol/api/savingsApi";
+import type { IndexedScheduledTx } from "../../protocol/apps/people/savingsApi";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { Store } from "../../relayer/store/store";
 import { lockStore } from "../../relayer/store/storeLock";

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
-import { CHAT_LIMITS } from "../../protocol/people/chat";
-import { MAX_FRAME_BYTES, NOSTR_PATH } from "../../protocol/world/nostr";
+import { CHAT_LIMITS } from "../../protocol/apps/people/chat";
+import { MAX_FRAME_BYTES, NOSTR_PATH } from "../../protocol/apps/world/nostr";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { listen, type Listening } from "../../runtime/http/listen";
 import { SocketServer } from "../../runtime/http/socketServer";

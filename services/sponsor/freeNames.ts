@@ -1,7 +1,7 @@
 import { keccak256 } from "ethers";
 import { NAMES } from "../../protocol/abi/names";
 import type { NameRequest, SponsorNames } from "../../protocol/api/siteNetwork";
-import { nodeOf, outlineOf } from "../../protocol/people/names";
+import { nodeOf, outlineOf } from "../../protocol/apps/people/names";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
 import { Mutex } from "../../sdk/mutex";

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { labelFault } from "../../protocol/people/names";
+import { labelFault } from "../../protocol/apps/people/names";
 import type { RelayerConfig } from "../../relayer/config/config";
 import { nativeAmount } from "../../runtime/config/nativeAmount";
 

@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { ZeroAddress } from "ethers";
-import type { Holding } from "../../protocol/token/declaredHoldings";
+import type { Holding } from "../../protocol/apps/distribution/declaredHoldings";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";

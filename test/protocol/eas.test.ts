@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { ZeroAddress, ZeroHash, id, toUtf8Bytes } from "ethers";
 import { fieldsOf } from "../../protocol/contractAbi";
 import { EAS } from "../../protocol/abi/eas";
-import { type RawAttestation } from "../../protocol/eas/eas";
+import { type RawAttestation } from "../../protocol/apps/eas/eas";
 import {
   SCHEMAS,
   appliesFrom,
@@ -12,8 +12,8 @@ import {
   decodeAttestation,
   type AttestationContent,
   type AttestationKind,
-} from "../../protocol/eas/attestations";
-import { salted, unsalted } from "../../protocol/eas/saltedFile";
+} from "../../protocol/apps/eas/attestations";
+import { salted, unsalted } from "../../protocol/apps/eas/saltedFile";
 
 interface Vector {
   readonly content: AttestationContent;

@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { pollIdOf } from "../../protocol/polls/polls";
-import { isSigned, proveKey, ringSecretOf, signBallot } from "../../protocol/polls/ringSignature";
+import { pollIdOf } from "../../protocol/apps/polls/polls";
+import { isSigned, proveKey, ringSecretOf, signBallot } from "../../protocol/apps/polls/ringSignature";
 import { POLL_VECTORS as VECTORS } from "../support/pollVectors";
 
 describe("Ring signatures", () => {

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import type { Ballot, PollPlace, PollTerms, ProvenKey } from "../../protocol/polls/polls";
+import type { Ballot, PollPlace, PollTerms, ProvenKey } from "../../protocol/apps/polls/polls";
 
 interface PollVectors extends PollPlace {
   readonly creator: string;

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
-import { ATTESTATION_KINDS } from "../../protocol/eas/attestations";
+import { ATTESTATION_KINDS } from "../../protocol/apps/eas/attestations";
 import { buyName } from "../support/scenes/buyName";
 import { easScene, type EasScene } from "../support/scenes/easScene";
 import { temporaryFolder } from "../support/temporaryFolder";

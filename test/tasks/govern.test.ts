@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
 import { ethers } from "hardhat";
 import { PARAMETERS_ROLE, TREASURER_ROLE } from "../../deploy/roles/roles";
-import { callArguments } from "../../protocol/governance/proposal";
+import { callArguments } from "../../protocol/apps/governance/proposal";
 import { callTo } from "../support/contracts/governance";
 import { parts } from "../support/scenes/deployment";
 import { signerAs } from "../support/scenes/accountScene";

@@ -2,7 +2,7 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { ethers } from "hardhat";
-import { nodeOf } from "../../protocol/people/names";
+import { nodeOf } from "../../protocol/apps/people/names";
 import { UserFacingError } from "../../web/src/chain/userFacingError";
 import { payingTo, resolveAccount } from "../../web/src/chain/receiver";
 import { transact } from "../../web/src/chain/transact";

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { MaxUint256, Wallet, ZeroAddress, id, parseEther, toBeHex } from "ethers";
 import { ethers } from "hardhat";
 import type { Page } from "../../protocol/api/indexerApi";
-import type { IndexedPayment } from "../../protocol/api/paymentsApi";
+import type { IndexedPayment } from "../../protocol/apps/mining/paymentsApi";
 import { Site } from "../../web/src/chain/site";
 import { newBill, paidOf, parseBill, payBill, quoteOf, readCheckout } from "../../web/src/features/mining/bill";
 import { claim, lock, readMinings, unlock } from "../../web/src/features/mining/mining";

@@ -10,7 +10,7 @@ import { WORLD } from "../../../protocol/abi/world";
 import { GRID_RADIUS, type GridParcel } from "../../../protocol/api/grid";
 import type { GameWithRules } from "../../../protocol/api/hostedGames";
 import { CID, MAX_FILE_BYTES, cidIn, digestOf, fileAt, type FileId } from "../../../protocol/files/cid";
-import { EDGE, SCENE_LIMITS, MAX_BYTES } from "../../../protocol/world/scene";
+import { EDGE, SCENE_LIMITS, MAX_BYTES } from "../../../protocol/apps/world/scene";
 import { within } from "../../../runtime/async/abort";
 import { HttpError } from "../../../runtime/http/httpError";
 import { readResponseText, httpRequest } from "../../../runtime/http/httpRequest";

@@ -1,11 +1,11 @@
 import { EAS } from "../../../protocol/abi/eas";
-import { type RawAttestation } from "../../../protocol/eas/eas";
+import { type RawAttestation } from "../../../protocol/apps/eas/eas";
 import {
   ATTESTATION_LIMITS,
   follows,
   decodeAttestation,
   type EasAttestation,
-} from "../../../protocol/eas/attestations";
+} from "../../../protocol/apps/eas/attestations";
 import type { Log } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
 import type { IndexerStore } from "../indexerStore";

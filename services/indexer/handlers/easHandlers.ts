@@ -1,6 +1,6 @@
 import type { QSCFactoryAbi } from "../../../protocol/abi/qscFactory";
 import { EAS, type EASAbi } from "../../../protocol/abi/eas";
-import { SCHEMAS, kindOf, needsConsent } from "../../../protocol/eas/attestations";
+import { SCHEMAS, kindOf, needsConsent } from "../../../protocol/apps/eas/attestations";
 import type { LogFilter } from "../../../runtime/ports";
 import type { Handlers, OccurrenceOf } from "./handler";
 

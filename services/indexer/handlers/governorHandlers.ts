@@ -1,5 +1,5 @@
 import type { StakeGovernorAbi } from "../../../protocol/abi/stakeGovernor";
-import { EXPIRY_SECONDS, SUPPORTS, descriptionText, contentOf } from "../../../protocol/governance/proposal";
+import { EXPIRY_SECONDS, SUPPORTS, descriptionText, contentOf } from "../../../protocol/apps/governance/proposal";
 import { plus } from "../entities";
 import type { Handlers, Occurrence } from "./handler";
 

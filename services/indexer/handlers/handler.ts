@@ -1,7 +1,7 @@
 import type { IndexedFields } from "../../../protocol/api/indexedEvents";
 import type { AbiTypes, EventName } from "../../../protocol/contractAbi";
 import type { IndexedEvent, IndexedMessage, Place } from "../../../protocol/api/indexerApi";
-import type { IndexedCreation } from "../../../protocol/api/worldApi";
+import type { IndexedCreation } from "../../../protocol/apps/world/worldApi";
 import type { Changes } from "../changes";
 
 /**

@@ -1,6 +1,6 @@
 import { ZeroAddress, ZeroHash, toBeHex } from "ethers";
 import type { NamesAbi } from "../../../protocol/abi/names";
-import { outlineOf } from "../../../protocol/people/names";
+import { outlineOf } from "../../../protocol/apps/people/names";
 import type { Handlers } from "./handler";
 
 /** Handlers of `Names`. */

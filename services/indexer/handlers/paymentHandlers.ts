@@ -1,6 +1,6 @@
 import { parseEther } from "ethers";
 import type { ConsumptionMiningAbi } from "../../../protocol/abi/consumptionMining";
-import { minPaymentSchema } from "../../../protocol/api/paymentsApi";
+import { minPaymentSchema } from "../../../protocol/apps/mining/paymentsApi";
 import type { Handlers } from "./handler";
 
 /** Subject of the payments to an account of at least so many whole COS. */

@@ -1,5 +1,5 @@
 import type { SavingsModuleAbi } from "../../../protocol/abi/savingsModule";
-import type { IndexedScheduledTx } from "../../../protocol/api/savingsApi";
+import type { IndexedScheduledTx } from "../../../protocol/apps/people/savingsApi";
 import type { Handlers, Occurrence } from "./handler";
 
 /** `WINDOW_SECONDS` of the module. */

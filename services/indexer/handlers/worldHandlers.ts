@@ -2,7 +2,7 @@ import { ZeroAddress } from "ethers";
 import type { FilesAbi } from "../../../protocol/abi/files";
 import type { GameAssetsAbi } from "../../../protocol/abi/gameAssets";
 import type { WorldAbi } from "../../../protocol/abi/world";
-import { MAX_URI_CHARACTERS } from "../../../protocol/api/worldApi";
+import { MAX_URI_CHARACTERS } from "../../../protocol/apps/world/worldApi";
 import { fileAt } from "../../../protocol/files/cid";
 import type { Changes } from "../changes";
 import { ALL, complaintId, parcelId, plus, creationId, type Entities } from "../entities";

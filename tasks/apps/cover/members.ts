@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { MUTUAL } from "../../../protocol/abi/mutual";
-import { tallyOf } from "../../../protocol/cover/club";
+import { tallyOf } from "../../../protocol/apps/cover/club";
 import { unitOf } from "../../currency";
 import { openCOS, openToken } from "../../openDeployment";
 import { openSession } from "../../session";

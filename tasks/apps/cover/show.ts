@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { claimTimes, standingOf, type Standing } from "../../../protocol/cover/club";
+import { claimTimes, standingOf, type Standing } from "../../../protocol/apps/cover/club";
 import { formatTime } from "../../explain";
 import { openSession } from "../../session";
 import { withSessionParams } from "../../taskParams";

@@ -1,6 +1,6 @@
 import { isHexString } from "ethers";
-import type { EasAttestationPage } from "../../../protocol/api/easApi";
-import { attestedIn } from "../../../protocol/eas/eas";
+import type { EasAttestationPage } from "../../../protocol/apps/eas/easApi";
+import { attestedIn } from "../../../protocol/apps/eas/eas";
 import {
   ATTESTATION_LIMITS,
   encodeAttest,
@@ -8,7 +8,7 @@ import {
   type AttestationContent,
   type AttestationKind,
   type EasAttestation,
-} from "../../../protocol/eas/attestations";
+} from "../../../protocol/apps/eas/attestations";
 import { EasReader } from "../../../sdk/eas/easReader";
 import { ask } from "../../../sdk/site/server";
 import { loadDeployed } from "../../openDeployment";

@@ -1,8 +1,8 @@
 import { writeFile } from "node:fs/promises";
 import { hexlify, randomBytes, sha256 } from "ethers";
 import { task } from "hardhat/config";
-import { SCHEMAS, encodeRevoke, needsConsent } from "../../../protocol/eas/attestations";
-import { SALTED_ENDING, salted, unsalted } from "../../../protocol/eas/saltedFile";
+import { SCHEMAS, encodeRevoke, needsConsent } from "../../../protocol/apps/eas/attestations";
+import { SALTED_ENDING, salted, unsalted } from "../../../protocol/apps/eas/saltedFile";
 import { parseTime, fileAt } from "../../parseValues";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";

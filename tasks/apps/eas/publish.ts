@@ -6,7 +6,7 @@ import {
   SCHEMAS,
   tidyText,
   type AttestationContent,
-} from "../../../protocol/eas/attestations";
+} from "../../../protocol/apps/eas/attestations";
 import type { EasReader } from "../../../sdk/eas/easReader";
 import { parseTime, fileAt } from "../../parseValues";
 import { openSession } from "../../session";

@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { eventsSince } from "../../../deploy/eventLogs";
-import { callArguments, type ProposalState } from "../../../protocol/governance/proposal";
+import { callArguments, type ProposalState } from "../../../protocol/apps/governance/proposal";
 import { importAdminTxByHash } from "../../role/importAdminTx";
 import { printStep, withSafeParam, type SafeArgs } from "../../role/print";
 import { openSession, type Session } from "../../session";

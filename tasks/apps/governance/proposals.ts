@@ -9,7 +9,7 @@ import {
   descriptionText,
   type ProposalCall,
   type ProposalState,
-} from "../../../protocol/governance/proposal";
+} from "../../../protocol/apps/governance/proposal";
 import { openDeployment } from "../../openDeployment";
 import { formatCall } from "../../role/functions";
 import { withExplainedErrors, type Session } from "../../session";

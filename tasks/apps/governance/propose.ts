@@ -5,7 +5,7 @@ import {
   proposalIdOf,
   signedDescription,
   type ProposalCall,
-} from "../../../protocol/governance/proposal";
+} from "../../../protocol/apps/governance/proposal";
 import { formatTime } from "../../explain";
 import { parseWhole, parseAmount } from "../../parseValues";
 import { callOf } from "../../role/functions";

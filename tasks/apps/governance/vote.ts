@@ -1,6 +1,6 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { SUPPORTS, voteParams } from "../../../protocol/governance/proposal";
+import { SUPPORTS, voteParams } from "../../../protocol/apps/governance/proposal";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";

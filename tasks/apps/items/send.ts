@@ -1,7 +1,7 @@
 import { ZeroAddress, formatEther, type Provider } from "ethers";
 import { task } from "hardhat/config";
 import { connect } from "../../../deploy/contracts";
-import { ITEM_GAS, itemDelivery } from "../../../protocol/crosschain/itemTransfer";
+import { ITEM_GAS, itemDelivery } from "../../../protocol/apps/items/itemTransfer";
 import { parseChainId, parseWhole } from "../../parseValues";
 import { withExplainedErrors, openSession } from "../../session";
 import { TaskError } from "../../taskError";

@@ -1,6 +1,6 @@
 import { ZeroAddress, isHexString } from "ethers";
 import { task } from "hardhat/config";
-import { BILL_BYTES, MAX_PAYMENT, STANDING_BILL } from "../../../protocol/bills";
+import { BILL_BYTES, MAX_PAYMENT, STANDING_BILL } from "../../../protocol/apps/mining/bills";
 import { showCOS } from "../../currency";
 import { openToken } from "../../openDeployment";
 import { parseAmount } from "../../parseValues";

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { ZeroAddress, hexlify, randomBytes } from "ethers";
 import { task } from "hardhat/config";
-import { nameCommitment } from "../../../protocol/people/nameClaims";
-import { labelsOf, nodeOf } from "../../../protocol/people/names";
+import { nameCommitment } from "../../../protocol/apps/people/nameClaims";
+import { labelsOf, nodeOf } from "../../../protocol/apps/people/names";
 import { showCOS } from "../../currency";
 import { parseName } from "../../namedAccounts";
 import { openCOS } from "../../openDeployment";

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { parseDistribution } from "../../../protocol/token/distributionFile";
+import { parseDistribution } from "../../../protocol/apps/distribution/distributionFile";
 
 const [NOW, DAY] = [1_000, 86_400];
 const parse = (entry: object, file: object = {}) =>

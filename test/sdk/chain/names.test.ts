@@ -2,7 +2,7 @@ import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { BrowserProvider } from "ethers";
 import { ethers, network } from "hardhat";
-import { nodeOf } from "../../../protocol/people/names";
+import { nodeOf } from "../../../protocol/apps/people/names";
 import { addressOf } from "../../../sdk/chain/addressOf";
 import { namesNetwork } from "../../../sdk/chain/namesNetwork";
 import type { SdkError } from "../../../sdk/errors";

@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { toBeHex } from "ethers";
 import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { BLOCK_BYTES, digestOf } from "../../../protocol/files/cid";
-import { MAX_BYTES, jsonFile } from "../../../protocol/world/scene";
+import { MAX_BYTES, jsonFile } from "../../../protocol/apps/world/scene";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { Allowance } from "../../../services/files/allowance";
 import { buildFiles } from "../../../services/files/filesApi";

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash } from "ethers";
-import { bridgedItemsSchema } from "../../../protocol/api/itemBridgeApi";
+import { bridgedItemsSchema } from "../../../protocol/apps/items/itemBridgeApi";
 import { ITEM_BRIDGE_ROUTES } from "../../../services/indexer/api/routes/itemBridgeRoutes";
 import type { Indexer } from "../../../services/indexer/api/route";
 import type { IndexedEvent } from "../../../protocol/api/indexerApi";

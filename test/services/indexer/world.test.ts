@@ -5,7 +5,7 @@ import { MaxUint256, ZeroAddress, id as digestOfText, parseEther, toBeHex } from
 import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
 import type { Page } from "../../../protocol/api/indexerApi";
-import type * as api from "../../../protocol/api/worldApi";
+import type * as api from "../../../protocol/apps/world/worldApi";
 import { fileAt } from "../../../protocol/files/cid";
 import { ORDER_TYPES, SIDE, marketDomain, writeOrderFile } from "../../../protocol/game/marketOrder";
 import type { Files, World } from "../../../typechain-types";

@@ -6,7 +6,7 @@ import { ethers } from "hardhat";
 import type { SavingsModuleAbi } from "../../../protocol/abi/savingsModule";
 import type { Args, FunctionName } from "../../../protocol/contractAbi";
 import type { Page } from "../../../protocol/api/indexerApi";
-import type { IndexedScheduledTx } from "../../../protocol/api/savingsApi";
+import type { IndexedScheduledTx } from "../../../protocol/apps/people/savingsApi";
 import type { Closable } from "../../../runtime/lifecycle";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash } from "ethers";
-import { PROPOSAL_STATES } from "../../../protocol/governance/proposal";
+import { PROPOSAL_STATES } from "../../../protocol/apps/governance/proposal";
 import { ProposalKeeper, type ProposalDeps } from "../../../services/keeper/proposals";
 
 describe("The keeper of proposals", () => {

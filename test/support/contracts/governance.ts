@@ -3,7 +3,7 @@ import { MaxUint256, id as hashOf, type BaseContract, type Signer } from "ethers
 import { ethers } from "hardhat";
 import { GOVERNANCE } from "../../../deploy/parameters/governance";
 import { GUARDIAN_ROLE, PARAMETERS_ROLE } from "../../../deploy/roles/roles";
-import { callArguments, proposalIdOf, voteParams, type ProposalCall } from "../../../protocol/governance/proposal";
+import { callArguments, proposalIdOf, voteParams, type ProposalCall } from "../../../protocol/apps/governance/proposal";
 import type { StakeGovernor } from "../../../typechain-types";
 import { DAY, cos, deployDelegation, type Account } from "./delegation";
 import { UNCAPPED_BPS } from "./token";

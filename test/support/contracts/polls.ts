@@ -1,7 +1,7 @@
 import { Wallet, ZeroHash, id } from "ethers";
 import { ethers } from "hardhat";
-import { consentData, pollIdOf, prepaymentOf, type Ballot, type PollTerms } from "../../../protocol/polls/polls";
-import { proveKey, ringKeyOf, ringSecretOf, signBallot } from "../../../protocol/polls/ringSignature";
+import { consentData, pollIdOf, prepaymentOf, type Ballot, type PollTerms } from "../../../protocol/apps/polls/polls";
+import { proveKey, ringKeyOf, ringSecretOf, signBallot } from "../../../protocol/apps/polls/ringSignature";
 import type { Polls } from "../../../typechain-types";
 
 export const [REGISTRATION_SECONDS, VOTING_SECONDS] = [86_400, 6 * 86_400];

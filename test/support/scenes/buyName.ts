@@ -2,7 +2,7 @@ import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { ZeroHash, parseEther } from "ethers";
 import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
-import { nameCommitment } from "../../../protocol/people/nameClaims";
+import { nameCommitment } from "../../../protocol/apps/people/nameClaims";
 
 /** Buys a name for an account with the ecosystem's COS. The account does not show it yet. */
 export async function buyName({ names, token }: Pick<Deployment, "names" | "token">, label: string, to: string) {

@@ -2,14 +2,14 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
 import { createEas } from "../../../devnet/externalContracts";
-import { attestedIn } from "../../../protocol/eas/eas";
+import { attestedIn } from "../../../protocol/apps/eas/eas";
 import {
   ATTESTATION_KINDS,
   encodeAttest,
   encodeRevoke,
   type AttestationContent,
   type AttestationKind,
-} from "../../../protocol/eas/attestations";
+} from "../../../protocol/apps/eas/attestations";
 import { EasReader, type EasSource } from "../../../sdk/eas/easReader";
 
 export type EasScene = Awaited<ReturnType<typeof easScene>>;

@@ -1,4 +1,4 @@
-import { declaredHoldings } from "../../../protocol/token/declaredHoldings";
+import { declaredHoldings } from "../../../protocol/apps/distribution/declaredHoldings";
 import { deployDistributions } from "../../../test/support/contracts/distributions";
 import { paramsOf } from "../../../test/support/contracts/qsc";
 import { gasOf, type GasReport } from "../receipts";

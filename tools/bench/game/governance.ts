@@ -1,5 +1,5 @@
 import { toBeHex } from "ethers";
-import { signedDescription } from "../../../protocol/governance/proposal";
+import { signedDescription } from "../../../protocol/apps/governance/proposal";
 import type { Account } from "../../../test/support/contracts/delegation";
 import { callTo, deployGovernor, millions, propose } from "../../../test/support/contracts/governance";
 import { gasOf, type GasReport } from "../receipts";

@@ -1,8 +1,8 @@
 import { ZeroAddress } from "ethers";
 import { NAME_LOOKUP } from "../../../protocol/abi/nameLookup";
-import type { IndexedName } from "../../../protocol/api/namesApi";
-import { labelFault, labelsOf, nodeOf } from "../../../protocol/people/names";
-import { shownName } from "../../../protocol/people/shownName";
+import type { IndexedName } from "../../../protocol/apps/people/namesApi";
+import { labelFault, labelsOf, nodeOf } from "../../../protocol/apps/people/names";
+import { shownName } from "../../../protocol/apps/people/shownName";
 import { ask } from "../../../sdk/site/server";
 import { t } from "../ui/language";
 import { UserFacingError } from "./userFacingError";

@@ -1,6 +1,6 @@
 import { getAddress, isAddress } from "ethers";
-import { meansAddress } from "../../../protocol/people/names";
-import { shownName } from "../../../protocol/people/shownName";
+import { meansAddress } from "../../../protocol/apps/people/names";
+import { shownName } from "../../../protocol/apps/people/shownName";
 import { UserFacingError } from "./userFacingError";
 import { holderOfName, likenessOf, parseName } from "./names";
 import type { Reviewer } from "./review";

@@ -1,5 +1,5 @@
-import type { IndexedName, ShownNames } from "../../../../protocol/api/namesApi";
-import { ensName, nodeOf, outlineOf } from "../../../../protocol/people/names";
+import type { IndexedName, ShownNames } from "../../../../protocol/apps/people/namesApi";
+import { ensName, nodeOf, outlineOf } from "../../../../protocol/apps/people/names";
 import type { Indexer } from "../route";
 
 /** Returns the names that accounts have chosen and still hold. */

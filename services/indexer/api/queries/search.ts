@@ -1,5 +1,5 @@
 import type { Match } from "../../../../protocol/api/indexerApi";
-import { shownName } from "../../../../protocol/people/shownName";
+import { shownName } from "../../../../protocol/apps/people/shownName";
 import { findBatch, leavesWhere } from "./batches";
 import { newestEvent, type EventFilter } from "./events";
 import { findMessage, messageAt } from "./messages";

@@ -1,5 +1,5 @@
 import { toBeHex } from "ethers";
-import type { IndexedComplaint, IndexedParcel, IndexedCreation } from "../../../../protocol/api/worldApi";
+import type { IndexedComplaint, IndexedParcel, IndexedCreation } from "../../../../protocol/apps/world/worldApi";
 import { cidIn, digestOf } from "../../../../protocol/files/cid";
 import { creationId, type Entities } from "../../entities";
 import { chunksOf } from "../../indexerStore";

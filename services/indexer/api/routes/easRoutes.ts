@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { attestationPageSchema, attestationSchema, type IndexedAttestation } from "../../../../protocol/api/easApi";
-import { ATTESTATION_KINDS, ATTESTATION_LIMITS, tidyText } from "../../../../protocol/eas/attestations";
+import { attestationPageSchema, attestationSchema, type IndexedAttestation } from "../../../../protocol/apps/eas/easApi";
+import { ATTESTATION_KINDS, ATTESTATION_LIMITS, tidyText } from "../../../../protocol/apps/eas/attestations";
 import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type Route } from "../route";
 
 const MAX_WITHHELD = 5;

@@ -1,7 +1,7 @@
 import { AbiCoder, keccak256, toBeHex, toQuantity } from "ethers";
 import * as z from "zod";
 import { ACCESS_MANAGER } from "../../../../protocol/abi/accessManager";
-import * as api from "../../../../protocol/api/governanceApi";
+import * as api from "../../../../protocol/apps/governance/governanceApi";
 import { pageOf } from "../../../../protocol/api/indexerApi";
 import { ContractRevert } from "../../../../runtime/errors";
 import { CONTRACTS } from "../../chains/contracts";

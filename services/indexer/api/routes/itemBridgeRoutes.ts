@@ -1,4 +1,4 @@
-import { bridgedItemsSchema } from "../../../../protocol/api/itemBridgeApi";
+import { bridgedItemsSchema } from "../../../../protocol/apps/items/itemBridgeApi";
 import { PARAMETER, route, type Route } from "../route";
 
 const MAX_ROWS = 100;

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { pageOf } from "../../../../protocol/api/indexerApi";
-import { indexedNameSchema, shownNamesSchema } from "../../../../protocol/api/namesApi";
+import { indexedNameSchema, shownNamesSchema } from "../../../../protocol/apps/people/namesApi";
 import { findName, shownNames } from "../queries/names";
 import { PAGING, PARAMETER, known, paged, route, type Route } from "../route";
 

@@ -1,5 +1,5 @@
 import { pageOf } from "../../../../protocol/api/indexerApi";
-import { minPaymentSchema, paymentSchema } from "../../../../protocol/api/paymentsApi";
+import { minPaymentSchema, paymentSchema } from "../../../../protocol/apps/mining/paymentsApi";
 import { paymentsTo } from "../../handlers/paymentHandlers";
 import { eventsOf } from "../queries/events";
 import { PAGING, PARAMETER, route, type Route } from "../route";

@@ -1,5 +1,5 @@
 import { pageOf } from "../../../../protocol/api/indexerApi";
-import { listedPollSchema, pollListSchema } from "../../../../protocol/api/pollsApi";
+import { listedPollSchema, pollListSchema } from "../../../../protocol/apps/polls/pollsApi";
 import { PAGING, PARAMETER, chainTime, paged, route, type Route } from "../route";
 
 const IS_KNOWN = "exists (select 1 from indexer_voters where member = it.member and own = 1 and creator = it.creator)";

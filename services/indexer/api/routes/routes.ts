@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { distributionSchema } from "../../../../protocol/api/distributionApi";
+import { distributionSchema } from "../../../../protocol/apps/distribution/distributionApi";
 import * as api from "../../../../protocol/api/indexerApi";
 import { LAYER2, ONLY } from "../../entities";
 import { LAYER2_ROUTES } from "./layer2Routes";

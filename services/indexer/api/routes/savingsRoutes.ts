@@ -4,7 +4,7 @@ import {
   scheduledTxSchema,
   saverSchema,
   type IndexedScheduledTx,
-} from "../../../../protocol/api/savingsApi";
+} from "../../../../protocol/apps/people/savingsApi";
 import { PAGING, PARAMETER, chainTime, paged, route, type Indexer, type Route } from "../route";
 
 const MAX_SAFES = 8;

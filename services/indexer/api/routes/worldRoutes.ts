@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { GRID_RADIUS } from "../../../../protocol/api/grid";
 import { pageOf, type Page } from "../../../../protocol/api/indexerApi";
-import * as api from "../../../../protocol/api/worldApi";
+import * as api from "../../../../protocol/apps/world/worldApi";
 import { ALL, complaintId, parcelId, creationId, type Entities } from "../../entities";
 import { ascending, valuesOf } from "../queries/entityPages";
 import { shownComplaints, shownParcels, shownCreations } from "../queries/world";

@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { FILES } from "../../../../protocol/abi/files";
-import { parseSubject } from "../../../../protocol/world/subject";
+import { parseSubject } from "../../../../protocol/apps/world/subject";
 import { parseWhole } from "../../../parseValues";
 import { openSession } from "../../../session";
 import { TaskError } from "../../../taskError";

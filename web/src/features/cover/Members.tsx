@@ -1,4 +1,4 @@
-import { isStaying, tallyOf } from "../../../../protocol/cover/club";
+import { isStaying, tallyOf } from "../../../../protocol/apps/cover/club";
 import { AccountField, useTypedAccount } from "../people/names/AccountField";
 import { AccountName } from "../people/names/AccountName";
 import { accountText } from "../people/names/knownNames";

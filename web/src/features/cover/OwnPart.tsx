@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { isStaying, refillsUntil } from "../../../../protocol/cover/club";
+import { isStaying, refillsUntil } from "../../../../protocol/apps/cover/club";
 import { balanceOf } from "../../chain/spend";
 import { hashFile } from "../world/files/hashFile";
 import { useCachedQuery } from "../../app/queries";

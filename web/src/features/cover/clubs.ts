@@ -3,7 +3,7 @@ import { type EventName, type Returned, fieldsOf } from "../../../../protocol/co
 import { MUTUAL, type MutualAbi } from "../../../../protocol/abi/mutual";
 import { QSC } from "../../../../protocol/abi/qsc";
 import type { Page } from "../../../../protocol/api/indexerApi";
-import { claimTimes, hasSeat, standingOf, type Member, type Standing } from "../../../../protocol/cover/club";
+import { claimTimes, hasSeat, standingOf, type Member, type Standing } from "../../../../protocol/apps/cover/club";
 import { Contract, timeOf } from "../../chain/chain";
 import { askLists } from "../../chain/events";
 import { asReverted } from "../../chain/reverted";

@@ -1,5 +1,5 @@
 import "./cover.css";
-import type { Standing } from "../../../../protocol/cover/club";
+import type { Standing } from "../../../../protocol/apps/cover/club";
 import type { Site } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";

@@ -4,8 +4,8 @@ import {
   isInForce,
   needsConsent,
   type Branch,
-} from "../../../../protocol/eas/attestations";
-import { SALTED_ENDING, unsalted } from "../../../../protocol/eas/saltedFile";
+} from "../../../../protocol/apps/eas/attestations";
+import { SALTED_ENDING, unsalted } from "../../../../protocol/apps/eas/saltedFile";
 import { connectedAccount } from "../../account/connectedAccount";
 import { SiteFrame } from "../../account/AccountFrame";
 import type { Site } from "../../chain/site";

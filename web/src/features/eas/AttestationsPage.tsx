@@ -1,7 +1,7 @@
 import "./attestations.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import type { IndexedAttestation } from "../../../../protocol/api/easApi";
+import type { IndexedAttestation } from "../../../../protocol/apps/eas/easApi";
 import { connectedAccount } from "../../account/connectedAccount";
 import { SiteFrame } from "../../account/AccountFrame";
 import { currentSite } from "../../chain/currentSite";

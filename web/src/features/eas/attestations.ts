@@ -1,6 +1,6 @@
-import type { EasAttestationPage } from "../../../../protocol/api/easApi";
-import { attestedIn } from "../../../../protocol/eas/eas";
-import * as format from "../../../../protocol/eas/attestations";
+import type { EasAttestationPage } from "../../../../protocol/apps/eas/easApi";
+import { attestedIn } from "../../../../protocol/apps/eas/eas";
+import * as format from "../../../../protocol/apps/eas/attestations";
 import { EasReader } from "../../../../sdk/eas/easReader";
 import { simulate, timeOf } from "../../chain/chain";
 import { askLists } from "../../chain/events";

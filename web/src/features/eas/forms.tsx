@@ -1,8 +1,8 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { hexlify, randomBytes } from "ethers";
 import { useLocation } from "preact-iso/router";
-import { isInForce, tidyText, type AttestationKind, type EasAttestation } from "../../../../protocol/eas/attestations";
-import { SALTED_ENDING, salted, unsalted } from "../../../../protocol/eas/saltedFile";
+import { isInForce, tidyText, type AttestationKind, type EasAttestation } from "../../../../protocol/apps/eas/attestations";
+import { SALTED_ENDING, salted, unsalted } from "../../../../protocol/apps/eas/saltedFile";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { UserFacingError } from "../../chain/userFacingError";
 import { resolveAccount } from "../../chain/receiver";

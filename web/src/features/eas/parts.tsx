@@ -1,4 +1,4 @@
-import { isInForce, type AttestationKind, type EasAttestation } from "../../../../protocol/eas/attestations";
+import { isInForce, type AttestationKind, type EasAttestation } from "../../../../protocol/apps/eas/attestations";
 import { Address } from "../explorer/parts";
 import { t } from "../../ui/language";
 import { Badge } from "../../ui/parts";

@@ -1,5 +1,5 @@
 import type { WholeMessage } from "../../../../protocol/api/indexerApi";
-import { readItemTransfer, type ItemTransfer } from "../../../../protocol/crosschain/itemTransfer";
+import { readItemTransfer, type ItemTransfer } from "../../../../protocol/apps/items/itemTransfer";
 import { readyNetwork } from "../../app/networkState";
 import { isSameAddress } from "../../ui/text";
 

@@ -1,5 +1,5 @@
 import type { IndexedEvent } from "../../../../protocol/api/indexerApi";
-import { shownName } from "../../../../protocol/people/shownName";
+import { shownName } from "../../../../protocol/apps/people/shownName";
 import { readyNetwork } from "../../app/networkState";
 import { rich, t } from "../../ui/language";
 import { isSameAddress, momentText, percentText, shortHex } from "../../ui/text";

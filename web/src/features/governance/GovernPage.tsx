@@ -1,5 +1,5 @@
 import { COS_STAKING } from "../../../../protocol/abi/cosStaking";
-import type { IndexedProposal, OpenProposals } from "../../../../protocol/api/governanceApi";
+import type { IndexedProposal, OpenProposals } from "../../../../protocol/apps/governance/governanceApi";
 import type { Page, Roles } from "../../../../protocol/api/indexerApi";
 import { ask } from "../../../../sdk/site/server";
 import { connectedAccount } from "../../account/connectedAccount";

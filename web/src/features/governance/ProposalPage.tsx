@@ -7,7 +7,7 @@ import {
   descriptionText,
   type ProposalState,
   type Support,
-} from "../../../../protocol/governance/proposal";
+} from "../../../../protocol/apps/governance/proposal";
 import { ask } from "../../../../sdk/site/server";
 import { connectedAccount, requireAccount } from "../../account/connectedAccount";
 import { Send } from "../../account/wallets/Positions";

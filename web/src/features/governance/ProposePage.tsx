@@ -1,7 +1,7 @@
 import { signal, useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import type { ProposalCall } from "../../../../protocol/governance/proposal";
+import type { ProposalCall } from "../../../../protocol/apps/governance/proposal";
 import { requireAccount } from "../../account/connectedAccount";
 import { timeOf } from "../../chain/chain";
 import { UserFacingError } from "../../chain/userFacingError";

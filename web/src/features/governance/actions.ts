@@ -3,7 +3,7 @@ import { FunctionFragment, Interface } from "ethers";
 import type { FunctionName } from "../../../../protocol/contractAbi";
 import type { DeployedAbis } from "../../../../protocol/deployedAbis";
 import type { AppContractName } from "../../../../protocol/api/onchainConfig";
-import type { ProposalCall } from "../../../../protocol/governance/proposal";
+import type { ProposalCall } from "../../../../protocol/apps/governance/proposal";
 import type { Site } from "../../chain/site";
 import { t, untranslated } from "../../ui/language";
 import { isSameAddress } from "../../ui/text";

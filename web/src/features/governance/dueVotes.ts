@@ -1,4 +1,4 @@
-import type { DueVotes } from "../../../../protocol/api/governanceApi";
+import type { DueVotes } from "../../../../protocol/apps/governance/governanceApi";
 import { ask } from "../../../../sdk/site/server";
 import { remembered } from "../../account/remembered";
 import { readyNetwork, server } from "../../app/networkState";

@@ -6,7 +6,7 @@ import { COS_TOKEN } from "../../../../protocol/abi/cosToken";
 import { DELEGATION } from "../../../../protocol/abi/delegation";
 import { STAKE_GOVERNOR, type StakeGovernorAbi } from "../../../../protocol/abi/stakeGovernor";
 import { VALIDATOR_REGISTRY } from "../../../../protocol/abi/validatorRegistry";
-import type { IndexedProposal, WholeProposal } from "../../../../protocol/api/governanceApi";
+import type { IndexedProposal, WholeProposal } from "../../../../protocol/apps/governance/governanceApi";
 import {
   PROPOSAL_STATES,
   SUPPORTS,
@@ -18,7 +18,7 @@ import {
   type ProposalContent,
   type ProposalState,
   type Support,
-} from "../../../../protocol/governance/proposal";
+} from "../../../../protocol/apps/governance/proposal";
 import { ask } from "../../../../sdk/site/server";
 import { timeOf } from "../../chain/chain";
 import { UserFacingError } from "../../chain/userFacingError";

@@ -1,8 +1,8 @@
 import { dynamicCode } from "../../chain/userFacingError";
 import "./govern.css";
 import type { ComponentType } from "preact";
-import type { Simulation } from "../../../../protocol/api/governanceApi";
-import type { ProposalCall, ProposalState } from "../../../../protocol/governance/proposal";
+import type { Simulation } from "../../../../protocol/apps/governance/governanceApi";
+import type { ProposalCall, ProposalState } from "../../../../protocol/apps/governance/proposal";
 import { ask } from "../../../../sdk/site/server";
 import { SiteFrame } from "../../account/AccountFrame";
 import { currentSite } from "../../chain/currentSite";

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import type { Page } from "../../../../protocol/api/indexerApi";
-import type { IndexedPayment } from "../../../../protocol/api/paymentsApi";
+import type { IndexedPayment } from "../../../../protocol/apps/mining/paymentsApi";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import type { Site } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";

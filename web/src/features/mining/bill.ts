@@ -1,6 +1,6 @@
 import { ZeroAddress, hexlify, isHexString, randomBytes } from "ethers";
 import { NAME_LOOKUP } from "../../../../protocol/abi/nameLookup";
-import { BILL_BYTES, MAX_PAYMENT, STANDING_BILL } from "../../../../protocol/bills";
+import { BILL_BYTES, MAX_PAYMENT, STANDING_BILL } from "../../../../protocol/apps/mining/bills";
 import { UserFacingError, reworded } from "../../chain/userFacingError";
 import { likenessOf } from "../../chain/names";
 import { parseReceiver, payingTo } from "../../chain/receiver";

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { POLL_LIMITS } from "../../../../protocol/polls/polls";
+import { POLL_LIMITS } from "../../../../protocol/apps/polls/polls";
 import { currentSecret } from "../../account/currentSecret";
 import { connectedAccount } from "../../account/connectedAccount";
 import { SignInButton, SiteFrame, type AccountProps } from "../../account/AccountFrame";

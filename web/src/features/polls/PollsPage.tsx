@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { Page } from "../../../../protocol/api/indexerApi";
-import type { ListedPoll, PollList } from "../../../../protocol/api/pollsApi";
+import type { ListedPoll, PollList } from "../../../../protocol/apps/polls/pollsApi";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { askLists } from "../../chain/events";
 import { accountText } from "../people/names/knownNames";

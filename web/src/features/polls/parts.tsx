@@ -1,5 +1,5 @@
 import "./polls.css";
-import type { Stage } from "../../../../protocol/polls/polls";
+import type { Stage } from "../../../../protocol/apps/polls/polls";
 import { t } from "../../ui/language";
 import { Badge, Section } from "../../ui/parts";
 

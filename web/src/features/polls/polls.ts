@@ -1,6 +1,6 @@
 import { ZeroAddress, hexlify, randomBytes, toUtf8Bytes } from "ethers";
 import { POLLS } from "../../../../protocol/abi/polls";
-import * as format from "../../../../protocol/polls/polls";
+import * as format from "../../../../protocol/apps/polls/polls";
 import { UserFacingError } from "../../chain/userFacingError";
 import { resolveAddresses } from "../../chain/receiver";
 import { nativeTokenOf, type Site } from "../../chain/site";

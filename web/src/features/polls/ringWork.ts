@@ -1,5 +1,5 @@
-import type { Ballot, PollPlace } from "../../../../protocol/polls/polls";
-import { proveKey, ringSecretOf, signBallot, type RingPoll } from "../../../../protocol/polls/ringSignature";
+import type { Ballot, PollPlace } from "../../../../protocol/apps/polls/polls";
+import { proveKey, ringSecretOf, signBallot, type RingPoll } from "../../../../protocol/apps/polls/ringSignature";
 
 /** The computations on the curve. A page runs them in `ring.worker.ts`. */
 export const RING_WORK = {

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { shownName } from "../../../../protocol/people/shownName";
+import { shownName } from "../../../../protocol/apps/people/shownName";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { UserFacingError } from "../../chain/userFacingError";
 import { payingTo } from "../../chain/receiver";

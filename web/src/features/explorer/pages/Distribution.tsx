@@ -1,4 +1,4 @@
-import type { IndexedAllocation, IndexedDistribution } from "../../../../../protocol/api/distributionApi";
+import type { IndexedAllocation, IndexedDistribution } from "../../../../../protocol/apps/distribution/distributionApi";
 import type { Supply } from "../../../../../protocol/api/indexerApi";
 import { lockedAt } from "../../../../../protocol/token/allocation";
 import { t } from "../../../ui/language";

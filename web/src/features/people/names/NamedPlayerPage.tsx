@@ -1,5 +1,5 @@
-import { ensName } from "../../../../../protocol/people/names";
-import { shownName } from "../../../../../protocol/people/shownName";
+import { ensName } from "../../../../../protocol/apps/people/names";
+import { shownName } from "../../../../../protocol/apps/people/shownName";
 import { currentSite } from "../../../chain/currentSite";
 import { holderOfName, likenessOf } from "../../../chain/names";
 import type { Site } from "../../../chain/site";

@@ -1,10 +1,10 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { Page } from "../../../../../protocol/api/indexerApi";
-import type { IndexedName } from "../../../../../protocol/api/namesApi";
+import type { IndexedName } from "../../../../../protocol/apps/people/namesApi";
 import type { SponsorNames } from "../../../../../protocol/api/siteNetwork";
-import { labelsOf } from "../../../../../protocol/people/names";
-import { shownName } from "../../../../../protocol/people/shownName";
+import { labelsOf } from "../../../../../protocol/apps/people/names";
+import { shownName } from "../../../../../protocol/apps/people/shownName";
 import { ask } from "../../../../../sdk/site/server";
 import { connectedAccount, requireAccount } from "../../../account/connectedAccount";
 import { SiteFrame, type AccountProps } from "../../../account/AccountFrame";

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
-import type { ShownNames } from "../../../../../protocol/api/namesApi";
-import { shownName } from "../../../../../protocol/people/shownName";
+import type { ShownNames } from "../../../../../protocol/apps/people/namesApi";
+import { shownName } from "../../../../../protocol/apps/people/shownName";
 import { ask } from "../../../../../sdk/site/server";
 import { readyNetwork, server } from "../../../app/networkState";
 import { shortHex } from "../../../ui/text";

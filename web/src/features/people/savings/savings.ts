@@ -1,6 +1,6 @@
 import { AbiCoder, ZeroAddress, getAddress, keccak256, toBeHex } from "ethers";
 import { SAVINGS_MODULE } from "../../../../../protocol/abi/savingsModule";
-import type { IndexedScheduledTx, OpenScheduledTxs } from "../../../../../protocol/api/savingsApi";
+import type { IndexedScheduledTx, OpenScheduledTxs } from "../../../../../protocol/apps/people/savingsApi";
 import { SAFE } from "../../../../../protocol/abi/safe";
 import { ownersOf } from "../../../../../sdk/chain/safeOwners";
 import { ask } from "../../../../../sdk/site/server";

@@ -1,4 +1,4 @@
-import type { Saver } from "../../../../../protocol/api/savingsApi";
+import type { Saver } from "../../../../../protocol/apps/people/savingsApi";
 import { ask } from "../../../../../sdk/site/server";
 import { readyNetwork, server } from "../../../app/networkState";
 

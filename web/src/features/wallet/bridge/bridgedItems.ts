@@ -1,4 +1,4 @@
-import type { BridgedItems } from "../../../../../protocol/api/itemBridgeApi";
+import type { BridgedItems } from "../../../../../protocol/apps/items/itemBridgeApi";
 import { askLists } from "../../../chain/events";
 import type { Site } from "../../../chain/site";
 

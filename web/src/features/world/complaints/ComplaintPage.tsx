@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { Page } from "../../../../../protocol/api/indexerApi";
-import type { ComplaintResponse, IndexedComplaint } from "../../../../../protocol/api/worldApi";
+import type { ComplaintResponse, IndexedComplaint } from "../../../../../protocol/apps/world/worldApi";
 import { BLOCK_BYTES, fileAt } from "../../../../../protocol/files/cid";
 import { requireAccount } from "../../../account/connectedAccount";
 import { transact } from "../../../chain/transact";

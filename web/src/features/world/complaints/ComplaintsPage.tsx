@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import type { Page } from "../../../../../protocol/api/indexerApi";
-import type { IndexedComplaint } from "../../../../../protocol/api/worldApi";
-import { parseSubject } from "../../../../../protocol/world/subject";
+import type { IndexedComplaint } from "../../../../../protocol/apps/world/worldApi";
+import { parseSubject } from "../../../../../protocol/apps/world/subject";
 import { requireAccount } from "../../../account/connectedAccount";
 import { UserFacingError } from "../../../chain/userFacingError";
 import { spend } from "../../../chain/spend";

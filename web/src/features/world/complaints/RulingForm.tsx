@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { Roles } from "../../../../../protocol/api/indexerApi";
-import type { IndexedComplaint } from "../../../../../protocol/api/worldApi";
+import type { IndexedComplaint } from "../../../../../protocol/apps/world/worldApi";
 import { connectedAccount } from "../../../account/connectedAccount";
 import { UserFacingError } from "../../../chain/userFacingError";
 import { transact } from "../../../chain/transact";

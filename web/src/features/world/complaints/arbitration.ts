@@ -1,6 +1,6 @@
 import { COS_TOKEN } from "../../../../../protocol/abi/cosToken";
 import { FILES } from "../../../../../protocol/abi/files";
-import type { IndexedComplaint } from "../../../../../protocol/api/worldApi";
+import type { IndexedComplaint } from "../../../../../protocol/apps/world/worldApi";
 import { ask } from "../../../../../sdk/site/server";
 import { timeOf } from "../../../chain/chain";
 import { UserFacingError } from "../../../chain/userFacingError";

@@ -1,5 +1,5 @@
 import { FILES } from "../../../../../protocol/abi/files";
-import type { IndexedComplaint } from "../../../../../protocol/api/worldApi";
+import type { IndexedComplaint } from "../../../../../protocol/apps/world/worldApi";
 import { UserFacingError } from "../../../chain/userFacingError";
 import type { Site } from "../../../chain/site";
 import { t } from "../../../ui/language";

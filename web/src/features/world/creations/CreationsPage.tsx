@@ -4,7 +4,7 @@ import "../world.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import type { Page } from "../../../../../protocol/api/indexerApi";
-import type { IndexedCreation } from "../../../../../protocol/api/worldApi";
+import type { IndexedCreation } from "../../../../../protocol/apps/world/worldApi";
 import { fetchFile } from "../../../../../sdk/files/fetchFile";
 import { connectedAccount, requireAccount } from "../../../account/connectedAccount";
 import { SiteFrame } from "../../../account/AccountFrame";

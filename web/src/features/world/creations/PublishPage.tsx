@@ -1,7 +1,7 @@
 import "../world.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import { SCENE_LIMITS, type UserCreation } from "../../../../../protocol/world/scene";
+import { SCENE_LIMITS, type UserCreation } from "../../../../../protocol/apps/world/scene";
 import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
 import { UserFacingError } from "../../../chain/userFacingError";
 import { useCachedQuery } from "../../../app/queries";

@@ -1,9 +1,9 @@
 import { decodeBase64 } from "ethers";
 import { get, update } from "idb-keyval";
 import type { Page } from "../../../../../protocol/api/indexerApi";
-import type { IndexedCreation } from "../../../../../protocol/api/worldApi";
+import type { IndexedCreation } from "../../../../../protocol/apps/world/worldApi";
 import { fileIdOf } from "../../../../../protocol/files/blocks";
-import { MAX_BYTES, jsonFile, type UserCreation } from "../../../../../protocol/world/scene";
+import { MAX_BYTES, jsonFile, type UserCreation } from "../../../../../protocol/apps/world/scene";
 import { LOCK_BYTES } from "../../../../../sdk/nostr/lock";
 import { ask } from "../../../../../sdk/site/server";
 import { UserFacingError, mayHaveGone } from "../../../chain/userFacingError";

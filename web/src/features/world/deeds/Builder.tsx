@@ -1,6 +1,6 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { SCENE_LIMITS, type Model } from "../../../../../protocol/world/scene";
+import { SCENE_LIMITS, type Model } from "../../../../../protocol/apps/world/scene";
 import { requireAccount } from "../../../account/connectedAccount";
 import { requireNetwork } from "../../../app/networkState";
 import { t } from "../../../ui/language";

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import type { Model } from "../../../../../protocol/world/scene";
+import type { Model } from "../../../../../protocol/apps/world/scene";
 import { t } from "../../../ui/language";
 import { KIT, KIT_NAMES, type KitName } from "../models/kit";
 import { PARCEL, readModels } from "../models/readModels";

@@ -12,7 +12,7 @@ import {
   sceneSchema,
   type Model,
   type Scene,
-} from "../../../../../protocol/world/scene";
+} from "../../../../../protocol/apps/world/scene";
 import { UserFacingError } from "../../../chain/userFacingError";
 import { transact, type ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";

@@ -1,4 +1,4 @@
-import type { Lock, Model } from "../../../../../protocol/world/scene";
+import type { Lock, Model } from "../../../../../protocol/apps/world/scene";
 import { fetchFile } from "../../../../../sdk/files/fetchFile";
 import { lockFile, unlockFile } from "../../../../../sdk/nostr/lock";
 import { RelayError } from "../../../../../sdk/nostr/relayError";

@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import type { GridParcel } from "../../../../../protocol/api/grid";
 import { CID } from "../../../../../protocol/files/cid";
-import { EDGE, SCENE_LIMITS, MAX_BYTES, PITCH_METRES, whole } from "../../../../../protocol/world/scene";
+import { EDGE, SCENE_LIMITS, MAX_BYTES, PITCH_METRES, whole } from "../../../../../protocol/apps/world/scene";
 import { readAtMost } from "../../../../../sdk/files/fetchFile";
 
 /** A parcel's coordinates. */

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import type { FileId } from "../../../../../protocol/files/cid";
-import { parseFile, sceneSchema, type Model } from "../../../../../protocol/world/scene";
+import { parseFile, sceneSchema, type Model } from "../../../../../protocol/apps/world/scene";
 import { fetchFile } from "../../../../../sdk/files/fetchFile";
 import { ContentError, asContentError } from "../models/contentError";
 import { around, distance, keyOf, readGrid, type Cell, type Grid } from "./grid";

@@ -1,5 +1,5 @@
 import { Box3, Matrix3, Matrix4, Quaternion, Triangle, Vector3 } from "three";
-import { MAX_BYTES, PARCEL_METRES } from "../../../../../protocol/world/scene";
+import { MAX_BYTES, PARCEL_METRES } from "../../../../../protocol/apps/world/scene";
 import { Glb, entry, natural, type Primitive } from "./glb";
 import { ContentError } from "./contentError";
 

@@ -1,5 +1,5 @@
 import { Raycaster, Vector3, type Object3D } from "three";
-import { EDGE, PITCH_METRES } from "../../../../../protocol/world/scene";
+import { EDGE, PITCH_METRES } from "../../../../../protocol/apps/world/scene";
 import type { Cell } from "../land/grid";
 
 export const UP = new Vector3(0, 1, 0);

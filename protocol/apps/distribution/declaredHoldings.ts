@@ -1,0 +1,16 @@
+import type { Log } from "ethers";
+import { DISTRIBUTIONS } from "../../abi/distributions";
+
+/** `QSCHolding` of `IQSC`. */
+export interface Holding {
+  readonly account: string;
+  readonly amount: bigint;
+}
+
+/** Returns the holdings with which `createQSC` fills a distribution, from the logs of the transaction that declared it. */
+export function declaredHoldings(logs: readonly Log[]): Holding[] {
+  const declared = logs.map((log) => DISTRIBUTIONS.parseLog(log)).find((event) => event !== null);
+  if (declared === undefined) throw new Error("the transaction did not declare a token distribution");
+  const { allocations, holders } = declared.args;
+  return allocations.map(({ amount }, at) => ({ account: holders[at] as string, amount }));
+}

@@ -1,0 +1,106 @@
+import { AbiCoder, ParamType, keccak256 } from "ethers";
+import { POLLS } from "../../abi/polls";
+
+/* The terms, limits and messages of secret polls. `ringSignature.ts` has the mathematics. */
+
+export const POLL_LIMITS = {
+  ...{ minMembers: 5, maxMembers: 128, minChoices: 2, maxChoices: 8 },
+  ...{ questionBytes: 400, choiceBytes: 100 },
+} as const;
+
+/** `GET` gives the keeper's `payee`. `POST` to `/polls` below it takes the `data` of a call of `register` or `vote`. */
+export const KEEPER_PATH = "/keeper";
+
+/** Names of `IPolls.Stage`, by their numbers. */
+export const STAGES = ["registration", "voting", "ended"] as const;
+export type Stage = (typeof STAGES)[number];
+
+/** Gas limit of a registration. */
+export const REGISTRATION_GAS = 300_000n;
+
+/** Returns the gas limit of a vote in a ring of so many keys. */
+export const voteGas = (keys: number): bigint => 220_000n + 37_000n * BigInt(keys);
+
+export interface Point {
+  readonly x: bigint;
+  readonly y: bigint;
+}
+
+/** A poll, with the chain and the contract that have it. */
+export interface PollPlace {
+  readonly chainId: number;
+  readonly contract: string;
+  readonly pollId: string;
+}
+
+/** `IPolls.Terms`. */
+export interface PollTerms {
+  readonly question: string;
+  readonly choices: string[];
+  readonly members: string[];
+  readonly registrationPay: bigint;
+  readonly votePay: bigint;
+  readonly salt: string;
+}
+
+/** A ring key, and the proof that its member knows the secret. */
+export interface ProvenKey {
+  readonly key: Point;
+  readonly challenge: bigint;
+  readonly response: bigint;
+}
+
+/** `IPolls.Ballot`. */
+export interface Ballot {
+  readonly choice: number;
+  readonly payee: string;
+  readonly tag: Point;
+  readonly challenge: bigint;
+  readonly responses: bigint[];
+}
+
+export function pollIdOf(creator: string, terms: PollTerms): string {
+  const types = [ParamType.from("address"), ...POLLS.getFunction("create").inputs];
+  return keccak256(AbiCoder.defaultAbiCoder().encode(types, [creator, terms]));
+}
+
+export const prepaymentOf = ({ members, registrationPay, votePay }: PollTerms): bigint =>
+  BigInt(members.length) * (registrationPay + votePay);
+
+/** Returns addresses in the order of a poll's seats, each once. */
+export const seated = (members: readonly string[]): string[] =>
+  [...new Set(members.map((member) => member.toLowerCase()))].sort();
+
+const domainOf = ({ chainId, contract }: PollPlace) => ({
+  ...{ name: "COS polls", version: "1" },
+  ...{ chainId, verifyingContract: contract },
+});
+
+/** Returns the data that a member signs (EIP-712), so that another account can register its key. */
+export const consentData = (place: PollPlace, { x, y }: Point, payee: string) => ({
+  domain: domainOf(place),
+  types: {
+    Registration: [
+      { name: "poll", type: "bytes32" },
+      { name: "x", type: "uint256" },
+      { name: "y", type: "uint256" },
+      { name: "payee", type: "address" },
+    ],
+  },
+  message: { poll: place.pollId, x, y, payee },
+});
+
+/** Returns the data whose signature gives a wallet's ring key. Never change it: members could not vote. */
+export const pollSecretData = (place: PollPlace) => ({
+  domain: domainOf(place),
+  types: {
+    PollSecret: [
+      { name: "poll", type: "bytes32" },
+      { name: "warning", type: "string" },
+    ],
+  },
+  message: {
+    poll: place.pollId,
+    warning: "This signature casts your vote, and shows it. Give it only to the site on which you vote.",
+  },
+});
