@@ -8,12 +8,12 @@ import type { Clock } from "../../runtime/ports";
 import { systemClock } from "../../runtime/systemClock";
 import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto";
 import { buildIndexerApi } from "./api/indexerServer";
-import { readAttestations } from "./chains/attestations";
+import { readAttestations } from "./apps/eas/attestations";
 import { ChainFollower } from "./chains/chainFollower";
 import { ChainSource } from "./chains/chainSource";
 import { followLayer2 } from "./layer2/followLayer2";
 import { HomeState } from "./chains/homeState";
-import { readSafeOwners } from "./chains/safeOwners";
+import { readSafeOwners } from "./apps/people/safeOwners";
 import type { IndexerConfig } from "./indexerConfig";
 import { IndexerStore } from "./indexerStore";
 

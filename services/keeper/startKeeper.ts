@@ -15,11 +15,11 @@ import type { Log } from "../../runtime/log/log";
 import type { Clock, TransactionCall } from "../../runtime/ports";
 import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../runtime/systemClock";
-import { addBallotRoutes } from "./ballots";
-import { openBarredSafes } from "./barredSafes";
-import { Keeper, type KeeperDeps } from "./keeper";
+import { addBallotRoutes } from "./apps/polls/ballots";
+import { openBarredSafes } from "./apps/people/barredSafes";
+import { Keeper, type KeeperDeps } from "./apps/people/keeper";
 import type { KeeperConfig } from "./keeperConfig";
-import { ProposalKeeper } from "./proposals";
+import { ProposalKeeper } from "./apps/governance/proposals";
 
 /** Pause between two rounds. */
 const ROUND_MS = 15_000;

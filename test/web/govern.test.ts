@@ -12,7 +12,7 @@ import type { Closable } from "../../runtime/lifecycle";
 import { createLog } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
 import type { KeeperConfig } from "../../services/keeper/keeperConfig";
-import { ProposalKeeper } from "../../services/keeper/proposals";
+import { ProposalKeeper } from "../../services/keeper/apps/governance/proposals";
 import { openKeeper } from "../../services/keeper/startKeeper";
 import { Site } from "../../web/src/chain/site";
 import { ACTIONS, actionNamed, callOf, callText } from "../../web/src/features/governance/actions";

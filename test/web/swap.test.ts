@@ -9,7 +9,7 @@ import { createSwapRouter } from "../../devnet/externalContracts";
 import { SWAP_SECONDS, SwapRouter } from "../../sdk/chain/swapRouter";
 import { decodeLog } from "../../services/indexer/chains/decodeLog";
 import { SWAPPED } from "../../protocol/abi/swapped";
-import { Swaps } from "../../services/indexer/chains/swaps";
+import { Swaps } from "../../services/indexer/apps/swap/swaps";
 import { nativeTokenOf, type Token } from "../../web/src/chain/site";
 import { balanceOf } from "../../web/src/chain/spend";
 import { offerFor, swap } from "../../web/src/features/swap/swap";

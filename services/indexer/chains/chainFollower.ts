@@ -11,12 +11,12 @@ import { logsUpTo, type ChainSource } from "./chainSource";
 import { Changes } from "../changes";
 import { CONTRACTS, subjectsOf } from "./contracts";
 import { decodeLog, decodeAnyLog } from "./decodeLog";
-import { Swaps } from "./swaps";
+import { Swaps } from "../apps/swap/swaps";
 import { eventKey } from "../entities";
 import { type Occurrence, dispatch } from "../handlers/handler";
 import { chunksOf, type IndexerStore } from "../indexerStore";
 import { messageOf } from "../handlers/laneHandlers";
-import { EAS_TOPICS } from "../handlers/easHandlers";
+import { EAS_TOPICS } from "../apps/eas/easHandlers";
 
 /** Contracts in one request for logs; nodes refuse more than 1,000. */
 const ADDRESSES_AT_ONCE = 500;

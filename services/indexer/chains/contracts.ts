@@ -37,25 +37,25 @@ import { WORLD, type WorldAbi } from "../../../protocol/abi/world";
 import { EAS } from "../../../protocol/abi/eas";
 import type { DecodedLog } from "./decodeLog";
 import { SWAPPED } from "../../../protocol/abi/swapped";
-import { CREATION_HANDLERS, DISTRIBUTION_HANDLERS } from "../handlers/distributionHandlers";
-import { COVER_HANDLERS } from "../handlers/coverHandlers";
-import { governorHandlers } from "../handlers/governorHandlers";
+import { CREATION_HANDLERS, DISTRIBUTION_HANDLERS } from "../apps/distribution/distributionHandlers";
+import { COVER_HANDLERS } from "../apps/cover/coverHandlers";
+import { governorHandlers } from "../apps/governance/governorHandlers";
 import type { AnyHandlers } from "../handlers/handler";
-import { ITEM_BRIDGE_HANDLERS } from "../handlers/itemBridgeHandlers";
+import { ITEM_BRIDGE_HANDLERS } from "../apps/items/itemBridgeHandlers";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
 import { MARKET_HANDLERS } from "../handlers/marketHandlers";
-import { NAME_HANDLERS } from "../handlers/nameHandlers";
-import { PAYMENT_HANDLERS } from "../handlers/paymentHandlers";
-import { POLL_HANDLERS } from "../handlers/pollHandlers";
+import { NAME_HANDLERS } from "../apps/people/nameHandlers";
+import { PAYMENT_HANDLERS } from "../apps/mining/paymentHandlers";
+import { POLL_HANDLERS } from "../apps/polls/pollHandlers";
 import { QUEST_HANDLERS } from "../handlers/questHandlers";
-import { CERTIFICATE_HANDLERS, EAS_HANDLERS } from "../handlers/easHandlers";
+import { CERTIFICATE_HANDLERS, EAS_HANDLERS } from "../apps/eas/easHandlers";
 import { ACCESS_MANAGER } from "../../../protocol/abi/accessManager";
 import { ROLE_HANDLERS } from "../handlers/roleHandlers";
 import { ROLLUP_HANDLERS } from "../handlers/rollupHandlers";
-import { SAVINGS_HANDLERS } from "../handlers/savingsHandlers";
+import { SAVINGS_HANDLERS } from "../apps/people/savingsHandlers";
 import { STAKE_HANDLERS } from "../handlers/stakeHandlers";
 import { TOKEN_HANDLERS } from "../handlers/tokenHandlers";
-import { ASSET_HANDLERS, FILES_HANDLERS, WORLD_HANDLERS } from "../handlers/worldHandlers";
+import { ASSET_HANDLERS, FILES_HANDLERS, WORLD_HANDLERS } from "../apps/world/worldHandlers";
 
 /** Contracts that emit events, by their names in a deployment's record. */
 export const CONTRACTS: Readonly<Record<string, { readonly abi: AnyAbi; readonly handlers?: AnyHandlers }>> = {

@@ -6,7 +6,7 @@ import type { ValidatorRegistryAbi } from "../../../protocol/abi/validatorRegist
 import type { IndexedPosition } from "../../../protocol/api/indexerApi";
 import type { Changes } from "../changes";
 import { plus } from "../entities";
-import { countVotes } from "./governorHandlers";
+import { countVotes } from "../apps/governance/governorHandlers";
 import type { Handlers, Occurrence } from "./handler";
 
 function countNode(changes: Changes, owner: string, { isCore }: IndexedPosition, by: number): void {

@@ -5,7 +5,7 @@ import type { QSCAbi } from "../../../protocol/abi/qsc";
 import { parseInteroperableAddress } from "../../../protocol/crosschain/message";
 import type { Changes } from "../changes";
 import { plus, type Movement, type Token } from "../entities";
-import { matchAllocation } from "./distributionHandlers";
+import { matchAllocation } from "../apps/distribution/distributionHandlers";
 import type { Handlers, Occurrence } from "./handler";
 
 const idOf = ({ chainId, emitter }: Occurrence): string => `${chainId}:${emitter}`;

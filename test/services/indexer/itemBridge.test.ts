@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash } from "ethers";
 import { bridgedItemsSchema } from "../../../protocol/apps/items/itemBridgeApi";
-import { ITEM_BRIDGE_ROUTES } from "../../../services/indexer/api/routes/itemBridgeRoutes";
+import { ITEM_BRIDGE_ROUTES } from "../../../services/indexer/apps/items/itemBridgeRoutes";
 import type { Indexer } from "../../../services/indexer/api/route";
 import type { IndexedEvent } from "../../../protocol/api/indexerApi";
 import { Changes } from "../../../services/indexer/changes";
 import { type Occurrence, dispatch } from "../../../services/indexer/handlers/handler";
-import { ITEM_BRIDGE_HANDLERS } from "../../../services/indexer/handlers/itemBridgeHandlers";
+import { ITEM_BRIDGE_HANDLERS } from "../../../services/indexer/apps/items/itemBridgeHandlers";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 
 const [HOLDER, STRANGER] = [`0x${"11".repeat(20)}`, `0x${"22".repeat(20)}`];

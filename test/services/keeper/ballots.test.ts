@@ -14,7 +14,7 @@ import { createHttpApi } from "../../../runtime/http/httpApi";
 import type { Closable } from "../../../runtime/lifecycle";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
-import { addBallotRoutes } from "../../../services/keeper/ballots";
+import { addBallotRoutes } from "../../../services/keeper/apps/polls/ballots";
 import type { KeeperConfig } from "../../../services/keeper/keeperConfig";
 import { openKeeper } from "../../../services/keeper/startKeeper";
 import type { Polls } from "../../../typechain-types";

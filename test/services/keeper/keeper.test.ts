@@ -10,7 +10,7 @@ import type { IndexedScheduledTx } from "../../../protocol/apps/people/savingsAp
 import type { Closable } from "../../../runtime/lifecycle";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
-import { Keeper } from "../../../services/keeper/keeper";
+import { Keeper } from "../../../services/keeper/apps/people/keeper";
 import type { KeeperConfig } from "../../../services/keeper/keeperConfig";
 import { openKeeper } from "../../../services/keeper/startKeeper";
 import { transact, type ConnectedAccount } from "../../../web/src/chain/transact";

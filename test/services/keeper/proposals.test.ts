@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash } from "ethers";
 import { PROPOSAL_STATES } from "../../../protocol/apps/governance/proposal";
-import { ProposalKeeper, type ProposalDeps } from "../../../services/keeper/proposals";
+import { ProposalKeeper, type ProposalDeps } from "../../../services/keeper/apps/governance/proposals";
 
 describe("The keeper of proposals", () => {
   it("sends a step again after its pause if a reorg has undone it", async () => {

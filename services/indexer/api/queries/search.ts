@@ -3,7 +3,7 @@ import { shownName } from "../../../../protocol/apps/people/shownName";
 import { findBatch, leavesWhere } from "./batches";
 import { newestEvent, type EventFilter } from "./events";
 import { findMessage, messageAt } from "./messages";
-import { findName } from "./names";
+import { findName } from "../../apps/people/nameQueries";
 import type { Indexer } from "../route";
 
 const MAX_MATCHES = 25;

@@ -10,20 +10,20 @@ import { eventsOf } from "../queries/events";
 import { descending, valuesOf } from "../queries/entityPages";
 import { lanesOf } from "../queries/messages";
 import { rolesOf } from "../queries/roles";
-import { PAYMENT_ROUTES } from "./paymentRoutes";
+import { PAYMENT_ROUTES } from "../../apps/mining/paymentRoutes";
 import { PLAY_ROUTES } from "./playRoutes";
 import { PAGING, PARAMETER, requireOne, route, type Indexer, type Route } from "../route";
 import { search } from "../queries/search";
 import { rotationOf } from "../queries/signatures";
 import { suppliesOf } from "../queries/supplies";
-import { GOVERNANCE_ROUTES } from "./governanceRoutes";
-import { ITEM_BRIDGE_ROUTES } from "./itemBridgeRoutes";
-import { NAME_ROUTES } from "./nameRoutes";
-import { POLL_ROUTES } from "./pollRoutes";
-import { EAS_ROUTES } from "./easRoutes";
-import { SAVINGS_ROUTES } from "./savingsRoutes";
+import { GOVERNANCE_ROUTES } from "../../apps/governance/governanceRoutes";
+import { ITEM_BRIDGE_ROUTES } from "../../apps/items/itemBridgeRoutes";
+import { NAME_ROUTES } from "../../apps/people/nameRoutes";
+import { POLL_ROUTES } from "../../apps/polls/pollRoutes";
+import { EAS_ROUTES } from "../../apps/eas/easRoutes";
+import { SAVINGS_ROUTES } from "../../apps/people/savingsRoutes";
 import { VALIDATOR_ROUTES } from "./validatorRoutes";
-import { WORLD_ROUTES } from "./worldRoutes";
+import { WORLD_ROUTES } from "../../apps/world/worldRoutes";
 
 const { whole, hash, address } = PARAMETER;
 

@@ -1,0 +1,44 @@
+import type { QSCFactoryAbi } from "../../../../protocol/abi/qscFactory";
+import { EAS, type EASAbi } from "../../../../protocol/abi/eas";
+import { SCHEMAS, kindOf, needsConsent } from "../../../../protocol/apps/eas/attestations";
+import type { LogFilter } from "../../../../runtime/ports";
+import type { Handlers, OccurrenceOf } from "../../handlers/handler";
+
+/** Selects the logs of the records' schemas. Most logs of a public attestation service are other applications'. */
+export const EAS_TOPICS: LogFilter["topics"] = [
+  [EAS.getEvent("Attested").topicHash, EAS.getEvent("Revoked").topicHash],
+  null,
+  null,
+  Object.values(SCHEMAS).map(({ uid }) => uid),
+];
+
+/** Files an event under its writer alone, and removes a subject who may not have consented. */
+function underWriter({ args, subjects, text }: OccurrenceOf<EASAbi, "Attested" | "Revoked">): void {
+  subjects.splice(0, subjects.length, text("attester"), `attestation:${text("uid")}`);
+  if (needsConsent(kindOf(text("schemaUID")))) Reflect.deleteProperty(args, "recipient" satisfies keyof typeof args);
+}
+
+/** Handlers of EAS. Its logs have no content, so `chains/attestations.ts` reads that later. */
+export const EAS_HANDLERS: Handlers<EASAbi> = {
+  Attested(event) {
+    underWriter(event);
+    const text = "insert into indexer_attestations (uid, key, revoked, tries, due) values (?, ?, 0, 0, ?)";
+    event.changes.run(text, event.text("uid"), event.key, 1_000 * event.now);
+  },
+  Revoked(event) {
+    underWriter(event);
+    event.changes.run("update indexer_attestations set revoked = ? where uid = ?", event.time, event.text("uid"));
+  },
+};
+
+/** Handlers of `QSCFactory`, whose certificates mark writers. */
+export const CERTIFICATE_HANDLERS: Handlers<QSCFactoryAbi> = {
+  IssuerCertified: ({ changes, text, number }) =>
+    changes.run(
+      "insert into indexer_certificates values (?, ?) on conflict (issuer) do update set expires_at = excluded.expires_at",
+      text("issuer"),
+      Math.min(number("validUntil"), Number.MAX_SAFE_INTEGER),
+    ),
+  IssuerRevoked: ({ changes, text }) =>
+    changes.run("delete from indexer_certificates where issuer = ?", text("issuer")),
+};

@@ -1,0 +1,56 @@
+import type { StakeGovernorAbi } from "../../../../protocol/abi/stakeGovernor";
+import { EXPIRY_SECONDS, SUPPORTS, descriptionText, contentOf } from "../../../../protocol/apps/governance/proposal";
+import { plus } from "../../entities";
+import type { Handlers, Occurrence } from "../../handlers/handler";
+
+const TITLE_CHARACTERS = 120;
+const COS = 10n ** 18n;
+
+/** Notes that an account's votes have changed by some units. */
+export function countVotes({ changes, time }: Occurrence, account: string, by: bigint): void {
+  changes.update("voter", account, (known) => {
+    const units = plus(known?.units, by);
+    return units === "0" ? undefined : { units, since: known?.since ?? time };
+  });
+}
+
+/** Handlers of `StakeGovernor`. A proposal's `expires_at` is the time from which nothing can come of it. */
+export function governorHandlers(): Handlers<StakeGovernorAbi> {
+  const idOf = ({ text }: Occurrence<"proposalId">): string => text("proposalId");
+  const set = (event: Occurrence<"proposalId">, columns: string, ...values: number[]): void =>
+    event.changes.run(`update indexer_proposals set ${columns} where id = ?`, ...values, idOf(event));
+  const move = (event: Occurrence<"proposalId">, column: string, time: number): void =>
+    set(event, `${column} = ?, expires_at = ?`, time, time + EXPIRY_SECONDS);
+  const voted = (event: Occurrence<"proposalId" | "voter" | "support" | "weight">): void => {
+    const { changes, text, number } = event;
+    changes.set("voted", `${idOf(event)}:${text("voter")}`, true);
+    // Overrides are not taken off, so it is at most twice the tally. It only orders the list.
+    if (SUPPORTS[number("support")] === "for")
+      set(event, "support = support + ?", Number(BigInt(text("weight")) / COS));
+  };
+  return {
+    ProposalCreated(event) {
+      const { changes, key, time: created, text, number } = event;
+      const [line = ""] = descriptionText(text("description")).split("\n");
+      const [title, snapshot, deadline] = [line.slice(0, TITLE_CHARACTERS), number("voteStart"), number("voteEnd")];
+      const body = { id: text("proposalId"), proposer: text("proposer"), title, created, snapshot };
+      changes.run(
+        "insert into indexer_proposals values (?, ?, 0, ?, 0, ?, ?, ?)",
+        ...[
+          idOf(event),
+          key,
+          deadline,
+          deadline + EXPIRY_SECONDS,
+          JSON.stringify(body),
+          JSON.stringify(contentOf(event.data)),
+        ],
+      );
+    },
+    VoteCast: voted,
+    VoteCastWithParams: voted,
+    ProposalExtended: (event) => move(event, "deadline", event.number("extendedDeadline")),
+    ProposalQueued: (event) => move(event, "eta", event.number("etaSeconds")),
+    ProposalExecuted: (event) => set(event, "expires_at = 0"),
+    ProposalCanceled: (event) => set(event, "expires_at = 0"),
+  };
+}

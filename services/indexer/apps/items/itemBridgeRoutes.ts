@@ -1,0 +1,20 @@
+import { bridgedItemsSchema } from "../../../../protocol/apps/items/itemBridgeApi";
+import { PARAMETER, route, type Route } from "../../api/route";
+
+const MAX_ROWS = 100;
+
+/** The GET route of the bridge for items. Strangers can fill `held`, but not `sent`. */
+export const ITEM_BRIDGE_ROUTES: readonly Route[] = [
+  route({
+    path: "/bridged-items",
+    summary: "Get an account's items on other chains and its item bridge transfers",
+    cost: "stored",
+    input: { account: PARAMETER.address },
+    output: bridgedItemsSchema,
+    async handler({ store }, { account }) {
+      const held = [...(await store.entitiesAfter("bridged", `${account}:`, "", MAX_ROWS + 1)).values()];
+      const sent = [...(await store.entitiesUnder("sentItem", `${account}:`, "~", MAX_ROWS)).values()];
+      return { held: held.slice(0, MAX_ROWS), sent, isComplete: held.length <= MAX_ROWS };
+    },
+  }),
+];

@@ -1,0 +1,22 @@
+import type { IndexedName, ShownNames } from "../../../../protocol/apps/people/namesApi";
+import { ensName, nodeOf, outlineOf } from "../../../../protocol/apps/people/names";
+import type { Indexer } from "../../api/route";
+
+/** Returns the names that accounts have chosen and still hold. */
+export async function shownNames({ store }: Indexer, accounts: readonly string[]): Promise<ShownNames> {
+  const primaries = await store.entities("primary", accounts);
+  const names = await store.entities("name", [...primaries.values()]);
+  const shown = [...primaries].flatMap(([account, node]) => {
+    const found = names.get(node);
+    return found?.holder === account ? [[account, found.name] as const] : [];
+  });
+  return Object.fromEntries(shown);
+}
+
+/** Looks up a name in any form; undefined if the text is no name. */
+export async function findName({ store }: Indexer, text: string): Promise<IndexedName | undefined> {
+  const name = ensName(text);
+  if (name === undefined) return undefined;
+  const [found, oldest] = [await store.entity("name", nodeOf(name)), await store.entity("outline", outlineOf(name))];
+  return { name, holder: found?.holder, resembles: oldest === name ? undefined : oldest };
+}

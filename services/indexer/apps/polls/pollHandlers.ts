@@ -1,0 +1,17 @@
+import type { PollsAbi } from "../../../../protocol/abi/polls";
+import type { Handlers } from "../../handlers/handler";
+
+/** Handlers of `Polls`. Anybody can make anybody a member, so only an account's own acts put a poll among its own. */
+export const POLL_HANDLERS: Handlers<PollsAbi> = {
+  PollCreated({ changes, args, key, text, number }) {
+    const { question, members } = args.terms;
+    const [pollId, creator] = [text("pollId"), text("creator")];
+    const rows = [...new Set([creator, ...members])].map((member) => {
+      return [member, pollId, creator, Number(member === creator), number("registersUntil"), key];
+    });
+    changes.run(`insert into indexer_voters values ${rows.map(() => "(?, ?, ?, ?, ?, ?)").join()}`, ...rows.flat());
+    changes.set("question", pollId, question);
+  },
+  RingKeyRegistered: ({ changes, text }) =>
+    changes.run("update indexer_voters set own = 1 where member = ? and poll = ?", text("member"), text("pollId")),
+};

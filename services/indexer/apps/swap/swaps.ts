@@ -1,0 +1,79 @@
+import { ZeroAddress } from "ethers";
+import { SWAPPED } from "../../../../protocol/abi/swapped";
+import { COS_TOKEN } from "../../../../protocol/abi/cosToken";
+import { SWAP_PAIR } from "../../../../protocol/abi/swapPair";
+import type { ChainLog } from "../../../../runtime/ports";
+import type { SwapRouter } from "../../../../sdk/chain/swapRouter";
+import { decodeLog } from "../../chains/decodeLog";
+
+const TRANSFER = COS_TOKEN.getEvent("Transfer").topicHash;
+
+/** Lists sender and receiver of a token's transfer; nobody for another log. */
+const partiesOf = ({ topics: [topic, ...parties] }: ChainLog): readonly string[] =>
+  topic === TRANSFER ? parties.map((party) => `0x${party.slice(-40)}`) : [];
+
+/** Finds swaps in the pools of COS with the coin and with the factory's tokens. Strangers' other pools are never read. */
+export class Swaps {
+  /** The other token of each pool that was found. */
+  private readonly pools = new Map<string, string>();
+  private wrapped: string | undefined;
+
+  constructor(
+    readonly router: string,
+    readonly cos: string,
+  ) {}
+
+  /** Returns the pools whose COS has moved in these logs. @param isToken True for a token of the factory. */
+  async poolsIn(
+    logs: readonly ChainLog[],
+    isToken: (address: string) => boolean,
+    router: SwapRouter,
+  ): Promise<string[]> {
+    const parties = new Set(logs.filter(({ address }) => address === this.cos).flatMap(partiesOf));
+    if (parties.size === 0) return [];
+    this.wrapped ??= (await router.wrapped()).toLowerCase();
+    const moved = logs.filter((log) => isToken(log.address) && partiesOf(log).some((party) => parties.has(party)));
+    const known = new Set(this.pools.values());
+    for (const token of new Set([this.wrapped, ...moved.map(({ address }) => address)])) {
+      const pool = known.has(token) ? undefined : await router.poolOf(token);
+      if (pool !== undefined) this.pools.set(pool.toLowerCase(), token);
+    }
+    return [...parties].filter((party) => this.pools.has(party));
+  }
+
+  /** Replaces the logs of pools by one `Swapped` of the router for each swap, however many steps it has. */
+  join(logs: readonly ChainLog[]): ChainLog[] {
+    let open: { transaction?: string; payer?: string; input?: { tokenIn: string; amountIn: bigint } } = {};
+    return logs.flatMap((log) => {
+      if (open.transaction !== log.transactionHash) open = { transaction: log.transactionHash };
+      if (!this.pools.has(log.address)) {
+        const [from = "", to = ""] = partiesOf(log);
+        if (this.pools.has(to) && !this.pools.has(from)) open.payer = from;
+        return [log];
+      }
+      const step = this.stepOf(log);
+      if (step === undefined) return [];
+      open.input ??= step.input;
+      if (this.pools.has(step.to)) return [];
+      // The router unwraps the coin, and no log tells for whom: usually for the payer.
+      const to = step.to === this.router ? (open.payer ?? step.to) : step.to;
+      const swapped = SWAPPED.encodeEventLog("Swapped", { to, ...open.input, ...step.output });
+      open = {};
+      return [{ ...log, ...swapped, address: this.router }];
+    });
+  }
+
+  private stepOf(log: ChainLog) {
+    const args = decodeLog(SWAP_PAIR, log)?.args;
+    if (args === undefined) return undefined;
+    const tokens = [this.cos, this.pools.get(log.address)]
+      .sort()
+      .map((token) => (token === this.wrapped ? ZeroAddress : token));
+    const [sold, bought] = args.amount0Out === "0" ? ([0, 1] as const) : ([1, 0] as const);
+    return {
+      to: args.to,
+      input: { tokenIn: tokens[sold] as string, amountIn: BigInt(args[`amount${sold}In`]) },
+      output: { tokenOut: tokens[bought] as string, amountOut: BigInt(args[`amount${bought}Out`]) },
+    };
+  }
+}

@@ -1,0 +1,156 @@
+import { formatEther, toQuantity } from "ethers";
+import { SAVINGS_MODULE } from "../../../../protocol/abi/savingsModule";
+import type { Page } from "../../../../protocol/api/indexerApi";
+import type { IndexedScheduledTx } from "../../../../protocol/apps/people/savingsApi";
+import { RelayerError } from "../../../../runtime/errors";
+import type { Log } from "../../../../runtime/log/log";
+import type { Clock, GasMarket, TransactionOutcome, TxManager } from "../../../../runtime/ports";
+import { gasLimitFor } from "../../../../runtime/txManager/fees/gasLimit";
+import { ownersOf, type SafeReader } from "../../../../sdk/chain/safeOwners";
+import type { BarredSafes } from "./barredSafes";
+
+/** Highest estimate of a run. With its margin that is less gas than a new Safe with a plan costs. */
+const MAX_GAS = 200_000n;
+/** Most gas of a run that fails because its plan was run or cancelled just before. */
+const RACE_GAS = 60_000n;
+/** Attempts for one Safe in a round. */
+const ATTEMPTS = 4;
+/** Pauses after a plan was passed over: the first one, which doubles, and the longest. */
+const PAUSE_MS = { first: 60_000, max: 3_600_000 } as const;
+/** Attempts to read what a run has cost, a second apart. */
+const CHECKS = 20;
+/** A plan number after all others. */
+const LAST_ID = 10 ** 14;
+
+export interface KeeperDeps {
+  /** Address of `SavingsModule`. */
+  readonly module: string;
+  /** Returns a page of the index's due plans. */
+  readonly dueScheduledTxs: (before: string | undefined, signal: AbortSignal) => Promise<Page<IndexedScheduledTx>>;
+  readonly request: (method: string, params: readonly unknown[], signal: AbortSignal) => Promise<unknown>;
+  readonly txManager: TxManager & GasMarket;
+  readonly barred: BarredSafes;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+interface Pause {
+  readonly ms: number;
+  readonly until: number;
+}
+
+/** Throws unless the keeper can pay a cost twice: a transaction that cannot be paid would block all later nonces. */
+export async function requireGasBalance(
+  deps: Pick<KeeperDeps, "request" | "txManager">,
+  cost: bigint,
+  signal: AbortSignal,
+) {
+  const { address } = deps.txManager;
+  if (BigInt(`${await deps.request("eth_getBalance", [address, "latest"], signal)}`) >= 2n * cost) return;
+  throw new RelayerError(
+    "CONFIG_INVALID",
+    `The keeper's balance is too low to pay for gas. Send ${formatEther(10n * cost)} BNB to ${address}.`,
+  );
+}
+
+/** Runs the due plans of all savings, one at a time, for their tips. */
+export class Keeper {
+  private pauses = new Map<string, Pause>();
+
+  constructor(private readonly deps: KeeperDeps) {}
+
+  /** Goes through all due plans once. It asks no endpoint while none is due. */
+  async round(signal: AbortSignal): Promise<void> {
+    const { dueScheduledTxs, barred, clock, log } = this.deps;
+    const [pauses, attempts] = [new Map<string, Pause>(), new Map<string, number>()];
+    let before: string | undefined;
+    do {
+      const { rows, next } = await dueScheduledTxs(before, signal);
+      before = next;
+      for (const scheduledTx of rows) {
+        const { safe, txId, dueAt } = scheduledTx;
+        const name = `${safe}:${txId}:${dueAt}`;
+        const [pause, count] = [this.pauses.get(name), attempts.get(safe) ?? 0];
+        if (pause !== undefined) pauses.set(name, pause);
+        if (clock.monotonic() < (pause?.until ?? 0)) continue;
+        if (count === ATTEMPTS || (await barred.has(safe))) {
+          if (next?.startsWith(safe)) before = `${safe}:${LAST_ID}`;
+          continue;
+        }
+        attempts.set(safe, count + 1);
+        const ms = Math.min(pause === undefined ? PAUSE_MS.first : 2 * pause.ms, PAUSE_MS.max);
+        // Also kept if the round ends early, so that the next one gets further.
+        for (const each of [pauses, this.pauses]) each.set(name, { ms, until: clock.monotonic() + ms });
+        const reason = await this.attempt(scheduledTx, signal);
+        if (reason !== undefined) log.debug({ safe, txId, reason }, "scheduled transaction skipped");
+      }
+    } while (before !== undefined);
+    this.pauses = pauses;
+  }
+
+  /** Runs a plan; returns the reason if it sends nothing. */
+  private async attempt(scheduledTx: IndexedScheduledTx, signal: AbortSignal): Promise<string | undefined> {
+    const { module: to, request, txManager, log } = this.deps;
+    const { safe, txId, call } = scheduledTx;
+    if (call === undefined) return "the call data is unknown";
+    if (scheduledTx.administers) return "only the Safe's key can execute it";
+    const data = SAVINGS_MODULE.encodeFunctionData("run", [
+      safe,
+      txId,
+      { ...call, value: BigInt(call.value), tip: BigInt(call.tip) },
+    ]);
+    const simulated = { from: txManager.address, to, data, gas: toQuantity(MAX_GAS) };
+    const gas = await request("eth_estimateGas", [simulated], signal).then((hex) => BigInt(`${hex}`), String);
+    if (typeof gas === "string") return gas;
+    if (gas > MAX_GAS) return "it needs too much gas";
+    const gasLimit = gasLimitFor(gas);
+    const cost = gasLimit * (await txManager.prices(signal)).gas;
+    if (BigInt(call.tip) < cost) return "the tip does not cover the gas";
+    const dueAt = await this.dueAt(scheduledTx, signal);
+    if (dueAt === 0n) return "it is not an open scheduled transaction of a Safe";
+    await requireGasBalance(this.deps, cost, signal);
+    const outcome = await txManager.submit({ key: `run ${safe} ${txId} ${dueAt}`, to, data, gasLimit }, signal);
+    log.info({ safe, txId, hash: outcome.hash, succeeded: outcome.succeeded }, "scheduled transaction sent");
+    if (await this.hasCheated(scheduledTx, dueAt, outcome, signal)) {
+      await this.deps.barred.add(safe);
+      log.warn({ safe, txId, hash: outcome.hash }, "Safe blocked because its transaction cost more than it paid");
+    }
+    return undefined;
+  }
+
+  /** True if a run has lost coins, unless somebody else was faster. A call can tell a simulation from a block. */
+  private async hasCheated(
+    scheduledTx: IndexedScheduledTx,
+    dueAt: bigint,
+    outcome: TransactionOutcome,
+    signal: AbortSignal,
+  ) {
+    const balanceAt = (back: bigint) => this.balance(toQuantity(outcome.blockNumber - back), signal);
+    // An endpoint may lack the block for a moment.
+    for (let count = 0; count < CHECKS; count++) {
+      const [before, after] = await Promise.all([balanceAt(1n), balanceAt(0n)]).catch(() => []);
+      if (before !== undefined && after !== undefined) {
+        if (outcome.succeeded) return after < before;
+        return outcome.gasUsed > RACE_GAS || (await this.dueAt(scheduledTx, signal)) === dueAt;
+      }
+      await this.deps.clock.sleep(1_000, signal);
+    }
+    return !outcome.succeeded;
+  }
+
+  /** Returns the time of a plan's next run; 0 unless it is open, and its Safe genuine. */
+  private async dueAt({ safe, txId }: IndexedScheduledTx, signal: AbortSignal): Promise<bigint> {
+    const { module, request } = this.deps;
+    const chain: SafeReader = {
+      code: async (account) => `${await request("eth_getCode", [account, "latest"], signal)}`,
+      call: async (to, data) => `${await request("eth_call", [{ to, data }, "latest"], signal)}`,
+    };
+    if ((await ownersOf(chain, safe, module)) === undefined) return 0n;
+    const response = await chain.call(module, SAVINGS_MODULE.encodeFunctionData("scheduledTxOf", [safe, txId]));
+    return SAVINGS_MODULE.decodeFunctionResult("scheduledTxOf", response)[0];
+  }
+
+  private async balance(block: string, signal: AbortSignal): Promise<bigint> {
+    return BigInt(`${await this.deps.request("eth_getBalance", [this.deps.txManager.address, block], signal)}`);
+  }
+}
