@@ -1,6 +1,6 @@
 import { delegationGas } from "./economy/delegation";
-import { miningGas } from "./economy/mining";
-import { distributionGas } from "./economy/distribution";
+import { miningGas } from "../apps/mining/bench";
+import { distributionGas } from "../apps/distribution/bench";
 import { registryGas } from "./economy/registry";
 import { revenueGas } from "./economy/revenue";
 import { stakingGas } from "./economy/staking";

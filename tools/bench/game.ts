@@ -1,13 +1,13 @@
 import { channelGas } from "./game/channels";
-import { coverGas } from "./game/cover";
-import { governanceGas } from "./game/governance";
-import { itemBridgeGas } from "./game/itemBridge";
+import { coverGas } from "../apps/cover/bench";
+import { governanceGas } from "../apps/governance/bench";
+import { itemBridgeGas } from "../apps/items/bench";
 import { marketGas } from "./game/market";
-import { nameGas, savingsGas } from "./game/people";
-import { pollGas } from "./game/polls";
+import { nameGas, savingsGas } from "../apps/people/bench";
+import { pollGas } from "../apps/polls/bench";
 import { purityGas } from "./game/purity";
 import { sessionGas } from "./game/session";
-import { worldGas } from "./game/world";
+import { worldGas } from "../apps/world/bench";
 import { measureParts, record } from "./record";
 
 /** Measures gas of the games from receipts, on Hardhat's prague rules, with one function per subject. */

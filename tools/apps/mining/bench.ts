@@ -2,7 +2,7 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { dataSlice, id, parseEther } from "ethers";
 import { deployMining } from "../../../test/support/contracts/mining";
 import { DAY } from "../../../test/support/contracts/token";
-import { gasOf, type GasReport } from "../receipts";
+import { gasOf, type GasReport } from "../../bench/receipts";
 
 const AMOUNT = parseEther("100");
 

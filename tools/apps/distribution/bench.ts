@@ -1,7 +1,7 @@
 import { declaredHoldings } from "../../../protocol/apps/distribution/declaredHoldings";
 import { deployDistributions } from "../../../test/support/contracts/distributions";
 import { paramsOf } from "../../../test/support/contracts/qsc";
-import { gasOf, type GasReport } from "../receipts";
+import { gasOf, type GasReport } from "../../bench/receipts";
 
 /** Measures the two transactions that make a token with so many locked allocations. */
 export async function distributionGas(): Promise<GasReport> {

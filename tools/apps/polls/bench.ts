@@ -1,5 +1,5 @@
 import { createPoll, deployPolls } from "../../../test/support/contracts/polls";
-import { gasOf, type GasReport } from "../receipts";
+import { gasOf, type GasReport } from "../../bench/receipts";
 
 /** Measures whole transactions of polls of several sizes: the creation, the last registration, and the first vote. */
 export async function pollGas(): Promise<GasReport> {

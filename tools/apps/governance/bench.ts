@@ -2,7 +2,7 @@ import { toBeHex } from "ethers";
 import { signedDescription } from "../../../protocol/apps/governance/proposal";
 import type { Account } from "../../../test/support/contracts/delegation";
 import { callTo, deployGovernor, millions, propose } from "../../../test/support/contracts/governance";
-import { gasOf, type GasReport } from "../receipts";
+import { gasOf, type GasReport } from "../../bench/receipts";
 
 const DESCRIPTION = "x".repeat(300);
 

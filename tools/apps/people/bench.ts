@@ -1,7 +1,7 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { ZeroAddress, namehash } from "ethers";
 import * as people from "../../../test/support/contracts/people";
-import { gasOf, type GasReport } from "../receipts";
+import { gasOf, type GasReport } from "../../bench/receipts";
 
 /** Measures whole transactions for an account's first name, of 12 characters, after an approval of its exact price. */
 export async function nameGas(): Promise<GasReport> {

@@ -1,6 +1,6 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { CAP, DAY, DOCUMENT, accountAt, coveredClub } from "../../../test/support/contracts/cover";
-import { gasOf, type GasReport } from "../receipts";
+import { gasOf, type GasReport } from "../../bench/receipts";
 
 /** Measures whole transactions of a small club and of a full one. The votes ascend, which makes their sorting slow. */
 export async function coverGas(): Promise<GasReport> {

@@ -1,6 +1,6 @@
 import { id, parseEther } from "ethers";
 import { deployWorld, publish } from "../../../test/support/contracts/world";
-import { gasOf, type GasReport } from "../receipts";
+import { gasOf, type GasReport } from "../../bench/receipts";
 
 /**
  * Measures whole transactions in the world, each with an approval of its exact amount before it. `worldClaim` finds its

@@ -1,6 +1,6 @@
 import { REMOTE_CHAIN } from "../../../test/support/contracts/crosschain";
 import { deployPaidItemLockbox } from "../../../test/support/contracts/items";
-import { gasOf, type GasReport } from "../receipts";
+import { gasOf, type GasReport } from "../../bench/receipts";
 
 /** Measures whole transactions that lock and send an item, over a lane with fees. */
 export async function itemBridgeGas(): Promise<GasReport> {
