@@ -4,6 +4,9 @@ import ts from "typescript";
 
 export const SOURCES = join(__dirname, "../../../web/src");
 
+/** For each function that translates, the position of the argument that is the key in `zh.json`. */
+const KEY_ARGUMENTS = new Map(Object.entries({ t: 0, rich: 0, plural: 2 }));
+
 /** Finds the pages' texts by their files: those that are translated, and words in markup that are not. */
 export function findTexts(): Readonly<Record<"marked" | "bare", readonly (readonly [file: string, text: string])[]>> {
   const found = { marked: [] as [string, string][], bare: [] as [string, string][] };
@@ -11,9 +14,10 @@ export function findTexts(): Readonly<Record<"marked" | "bare", readonly (readon
     if (!/\.tsx?$/.test(file)) continue;
     const visit = (node: ts.Node, isTable: boolean): void => {
       const called = ts.isCallExpression(node) ? node.expression.getText() : "";
-      const [first] = /^(t|rich)$/.test(called) ? (node as ts.CallExpression).arguments : [];
+      const keyAt = KEY_ARGUMENTS.get(called);
+      const key = keyAt === undefined ? undefined : (node as ts.CallExpression).arguments[keyAt];
       const isValue = isTable && ts.isPropertyAssignment(node.parent) && node.parent.initializer === node;
-      const text = isValue ? node : first;
+      const text = isValue ? node : key;
       if (text !== undefined && ts.isStringLiteral(text)) found.marked.push([file, text.text]);
       const isLabel =
         ts.isStringLiteral(node) && /^(aria-label|placeholder|label|title|text)=/.test(node.parent.getText());

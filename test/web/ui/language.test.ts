@@ -2,7 +2,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { CONDITIONS } from "../../../services/indexer/api/queries/conditions";
-import { rich, setLanguage, t } from "../../../web/src/ui/language";
+import { plural, rich, setLanguage, t } from "../../../web/src/ui/language";
 import { dayText, durationText } from "../../../web/src/ui/text";
 import { SOURCES, findTexts } from "../../support/web/texts";
 
@@ -35,6 +35,19 @@ describe("The pages' texts", () => {
 
   it("show an escape in a stranger's value as it was written", () => {
     expect(t("For {purpose}", { purpose: "\\u202e \\x41" })).to.equal("For \\u202e \\x41");
+  });
+
+  it("use the singular for exactly one in English, and a single form in Chinese", () => {
+    const items = (count: bigint | number): string =>
+      plural(count, "{count} item for {name}", "{count} items for {name}", { name: "Ada" });
+    expect([0, 1, 1n, 1_200n].map(items)).to.deep.equal([
+      "0 items for Ada",
+      "1 item for Ada",
+      "1 item for Ada",
+      "1,200 items for Ada",
+    ]);
+    setLanguage("zh-Hans", { "{count} items for {name}": "给 {name} 的 {count} 件物品" });
+    expect([1, 2].map(items)).to.deep.equal(["给 Ada 的 1 件物品", "给 Ada 的 2 件物品"]);
   });
 
   it("follow the language in words, their order and dates, and never read a value as a placeholder", () => {

@@ -1,6 +1,13 @@
 import { expect } from "chai";
 import { calendarFile } from "../../../web/src/ui/calendar";
-import { exactAmount, formatDecimal, parseAmount, parseAmountOrZero } from "../../../web/src/ui/text";
+import {
+  amountText,
+  amountTextUp,
+  exactAmount,
+  formatDecimal,
+  parseAmount,
+  parseAmountOrZero,
+} from "../../../web/src/ui/text";
 
 const COS = { symbol: "COS", decimals: 18 };
 
@@ -13,6 +20,22 @@ describe("A holder's amount", () => {
     }
     for (const half of [" .5 ", "0,5", "0,500", "０．５", "0。5"])
       expect(parseAmount(half, COS), half).to.equal(5n * 10n ** 17n);
+  });
+
+  it("is rounded down or up for display, and is shown as 0 only if it is zero", () => {
+    for (const [amount, decimals, down, up] of [
+      [0n, 18, "0", "0"],
+      [1n, 18, "0.000000000000000001", "0.000000000000000001"],
+      [19_621_000_000_001n, 18, "0.00001962", "0.00001963"],
+      [10n ** 18n - 1n, 18, "0.9999", "1"],
+      [15n * 10n ** 17n, 18, "1.5", "1.5"],
+      [9_966_025_549_011_054_391n, 18, "9.966", "9.9661"],
+      [1_234_567_891n, 6, "1,234.5678", "1,234.5679"],
+      [123_456n, 0, "123,456", "123,456"],
+    ] as const) {
+      const unit = { ...COS, decimals };
+      expect([amountText(amount, unit), amountTextUp(amount, unit)]).to.deep.equal([`${down} COS`, `${up} COS`]);
+    }
   });
 
   it("is refused if it is none, or could mean two things", () => {

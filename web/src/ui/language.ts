@@ -19,6 +19,20 @@ export function t(text: string, values: Readonly<Record<string, unknown>> = {}):
   return withoutGaps(i18n._(text, Object.fromEntries(hidden))).replaceAll("\uffff", "\\");
 }
 
+/**
+ * Translates a text that depends on a number, and fills in `{count}` with that number. Only the plural form is a key in
+ * `zh.json`, because Chinese has a single form.
+ */
+export function plural(
+  count: bigint | number,
+  one: string,
+  other: string,
+  values: Readonly<Record<string, unknown>> = {},
+): string {
+  const isOne = new Intl.PluralRules(i18n.locale).select(Number(count)) === "one";
+  return t(isOne ? one : other, { count: count.toLocaleString(i18n.locale), ...values });
+}
+
 /** Like `t`, for a sentence with elements in it. */
 export function rich<Part>(text: string, parts: Readonly<Record<string, Part>>): (string | Part | undefined)[] {
   const marks = Object.fromEntries(Object.keys(parts).map((name) => [name, `\0${name}\0`]));

@@ -15,17 +15,28 @@ export function exactAmount(amount: bigint, { decimals }: Unit): string {
   return `${amount / unit}${fraction === "" ? "" : `.${fraction}`}`;
 }
 
-/** Formats an amount, rounded down to four decimals; below 1 to four digits, so that only zero reads as 0. */
+/**
+ * Formats an amount for display, rounded down to four decimals. An amount below 1 keeps four significant digits, so
+ * only zero is shown as 0.
+ */
 export function formatDecimal(amount: bigint, unit: Unit): string {
   const [whole = "0", all = ""] = exactAmount(amount, unit).split(".");
   const fraction = all.slice(0, 4 + (whole === "0" ? all.search(/[1-9]/) : 0)).replace(/0+$/, "");
   return `${BigInt(whole).toLocaleString("en")}${fraction === "" ? "" : `.${fraction}`}`;
 }
 
-/** Formats an amount with all its digits and its symbol, for a review. */
+/** Formats an amount with all its digits and its symbol. Use it where the user approves or copies an exact amount. */
 export const exactText = (amount: bigint, unit: Unit): string => `${exactAmount(amount, unit)} ${unit.symbol}`;
 
+/** Formats an amount with its symbol, rounded down. Use it for balances, history and minimums ("at least"). */
 export const amountText = (amount: bigint, unit: Unit): string => `${formatDecimal(amount, unit)} ${unit.symbol}`;
+
+/** Like `amountText`, but rounded up. Use it for maximums ("up to") and shortfalls, which must not be understated. */
+export function amountTextUp(amount: bigint, unit: Unit): string {
+  const hiddenDigits = Math.max(0, Math.min(unit.decimals, `${amount}`.length) - 4);
+  const step = 10n ** BigInt(hiddenDigits);
+  return amountText(((amount + step - 1n) / step) * step, unit);
+}
 
 /**
  * Parses a typed amount above zero. Some keypads have a comma or Chinese signs in the place of the point. A comma that
