@@ -21,7 +21,7 @@ const STAKING_ABIS =
 /** Modules that always load together compress better as one file. A group takes what its modules import, in this order. */
 const CHUNKS = [
   { name: "settings", tags: ["$initial" as const] },
-  { name: "shell", test: /src.shell.start\.tsx/ },
+  { name: "shell", test: /src.app.start\.tsx/ },
   { name: "stakingAbis", test: STAKING_ABIS, includeDependenciesRecursively: false },
   { name: "three", test: /node_modules.three./ },
 ];

@@ -7,7 +7,7 @@ import type { TextStore } from "../../web/src/chain/journal";
 import { keyWallet } from "../../web/src/chain/keyWallet";
 import { askFaucet, passDays } from "../../web/src/chain/localNetwork";
 import { readPledges } from "../../web/src/features/earn/pledgeView";
-import { NO_REVIEW } from "../../web/src/chain/review";
+import { NO_REVIEW } from "../../web/src/ui/review";
 import { Site } from "../../web/src/chain/site";
 import { balanceOf, spend } from "../../web/src/chain/spend";
 import { connectAccount, transact, type ConnectedAccount } from "../../web/src/chain/transact";

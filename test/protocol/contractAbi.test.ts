@@ -16,7 +16,7 @@ import type { ContractRevert } from "../../runtime/errors";
 import type { ContractClient } from "../../sdk/chain/contractClient";
 import type { Handlers } from "../../services/indexer/handlers/handler";
 import type { Contract } from "../../web/src/chain/chain";
-import type { UserFacingError } from "../../web/src/chain/userFacingError";
+import type { UserFacingError } from "../../web/src/ui/userFacingError";
 
 const ACCOUNT = "0x000000000000000000000000000000000000000A";
 

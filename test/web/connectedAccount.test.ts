@@ -6,7 +6,7 @@ import { LOCAL_AIRDROP } from "../../devnet/economy";
 import { createSafe, signBySafe } from "../../devnet/rehearsal/safe";
 import { assetsOn } from "../../web/src/features/wallet/assets";
 import { delegation } from "../../web/src/features/earn/delegations";
-import { deposit, depositFee } from "../../web/src/features/wallet/layer2";
+import { deposit, depositFee } from "../../web/src/chain/layer2";
 import type { Token } from "../../web/src/chain/site";
 import { assetsOnLayer2 } from "../../web/src/features/wallet/layer2Assets";
 import { moveAll } from "../../web/src/features/wallet/moveAll";

@@ -1,7 +1,7 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import type { UserFacingError } from "../../web/src/chain/userFacingError";
+import type { UserFacingError } from "../../web/src/ui/userFacingError";
 import { deposit, giveNotice, join } from "../../web/src/features/cover/acts";
 import { lockedOf, readClub, readPerson, type Club } from "../../web/src/features/cover/clubs";
 import { shortHex } from "../../web/src/ui/text";

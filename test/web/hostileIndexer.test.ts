@@ -5,7 +5,7 @@ import { ethers } from "hardhat";
 import { FILES } from "../../protocol/abi/files";
 import type { Fetch } from "../../sdk/transport/fetch";
 import { eventsOf } from "../../web/src/chain/events";
-import type { UserFacingError } from "../../web/src/chain/userFacingError";
+import type { UserFacingError } from "../../web/src/ui/userFacingError";
 import { likenessOf } from "../../web/src/chain/names";
 import { Site } from "../../web/src/chain/site";
 import { spend } from "../../web/src/chain/spend";
@@ -19,7 +19,7 @@ import {
   readAttestation,
   type AttestationDetails,
 } from "../../web/src/features/eas/attestations";
-import { parcelOn } from "../../web/src/features/world/deeds/contracts";
+import { parcelOn } from "../../web/src/features/world/contracts";
 import { deployForWebApp, accountScene } from "../support/scenes/accountScene";
 import { easScene, type EasScene } from "../support/scenes/easScene";
 

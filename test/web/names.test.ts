@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import { ethers } from "hardhat";
 import { nodeOf } from "../../protocol/apps/people/names";
-import { UserFacingError } from "../../web/src/chain/userFacingError";
+import { UserFacingError } from "../../web/src/ui/userFacingError";
 import { payingTo, resolveAccount } from "../../web/src/chain/receiver";
 import { transact } from "../../web/src/chain/transact";
 import { begunPurchase, buyName, primaryOf } from "../../web/src/features/people/names/takeName";

@@ -1,7 +1,7 @@
 import "@fontsource-variable/bricolage-grotesque/wght.css";
-import "./app/style.css";
+import "./ui/style.css";
 import "./ui/ui.css";
-import { applySettings } from "./app/settings";
+import { applySettings } from "./ui/settings";
 
 // The texts come first: modules translate their tables when they load.
 applySettings()

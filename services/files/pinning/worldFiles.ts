@@ -3,7 +3,14 @@ import type { GenericSchema } from "valibot";
 import type { GridParcel } from "../../../protocol/api/grid";
 import { spaceFor, spaceOf, type NamedBy } from "../../../protocol/api/fileServerApi";
 import type { FileId } from "../../../protocol/files/cid";
-import { EDGE, MAX_BYTES, parseFile, sceneSchema, userCreationSchema, type Scene } from "../../../protocol/apps/world/scene";
+import {
+  EDGE,
+  MAX_BYTES,
+  parseFile,
+  sceneSchema,
+  userCreationSchema,
+  type Scene,
+} from "../../../protocol/apps/world/scene";
 import { HttpError } from "../../../runtime/http/httpError";
 import type { FileStore } from "../store/fileStore";
 import { blocked, placeOf, type Bans } from "./bans";

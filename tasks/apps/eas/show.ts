@@ -1,6 +1,12 @@
 import { sha256 } from "ethers";
 import { task } from "hardhat/config";
-import { appliesFrom, isInForce, stepsOf, type Branch, type EasAttestation } from "../../../protocol/apps/eas/attestations";
+import {
+  appliesFrom,
+  isInForce,
+  stepsOf,
+  type Branch,
+  type EasAttestation,
+} from "../../../protocol/apps/eas/attestations";
 import type { Examined, EasReader } from "../../../sdk/eas/easReader";
 import { formatTime } from "../../explain";
 import { fileAt } from "../../parseValues";

@@ -6,7 +6,7 @@ import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { ask } from "../../../sdk/site/server";
 import { keySecret } from "../../../web/src/account/ownerSecret";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
-import { NO_REVIEW } from "../../../web/src/chain/review";
+import { NO_REVIEW } from "../../../web/src/ui/review";
 import { Site } from "../../../web/src/chain/site";
 import { connectAccount } from "../../../web/src/chain/transact";
 import { readPoll, type Poll } from "../../../web/src/features/polls/polls";

@@ -19,7 +19,7 @@ import type { KeeperConfig } from "../../../services/keeper/keeperConfig";
 import { openKeeper } from "../../../services/keeper/startKeeper";
 import type { Polls } from "../../../typechain-types";
 import { keySecret, walletSecret } from "../../../web/src/account/ownerSecret";
-import type { UserFacingError } from "../../../web/src/chain/userFacingError";
+import type { UserFacingError } from "../../../web/src/ui/userFacingError";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
 import { Site } from "../../../web/src/chain/site";
 import { connectAccount } from "../../../web/src/chain/transact";

@@ -7,7 +7,7 @@ import { LOCAL_AIRDROP, fundEconomy } from "../../../devnet/economy";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
-import type { Review } from "../../../web/src/chain/review";
+import type { Review } from "../../../web/src/ui/review";
 import { Site } from "../../../web/src/chain/site";
 import { connectAccount } from "../../../web/src/chain/transact";
 import { homeParameters, optionsFor, startValidators } from "./deployment";

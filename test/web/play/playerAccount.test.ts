@@ -23,7 +23,7 @@ import { APP_CONTRACT_NAMES, type OnchainConfig } from "../../../protocol/api/on
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
-import type { Review } from "../../../web/src/chain/review";
+import type { Review } from "../../../web/src/ui/review";
 import { Site, type Token } from "../../../web/src/chain/site";
 import { connectAccount } from "../../../web/src/chain/transact";
 import { cashOut, forceOut } from "../../../web/src/features/wallet/exits";

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { calendarFile } from "../../../web/src/ui/calendar";
+import { calendarFile } from "../../../web/src/account/calendar";
 import {
   amountText,
   amountTextUp,

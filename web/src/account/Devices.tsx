@@ -1,12 +1,12 @@
 import { ZeroAddress } from "ethers";
 import { ownKeyOf } from "../../../sdk/site/playerAccount";
-import { useGame, localize } from "../features/play/games";
-import { useCachedQuery } from "../app/queries";
+import { useGame, localize } from "../chain/games";
+import { useCachedQuery } from "../chain/queries";
 import { t } from "../ui/language";
 import { Age, Row, Section } from "../ui/parts";
 import { amountText, dayText } from "../ui/text";
-import { ActionForm } from "../ui/useAction";
-import { accountsOf, l2Account, unitOf } from "../features/wallet/layer2";
+import { ActionForm } from "../chain/useAction";
+import { accountsOf, l2Account, unitOf } from "../chain/layer2";
 import type { AccountProps } from "./AccountFrame";
 import { store } from "./owner";
 

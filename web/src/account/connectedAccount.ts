@@ -1,11 +1,11 @@
 import { computed, effect } from "@preact/signals";
 import { getAddress } from "ethers";
 import { currentSite } from "../chain/currentSite";
-import { UserFacingError } from "../chain/userFacingError";
+import { UserFacingError } from "../ui/userFacingError";
 import type { Site } from "../chain/site";
 import { connectAccount, type ConnectedAccount } from "../chain/transact";
 import { askWallet, type Wallet } from "../chain/wallet";
-import { explain } from "../app/explain";
+import { explain } from "../chain/explain";
 import { review } from "../ui/ReviewSheet";
 import { forget, remember, remembered, type Remembered } from "./remembered";
 import { installedWallets, walletChoices } from "./wallets/walletChoices";

@@ -1,4 +1,4 @@
-import { UserFacingError } from "../chain/userFacingError";
+import { UserFacingError } from "../ui/userFacingError";
 import type { ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 import { ownWords } from "./owner";

@@ -1,7 +1,7 @@
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import { keyOfWords, wordsOfPasskey } from "../../../sdk/keys/recoveryWords";
 import { ServerError } from "../../../sdk/site/server";
-import { chatName, keepChatNote } from "../features/friends/chatAccount";
+import { chatName, keepChatNote } from "./chatAccount";
 import { shortHex } from "../ui/text";
 import { askPasskey, type PasskeySecret } from "./passkey";
 import { ProtectedStore } from "./protectedStore";

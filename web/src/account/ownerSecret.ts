@@ -1,5 +1,5 @@
 import { Signature } from "ethers";
-import { UserFacingError } from "../chain/userFacingError";
+import { UserFacingError } from "../ui/userFacingError";
 import { keyWallet } from "../chain/keyWallet";
 import type { ConnectedAccount } from "../chain/transact";
 import { signTyped, type TypedData } from "../chain/wallet";

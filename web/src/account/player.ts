@@ -6,7 +6,7 @@ import { requestFunds } from "../../../sdk/site/sponsor";
 import { ownWords, signOut, store } from "./owner";
 import { remembered, type Remembered } from "./remembered";
 import { signIn } from "./SignInSheet";
-import { nativeToken, money, requireNetwork, server } from "../app/networkState";
+import { nativeToken, money, requireNetwork, server } from "../chain/networkState";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import {
   BUDGET_STAKES,
@@ -23,7 +23,7 @@ import {
   type Owner,
 } from "../../../sdk/site/playerAccount";
 import { ServerError } from "../../../sdk/site/server";
-import { UserFacingError } from "../chain/userFacingError";
+import { UserFacingError } from "../ui/userFacingError";
 import { review } from "../ui/ReviewSheet";
 import { exactText, percentText } from "../ui/text";
 import { t } from "../ui/language";
@@ -37,7 +37,7 @@ function ownerOf(account: Remembered): Owner {
   const signer: Owner["signer"] = async () => {
     const [{ requireAccount }, { l2Signer }] = await Promise.all([
       import("./connectedAccount"),
-      import("../features/wallet/layer2"),
+      import("../chain/layer2"),
     ]);
     return l2Signer(await requireAccount());
   };

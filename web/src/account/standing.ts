@@ -1,5 +1,5 @@
-import { readyNetwork, server } from "../app/networkState";
-import { useCachedQuery, type QueryResult } from "../app/queries";
+import { readyNetwork, server } from "../chain/networkState";
+import { useCachedQuery, type QueryResult } from "../chain/queries";
 import { ask } from "../../../sdk/site/server";
 import { remembered } from "./remembered";
 

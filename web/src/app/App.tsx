@@ -2,20 +2,20 @@ import { QueryClientProvider } from "@tanstack/preact-query";
 import type { ComponentChildren } from "preact";
 import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
 import { LocationProvider, Route, Router, useLocation, useRoute } from "preact-iso/router";
-import { AccountBar } from "../account/AccountBar";
-import { chatNote } from "../features/friends/chatAccount";
+import { AccountBar } from "./AccountBar";
+import { chatNote } from "../account/chatAccount";
 import { OpenTables } from "../features/play/OpenTables";
 import { Home } from "../features/play/pages/Home";
 import { SavingsWatch } from "../features/people/savings/SavingsWatch";
 import { Icon } from "../ui/Icon";
 import { Toast } from "../ui/Toast";
 import { Halts } from "./Halts";
-import { Lazy } from "./Lazy";
-import { isUnavailable, network } from "./networkState";
-import { NoSuchPage } from "./NoSuchPage";
-import { queries } from "./queries";
+import { Lazy } from "../ui/Lazy";
+import { isUnavailable, network } from "../chain/networkState";
+import { NoSuchPage } from "../ui/NoSuchPage";
+import { queries } from "../chain/queries";
 import { ROUTES } from "./routes";
-import { LANGUAGES, choose, language } from "./settings";
+import { LANGUAGES, choose, language } from "../ui/settings";
 import { t } from "../ui/language";
 
 const TABS = [

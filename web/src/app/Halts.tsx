@@ -2,7 +2,7 @@ import { useErrorBoundary } from "preact/hooks";
 import type { Condition } from "../../../protocol/api/indexerApi";
 import { t } from "../ui/language";
 import { momentText } from "../ui/text";
-import { useApi } from "./queries";
+import { useApi } from "../chain/queries";
 
 /** The line above every page while something is halted. No answer of the index can break the page below it. */
 export function Halts() {

@@ -1,7 +1,7 @@
 import { render } from "preact";
 import { t } from "../ui/language";
 import { App } from "./App";
-import { followSite } from "./changes";
+import { followSite } from "../chain/changes";
 
 /** Names what this browser lacks, which would otherwise look like a failure of the server. */
 function obstacle(): string | undefined {

@@ -11,7 +11,7 @@ import type {
 import type { ListedChain } from "../../../protocol/api/onchainConfig";
 import { revertData } from "../../../protocol/revertData";
 import { t } from "../ui/language";
-import { UserFacingError, dynamicCode } from "./userFacingError";
+import { UserFacingError, dynamicCode } from "../ui/userFacingError";
 import { Reverted } from "./reverted";
 import { RpcError, type Rpc } from "./rpc";
 

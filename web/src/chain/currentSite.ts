@@ -1,6 +1,6 @@
 import { computed } from "@preact/signals";
 import { Site } from "./site";
-import { readyNetwork, server } from "../app/networkState";
+import { readyNetwork, server } from "./networkState";
 
 /** Changes with the network, but not with its clock. */
 const identity = computed(() => JSON.stringify([readyNetwork()?.id, readyNetwork()?.onchain]));

@@ -1,6 +1,6 @@
 import { isSameAddress } from "../ui/text";
 import { isContract, type Chain } from "./chain";
-import { UserFacingError } from "./userFacingError";
+import { UserFacingError } from "../ui/userFacingError";
 import {
   askedOf,
   executionOf,

@@ -9,7 +9,7 @@ import {
 } from "ethers";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import type { Chain } from "./chain";
-import { UserFacingError } from "./userFacingError";
+import { UserFacingError } from "../ui/userFacingError";
 import { RpcError } from "./rpc";
 import type { Site } from "./site";
 import type { TypedData, Wallet } from "./wallet";

@@ -1,5 +1,5 @@
 import { ask } from "../../../sdk/site/server";
-import { UserFacingError } from "./userFacingError";
+import { UserFacingError } from "../ui/userFacingError";
 import type { Site } from "./site";
 import { t } from "../ui/language";
 

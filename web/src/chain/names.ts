@@ -5,7 +5,7 @@ import { labelFault, labelsOf, nodeOf } from "../../../protocol/apps/people/name
 import { shownName } from "../../../protocol/apps/people/shownName";
 import { ask } from "../../../sdk/site/server";
 import { t } from "../ui/language";
-import { UserFacingError } from "./userFacingError";
+import { UserFacingError } from "../ui/userFacingError";
 import type { Site } from "./site";
 
 const FAULTS = {

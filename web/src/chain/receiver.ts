@@ -1,9 +1,9 @@
 import { getAddress, isAddress } from "ethers";
 import { meansAddress } from "../../../protocol/apps/people/names";
 import { shownName } from "../../../protocol/apps/people/shownName";
-import { UserFacingError } from "./userFacingError";
+import { UserFacingError } from "../ui/userFacingError";
 import { holderOfName, likenessOf, parseName } from "./names";
-import type { Reviewer } from "./review";
+import type { Reviewer } from "../ui/review";
 import type { Site } from "./site";
 import type { ConnectedAccount } from "./transact";
 import { isSameAddress } from "../ui/text";

@@ -1,5 +1,5 @@
 import { t } from "../ui/language";
-import { UserFacingError, type UserFacingErrorCode, type Sentences } from "./userFacingError";
+import { UserFacingError, type UserFacingErrorCode, type Sentences } from "../ui/userFacingError";
 
 /** Sentences for the errors that holders meet; the catalogue's remedies are for a command line. */
 const SENTENCES: Sentences = {

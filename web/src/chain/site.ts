@@ -5,7 +5,7 @@ import type { AppContractName, OnchainConfig, ListedToken } from "../../../proto
 import type { Server } from "../../../sdk/site/server";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { Contract, type Chain } from "./chain";
-import { UserFacingError } from "./userFacingError";
+import { UserFacingError } from "../ui/userFacingError";
 import { batchingRpc } from "./rpc";
 import { isSameAddress, type Unit } from "../ui/text";
 import { t } from "../ui/language";

@@ -3,7 +3,7 @@ import type { DelegationAbi } from "../../../protocol/abi/delegation";
 import type { Args } from "../../../protocol/contractAbi";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { Contract, getNativeBalance, isContract, simulate, timeOf, type Call } from "./chain";
-import { UserFacingError } from "./userFacingError";
+import { UserFacingError } from "../ui/userFacingError";
 import type { Entry } from "./journal";
 import { asReverted } from "./reverted";
 import { nativeTokenOf, type Token } from "./site";

@@ -1,11 +1,11 @@
 import { isHexString, toQuantity } from "ethers";
 import { withGasMargin } from "../../../protocol/gasMargin";
 import { getNativeBalance, isContract, simulate, type Call, type Chain } from "./chain";
-import { UserFacingError, type UserFacingErrorCode } from "./userFacingError";
+import { UserFacingError, type UserFacingErrorCode } from "../ui/userFacingError";
 import { Journal, type Entry, type TextStore } from "./journal";
 import { askedOf, type RpcTransaction } from "./outcome";
 import { Reverted } from "./reverted";
-import type { Review, Reviewer } from "./review";
+import type { Review, Reviewer } from "../ui/review";
 import { nativeTokenOf, type Site } from "./site";
 import { amountText, exactText, type Unit } from "../ui/text";
 import { askWallet, prepareWallet, type WalletAccount } from "./wallet";

@@ -1,6 +1,6 @@
 import { toQuantity } from "ethers";
 import type { Chain } from "./chain";
-import { UserFacingError } from "./userFacingError";
+import { UserFacingError } from "../ui/userFacingError";
 import { isSameAddress } from "../ui/text";
 import { LOCKED, walletFailure } from "./walletFailure";
 import { t } from "../ui/language";

@@ -1,4 +1,4 @@
-import { UserFacingError, type UserFacingErrorCode } from "./userFacingError";
+import { UserFacingError, type UserFacingErrorCode } from "../ui/userFacingError";
 import { t } from "../ui/language";
 
 const DECLINED = ["DECLINED", t("You declined in your wallet. Nothing was sent.")] as const;

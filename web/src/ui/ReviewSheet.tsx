@@ -1,4 +1,4 @@
-import type { Review, Reviewer } from "../chain/review";
+import type { Review, Reviewer } from "./review";
 import { showSheet } from "./Sheet";
 import { amountText } from "./text";
 import { useArmed } from "./useArmed";

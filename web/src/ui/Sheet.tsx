@@ -1,5 +1,5 @@
 import { render, type ComponentChildren } from "preact";
-import { UserFacingError } from "../chain/userFacingError";
+import { UserFacingError } from "./userFacingError";
 import { t } from "./language";
 
 /**

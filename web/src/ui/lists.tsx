@@ -1,10 +1,11 @@
 import type { Signal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import type { QueryResult } from "../app/queries";
 import { t } from "./language";
-import { Age, Pending } from "./parts";
+import { Age, Pending, type LoadState } from "./parts";
 
-type Listed = QueryResult<{ readonly rows: readonly unknown[]; readonly next?: string | undefined }>;
+interface Listed extends LoadState {
+  readonly value?: { readonly rows: readonly unknown[]; readonly next?: string | undefined };
+}
 
 /** Stands above a list, and says if it is loading, has failed or is empty. */
 export function ListState({ of }: { readonly of: Listed }) {

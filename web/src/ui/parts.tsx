@@ -1,7 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import type { QueryResult } from "../app/queries";
 import { Icon } from "./Icon";
 import { t } from "./language";
 import { timeText } from "./text";
@@ -126,8 +125,16 @@ export function Table<Value>({ rows, columns }: { readonly rows: readonly Value[
   );
 }
 
+/** How the loading of a value has gone so far. */
+export interface LoadState {
+  /** When the value was last loaded, in Unix seconds. */
+  readonly at?: number;
+  /** The error code, if the latest attempt failed. */
+  readonly failure?: string;
+}
+
 interface AgeProps {
-  readonly of: QueryResult<unknown>;
+  readonly of: LoadState;
   /** Name of the server or chain that is read. Default: this site's server. */
   readonly source?: string;
 }

@@ -1,4 +1,4 @@
-import { UserFacingError } from "../chain/userFacingError";
+import { UserFacingError } from "./userFacingError";
 import { i18n, t } from "./language";
 
 export interface Unit {

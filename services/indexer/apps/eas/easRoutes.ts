@@ -1,5 +1,9 @@
 import * as z from "zod";
-import { attestationPageSchema, attestationSchema, type IndexedAttestation } from "../../../../protocol/apps/eas/easApi";
+import {
+  attestationPageSchema,
+  attestationSchema,
+  type IndexedAttestation,
+} from "../../../../protocol/apps/eas/easApi";
 import { ATTESTATION_KINDS, ATTESTATION_LIMITS, tidyText } from "../../../../protocol/apps/eas/attestations";
 import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type Route } from "../../api/route";
 

@@ -2,9 +2,9 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { isOpen, type Entry } from "../../chain/journal";
 import type { ConnectedAccount } from "../../chain/transact";
-import { readAgain } from "../../app/queries";
+import { readAgain } from "../../chain/queries";
 import { t } from "../../ui/language";
-import { running } from "../../ui/useAction";
+import { running } from "../../chain/useAction";
 
 const POLL_MS = 1_500;
 /** A proposal may wait for days. */

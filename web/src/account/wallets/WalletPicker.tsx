@@ -1,7 +1,7 @@
 import { getAddress } from "ethers";
 import type { Site } from "../../chain/site";
 import { askWallet, type WalletAccount } from "../../chain/wallet";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { installedWallets, phoneLinks, walletChoices, type WalletChoice } from "./walletChoices";
 import { t } from "../../ui/language";
 

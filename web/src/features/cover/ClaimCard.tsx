@@ -1,13 +1,13 @@
 import { useSignal, useSignalEffect } from "@preact/signals";
-import { CalendarButton } from "../../account/wallets/Positions";
-import { hashFile } from "../world/files/hashFile";
-import { AccountName } from "../people/names/AccountName";
-import { accountText } from "../people/names/knownNames";
+import { CalendarButton } from "../../account/Positions";
+import { hashFile } from "../attachments/hashFile";
+import { AccountName } from "../../account/AccountName";
+import { accountText } from "../../account/knownNames";
 import { AmountField, FileField, Terms } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { Row } from "../../ui/parts";
 import { amountText, isSameAddress, momentText } from "../../ui/text";
-import { ActionForm, Failure } from "../../ui/useAction";
+import { ActionForm, Failure } from "../../chain/useAction";
 import { settle, shortRoomText, vote } from "./acts";
 import type { OpenClaim } from "./clubs";
 import type { ClubProps } from "./parts";

@@ -3,7 +3,7 @@ import { connectedAccount } from "../../account/connectedAccount";
 import { SiteFrame } from "../../account/AccountFrame";
 import { currentSite } from "../../chain/currentSite";
 import type { Site } from "../../chain/site";
-import { MINUTE_MS, useCachedQuery } from "../../app/queries";
+import { MINUTE_MS, useCachedQuery } from "../../chain/queries";
 import { t } from "../../ui/language";
 import { ListState, Pager } from "../../ui/lists";
 import { Row, Section } from "../../ui/parts";

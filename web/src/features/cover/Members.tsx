@@ -1,12 +1,12 @@
 import { isStaying, tallyOf } from "../../../../protocol/apps/cover/club";
-import { AccountField, useTypedAccount } from "../people/names/AccountField";
-import { AccountName } from "../people/names/AccountName";
-import { accountText } from "../people/names/knownNames";
-import { useCachedQuery } from "../../app/queries";
+import { AccountField, useTypedAccount } from "../../account/AccountField";
+import { AccountName } from "../../account/AccountName";
+import { accountText } from "../../account/knownNames";
+import { useCachedQuery } from "../../chain/queries";
 import { t } from "../../ui/language";
 import { Age, Row, Section } from "../../ui/parts";
 import { amountText, momentText } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { admit, expel } from "./acts";
 import { readCandidates, type Person } from "./clubs";
 import { StandingBadge, type ClubProps } from "./parts";

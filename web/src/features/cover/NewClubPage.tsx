@@ -5,7 +5,7 @@ import { useLocation } from "preact-iso/router";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { SelectField, TextArea, TextField } from "../../ui/fields";
 import { t } from "../../ui/language";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { createClub } from "./acts";
 
 export const NewClubPage = () => (

@@ -1,12 +1,12 @@
 import { useSignal } from "@preact/signals";
 import { isStaying, refillsUntil } from "../../../../protocol/apps/cover/club";
 import { balanceOf } from "../../chain/spend";
-import { hashFile } from "../world/files/hashFile";
-import { useCachedQuery } from "../../app/queries";
+import { hashFile } from "../attachments/hashFile";
+import { useCachedQuery } from "../../chain/queries";
 import { AmountField, FileField, Terms } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { amountText, exactText, momentText } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { deposit, giveNotice, join, openClaim, withdraw } from "./acts";
 import { lockedOf, type Club } from "./clubs";
 import type { Me } from "./parts";

@@ -1,7 +1,7 @@
 import type { Args, FunctionName } from "../../../../protocol/contractAbi";
 import { MUTUAL, type MutualAbi } from "../../../../protocol/abi/mutual";
 import { emittedIn } from "../../chain/emitted";
-import { UserFacingError, reworded, type Sentences } from "../../chain/userFacingError";
+import { UserFacingError, reworded, type Sentences } from "../../ui/userFacingError";
 import { resolveAddresses } from "../../chain/receiver";
 import type { Site, Token } from "../../chain/site";
 import { spend } from "../../chain/spend";

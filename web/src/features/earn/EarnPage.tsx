@@ -3,12 +3,12 @@ import type { ComponentType } from "preact";
 import type { Revenue, Validators } from "../../../../protocol/api/indexerApi";
 import { connectedAccount, requireAccount } from "../../account/connectedAccount";
 import { SiteFrame } from "../../account/AccountFrame";
-import { Positions, Send } from "../../account/wallets/Positions";
+import { Positions, Send } from "../../account/Positions";
 import { currentSite } from "../../chain/currentSite";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { nativeTokenOf, type Site } from "../../chain/site";
 import { spend } from "../../chain/spend";
-import { useApi, useCachedQuery } from "../../app/queries";
+import { useApi, useCachedQuery } from "../../chain/queries";
 import { AmountField, SelectField, Terms } from "../../ui/fields";
 import { Age, Pending, Section, Tabs } from "../../ui/parts";
 import {
@@ -21,12 +21,12 @@ import {
   parseAmount,
   percentText,
 } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { delegation, type Validator } from "./delegations";
 import { readPledges, type PledgeView } from "./pledgeView";
 import { BPS, YEAR_SECONDS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake, type Term } from "./pools";
 import { t } from "../../ui/language";
-import { AccountName } from "../people/names/AccountName";
+import { AccountName } from "../../account/AccountName";
 
 const YEAR_DAYS = 365n;
 

@@ -2,7 +2,7 @@ import { COS_STAKING, type COSStakingAbi } from "../../../../protocol/abi/cosSta
 import { COS_TOKEN } from "../../../../protocol/abi/cosToken";
 import { NODE_STAKING, type NodeStakingAbi } from "../../../../protocol/abi/nodeStaking";
 import type { Contract } from "../../chain/chain";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { upTo } from "../../chain/position";
 import { nativeTokenOf, type Site } from "../../chain/site";
 import type { Spending } from "../../chain/spend";

@@ -1,8 +1,8 @@
 import { signal, useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { hashFile, type HashedFile } from "../world/files/hashFile";
+import { hashFile, type HashedFile } from "../attachments/hashFile";
 import { t } from "../../ui/language";
-import { Failure } from "../../ui/useAction";
+import { Failure } from "../../chain/useAction";
 
 /** The file that is being checked. It stays on the way from a search to a record. */
 export const dropped = signal<HashedFile | undefined>(undefined);

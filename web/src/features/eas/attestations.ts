@@ -4,7 +4,7 @@ import * as format from "../../../../protocol/apps/eas/attestations";
 import { EasReader } from "../../../../sdk/eas/easReader";
 import { simulate, timeOf } from "../../chain/chain";
 import { askLists } from "../../chain/events";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { payingTo, type Account } from "../../chain/receiver";
 import type { Site } from "../../chain/site";
 import { transact, type ConnectedAccount } from "../../chain/transact";

@@ -1,17 +1,22 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { hexlify, randomBytes } from "ethers";
 import { useLocation } from "preact-iso/router";
-import { isInForce, tidyText, type AttestationKind, type EasAttestation } from "../../../../protocol/apps/eas/attestations";
+import {
+  isInForce,
+  tidyText,
+  type AttestationKind,
+  type EasAttestation,
+} from "../../../../protocol/apps/eas/attestations";
 import { SALTED_ENDING, salted, unsalted } from "../../../../protocol/apps/eas/saltedFile";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { resolveAccount } from "../../chain/receiver";
-import { hashFile, sha256Of, type HashedFile } from "../world/files/hashFile";
-import { save } from "../world/files/saveFile";
+import { hashFile, sha256Of, type HashedFile } from "../attachments/hashFile";
+import { save } from "../attachments/saveFile";
 import { DayField, FileField, SelectField, TextField } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { isSameAddress } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { dropped } from "./FileDrop";
 import { KINDS } from "./parts";
 import { forkWarning, revoke, writeAttestation, type AttestationDetails } from "./attestations";

@@ -8,10 +8,10 @@ import { decodeDelivery, encodeDelivery } from "../../../../protocol/crosschain/
 import type { DeliveryCall, WholeMessage } from "../../../../protocol/api/indexerApi";
 import { packMessage } from "../../../../protocol/api/indexedMessage";
 import type { Call } from "../../chain/chain";
-import { server } from "../../app/networkState";
+import { server } from "../../chain/networkState";
 import { ServerError, ask } from "../../../../sdk/site/server";
 import { currentSite } from "../../chain/currentSite";
-import { WalletAction } from "../../account/wallets/WalletAction";
+import { WalletAction } from "../../account/WalletAction";
 import { DecimalField } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { itemTransferOf } from "./itemTransfer";

@@ -1,5 +1,5 @@
-import { server } from "../../app/networkState";
-import { useCachedQuery } from "../../app/queries";
+import { server } from "../../chain/networkState";
+import { useCachedQuery } from "../../chain/queries";
 import { ask } from "../../../../sdk/site/server";
 import { Badge, Title } from "../../ui/parts";
 import { Values } from "./Events";

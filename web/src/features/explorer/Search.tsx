@@ -3,8 +3,8 @@ import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Match } from "../../../../protocol/api/indexerApi";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
-import { useGames, localize } from "../play/games";
-import { useApi } from "../../app/queries";
+import { useGames, localize } from "../../chain/games";
+import { useApi } from "../../chain/queries";
 import { t } from "../../ui/language";
 import { pathOf } from "./known";
 

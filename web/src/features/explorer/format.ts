@@ -1,4 +1,4 @@
-import { readyNetwork } from "../../app/networkState";
+import { readyNetwork } from "../../chain/networkState";
 import { t } from "../../ui/language";
 import { exactAmount, isSameAddress, type Unit } from "../../ui/text";
 

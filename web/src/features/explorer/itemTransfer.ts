@@ -1,6 +1,6 @@
 import type { WholeMessage } from "../../../../protocol/api/indexerApi";
 import { readItemTransfer, type ItemTransfer } from "../../../../protocol/apps/items/itemTransfer";
-import { readyNetwork } from "../../app/networkState";
+import { readyNetwork } from "../../chain/networkState";
 import { isSameAddress } from "../../ui/text";
 
 /** Returns the pieces that a message of the site's bridge for items moves. They come from its payload, which its proof covers. */

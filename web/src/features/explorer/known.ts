@@ -1,7 +1,7 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 import type { IndexedChain, Match, Supply } from "../../../../protocol/api/indexerApi";
-import { readyNetwork } from "../../app/networkState";
+import { readyNetwork } from "../../chain/networkState";
 import type { Unit } from "../../ui/text";
 import { chainName, listedToken } from "./format";
 

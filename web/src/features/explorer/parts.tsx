@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import type { Match, Place } from "../../../../protocol/api/indexerApi";
-import { knownName } from "../people/names/knownNames";
-import { useApi, type QueryResult } from "../../app/queries";
+import { knownName } from "../../account/knownNames";
+import { useApi, type QueryResult } from "../../chain/queries";
 import { rich, t, untranslated } from "../../ui/language";
 import { Badge, Title } from "../../ui/parts";
 import { pathOf, useKnown } from "./known";

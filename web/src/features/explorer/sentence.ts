@@ -1,6 +1,6 @@
 import type { IndexedEvent } from "../../../../protocol/api/indexerApi";
 import { shownName } from "../../../../protocol/apps/people/shownName";
-import { readyNetwork } from "../../app/networkState";
+import { readyNetwork } from "../../chain/networkState";
 import { rich, t } from "../../ui/language";
 import { isSameAddress, momentText, percentText, shortHex } from "../../ui/text";
 import { COS, amountOf, assetOf, chainName, nativeTokenOn, listedToken, humanize } from "./format";

@@ -1,7 +1,7 @@
-import { Lazy } from "../../app/Lazy";
+import { Lazy } from "../../ui/Lazy";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
-import { chatNote } from "./chatAccount";
+import { chatNote } from "../../account/chatAccount";
 import type { TableProps } from "./TableChat";
 
 const tableChat = async () => (await import("./TableChat")).TableChat;

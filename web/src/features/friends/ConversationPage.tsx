@@ -4,13 +4,13 @@ import { useLocation } from "preact-iso/router";
 import { CHAT_LIMITS } from "../../../../protocol/apps/people/chat";
 import type { Team } from "../../../../sdk/chat/lists";
 import type { Message } from "../../../../sdk/chat/messages";
-import { sharedIn } from "../world/files/sharedFile";
-import { accountText } from "../people/names/knownNames";
-import { NoSuchPage } from "../../app/NoSuchPage";
+import { sharedIn } from "../attachments/sharedFile";
+import { accountText } from "../../account/knownNames";
+import { NoSuchPage } from "../../ui/NoSuchPage";
 import { t } from "../../ui/language";
 import { Empty, Title } from "../../ui/parts";
 import { momentText } from "../../ui/text";
-import { Failure } from "../../ui/useAction";
+import { Failure } from "../../chain/useAction";
 import { Act, Person, WithChat, Write, stateText, type ChatProps } from "./parts";
 import { currentChat, markRead } from "./session";
 import { editTeam } from "./teamSheet";
@@ -160,7 +160,7 @@ function Bubble({ message: { from, text, time, purpose }, isOwn, hasName }: Bubb
       ) : file ? (
         <Act
           label={t("Save the private file")}
-          action={async () => (await import("../world/files/saveFile")).saveShared(file)}
+          action={async () => (await import("../attachments/saveFile")).saveShared(file)}
         />
       ) : (
         <bdi>{text}</bdi>

@@ -2,7 +2,7 @@ import { useLocation } from "preact-iso/router";
 import { remembered } from "../../account/remembered";
 import { t } from "../../ui/language";
 import { isSameAddress } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { explained } from "./errorMessages";
 
 /** The buttons on a player's page. The code of chat is loaded when one is pressed. */

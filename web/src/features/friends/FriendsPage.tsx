@@ -1,13 +1,13 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { currentSite } from "../../chain/currentSite";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { TextField } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { Row, Section, Title } from "../../ui/parts";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { remembered } from "../../account/remembered";
-import { chatName } from "./chatAccount";
+import { chatName } from "../../account/chatAccount";
 import { Act, Person, WithChat, stateText, type ChatProps } from "./parts";
 import { currentChat, markRead, secrets, unread } from "./session";
 import { editTeam } from "./teamSheet";

@@ -1,5 +1,5 @@
 import { ChatError } from "../../../../sdk/chat/chatError";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { t } from "../../ui/language";
 
 const SENTENCES: Readonly<Record<ChatError["code"], string>> = {

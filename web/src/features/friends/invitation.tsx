@@ -1,9 +1,9 @@
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import { ask } from "../../../../sdk/site/server";
 import { tablesOffered } from "../../../../sdk/site/tableSettings";
-import { localize } from "../play/games";
-import { invitationPath, newRoom } from "../play/lobby/tableSettings";
-import { server } from "../../app/networkState";
+import { localize } from "../../chain/games";
+import { invitationPath, newRoom } from "../../chain/tableSettings";
+import { server } from "../../chain/networkState";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
 

@@ -4,8 +4,8 @@ import { Chat } from "../../../../sdk/chat/chat";
 import type { Message } from "../../../../sdk/chat/messages";
 import { ProtectedStore } from "../../account/protectedStore";
 import { remembered } from "../../account/remembered";
-import { readyNetwork, requireNetwork } from "../../app/networkState";
-import { chatName, chatNote, keepChatNote } from "./chatAccount";
+import { readyNetwork, requireNetwork } from "../../chain/networkState";
+import { chatName, chatNote, keepChatNote } from "../../account/chatAccount";
 
 /** The messages that this browser has shown: all up to the number `seen`, and more in some conversations. */
 interface Read {

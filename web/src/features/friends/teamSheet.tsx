@@ -4,7 +4,7 @@ import type { Team } from "../../../../sdk/chat/lists";
 import { TextField } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { Person, type ChatProps } from "./parts";
 import { explained } from "./errorMessages";
 

@@ -11,8 +11,8 @@ import { ownWords } from "../../account/owner";
 import type { Remembered } from "../../account/remembered";
 import { signIn } from "../../account/SignInSheet";
 import type { TypedData } from "../../chain/wallet";
-import { requireNetwork, server } from "../../app/networkState";
-import { chatName, chatNote, keepChatNote } from "./chatAccount";
+import { requireNetwork, server } from "../../chain/networkState";
+import { chatName, chatNote, keepChatNote } from "../../account/chatAccount";
 import { currentChat, secrets } from "./session";
 
 const CONNECT_MS = 60_000;

@@ -1,12 +1,12 @@
 import { type NamedEvent, nameFilter } from "../../../../protocol/api/indexedEvents";
 import { VESTING } from "../../../../protocol/abi/vesting";
 import type { Page } from "../../../../protocol/api/indexerApi";
-import { Send } from "../../account/wallets/Positions";
+import { Send } from "../../account/Positions";
 import { Contract } from "../../chain/chain";
 import { askLists } from "../../chain/events";
 import type { Site } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
-import { accountText } from "../people/names/knownNames";
+import { accountText } from "../../account/knownNames";
 import { t } from "../../ui/language";
 import { NextPage, usePageQuery } from "../../ui/lists";
 import { Age, Row, Section, Skeleton } from "../../ui/parts";

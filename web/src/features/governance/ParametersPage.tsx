@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { nameFilter } from "../../../../protocol/api/indexedEvents";
 import type { IndexedEvent, Page } from "../../../../protocol/api/indexerApi";
 import { ask } from "../../../../sdk/site/server";
-import { useCachedQuery } from "../../app/queries";
+import { useCachedQuery } from "../../chain/queries";
 import { t } from "../../ui/language";
 import { Age, Row, Section, Skeleton } from "../../ui/parts";
 import { momentText } from "../../ui/text";

@@ -10,17 +10,17 @@ import {
 } from "../../../../protocol/apps/governance/proposal";
 import { ask } from "../../../../sdk/site/server";
 import { connectedAccount, requireAccount } from "../../account/connectedAccount";
-import { Send } from "../../account/wallets/Positions";
+import { Send } from "../../account/Positions";
 import type { Site } from "../../chain/site";
-import { accountText } from "../people/names/knownNames";
-import { NoSuchPage } from "../../app/NoSuchPage";
-import { MINUTE_MS, SOON_MS } from "../../app/queries";
+import { accountText } from "../../account/knownNames";
+import { NoSuchPage } from "../../ui/NoSuchPage";
+import { MINUTE_MS, SOON_MS } from "../../chain/queries";
 import { Terms, TextField } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { NextPage, usePageQuery } from "../../ui/lists";
 import { Age, Empty, Pending, Row, Section } from "../../ui/parts";
 import { amountText, durationText, momentText } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import {
   CHOICE_NAMES,
   UNREADABLE,

@@ -1,8 +1,8 @@
 import type { DueVotes } from "../../../../protocol/apps/governance/governanceApi";
 import { ask } from "../../../../sdk/site/server";
 import { remembered } from "../../account/remembered";
-import { readyNetwork, server } from "../../app/networkState";
-import { SOON_MS, useCachedQuery } from "../../app/queries";
+import { readyNetwork, server } from "../../chain/networkState";
+import { SOON_MS, useCachedQuery } from "../../chain/queries";
 
 /** Longer timers overflow. */
 const MAX_SECONDS = 86_400;

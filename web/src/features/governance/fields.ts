@@ -1,5 +1,5 @@
 import { getAddress, isAddress } from "ethers";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { resolveAccount } from "../../chain/receiver";
 import type { Site } from "../../chain/site";
 import { t } from "../../ui/language";

@@ -21,7 +21,7 @@ import {
 } from "../../../../protocol/apps/governance/proposal";
 import { ask } from "../../../../sdk/site/server";
 import { timeOf } from "../../chain/chain";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { gather } from "../../chain/position";
 import type { Site } from "../../chain/site";
 import { transact, type Action, type ConnectedAccount } from "../../chain/transact";

@@ -1,4 +1,4 @@
-import { dynamicCode } from "../../chain/userFacingError";
+import { dynamicCode } from "../../ui/userFacingError";
 import "./govern.css";
 import type { ComponentType } from "preact";
 import type { Simulation } from "../../../../protocol/apps/governance/governanceApi";
@@ -8,9 +8,9 @@ import { SiteFrame } from "../../account/AccountFrame";
 import { currentSite } from "../../chain/currentSite";
 import { Reverted } from "../../chain/reverted";
 import type { Site } from "../../chain/site";
-import { accountText } from "../people/names/knownNames";
-import { explain } from "../../app/explain";
-import { useCachedQuery, type QueryResult } from "../../app/queries";
+import { accountText } from "../../account/knownNames";
+import { explain } from "../../chain/explain";
+import { useCachedQuery, type QueryResult } from "../../chain/queries";
 import { t } from "../../ui/language";
 import { Badge, Row, Tabs } from "../../ui/parts";
 import { amountText } from "../../ui/text";

@@ -2,11 +2,11 @@ import { signal } from "@preact/signals";
 import type { AccountLogins, Greeting, LogEntry, Proof } from "../../../../protocol/api/identity";
 import { Devices, GameName } from "../../account/Devices";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
-import { useCachedQuery } from "../../app/queries";
+import { useCachedQuery } from "../../chain/queries";
 import { t } from "../../ui/language";
 import { Row, Section } from "../../ui/parts";
 import { momentText } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { PROVIDER_NAMES, askIdentity, prove, visitProvider } from "./identity";
 
 /** Entries of the log that the page lists; the export has all. */

@@ -8,15 +8,15 @@ import { after } from "../../../../sdk/site/layer1";
 import { Devices } from "../../account/Devices";
 import { connectedAccount, requireAccount } from "../../account/connectedAccount";
 import { SiteFrame } from "../../account/AccountFrame";
-import { accountText } from "../people/names/knownNames";
-import { useGame, localize } from "../play/games";
-import { nativeToken } from "../../app/networkState";
-import { useCachedQuery } from "../../app/queries";
+import { accountText } from "../../account/knownNames";
+import { useGame, localize } from "../../chain/games";
+import { nativeToken } from "../../chain/networkState";
+import { useCachedQuery } from "../../chain/queries";
 import { AmountField, Terms } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { Pending } from "../../ui/parts";
 import { durationText, exactAmount, exactText, momentText, parseAmountOrZero } from "../../ui/text";
-import { ActionForm, Failure } from "../../ui/useAction";
+import { ActionForm, Failure } from "../../chain/useAction";
 import { PROVIDER_NAMES, askIdentity, finishLogin, prove, rethrow, visitProvider, wayBack } from "./identity";
 
 /** A game's request, whose redirect its manifest names. */

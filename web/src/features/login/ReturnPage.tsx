@@ -4,7 +4,7 @@ import { PORTAL_PATH, RETURN_PATH, type AccountLogins } from "../../../../protoc
 import { useSignal } from "@preact/signals";
 import { t } from "../../ui/language";
 import { Title } from "../../ui/parts";
-import { Failure, useAction } from "../../ui/useAction";
+import { Failure, useAction } from "../../chain/useAction";
 import { askIdentity, finishLogin, rethrow, takeVisit } from "./identity";
 import { shown } from "./LoginsPage";
 

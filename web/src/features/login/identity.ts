@@ -11,12 +11,12 @@ import { keyOwner, type Owner } from "../../../../sdk/site/playerAccount";
 import { ask } from "../../../../sdk/site/server";
 import { ownWords } from "../../account/owner";
 import { remembered, type Remembered } from "../../account/remembered";
-import { reworded } from "../../chain/userFacingError";
+import { reworded } from "../../ui/userFacingError";
 import type { ConnectedAccount } from "../../chain/transact";
 import { askWallet, prepareWallet } from "../../chain/wallet";
-import { server } from "../../app/networkState";
+import { server } from "../../chain/networkState";
 import { t } from "../../ui/language";
-import { l2Signer } from "../wallet/layer2";
+import { l2Signer } from "../../chain/layer2";
 
 export const PROVIDER_NAMES: Readonly<Record<ProviderName, string>> = { google: "Google", apple: "Apple" };
 

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
-import { useGames } from "../play/games";
-import { useItems, type HeldItem } from "../play/items";
+import { useGames } from "../../chain/games";
+import { useItems, type HeldItem } from "../../account/items";
 import { t } from "../../ui/language";
 import { Section } from "../../ui/parts";
 import { catalogueOf, type CatalogueItem } from "./catalogue";

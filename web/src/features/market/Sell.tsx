@@ -1,10 +1,10 @@
 import { useSignal } from "@preact/signals";
-import { nativeToken } from "../../app/networkState";
+import { nativeToken } from "../../chain/networkState";
 import { AmountField } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
 import { parseAmount } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 
 /** Asks for an item's price, and hands it to `sell`. */
 export function Sell({ name, sell }: { readonly name: string; readonly sell: (price: bigint) => Promise<void> }) {

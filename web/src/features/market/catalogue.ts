@@ -1,6 +1,6 @@
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import { equipmentId } from "../../../../protocol/game/assetId";
-import { fileUrl, localize } from "../play/games";
+import { fileUrl, localize } from "../../chain/games";
 
 /** An item of a game's manifest. Its id contains the game, so another game's item of the same name is not this one. */
 export interface CatalogueItem {

@@ -7,7 +7,7 @@ import { ORDER_TYPES, SIDE, marketDomain, writeOrderFile, marketOrderOf } from "
 import { after } from "../../../../sdk/site/layer1";
 import { ask } from "../../../../sdk/site/server";
 import { isContract } from "../../chain/chain";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { nativeTokenOf } from "../../chain/site";
 import { transact, type ConnectedAccount } from "../../chain/transact";
 import { signTyped } from "../../chain/wallet";

@@ -4,12 +4,12 @@ import { firstItems, type LeafNamed, type SequencerApi } from "../../../../sdk/l
 import { after } from "../../../../sdk/site/layer1";
 import { ServerError } from "../../../../sdk/site/server";
 import { requestFunds } from "../../../../sdk/site/sponsor";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { nativeTokenOf } from "../../chain/site";
 import { requireFunds, transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { exactText, momentText, percentText } from "../../ui/text";
-import { accountsOf, asMaybeSent, balancesIn, depositFee, l2Account, sequencerOf, vaultOf } from "../wallet/layer2";
+import { accountsOf, asMaybeSent, balancesIn, depositFee, l2Account, sequencerOf, vaultOf } from "../../chain/layer2";
 
 const BUY_SECONDS = 120;
 export const OFFER_SECONDS = 30 * 86_400;

@@ -1,13 +1,13 @@
 import { useSignal } from "@preact/signals";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { balanceOf } from "../../chain/spend";
-import { accountText } from "../people/names/knownNames";
-import { MINUTE_MS, useCachedQuery } from "../../app/queries";
+import { accountText } from "../../account/knownNames";
+import { MINUTE_MS, useCachedQuery } from "../../chain/queries";
 import { AmountField, Terms } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { Age, Empty, Row, Section, Skeleton } from "../../ui/parts";
 import { DAY_SECONDS, amountText, momentText, parseAmount } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { claim, collect, lock, maxMined, readMinings, unlock, type Mining } from "./mining";
 import { PayTabs, WashNote } from "./parts";
 

@@ -4,13 +4,13 @@ import { requireAccount } from "../../account/connectedAccount";
 import { SiteFrame } from "../../account/AccountFrame";
 import { currentSite } from "../../chain/currentSite";
 import type { Site } from "../../chain/site";
-import { useCachedQuery } from "../../app/queries";
+import { useCachedQuery } from "../../chain/queries";
 import { CheckField, DecimalField, Terms } from "../../ui/fields";
 import { Identity } from "../../ui/Identity";
 import { t } from "../../ui/language";
 import { Age, Empty, Pending } from "../../ui/parts";
 import { exactText, ifValid, percentText } from "../../ui/text";
-import { ActionForm, Failure } from "../../ui/useAction";
+import { ActionForm, Failure } from "../../chain/useAction";
 import { parseBill, parsePayment, payBill, quoteOf, readCheckout, type Bill, type Checkout } from "./bill";
 import { DamagedLink, WashNote, useQueryText } from "./parts";
 

@@ -5,14 +5,14 @@ import type { IndexedPayment } from "../../../../protocol/apps/mining/paymentsAp
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import type { Site } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";
-import { AccountName } from "../people/names/AccountName";
-import { MINUTE_MS, useApi, useCachedQuery } from "../../app/queries";
+import { AccountName } from "../../account/AccountName";
+import { MINUTE_MS, useApi, useCachedQuery } from "../../chain/queries";
 import { DecimalField, SelectField } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { Age, Row, Section, Skeleton } from "../../ui/parts";
 import { QrCode } from "../../ui/QrCode";
 import { exactText, momentText } from "../../ui/text";
-import { ActionForm, Failure } from "../../ui/useAction";
+import { ActionForm, Failure } from "../../chain/useAction";
 import { newBill, paidOf, parseBill, type Bill } from "./bill";
 import { readMinings } from "./mining";
 import { DamagedLink, PayTabs, useQueryText } from "./parts";

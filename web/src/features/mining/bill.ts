@@ -1,10 +1,10 @@
 import { ZeroAddress, hexlify, isHexString, randomBytes } from "ethers";
 import { NAME_LOOKUP } from "../../../../protocol/abi/nameLookup";
 import { BILL_BYTES, MAX_PAYMENT, STANDING_BILL } from "../../../../protocol/apps/mining/bills";
-import { UserFacingError, reworded } from "../../chain/userFacingError";
+import { UserFacingError, reworded } from "../../ui/userFacingError";
 import { likenessOf } from "../../chain/names";
 import { parseReceiver, payingTo } from "../../chain/receiver";
-import type { Reviewer } from "../../chain/review";
+import type { Reviewer } from "../../ui/review";
 import type { Site } from "../../chain/site";
 import { spend } from "../../chain/spend";
 import type { ConnectedAccount } from "../../chain/transact";

@@ -4,7 +4,7 @@ import type { KnownErrorName } from "../../../../protocol/abi/all";
 import { CONSUMPTION_MINING, type ConsumptionMiningAbi } from "../../../../protocol/abi/consumptionMining";
 import { QSC } from "../../../../protocol/abi/qsc";
 import { Contract, type Call } from "../../chain/chain";
-import { UserFacingError, reworded } from "../../chain/userFacingError";
+import { UserFacingError, reworded } from "../../ui/userFacingError";
 import { Reverted, asReverted } from "../../chain/reverted";
 import type { Site, Token } from "../../chain/site";
 import { spend } from "../../chain/spend";

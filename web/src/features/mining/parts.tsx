@@ -2,7 +2,7 @@ import "./pay.css";
 import { useLocation } from "preact-iso/router";
 import { t } from "../../ui/language";
 import { Tabs } from "../../ui/parts";
-import { Failure } from "../../ui/useAction";
+import { Failure } from "../../chain/useAction";
 
 export const PayTabs = () => <Tabs label={t("Payments")} of={{ "/pay": t("Get paid"), "/pay/mining": t("Mining") }} />;
 

@@ -1,6 +1,6 @@
 import { useLocation } from "preact-iso/router";
 import { useStanding } from "../../account/standing";
-import { Lazy } from "../../app/Lazy";
+import { Lazy } from "../../ui/Lazy";
 import { doubtedTables } from "./signedSeats";
 
 /** Each one takes two topics of the page's socket. */

@@ -3,12 +3,12 @@ import type { GameQuests, IndexedQuest } from "../../../../protocol/api/indexerA
 import type { QuestProgress } from "../../../../protocol/api/siteNetwork";
 import { ask } from "../../../../sdk/site/server";
 import { catalogueOf } from "../market/catalogue";
-import { server } from "../../app/networkState";
-import { MINUTE_MS, SOON_MS, useApi, useCachedQuery } from "../../app/queries";
+import { server } from "../../chain/networkState";
+import { MINUTE_MS, SOON_MS, useApi, useCachedQuery } from "../../chain/queries";
 import { t } from "../../ui/language";
 import { Row, Section } from "../../ui/parts";
 import { momentText } from "../../ui/text";
-import { localize } from "./games";
+import { localize } from "../../chain/games";
 import { countsUntil, isOpen, questsPath } from "./quests";
 
 interface QuestListProps {

@@ -1,5 +1,5 @@
 import type { Manifest } from "../../../../protocol/game/manifest";
-import { localize } from "./games";
+import { localize } from "../../chain/games";
 
 export function RulesList({ manifest }: { readonly manifest: Manifest }) {
   const { line, rules } = localize(manifest);

@@ -4,7 +4,7 @@ import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import type { GameQuests, IndexedQuest } from "../../../../protocol/api/indexerApi";
 import type { L2Session } from "../../../../sdk/layer2/sequencerApi";
 import { ask, chainSeconds, type ServerError } from "../../../../sdk/site/server";
-import { requireNetwork, server } from "../../app/networkState";
+import { requireNetwork, server } from "../../chain/networkState";
 import { t } from "../../ui/language";
 
 /** Quests for which one table is counted. */

@@ -3,7 +3,7 @@ import { useLocation } from "preact-iso/router";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { TextArea } from "../../ui/fields";
 import { t } from "../../ui/language";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { Secrecy } from "./parts";
 import { createPoll } from "./polls";
 

@@ -1,7 +1,7 @@
 import { ZeroAddress, hexlify, randomBytes, toUtf8Bytes } from "ethers";
 import { POLLS } from "../../../../protocol/abi/polls";
 import * as format from "../../../../protocol/apps/polls/polls";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { resolveAddresses } from "../../chain/receiver";
 import { nativeTokenOf, type Site } from "../../chain/site";
 import { transact, type ConnectedAccount } from "../../chain/transact";

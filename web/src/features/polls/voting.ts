@@ -3,7 +3,7 @@ import { ServerError, ask } from "../../../../sdk/site/server";
 import type { Fetch } from "../../../../sdk/transport/fetch";
 import type { OwnerSecret } from "../../account/ownerSecret";
 import type { Call } from "../../chain/chain";
-import { UserFacingError, type Sentences, dynamicCode } from "../../chain/userFacingError";
+import { UserFacingError, type Sentences, dynamicCode } from "../../ui/userFacingError";
 import type { Site } from "../../chain/site";
 import { transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";

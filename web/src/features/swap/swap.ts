@@ -9,7 +9,7 @@ import {
   type SwapQuote,
 } from "../../../../sdk/chain/swapRouter";
 import { Contract, simulate, timeOf } from "../../chain/chain";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { Reverted, asReverted } from "../../chain/reverted";
 import type { Site, Token } from "../../chain/site";
 import { balanceOf, spend } from "../../chain/spend";

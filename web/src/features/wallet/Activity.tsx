@@ -2,7 +2,7 @@ import type { IndexedEvent } from "../../../../protocol/api/indexerApi";
 import type { AccountProps } from "../../account/AccountFrame";
 import { eventsOf } from "../../chain/events";
 import { gainsOf, sentenceOf } from "../explorer/sentence";
-import { useCachedQuery } from "../../app/queries";
+import { useCachedQuery } from "../../chain/queries";
 import { Row, Section } from "../../ui/parts";
 import { isSameAddress, momentText } from "../../ui/text";
 import { t, withoutGaps } from "../../ui/language";

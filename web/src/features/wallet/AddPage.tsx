@@ -8,11 +8,11 @@ import { WalletPicker } from "../../account/wallets/WalletPicker";
 import { getNativeBalance } from "../../chain/chain";
 import { askFaucet } from "../../chain/localNetwork";
 import { connectAccount, type ConnectedAccount } from "../../chain/transact";
-import { useCachedQuery } from "../../app/queries";
+import { useCachedQuery } from "../../chain/queries";
 import { Section, Skeleton } from "../../ui/parts";
 import { QrCode } from "../../ui/QrCode";
 import { amountText } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { DepositForm } from "./DepositForm";
 import { t } from "../../ui/language";
 

@@ -4,14 +4,14 @@ import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { remembered } from "../../account/remembered";
 import { payingTo } from "../../chain/receiver";
 import type { Token } from "../../chain/site";
-import { AccountField, useTypedAccount } from "../people/names/AccountField";
-import { useCachedQuery } from "../../app/queries";
+import { AccountField, useTypedAccount } from "../../account/AccountField";
+import { useCachedQuery } from "../../chain/queries";
 import { AmountField, Terms } from "../../ui/fields";
 import { Age } from "../../ui/parts";
 import { amountText, ifValid, parseAmount } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { cashOut, exitTerms, forceOut, maxInstantWithdrawal } from "./exits";
-import { accountsOf, balancesIn, totalOf } from "./layer2";
+import { accountsOf, balancesIn, totalOf } from "../../chain/layer2";
 import { t } from "../../ui/language";
 
 export const CashOutPage = () => <AccountFrame title={t("Cash out")} back="/wallet" Content={CashOut} />;

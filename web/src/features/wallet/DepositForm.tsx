@@ -1,15 +1,15 @@
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import type { AccountProps } from "../../account/AccountFrame";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { nativeTokenOf, type Token } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
-import { useCachedQuery } from "../../app/queries";
+import { useCachedQuery } from "../../chain/queries";
 import { AmountField, Terms } from "../../ui/fields";
 import { Age } from "../../ui/parts";
 import { amountText, ifValid, parseAmount } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
-import { deposit, depositFee } from "./layer2";
+import { ActionForm } from "../../chain/useAction";
+import { deposit, depositFee } from "../../chain/layer2";
 import { t } from "../../ui/language";
 
 /** Gas that Max leaves behind: for this deposit, and for a few later transactions. */

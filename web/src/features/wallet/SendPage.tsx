@@ -1,14 +1,14 @@
 import { useSignal } from "@preact/signals";
 import { shownName } from "../../../../protocol/apps/people/shownName";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { payingTo } from "../../chain/receiver";
 import { requireFunds } from "../../chain/transact";
-import { AccountField, useTypedAccount } from "../people/names/AccountField";
+import { AccountField, useTypedAccount } from "../../account/AccountField";
 import { AmountField, SelectField } from "../../ui/fields";
 import { Age, Empty, Skeleton } from "../../ui/parts";
 import { amountText, ifValid, parseAmount, shortHex } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { useAssets } from "./useAssets";
 import { t } from "../../ui/language";
 

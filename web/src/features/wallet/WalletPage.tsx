@@ -1,21 +1,21 @@
 import "./wallet.css";
 import type { ComponentChildren } from "preact";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
-import { Positions } from "../../account/wallets/Positions";
+import { Positions } from "../../account/Positions";
 import type { Found } from "../../chain/events";
 import { amountOf, type Amount, type Position } from "../../chain/position";
 import { nativeTokenOf } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";
 import { watchedBy } from "../people/savings/watched";
-import { Lazy } from "../../app/Lazy";
-import { SOON_MS, useCachedQuery, type QueryResult } from "../../app/queries";
+import { Lazy } from "../../ui/Lazy";
+import { SOON_MS, useCachedQuery, type QueryResult } from "../../chain/queries";
 import { chainSeconds } from "../../../../sdk/site/server";
-import { requireNetwork } from "../../app/networkState";
+import { requireNetwork } from "../../chain/networkState";
 import { Age, Row, Skeleton } from "../../ui/parts";
 import { amountText } from "../../ui/text";
 import { useArmed } from "../../ui/useArmed";
 import { bridgeTransfersOf } from "./bridge/progress";
-import { bridgedItemsOf } from "./bridge/bridgedItems";
+import { bridgedItemsOf } from "../items/bridgedItems";
 import { owedOn } from "./owed";
 import { useAssets } from "./useAssets";
 import { t } from "../../ui/language";
@@ -54,7 +54,7 @@ async function itemsInTransit(user: ConnectedAccount): Promise<readonly Position
   const { sent } = await bridgedItemsOf(site, address);
   const ends = site.chains.map(({ optional }) => optional?.ItemLockbox ?? optional?.BridgedItems);
   if (sent.length === 0 && !journal.entries().some(({ to }) => ends.includes(to))) return [];
-  return (await import("./bridge/itemBridgeTransfer")).itemBridgeTransfersOf(user, sent);
+  return (await import("../items/itemBridgeTransfer")).itemBridgeTransfersOf(user, sent);
 }
 
 /** Reads what is on its way or owed, each source by itself: a silent one hides nothing of the others. */

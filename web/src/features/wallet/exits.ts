@@ -4,13 +4,13 @@ import { PRICE_MARGIN } from "../../../../protocol/layer2/l1QueueFee";
 import { SdkError } from "../../../../sdk/errors";
 import { L2Account } from "../../../../sdk/layer2/l2Account";
 import { askSponsor, askToForce } from "../../../../sdk/site/sponsor";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import type { Site, Token } from "../../chain/site";
 import { transact, type ConnectedAccount } from "../../chain/transact";
 import { PostedApi } from "../../../../sdk/site/postedApi";
 import { chainSeconds } from "../../../../sdk/site/server";
 import { amountText, exactText, momentText } from "../../ui/text";
-import { balancesIn, inParts, l2Account, l2Signer, rollupOf, takeFrom } from "./layer2";
+import { balancesIn, inParts, l2Account, l2Signer, rollupOf, takeFrom } from "../../chain/layer2";
 import { t } from "../../ui/language";
 
 const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((total, amount) => total + amount, 0n);

@@ -10,7 +10,7 @@ import type { ConnectedAccount } from "../../chain/transact";
 import { chainSeconds } from "../../../../sdk/site/server";
 import { amountText, isSameAddress, momentText } from "../../ui/text";
 import { itemName } from "./itemName";
-import { sequencerOf, unitOf, vaultOf } from "./layer2";
+import { sequencerOf, unitOf, vaultOf } from "../../chain/layer2";
 import { t } from "../../ui/language";
 
 /** Time after its batch in which an exit's advance is expected. */

@@ -2,7 +2,7 @@ import { payable } from "../../../../sdk/layer2/l2Account";
 import { firstItems, type LeafNamed } from "../../../../sdk/layer2/sequencerApi";
 import type { WalletAsset } from "./assets";
 import type { Found } from "../../chain/events";
-import { UserFacingError } from "../../chain/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { itemName } from "./itemName";
 import {
   accountsOf,
@@ -16,7 +16,7 @@ import {
   takeFrom,
   totalOf,
   type Balance,
-} from "./layer2";
+} from "../../chain/layer2";
 import type { Site, Token } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";
 import { amountText, exactText, shortHex, type Unit } from "../../ui/text";

@@ -1,5 +1,5 @@
 import type { ConnectedAccount } from "../../chain/transact";
-import { useCachedQuery } from "../../app/queries";
+import { useCachedQuery } from "../../chain/queries";
 import { placesOf } from "./places";
 
 /** Follows what a holder has in each place. */

@@ -2,14 +2,14 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { remembered } from "../../account/remembered";
-import { onChange } from "../../app/changes";
-import { Lazy } from "../../app/Lazy";
-import { readyNetwork, server } from "../../app/networkState";
-import { Starting } from "../../app/Starting";
+import { onChange } from "../../chain/changes";
+import { Lazy } from "../../ui/Lazy";
+import { readyNetwork, server } from "../../chain/networkState";
+import { Starting } from "../../chain/Starting";
 import { t } from "../../ui/language";
 import { Title } from "../../ui/parts";
 import { isSameAddress } from "../../ui/text";
-import { ActionForm } from "../../ui/useAction";
+import { ActionForm } from "../../chain/useAction";
 import { isClaimable, keyOf, parseCell } from "./land/grid";
 import { World, type TableSpot } from "./world";
 import { WorldView } from "./WorldView";
@@ -21,7 +21,7 @@ const REFRESH_MS = 1_000;
 const deeds = () => import("./deeds/parcel");
 const builder = async () => (await import("./deeds/Builder")).Builder;
 const seat = async () => (await import("./deeds/Seat")).Seat;
-const table = async () => (await import("../play/pages/TablePage")).TablePage;
+const table = async () => (await import("../play/table/TablePage")).TablePage;
 
 /** `/world?at=x,y`; with `sit` a table is open over it. */
 export function WorldPage() {
@@ -92,7 +92,7 @@ function Actions({ world }: { readonly world: World }) {
           key={lock.item}
           look="primary"
           label={t("Enter with a ticket")}
-          action={async () => (await import("./deeds/tokenGate")).enter(world, lock)}
+          action={async () => (await import("./creations/tokenGate")).enter(world, lock)}
         />
       )}
       {grid && isClaimable(grid, here) && (

@@ -1,4 +1,4 @@
-import "../../app/style.css";
+import "../../ui/style.css";
 import "../../ui/ui.css";
 import { setLanguage } from "../../ui/language";
 import shared from "../../ui/zh.json";

@@ -1,9 +1,9 @@
 import { useSignal } from "@preact/signals";
-import { server } from "../../../app/networkState";
-import { useCachedQuery } from "../../../app/queries";
+import { server } from "../../../chain/networkState";
+import { useCachedQuery } from "../../../chain/queries";
 import { ask } from "../../../../../sdk/site/server";
 import { Title } from "../../../ui/parts";
-import { ActionForm } from "../../../ui/useAction";
+import { ActionForm } from "../../../chain/useAction";
 import { Staleness } from "../parts";
 import { rich, t } from "../../../ui/language";
 

@@ -1,5 +1,5 @@
 import type { Certifiers, IndexedBatch } from "../../../../../protocol/api/indexerApi";
-import { useApi } from "../../../app/queries";
+import { useApi } from "../../../chain/queries";
 import { Events } from "../Events";
 import { List } from "../List";
 import { Address, Ago, At, Status, Details, Link, NotKnown, Read, Staleness, type WithId } from "../parts";

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { Diagnosis, WholeMessage } from "../../../../../protocol/api/indexerApi";
-import { Lazy } from "../../../app/Lazy";
-import { MINUTE_MS, SOON_MS, useApi } from "../../../app/queries";
+import { Lazy } from "../../../ui/Lazy";
+import { MINUTE_MS, SOON_MS, useApi } from "../../../chain/queries";
 import { amountOf, nativeTokenOn } from "../format";
 import { itemTransferOf } from "../itemTransfer";
 import type { Remedy } from "../Help";

@@ -1,6 +1,6 @@
 import { useLocation } from "preact-iso/router";
 import type { IndexedLane, IndexedMessage } from "../../../../../protocol/api/indexerApi";
-import { useApi } from "../../../app/queries";
+import { useApi } from "../../../chain/queries";
 import { amountOf, nativeTokenOn } from "../format";
 import { useKnown } from "../known";
 import { List } from "../List";

@@ -1,5 +1,5 @@
 import type { IndexedSlashing, Statements } from "../../../../../protocol/api/indexerApi";
-import { useApi } from "../../../app/queries";
+import { useApi } from "../../../chain/queries";
 import { COS, amountOf, nativeTokenOn } from "../format";
 import { List } from "../List";
 import { Address, Ago, At, Status, Details, Link, Read, Staleness, type WithId } from "../parts";

@@ -12,24 +12,24 @@ import type {
   Page,
 } from "../../../../../protocol/api/indexerApi";
 import { BATCH_MEANINGS } from "./BatchPages";
-import { Distribution } from "./Distribution";
+import { Distribution } from "../../distribution/Distribution";
 import { Events, Values } from "../Events";
 import { COS, amountOf, chainName, nativeTokenOn, humanize } from "../format";
 import { hasEas, useKnown } from "../known";
 import { List } from "../List";
 import { NotPosted } from "../NotPosted";
 import { Matches, pagesOf, searchPath } from "../Search";
-import { readyNetwork, server } from "../../../app/networkState";
-import { SOON_MS, MINUTE_MS, useCachedQuery } from "../../../app/queries";
+import { readyNetwork, server } from "../../../chain/networkState";
+import { SOON_MS, MINUTE_MS, useCachedQuery } from "../../../chain/queries";
 import { askLayer1 } from "../../../../../sdk/site/layer1";
-import { useGames } from "../../play/games";
+import { useGames } from "../../../chain/games";
 import { Messages } from "./MessagesPage";
 import { Address, Ago, At, Status, Details, Link, NotKnown, Read, type WithId } from "../parts";
 import { Title } from "../../../ui/parts";
 import { Equation } from "./TokensPage";
 import { momentText } from "../../../ui/text";
 import { rich, t } from "../../../ui/language";
-import { knownName } from "../../people/names/knownNames";
+import { knownName } from "../../../account/knownNames";
 
 export function SearchPage() {
   const text = useLocation().query.q ?? "";

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { requireNetwork } from "../../../app/networkState";
+import { requireNetwork } from "../../../chain/networkState";
 import { i18n, rich, t } from "../../../ui/language";
 import type { Finding, Trust, Verdict } from "./proof";
 import { Section } from "../../../ui/parts";

@@ -1,5 +1,5 @@
 import { isLocalChain } from "../../../../../protocol/chains";
-import { readyNetwork } from "../../../app/networkState";
+import { readyNetwork } from "../../../chain/networkState";
 import type { Trust } from "./proof";
 
 export const NO_TRUST: Trust = { validators: {}, signers: {} };

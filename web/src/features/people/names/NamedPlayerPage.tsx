@@ -4,8 +4,8 @@ import { currentSite } from "../../../chain/currentSite";
 import { holderOfName, likenessOf } from "../../../chain/names";
 import type { Site } from "../../../chain/site";
 import { PlayerPage } from "../../play/pages/PlayerPage";
-import { NoSuchPage } from "../../../app/NoSuchPage";
-import { useCachedQuery } from "../../../app/queries";
+import { NoSuchPage } from "../../../ui/NoSuchPage";
+import { useCachedQuery } from "../../../chain/queries";
 import { t } from "../../../ui/language";
 import { Empty, Pending, Skeleton, Title } from "../../../ui/parts";
 

@@ -12,14 +12,14 @@ import { currentSite } from "../../../chain/currentSite";
 import { holderOfName, likenessOf, parseName } from "../../../chain/names";
 import type { Site } from "../../../chain/site";
 import { MarketTabs } from "../../market/MarketTabs";
-import { useApi, useCachedQuery } from "../../../app/queries";
+import { useApi, useCachedQuery } from "../../../chain/queries";
 import { TextField } from "../../../ui/fields";
 import { t } from "../../../ui/language";
 import { Age, Badge, Row, Section, Skeleton } from "../../../ui/parts";
 import { amountText } from "../../../ui/text";
-import { ActionForm, Failure } from "../../../ui/useAction";
-import { TYPING_MS } from "./AccountField";
-import { noteName } from "./knownNames";
+import { ActionForm, Failure } from "../../../chain/useAction";
+import { TYPING_MS } from "../../../account/AccountField";
+import { noteName } from "../../../account/knownNames";
 import { begunPurchase, buyName, priceOf, primaryOf, showName, takeFreeName } from "./takeName";
 
 /** The market's page on which names are taken, bought and chosen. */

@@ -7,7 +7,7 @@ import { labelsOf, nodeOf } from "../../../../../protocol/apps/people/names";
 import { shownName } from "../../../../../protocol/apps/people/shownName";
 import { ask } from "../../../../../sdk/site/server";
 import { timeOf } from "../../../chain/chain";
-import { UserFacingError, reworded, type Sentences } from "../../../chain/userFacingError";
+import { UserFacingError, reworded, type Sentences } from "../../../ui/userFacingError";
 import { holderOfName } from "../../../chain/names";
 import type { Site } from "../../../chain/site";
 import { balanceOf, spend } from "../../../chain/spend";

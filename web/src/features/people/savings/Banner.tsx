@@ -1,8 +1,8 @@
 import "./savings.css";
 import { currentSite } from "../../../chain/currentSite";
 import type { Site } from "../../../chain/site";
-import { accountText } from "../names/knownNames";
-import { useCachedQuery } from "../../../app/queries";
+import { accountText } from "../../../account/knownNames";
+import { useCachedQuery } from "../../../chain/queries";
 import { momentText } from "../../../ui/text";
 import { scheduledTxTerms, scheduledTxText } from "./scheduledTxs";
 import { readWaiting, warningsOf, type Waiting } from "./savings";

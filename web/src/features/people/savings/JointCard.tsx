@@ -1,7 +1,7 @@
 import { useMemo } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { accountText } from "../names/knownNames";
-import { ActionForm } from "../../../ui/useAction";
+import { accountText } from "../../../account/knownNames";
+import { ActionForm } from "../../../chain/useAction";
 import type { SavingsProps } from "./forms";
 import { jointOf, sendJoint, signJoint, type Joint } from "./joint";
 import { t } from "../../../ui/language";

@@ -1,10 +1,10 @@
 import { signal, useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import { nativeTokenOf, type Site } from "../../../chain/site";
-import { AccountField, useTypedAccount } from "../names/AccountField";
+import { AccountField, useTypedAccount } from "../../../account/AccountField";
 import { SelectField, TextField } from "../../../ui/fields";
 import { exactAmount, parseAmountOrZero } from "../../../ui/text";
-import { ActionForm } from "../../../ui/useAction";
+import { ActionForm } from "../../../chain/useAction";
 import { exactDuration, type Change } from "./joint";
 import type { Savings } from "./savings";
 import { requireKeys } from "./setUp";

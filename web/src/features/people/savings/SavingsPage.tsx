@@ -1,10 +1,10 @@
 import "./savings.css";
 import { useLocation } from "preact-iso/router";
 import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
-import { UserFacingError } from "../../../chain/userFacingError";
+import { UserFacingError } from "../../../ui/userFacingError";
 import { gather } from "../../../chain/position";
 import type { ConnectedAccount } from "../../../chain/transact";
-import { useCachedQuery } from "../../../app/queries";
+import { useCachedQuery } from "../../../chain/queries";
 import { Pending, Row, Section } from "../../../ui/parts";
 import { shortHex } from "../../../ui/text";
 import { titleOf } from "./Banner";

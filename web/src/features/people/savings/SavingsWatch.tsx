@@ -1,6 +1,6 @@
 import { remembered } from "../../../account/remembered";
-import { readyNetwork } from "../../../app/networkState";
-import { useCachedQuery } from "../../../app/queries";
+import { readyNetwork } from "../../../chain/networkState";
+import { useCachedQuery } from "../../../chain/queries";
 import { notesOf, watchedBy } from "./watched";
 
 /** The warnings of savings above every page. Their code is loaded only for an account that watches some. */

@@ -1,6 +1,6 @@
-import { Send } from "../../../account/wallets/Positions";
+import { Send } from "../../../account/Positions";
 import { Section } from "../../../ui/parts";
-import { ActionForm } from "../../../ui/useAction";
+import { ActionForm } from "../../../chain/useAction";
 import { recoveryText } from "./Banner";
 import type { SavingsProps } from "./forms";
 import { scheduledTxTerms, scheduledTxText } from "./scheduledTxs";

@@ -2,7 +2,7 @@ import { ZeroAddress, concat, getCreate2Address, id, keccak256, toBeHex } from "
 import { SAFE } from "../../../../../protocol/abi/safe";
 import { SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../../../protocol/apps/people/safe";
 import { getNativeBalance, isContract } from "../../../chain/chain";
-import { UserFacingError } from "../../../chain/userFacingError";
+import { UserFacingError } from "../../../ui/userFacingError";
 import { nativeTokenOf, type Site } from "../../../chain/site";
 import { requireFunds, reviewSteps, transact, type ConnectedAccount } from "../../../chain/transact";
 import { effectOf, stepsOf, type Change } from "./joint";

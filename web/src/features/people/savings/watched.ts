@@ -1,6 +1,6 @@
 import type { Saver } from "../../../../../protocol/apps/people/savingsApi";
 import { ask } from "../../../../../sdk/site/server";
-import { readyNetwork, server } from "../../../app/networkState";
+import { readyNetwork, server } from "../../../chain/networkState";
 
 /** Each one takes a topic of the page's socket. */
 export const MAX_WATCHED = 8;

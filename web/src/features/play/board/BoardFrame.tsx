@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { frameBoard, type Frame, type FramedBoard } from "../../../../../sdk/board/frame";
 import type { Play, Position } from "../../../../../sdk/board/host";
-import { language } from "../../../app/settings";
+import { language } from "../../../ui/settings";
 import { t } from "../../../ui/language";
 
 // The server's policy cannot name a path without knowing the public host name. This one narrows it.

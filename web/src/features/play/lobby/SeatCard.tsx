@@ -6,15 +6,15 @@ import type { TableSettings, WaitingPlayers } from "../../../../../protocol/api/
 import { equipmentId } from "../../../../../protocol/game/assetId";
 import { isFast } from "../../../../../sdk/site/tableSettings";
 import { useStanding } from "../../../account/standing";
-import { readyNetwork } from "../../../app/networkState";
-import { Starting } from "../../../app/Starting";
+import { readyNetwork } from "../../../chain/networkState";
+import { Starting } from "../../../chain/Starting";
 import { t } from "../../../ui/language";
-import { Failure } from "../../../ui/useAction";
-import { useWaiting, localize } from "../games";
-import { useItems } from "../items";
-import { clockText, invitationPath, keyOf, newRoom, stakeText, useOffered } from "./tableSettings";
-import { joinedGame, tournamentOf } from "./tournament";
-import { useSeeking } from "./useSeeking";
+import { Failure } from "../../../chain/useAction";
+import { useWaiting, localize } from "../../../chain/games";
+import { useItems } from "../../../account/items";
+import { clockText, invitationPath, keyOf, newRoom, stakeText, useOffered } from "../../../chain/tableSettings";
+import { joinedGame, tournamentOf } from "../tournament";
+import { useSeeking } from "../useSeeking";
 import { Waiting } from "./Waiting";
 
 /** The choice of a table, and the wait for it. With `room` and `table` in the page's query it is an invitation. */
@@ -28,7 +28,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
   ];
   const [offered, seeking, waiting] = [useOffered(game, Number(seats.value)), useSeeking(), useWaiting(game.id)];
   // The clock runs from the last seat on.
-  useEffect(() => void (seeking.stage && import("../pages/TablePage").catch(() => undefined)), [seeking.stage]);
+  useEffect(() => void (seeking.stage && import("../table/TablePage").catch(() => undefined)), [seeking.stage]);
   const settings = offered?.find((each) => keyOf(each) === chosen.value) ?? (room ? undefined : offered?.[0]);
   const { ticket, stage, isBusy } = seeking;
   if (stage !== undefined) {

@@ -1,10 +1,10 @@
 import type { Score } from "../../../../../protocol/api/indexerApi";
-import { useApi } from "../../../app/queries";
+import { useApi } from "../../../chain/queries";
 import { t } from "../../../ui/language";
 import { Row, Section } from "../../../ui/parts";
 import { momentText } from "../../../ui/text";
-import { PlayerLink } from "../PlayerLink";
-import { tournamentOf } from "./tournament";
+import { PlayerLink } from "../../../account/PlayerLink";
+import { tournamentOf } from "../tournament";
 
 /** A game's tournament with its points; empty without one. */
 export function TournamentCard({ gameId }: { readonly gameId: number }) {

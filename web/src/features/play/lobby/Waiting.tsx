@@ -1,10 +1,10 @@
 import { useSignal } from "@preact/signals";
-import { chatNote } from "../../friends/chatAccount";
-import { Lazy } from "../../../app/Lazy";
+import { chatNote } from "../../../account/chatAccount";
+import { Lazy } from "../../../ui/Lazy";
 import { t } from "../../../ui/language";
-import { Failure, useAction } from "../../../ui/useAction";
-import { clockText, stakeText } from "./tableSettings";
-import type { Seeking } from "./useSeeking";
+import { Failure, useAction } from "../../../chain/useAction";
+import { clockText, stakeText } from "../../../chain/tableSettings";
+import type { Seeking } from "../useSeeking";
 
 const inviteFriends = async () => (await import("../../friends/InviteFriends")).InviteFriends;
 

@@ -1,8 +1,8 @@
 import { useEffect } from "preact/hooks";
-import { Starting } from "../../../app/Starting";
+import { Starting } from "../../../chain/Starting";
 import { rich, t } from "../../../ui/language";
 import { Age } from "../../../ui/parts";
-import { fileUrl, useGames, useWaiting, localize } from "../games";
+import { fileUrl, useGames, useWaiting, localize } from "../../../chain/games";
 
 export function Home() {
   useEffect(() => void (document.title = "COS GameNet"), []);

@@ -1,17 +1,17 @@
 import "../play.css";
 import type { GameResult, Page, Player } from "../../../../../protocol/api/indexerApi";
 import { Inventory } from "../../market/Inventory";
-import { knownName } from "../../people/names/knownNames";
-import { Lazy } from "../../../app/Lazy";
-import { NoSuchPage } from "../../../app/NoSuchPage";
-import { money } from "../../../app/networkState";
-import { useApi } from "../../../app/queries";
+import { knownName } from "../../../account/knownNames";
+import { Lazy } from "../../../ui/Lazy";
+import { NoSuchPage } from "../../../ui/NoSuchPage";
+import { money } from "../../../chain/networkState";
+import { useApi } from "../../../chain/queries";
 import { Identity } from "../../../ui/Identity";
 import { t } from "../../../ui/language";
 import { Age, Row, Section, Title } from "../../../ui/parts";
 import { momentText } from "../../../ui/text";
-import { useGames, localize } from "../games";
-import { nameOf } from "../PlayerLink";
+import { useGames, localize } from "../../../chain/games";
+import { nameOf } from "../../../account/PlayerLink";
 import { QuestList } from "../QuestList";
 import { placeOf } from "../table/format";
 

@@ -1,10 +1,10 @@
 import type { GameResult } from "../../../../../protocol/api/indexerApi";
 import { remembered } from "../../../account/remembered";
-import { useApi } from "../../../app/queries";
+import { useApi } from "../../../chain/queries";
 import { t } from "../../../ui/language";
 import { Skeleton } from "../../../ui/parts";
 import { BoardFrame } from "../board/BoardFrame";
-import { useGame } from "../games";
+import { useGame } from "../../../chain/games";
 import { Ending } from "./Ending";
 import { TableFrame } from "./TableFrame";
 import { showMenu } from "./tableMenu";

@@ -5,12 +5,12 @@ import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import type { Player } from "../../../../../protocol/api/indexerApi";
 import { FIRST_RATING } from "../../../../../protocol/game/rating";
 import { ask } from "../../../../../sdk/site/server";
-import { money, server } from "../../../app/networkState";
-import { useCachedQuery } from "../../../app/queries";
+import { money, server } from "../../../chain/networkState";
+import { useCachedQuery } from "../../../chain/queries";
 import { Icon } from "../../../ui/Icon";
 import { t } from "../../../ui/language";
-import { localize } from "../games";
-import { PlayerLink } from "../PlayerLink";
+import { localize } from "../../../chain/games";
+import { PlayerLink } from "../../../account/PlayerLink";
 import { backPath } from "../tablePaths";
 import { Clock } from "./Clock";
 

@@ -1,6 +1,6 @@
 import type { TableView } from "../../../../../sdk/site/table";
 import { chainSeconds } from "../../../../../sdk/site/server";
-import { requireNetwork } from "../../../app/networkState";
+import { requireNetwork } from "../../../chain/networkState";
 import { t } from "../../../ui/language";
 
 /** Reasons why a move waits, by layer 2's code. */

@@ -3,7 +3,7 @@ import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import { t } from "../../../ui/language";
 import { showSheet } from "../../../ui/Sheet";
 import { BoardNotice } from "../board/BoardFrame";
-import { clockText } from "../lobby/tableSettings";
+import { clockText } from "../../../chain/tableSettings";
 import { RulesList } from "../RulesList";
 import { isMuted, mute } from "./attention";
 

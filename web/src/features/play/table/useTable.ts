@@ -10,9 +10,9 @@ import { apiOf } from "../../../../../sdk/site/siteL2";
 import { Table, type TableView } from "../../../../../sdk/site/table";
 import { forcingAt } from "../../../../../sdk/site/watch";
 import { store } from "../../../account/owner";
-import { isLive, onChange } from "../../../app/changes";
-import { requireNetwork, server } from "../../../app/networkState";
-import { formatError } from "../../../app/errorMessages";
+import { isLive, onChange } from "../../../chain/changes";
+import { requireNetwork, server } from "../../../chain/networkState";
+import { formatError } from "../../../chain/errorMessages";
 import { signedSeat } from "../signedSeats";
 
 /** Follows a table while a component is shown; without a guest, as a spectator. */

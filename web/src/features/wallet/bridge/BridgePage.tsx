@@ -3,22 +3,22 @@ import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
 import { bridgeSeconds } from "../../../chain/events";
-import { UserFacingError } from "../../../chain/userFacingError";
+import { UserFacingError } from "../../../ui/userFacingError";
 import { payingTo, type Account } from "../../../chain/receiver";
 import { nativeTokenOf, type Site, type Token } from "../../../chain/site";
 import { balanceOf } from "../../../chain/spend";
-import { AccountField, useTypedAccount } from "../../people/names/AccountField";
-import { explain } from "../../../app/explain";
-import { Lazy } from "../../../app/Lazy";
-import { useCachedQuery } from "../../../app/queries";
+import { AccountField, useTypedAccount } from "../../../account/AccountField";
+import { explain } from "../../../chain/explain";
+import { Lazy } from "../../../ui/Lazy";
+import { useCachedQuery } from "../../../chain/queries";
 import { AmountField, SelectField, Terms } from "../../../ui/fields";
 import { Icon } from "../../../ui/Icon";
 import { Age } from "../../../ui/parts";
 import { amountText, durationText, ifValid, parseAmount } from "../../../ui/text";
-import { ActionForm } from "../../../ui/useAction";
+import { ActionForm } from "../../../chain/useAction";
 import { checkBridgeTransfer, bridgeToken, quote, type BridgeTransfer, type Price } from "./bridgeTransfer";
 import { routesOf, type Route } from "./progress";
-import type { ItemRoute } from "./itemBridgeTransfer";
+import type { ItemRoute } from "../../items/itemBridgeTransfer";
 import { t } from "../../../ui/language";
 
 const LAYER2 = t("Layer 2");
@@ -36,7 +36,7 @@ interface Way {
 
 const depositForm = async () => (await import("../DepositForm")).DepositForm;
 const cashOutForm = async () => (await import("../CashOutPage")).CashOutForm;
-const itemForm = async () => (await import("./ItemForm")).ItemForm;
+const itemForm = async () => (await import("../../items/ItemForm")).ItemForm;
 
 export const BridgePage = () => <AccountFrame title={t("Bridge")} back="/wallet" Content={Bridge} />;
 

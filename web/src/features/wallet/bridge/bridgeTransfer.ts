@@ -1,7 +1,7 @@
 import { EXCHANGE_GAS, gasSteps, receiveArguments } from "../../../../../protocol/crosschain/exchange";
 import { interoperableAddress } from "../../../../../protocol/crosschain/message";
 import { simulate, timeOf, requireOnBoth, type Chain } from "../../../chain/chain";
-import { UserFacingError } from "../../../chain/userFacingError";
+import { UserFacingError } from "../../../ui/userFacingError";
 import { Reverted, asReverted } from "../../../chain/reverted";
 import { nativeTokenOf } from "../../../chain/site";
 import { checkSpending, spend, type Spending } from "../../../chain/spend";

@@ -4,18 +4,18 @@ import type { ComplaintResponse, IndexedComplaint } from "../../../../../protoco
 import { BLOCK_BYTES, fileAt } from "../../../../../protocol/files/cid";
 import { requireAccount } from "../../../account/connectedAccount";
 import { transact } from "../../../chain/transact";
-import { NoSuchPage } from "../../../app/NoSuchPage";
+import { NoSuchPage } from "../../../ui/NoSuchPage";
 import { StatementField } from "../../../ui/StatementField";
 import { Terms } from "../../../ui/fields";
 import { rich, t } from "../../../ui/language";
 import { ListState, NextPage, usePageQuery } from "../../../ui/lists";
 import { Age, Empty, Pending, Section } from "../../../ui/parts";
 import { amountText, momentText } from "../../../ui/text";
-import { ActionForm } from "../../../ui/useAction";
+import { ActionForm } from "../../../chain/useAction";
 import { blockText, filesOf, stageOf, statementOf, subjectName, useFiles, type Stage } from "./arbitration";
 import { ComplaintsFrame, StageBadge, type Arbitration } from "./parts";
 import { RulingForm } from "./RulingForm";
-import { accountText } from "../../people/names/knownNames";
+import { accountText } from "../../../account/knownNames";
 
 type Props = Arbitration & { readonly complaint: IndexedComplaint };
 

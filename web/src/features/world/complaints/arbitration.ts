@@ -3,9 +3,9 @@ import { FILES } from "../../../../../protocol/abi/files";
 import type { IndexedComplaint } from "../../../../../protocol/apps/world/worldApi";
 import { ask } from "../../../../../sdk/site/server";
 import { timeOf } from "../../../chain/chain";
-import { UserFacingError } from "../../../chain/userFacingError";
+import { UserFacingError } from "../../../ui/userFacingError";
 import type { Site } from "../../../chain/site";
-import { MINUTE_MS, useCachedQuery, type QueryResult } from "../../../app/queries";
+import { MINUTE_MS, useCachedQuery, type QueryResult } from "../../../chain/queries";
 import { t } from "../../../ui/language";
 import { momentText } from "../../../ui/text";
 

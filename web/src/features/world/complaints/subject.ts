@@ -1,9 +1,9 @@
 import { FILES } from "../../../../../protocol/abi/files";
 import type { IndexedComplaint } from "../../../../../protocol/apps/world/worldApi";
-import { UserFacingError } from "../../../chain/userFacingError";
+import { UserFacingError } from "../../../ui/userFacingError";
 import type { Site } from "../../../chain/site";
 import { t } from "../../../ui/language";
-import { parcelOn } from "../deeds/contracts";
+import { parcelOn } from "../contracts";
 
 /** Throws `SUBJECT_MISMATCH` unless the chain's complaint is about what the index has shown: a ruling names only its number. */
 export async function requireSubject(

@@ -11,19 +11,19 @@ import { SiteFrame } from "../../../account/AccountFrame";
 import { currentSite } from "../../../chain/currentSite";
 import type { Site } from "../../../chain/site";
 import { transact, type ConnectedAccount } from "../../../chain/transact";
-import { useCachedQuery } from "../../../app/queries";
+import { useCachedQuery } from "../../../chain/queries";
 import { AmountField } from "../../../ui/fields";
 import { Icon } from "../../../ui/Icon";
 import { t } from "../../../ui/language";
 import { Age, Empty, Section, Skeleton } from "../../../ui/parts";
 import { showSheet } from "../../../ui/Sheet";
 import { amountText, isSameAddress, parseAmount } from "../../../ui/text";
-import { ActionForm } from "../../../ui/useAction";
-import { buyCreation, worldOf } from "../deeds/contracts";
+import { ActionForm } from "../../../chain/useAction";
+import { buyCreation, worldOf } from "../contracts";
 import { sidesOf } from "../models/glb";
 import { UNPLACED, WEARABLE, readModels } from "../models/readModels";
 import { useOwnCreations, withMetadata, type ListedCreation } from "./creations";
-import { accountText } from "../../people/names/knownNames";
+import { accountText } from "../../../account/knownNames";
 
 export const KINDS = { model: t("Model"), wearable: t("Wearable"), ticket: t("Ticket") };
 
@@ -106,7 +106,7 @@ function Tile({
   const buy = async (): Promise<string> => {
     const pay = (user: ConnectedAccount) => buyCreation(user, BigInt(id), name, BigInt(price));
     // A locked work is paid once its key host has answered; any other once its file has come.
-    if (model) await (await import("../deeds/tokenGate")).modelOf(undefined, model, pay);
+    if (model) await (await import("./tokenGate")).modelOf(undefined, model, pay);
     if (!model?.lock) await pay(await requireAccount());
     return t("{name} is yours", { name });
   };

@@ -9,10 +9,10 @@ import { connectedAccount } from "../../../account/connectedAccount";
 import { askLists } from "../../../chain/events";
 import type { Site } from "../../../chain/site";
 import type { ConnectedAccount } from "../../../chain/transact";
-import { readItems } from "../../play/items";
-import { useCachedQuery } from "../../../app/queries";
+import { readItems } from "../../../account/items";
+import { useCachedQuery } from "../../../chain/queries";
 import { itemIdsOf } from "../../wallet/assets";
-import { assetsOf, worldOf } from "../deeds/contracts";
+import { assetsOf, worldOf } from "../contracts";
 import type { Limits } from "../models/readModels";
 import { ContentError } from "../models/contentError";
 

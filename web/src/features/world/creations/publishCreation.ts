@@ -6,14 +6,14 @@ import { fileIdOf } from "../../../../../protocol/files/blocks";
 import { MAX_BYTES, jsonFile, type UserCreation } from "../../../../../protocol/apps/world/scene";
 import { LOCK_BYTES } from "../../../../../sdk/nostr/lock";
 import { ask } from "../../../../../sdk/site/server";
-import { UserFacingError, mayHaveGone } from "../../../chain/userFacingError";
+import { UserFacingError, mayHaveGone } from "../../../ui/userFacingError";
 import { asReverted } from "../../../chain/reverted";
 import { transact, type ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";
 import { amountText } from "../../../ui/text";
-import { assetsOf, worldOf } from "../deeds/contracts";
-import { lockWith } from "../deeds/tokenGate";
-import { upload } from "../deeds/upload";
+import { assetsOf, worldOf } from "../contracts";
+import { lockWith } from "./tokenGate";
+import { upload } from "../upload";
 import { UNPLACED, WEARABLE, type Limits } from "../models/readModels";
 
 export interface NewCreation extends Pick<UserCreation, "kind" | "name" | "description"> {

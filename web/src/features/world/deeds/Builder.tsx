@@ -2,14 +2,14 @@ import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { SCENE_LIMITS, type Model } from "../../../../../protocol/apps/world/scene";
 import { requireAccount } from "../../../account/connectedAccount";
-import { requireNetwork } from "../../../app/networkState";
+import { requireNetwork } from "../../../chain/networkState";
 import { t } from "../../../ui/language";
 import { Skeleton } from "../../../ui/parts";
-import { ActionForm, Failure, useAction } from "../../../ui/useAction";
+import { ActionForm, Failure, useAction } from "../../../chain/useAction";
 import { asContentError } from "../models/contentError";
 import { useOwnCreations, type ListedCreation } from "../creations/creations";
 import type { World } from "../world";
-import { lockWith } from "./tokenGate";
+import { lockWith } from "../creations/tokenGate";
 import { Draft, fit, tableAt, type Placing } from "./draft";
 import { Palette } from "./Palette";
 

@@ -7,7 +7,7 @@ import { PARCEL, readModels } from "../models/readModels";
 import { pictureOf } from "../view/picture";
 import { chosenBytes, type ListedCreation } from "../creations/creations";
 import type { World } from "../world";
-import { modelOf } from "./tokenGate";
+import { modelOf } from "../creations/tokenGate";
 
 interface PaletteProps {
   readonly world: World;

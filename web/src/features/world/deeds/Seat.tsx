@@ -1,11 +1,11 @@
 import { useEffect } from "preact/hooks";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
-import { useGame, localize } from "../../play/games";
-import { useOffered } from "../../play/lobby/tableSettings";
-import { useSeeking } from "../../play/lobby/useSeeking";
+import { useGame, localize } from "../../../chain/games";
+import { useOffered } from "../../../chain/tableSettings";
+import { useSeeking } from "../../play/useSeeking";
 import { t } from "../../../ui/language";
 import { Skeleton } from "../../../ui/parts";
-import { Failure } from "../../../ui/useAction";
+import { Failure } from "../../../chain/useAction";
 import type { TableSpot } from "../world";
 
 interface SeatProps {

@@ -13,15 +13,15 @@ import {
   type Model,
   type Scene,
 } from "../../../../../protocol/apps/world/scene";
-import { UserFacingError } from "../../../chain/userFacingError";
+import { UserFacingError } from "../../../ui/userFacingError";
 import { transact, type ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";
 import { keyOf, type Cell } from "../land/grid";
 import { fileKey, matrixOf, readScene } from "../land/readScene";
 import { PARCEL, UNPLACED, boundsOf, readModels } from "../models/readModels";
 import type { World } from "../world";
-import { parcelOn, worldOf } from "./contracts";
-import { upload } from "./upload";
+import { parcelOn, worldOf } from "../contracts";
+import { upload } from "../upload";
 
 export type Placing = Scene["models"][number];
 

@@ -3,22 +3,22 @@ import { connectedAccount, requireAccount } from "../../../account/connectedAcco
 import type { ConnectedAccount } from "../../../chain/transact";
 import { cancel, list } from "../../market/orders";
 import { Sell } from "../../market/Sell";
-import { money } from "../../../app/networkState";
-import { queries, useCachedQuery } from "../../../app/queries";
+import { money } from "../../../chain/networkState";
+import { queries, useCachedQuery } from "../../../chain/queries";
 import { QueryClientProvider } from "@tanstack/preact-query";
 import { t } from "../../../ui/language";
 import { showSheet } from "../../../ui/Sheet";
 import { isSameAddress } from "../../../ui/text";
-import { ActionForm } from "../../../ui/useAction";
+import { ActionForm } from "../../../chain/useAction";
 import { keyOf, type Cell } from "../land/grid";
 import type { Talk } from "../talk/talk";
 import { readWearable } from "../talk/wearable";
 import { heldItems } from "../creations/creations";
 import type { World } from "../world";
-import { assetsOf, parcelOn } from "./contracts";
-import { vouch } from "./tokenGate";
+import { assetsOf, parcelOn } from "../contracts";
+import { vouch } from "../creations/tokenGate";
 import { asksOf, parcelName } from "./parcel";
-import { accountText } from "../../people/names/knownNames";
+import { accountText } from "../../../account/knownNames";
 
 /** Shows the visitor's looks, the parcel's holder, and the world's other pages. */
 export const showMenu = (world: World): Promise<void> =>

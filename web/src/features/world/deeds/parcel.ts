@@ -1,14 +1,14 @@
 import type { IndexedOrder } from "../../../../../protocol/api/indexerApi";
 import { ask } from "../../../../../sdk/site/server";
 import { requireAccount } from "../../../account/connectedAccount";
-import { UserFacingError } from "../../../chain/userFacingError";
+import { UserFacingError } from "../../../ui/userFacingError";
 import type { Site } from "../../../chain/site";
 import { spend } from "../../../chain/spend";
 import { fill, sells } from "../../market/orders";
 import { t } from "../../../ui/language";
 import type { Cell } from "../land/grid";
 import type { World } from "../world";
-import { parcelOn, requireUnblocked, worldOf } from "./contracts";
+import { parcelOn, requireUnblocked, worldOf } from "../contracts";
 
 export const parcelName = ({ x, y }: Cell): string => t("Parcel {x}, {y}", { x, y });
 

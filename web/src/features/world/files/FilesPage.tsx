@@ -4,13 +4,13 @@ import type { FileId } from "../../../../../protocol/files/cid";
 import { PRIVATE_MARK, isPrivate } from "../../../../../sdk/files/privateFile";
 import { ServerError, ask } from "../../../../../sdk/site/server";
 import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
-import { UserFacingError } from "../../../chain/userFacingError";
-import { server } from "../../../app/networkState";
-import { useCachedQuery } from "../../../app/queries";
+import { UserFacingError } from "../../../ui/userFacingError";
+import { server } from "../../../chain/networkState";
+import { useCachedQuery } from "../../../chain/queries";
 import { CheckField, FileField } from "../../../ui/fields";
 import { t } from "../../../ui/language";
 import { Age, Empty, Pending, Section } from "../../../ui/parts";
-import { ActionForm } from "../../../ui/useAction";
+import { ActionForm } from "../../../chain/useAction";
 import { unpinFile, pinFile, readStorage, sizeText, type Storage } from "./listedFiles";
 import "./files.css";
 

@@ -6,7 +6,7 @@ import { fileIdOf } from "../../../../../protocol/files/blocks";
 import { MAX_FILE_BYTES, digestOf, type FileId } from "../../../../../protocol/files/cid";
 import { uploadFiles } from "../../../../../sdk/files/uploadFiles";
 import { ask, type ServerError } from "../../../../../sdk/site/server";
-import { UserFacingError, dynamicCode } from "../../../chain/userFacingError";
+import { UserFacingError, dynamicCode } from "../../../ui/userFacingError";
 import { transact, type ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";
 

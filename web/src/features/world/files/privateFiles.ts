@@ -1,11 +1,11 @@
 import { MAX_FILE_BYTES, type FileId } from "../../../../../protocol/files/cid";
 import { MAX_ADDED_BYTES, encryptFile, fileKeyOf } from "../../../../../sdk/files/privateFile";
 import { currentSecret } from "../../../account/currentSecret";
-import { UserFacingError } from "../../../chain/userFacingError";
+import { UserFacingError } from "../../../ui/userFacingError";
 import type { ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";
-import { download, opened, save } from "./saveFile";
-import { sharingText } from "./sharedFile";
+import { download, opened, save } from "../../attachments/saveFile";
+import { sharingText } from "../../attachments/sharedFile";
 
 /** Returns the data whose signature gives a wallet's keys of files. Never change it: they could not be opened. */
 const secretData = ({ site }: ConnectedAccount) => ({

@@ -1,4 +1,4 @@
-import { UserFacingError } from "../../../chain/userFacingError";
+import { UserFacingError } from "../../../ui/userFacingError";
 import { t, untranslated } from "../../../ui/language";
 
 const REASONS = untranslated({

@@ -9,7 +9,7 @@ import type { Part } from "../models/readModels";
 import type { Town } from "../view/town";
 import { ChatForm, ChatLog, type Line } from "./Chat";
 import { readWearable } from "./wearable";
-import { accountText } from "../../people/names/knownNames";
+import { accountText } from "../../../account/knownNames";
 
 /** Lines that are shown, and the time for which each is. */
 const [MAX_LINES, LINE_MS] = [4, 30_000];

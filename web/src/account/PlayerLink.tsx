@@ -1,0 +1,19 @@
+import { remembered } from "./remembered";
+import { knownName } from "./knownNames";
+import { readyNetwork } from "../chain/networkState";
+import { Identity } from "../ui/Identity";
+import { t } from "../ui/language";
+import { isSameAddress } from "../ui/text";
+
+/** Returns a player's name, or else the start of the address. */
+export function nameOf(owner: string): string {
+  if (isSameAddress(remembered.value?.address, owner)) return t("You");
+  const name = knownName(owner) ?? owner.slice(0, 6);
+  return readyNetwork()?.bots?.includes(owner) ? t("Program {name}", { name }) : name;
+}
+
+export const PlayerLink = ({ owner }: { readonly owner: string }) => (
+  <a class="player" href={`/players/${owner}`}>
+    <Identity address={owner} name={nameOf(owner)} />
+  </a>
+);

@@ -1,0 +1,97 @@
+import { calendarFile } from "./calendar";
+import type { Position } from "../chain/position";
+import { accountText } from "./knownNames";
+import { dayText, shortHex } from "../ui/text";
+import { transact, type Action } from "../chain/transact";
+import { ActionForm } from "../chain/useAction";
+import { requireAccount } from "./connectedAccount";
+import { t } from "../ui/language";
+
+interface SendProps {
+  readonly action: Action;
+  readonly look?: "primary" | "plain";
+}
+
+/** The button of a transaction. */
+export function Send({ action, look = "primary" }: SendProps) {
+  return (
+    <ActionForm
+      look={look}
+      label={action.label}
+      action={async () => (await transact(await requireAccount(), action)).label}
+    />
+  );
+}
+
+interface PositionsProps {
+  readonly rows: readonly Position[];
+  /** The chain's Unix seconds, for positions with a lock. */
+  readonly now?: bigint;
+}
+
+const withName = ({ account, title, ...rest }: Position): Position => ({
+  ...rest,
+  title: account === undefined ? title : title.replace(shortHex(account), accountText(account)),
+});
+
+/** Shows each position as a bar from its start to its end, with the next thing to do. */
+export function Positions({ rows, now = 0n }: PositionsProps) {
+  if (rows.length === 0) return null;
+  return (
+    <ul class="positions">
+      {rows.map(withName).map(({ key, title, state, lock, action, option, link }) => (
+        <li key={key} class={action && "due"}>
+          <h2 key={title}>{link === undefined ? title : <a href={link}>{title}</a>}</h2>
+          <p key={state}>{state}</p>
+          {lock && (
+            <div class="time-axis">
+              <progress
+                max={Number(lock.until - lock.from)}
+                value={Number(now - lock.from)}
+                aria-label={t("Time passed: {title}", { title })}
+              />
+              <span>{dayText(lock.from)}</span>
+              <span>{dayText(lock.until)}</span>
+            </div>
+          )}
+          <div class="row">
+            {action && <Send action={action} />}
+            {option && <Send action={option} look="plain" />}
+            {lock && now < lock.until && (
+              <CalendarButton
+                name="unlock"
+                id={`${key}-${lock.from}`}
+                text={t("{title} is unlocked", { title })}
+                times={lock}
+              />
+            )}
+          </div>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+interface CalendarProps {
+  /** Name of the file, without its ending. */
+  readonly name: string;
+  /** A calendar replaces an entry that has the same id. */
+  readonly id: string;
+  readonly text: string;
+  readonly times: NonNullable<Position["lock"]>;
+  readonly label?: string;
+}
+
+/** The button that saves a calendar's entry for `times.until`, with a link to this page. */
+export function CalendarButton({ name, id, text, times, label = t("Add to calendar") }: CalendarProps) {
+  const save = (): void => {
+    const file = calendarFile(text, times, `${id}@${location.host}`, location.origin + location.pathname);
+    const href = URL.createObjectURL(new Blob([file], { type: "text/calendar" }));
+    Object.assign(document.createElement("a"), { href, download: `${name}.ics` }).click();
+  };
+  return (
+    <button class="plain" onClick={save}>
+      {label}
+    </button>
+  );
+}

@@ -1,0 +1,25 @@
+import type { Call } from "../chain/chain";
+import { transact } from "../chain/transact";
+import { ActionForm } from "../chain/useAction";
+import { connectedAccount, requireAccount } from "./connectedAccount";
+import { Unfinished } from "./wallets/Unfinished";
+
+interface WalletActionProps {
+  readonly label: string;
+  /** Makes the transaction for its sender. */
+  readonly call: (account: string) => Promise<Call>;
+}
+
+/** A button that sends one transaction, for pages without a holder's frame. */
+export function WalletAction({ label, call }: WalletActionProps) {
+  const action = async (): Promise<void> => {
+    const user = await requireAccount();
+    await transact(user, { label, call: await call(user.address) });
+  };
+  return (
+    <>
+      <ActionForm look="primary" label={label} action={action} />
+      {connectedAccount.value && <Unfinished user={connectedAccount.value} />}
+    </>
+  );
+}

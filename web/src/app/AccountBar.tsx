@@ -1,0 +1,48 @@
+import { useSignal } from "@preact/signals";
+import { useDueVotes } from "../features/governance/dueVotes";
+import { nativeToken, readyNetwork } from "../chain/networkState";
+import { Icon } from "../ui/Icon";
+import { Avatar } from "../ui/Identity";
+import { amountText } from "../ui/text";
+import { remembered } from "../account/remembered";
+import { useStanding } from "../account/standing";
+import { t } from "../ui/language";
+import { accountText } from "../account/knownNames";
+
+/** The account in the header, or the way to it. */
+export function AccountBar() {
+  const address = remembered.value?.address;
+  const [standing, votes, hasFailed] = [useStanding().value, useDueVotes(), useSignal(false)];
+  if (address !== undefined) {
+    const [account, count] = [accountText(address), (standing?.tables.length ?? 0) + votes];
+    return (
+      <div class="account" data-account={address}>
+        {standing !== undefined && (
+          <a class="button" href="/wallet" translate={false} title={t("Ready to play")}>
+            <Icon name="play" />
+            {amountText(standing.nativeBalance, nativeToken())}
+          </a>
+        )}
+        <a href="/account">
+          <span class="visually-hidden">{t("Your account, {account}", { account })}</span>
+          <Avatar address={address} />
+          {count > 0 && <span class="count">{count}</span>}
+        </a>
+      </div>
+    );
+  }
+  const open = (): Promise<unknown> =>
+    import("../account/SignInSheet").then(
+      // It rejects only if the sheet is closed.
+      ({ signIn }) => signIn().catch(() => undefined),
+      () => (hasFailed.value = true),
+    );
+  // Browsers do not ask again for a module that failed.
+  return (
+    <div class="account">
+      <button disabled={!readyNetwork()} onClick={() => (hasFailed.value ? location.reload() : void open())}>
+        {hasFailed.value ? t("No connection: reload") : t("Sign in")}
+      </button>
+    </div>
+  );
+}

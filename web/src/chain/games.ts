@@ -1,0 +1,38 @@
+import type { GameWithRules, HostedGame } from "../../../protocol/api/hostedGames";
+import type { WaitingPlayers } from "../../../protocol/api/lobby";
+import type { FileId } from "../../../protocol/files/cid";
+import { ask } from "../../../sdk/site/server";
+import { network, server } from "./networkState";
+import { useCachedQuery, type QueryResult } from "./queries";
+import { language } from "../ui/settings";
+
+/** No change tells who waits. */
+const LOBBY_MS = 20_000;
+
+/** Reads the games that the site lists. */
+export const useGames = (): QueryResult<readonly HostedGame[]> =>
+  useCachedQuery("games", () => ask<HostedGame[]>(server, "/games"), { keepsLast: true });
+
+export const readGame = (path: string | number | bigint): Promise<GameWithRules> =>
+  ask(server, `/games/${encodeURIComponent(`${path}`)}`);
+
+/** Reads a game by its path or number, listed or not. */
+export const useGame = (path: string | number): QueryResult<GameWithRules> =>
+  useCachedQuery(`game ${path}`, () => readGame(path), { keepsLast: true });
+
+/** Reads who waits for anybody: for one game, or for all. */
+export function useWaiting(gameId?: number): readonly WaitingPlayers[] {
+  const path = gameId === undefined ? "/lobby" : `/lobby?game=${gameId}`;
+  const read = async () => (network.value?.state === "ready" ? ask<WaitingPlayers[]>(server, path) : []);
+  return useCachedQuery(path, read, { everyMs: () => LOBBY_MS }).value ?? [];
+}
+
+/** Returns the words of a manifest or of its item in the visitor's language. */
+export const localize = <Texts>(
+  of: Texts & { readonly translations: Readonly<Record<string, NoInfer<Partial<Texts>>>> },
+): Texts => ({
+  ...of,
+  ...of.translations[language()],
+});
+
+export const fileUrl = ({ cid }: FileId): string => `/files/${cid}`;

@@ -1,0 +1,177 @@
+import { ZeroAddress } from "ethers";
+import { COS_TOKEN } from "../../../protocol/abi/cosToken";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import { PRICE_MARGIN } from "../../../protocol/layer2/l1QueueFee";
+import { SdkError } from "../../../sdk/errors";
+import type { LeafNamed, L2Holder, SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { L2Account } from "../../../sdk/layer2/l2Account";
+import { walletSigner, type L2Signer } from "../../../sdk/layer2/l2Signer";
+import { apiOf, venueOf } from "../../../sdk/site/siteL2";
+import { Contract, isContract } from "./chain";
+import type { Found } from "./events";
+import { UserFacingError } from "../ui/userFacingError";
+import { Journal } from "./journal";
+import { Reverted } from "./reverted";
+import { nativeTokenOf, type Site, type Token } from "./site";
+import { balanceOf, spend } from "./spend";
+import { amountText, durationText, exactText, type Unit } from "../ui/text";
+import { requireFunds, type ConnectedAccount } from "./transact";
+import { signTyped } from "./wallet";
+import { t } from "../ui/language";
+
+export type Balance = LeafNamed<"Balance">;
+
+export const vaultOf = (site: Site) => site.contract("RollupVault", ROLLUP_VAULT, ROLLUP, COS_TOKEN);
+export const sequencerOf = (site: Site): SequencerApi => apiOf(site.server);
+
+/** Most accounts that are read beside the sequencer's short list; strangers can open any number. */
+const FURTHER_ACCOUNTS = 32;
+
+/** Returns an owner's accounts: those with a session key, the richest in each asset, then the oldest. */
+export async function findAccounts(site: Site, owner: string): Promise<Found<L2Holder>> {
+  const [api, address] = [sequencerOf(site), owner.toLowerCase()];
+  const [known, { leaves, next }] = await Promise.all([api.accountsOf(address), api.allAccountsOf(address)]);
+  const others = leaves.filter((leaf) => leaf.kind === "Account" && known.every(({ index }) => index !== leaf.index));
+  const read = await Promise.all(others.slice(0, FURTHER_ACCOUNTS).map(({ index }) => api.account(index)));
+  const rows = [...known, ...read.flatMap((account) => (account?.owner === address ? [account] : []))];
+  return { rows, isComplete: next === undefined && others.length <= FURTHER_ACCOUNTS };
+}
+
+export const accountsOf = async (site: Site, owner: string): Promise<readonly L2Holder[]> =>
+  (await findAccounts(site, owner)).rows;
+
+/** Returns the balances in an asset, largest first: anybody can open further accounts for an address. */
+export const balancesIn = (accounts: readonly L2Holder[], asset: number | undefined): readonly Balance[] =>
+  accounts
+    .flatMap(({ balances }) => balances.filter((balance) => balance.asset === asset))
+    .sort((a, b) => Number(b.amount - a.amount));
+
+export const totalOf = (balances: readonly Balance[]): bigint => balances.reduce((sum, { amount }) => sum + amount, 0n);
+
+/** Clients by holder and leaf. They are kept, because each remembers the signatures that got no answer. */
+const clients = new WeakMap<ConnectedAccount, Map<number, L2Account>>();
+
+/** Returns the holder's signer on layer 2. Throws for a contract. */
+export async function l2Signer(user: ConnectedAccount): Promise<L2Signer> {
+  const { site, address } = user;
+  await requireKey(site, address);
+  return walletSigner(
+    {
+      getAddress: async () => address,
+      signTypedData: (domain, types, message) => signTyped(user, site.home, { domain, types, message }),
+    },
+    venueOf(site.network),
+  );
+}
+
+/** Returns the client of one of the holder's accounts, which signs by the wallet. */
+export async function l2Account(user: ConnectedAccount, index: number): Promise<L2Account> {
+  const known = clients.get(user) ?? new Map<number, L2Account>();
+  const client = known.get(index) ?? new L2Account(sequencerOf(user.site), index, await l2Signer(user));
+  clients.set(user, known.set(index, client));
+  return client;
+}
+
+/** Throws for an account that could not sign on layer 2. */
+export async function requireKey(site: Site, account: string): Promise<void> {
+  if (!(await isContract(site.home, account))) return;
+  throw new UserFacingError("NOT_A_RECEIVER", t("That account is a contract, which cannot sign on layer 2."));
+}
+
+const challengeText = ({ network }: Site): string => durationText(BigInt(network.challengeSeconds));
+
+export const rollupOf = ({ home, network }: Site) => new Contract(home, network.rollup, ROLLUP);
+
+/** Returns the most that a deposit costs beside gas, in wei. */
+export const depositFee = async (site: Site): Promise<bigint> =>
+  PRICE_MARGIN * (await rollupOf(site).read("depositPrice"));
+
+/** Deposits to an account, whose owner must be the holder unless it is the coin. Throws `RollupNotLaunched`. @param fee The highest fee, as it was shown. */
+export async function deposit(
+  user: ConnectedAccount,
+  token: Token,
+  amount: bigint,
+  fee: bigint,
+  to = user.address,
+): Promise<void> {
+  const { site, address } = user;
+  // Before the sequencer is asked, which may not run yet, and before a token is approved.
+  const head = await rollupOf(site).read("head");
+  if (head.number === 0n && head.queueLength === 0n) throw new Reverted("RollupNotLaunched");
+  const asset = token.asset as number;
+  const [accounts, held] = await Promise.all([accountsOf(site, to), balanceOf(token, address), requireKey(site, to)]);
+  requireFunds(held, amount, token, site.home.name);
+  const [first] = accounts;
+  // A deposit that names no balance would open a second account.
+  const balance =
+    balancesIn(accounts, asset)[0]?.index ??
+    (first === undefined || to !== address
+      ? 0
+      : ((await (await l2Account(user, first.index)).openBalance(asset)).leaves[0] as number));
+  const value = fee + (token.address === ZeroAddress ? amount : 0n);
+  const call = vaultOf(site).call("deposit", [asset, amount, to, balance], value);
+  const terms = {
+    arrives: t("{amount}, ready to play", { amount: exactText(amount, token) }),
+    to,
+    when: t("Within about a minute. Cashing out later can take {site}.", { site: challengeText(site) }),
+    fee: t("at most {amount}", { amount: amountText(fee, nativeTokenOf(site.home)) }),
+  };
+  const entry = await spend(user, {
+    token,
+    amount,
+    call,
+    terms,
+    label: t("Make {amount} ready to play", { amount: amountText(amount, token) }),
+  });
+  // The receiver's page shows it as on its way.
+  if (to !== address) new Journal(user.store, site.network.id, to).put(entry);
+}
+
+/** Divides an amount among the holder's balances, largest first. Throws `TOO_LITTLE`. */
+export async function takeFrom(
+  { site, address }: ConnectedAccount,
+  token: Token,
+  amount: bigint,
+): Promise<readonly Balance[]> {
+  const balances = balancesIn(await accountsOf(site, address), token.asset);
+  requireFunds(totalOf(balances), amount, token, t("Layer 2"));
+  let left = amount;
+  return balances.flatMap((balance) => {
+    const part = balance.amount < left ? balance.amount : left;
+    left -= part;
+    return part === 0n ? [] : [{ ...balance, amount: part }];
+  });
+}
+
+/** Turns a failure into `MAYBE_SENT` if its transaction was signed: that may have arrived although the answer did not. */
+export function asMaybeSent(cause: unknown): unknown {
+  if (!(cause instanceof SdkError) || cause.code === "L2_REJECTED" || cause.context.hash === undefined) return cause;
+  const sentence = t("This may have been sent. Look at your balance before you send it again.");
+  return new UserFacingError("MAYBE_SENT", sentence, { cause });
+}
+
+/** Sends an amount in parts. If a later one fails, the error says what has gone: it must not be sent again. */
+export async function inParts(
+  parts: readonly Balance[],
+  unit: Unit,
+  send: (part: Balance) => Promise<unknown>,
+): Promise<void> {
+  for (const [count, part] of parts.entries()) {
+    await send(part).catch((cause: unknown) => {
+      const error = asMaybeSent(cause);
+      if (count === 0 || error !== cause) throw error;
+      const sent = amountText(totalOf(parts.slice(0, count)), unit);
+      throw new UserFacingError(
+        "PARTLY_SENT",
+        t("{sent} was sent, and the rest failed. Look at your balance.", { sent }),
+        {
+          cause,
+        },
+      );
+    });
+  }
+}
+
+export const unitOf = ({ tokens }: Site, asset: number): Unit =>
+  tokens.find((token) => token.asset === asset) ?? { symbol: t("units of asset {asset}", { asset }), decimals: 0 };

@@ -1,0 +1,36 @@
+import type { HostedGame } from "../../../protocol/api/hostedGames";
+import type { TableSettings } from "../../../protocol/api/lobby";
+import { apiOf } from "../../../sdk/site/siteL2";
+import { fastStake, isFast, tablesOffered } from "../../../sdk/site/tableSettings";
+import { money, network, readyNetwork, server } from "./networkState";
+import { useCachedQuery } from "./queries";
+import { t } from "../ui/language";
+
+/** Returns the tables that the site offers for a game and a number of seats; undefined until that is known. */
+export function useOffered(game: HostedGame, seats: number): readonly TableSettings[] | undefined {
+  const read = async () => (readyNetwork() ? fastStake(apiOf(server)) : 0n);
+  const { value, failure } = useCachedQuery("fast stake", read);
+  if (network.value === undefined || (value ?? failure) === undefined) return undefined;
+  return tablesOffered(game, seats, { max: BigInt(network.value.stake), fast: value ?? 0n });
+}
+
+export const stakeText = ({ stake }: { readonly stake: string | bigint }): string =>
+  BigInt(stake) === 0n ? t("Free") : money(BigInt(stake));
+
+/** Says what a table's clock means. */
+export function clockText(settings: Pick<TableSettings, "moveSeconds"> & { readonly stake: string | bigint }): string {
+  if (!isFast(settings)) return t("Protected: an hour for each move. The game server cannot take your stake.");
+  return BigInt(settings.stake) === 0n
+    ? t("A minute for each move.")
+    : t("Fast: a minute for each move. You trust the game server with this one stake.");
+}
+
+/** Returns the secret of a new invitation. */
+export const newRoom = (): string => crypto.randomUUID().slice(-12);
+
+export const invitationPath = ({ path }: HostedGame, room: string, settings: TableSettings): string =>
+  `/play/${path}?room=${room}&table=${keyOf(settings)}`;
+
+/** Tells terms apart among those of one game. */
+export const keyOf = ({ seats, stake, moveSeconds }: Pick<TableSettings, "seats" | "stake" | "moveSeconds">): string =>
+  `${seats}-${stake}-${moveSeconds}`;

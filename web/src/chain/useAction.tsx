@@ -1,0 +1,93 @@
+import { signal, useSignal, type Signal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { UserFacingError, mayHaveGone } from "../ui/userFacingError";
+import { explain } from "./explain";
+import { readAgain } from "./queries";
+import { lastDone } from "../ui/Toast";
+
+/** Number of actions that run in this tab. */
+export const running = signal(0);
+
+export interface ActionState {
+  readonly isBusy: boolean;
+  readonly problem: string | undefined;
+  /** Runs an action unless one runs already; it may resolve to the words of what it did. */
+  run(action: () => Promise<string | void>): void;
+}
+
+export function useAction(): ActionState {
+  const isBusy = useSignal(false);
+  const problem = useSignal<string | undefined>(undefined);
+  const run = async (action: () => Promise<string | void>): Promise<void> => {
+    if (isBusy.value) return;
+    [isBusy.value, problem.value, lastDone.value] = [true, undefined, undefined];
+    running.value++;
+    try {
+      const text = await action();
+      if (text) lastDone.value = { text, path: location.pathname };
+    } catch (error) {
+      if (!(error instanceof UserFacingError && error.code === "CANCELLED")) problem.value = await explain(error);
+    }
+    isBusy.value = false;
+    running.value--;
+    void readAgain();
+  };
+  return { isBusy: isBusy.value, problem: problem.value, run: (action) => void run(action) };
+}
+
+export function Failure({ problem }: { readonly problem: string | undefined }) {
+  return problem === undefined ? null : (
+    <p key={problem} class="problem" role="alert">
+      {problem}
+    </p>
+  );
+}
+
+interface ActionProps {
+  readonly label: string;
+  readonly action: () => Promise<string | void>;
+  readonly look?: "primary" | "plain" | undefined;
+  /** A field to empty once it may have been sent, so that another click does not pay twice. Newer input stays. */
+  readonly clears?: Signal<string>;
+  /** Fields of the form. */
+  readonly children?: ComponentChildren;
+}
+
+/** A form with one button. The button keeps the focus while it is busy, which a disabled one would lose. */
+export function ActionForm({ label, action, look, clears, children }: ActionProps) {
+  const { isBusy, problem, run } = useAction();
+  const submit = async (): Promise<string | void> => {
+    const sent = clears?.value;
+    const clear = (): void => {
+      if (clears && clears.value === sent) clears.value = "";
+    };
+    const done = await action().catch((error: unknown) => {
+      if (mayHaveGone(error)) clear();
+      throw error;
+    });
+    clear();
+    return done;
+  };
+  return (
+    <form
+      class="action"
+      onSubmit={(event) => {
+        event.preventDefault();
+        run(submit);
+      }}
+    >
+      {children}
+      {/* The second click of a double click would meet the next action, if the first one was fast. */}
+      <button
+        class={look}
+        aria-disabled={isBusy}
+        aria-busy={isBusy}
+        onClick={(event) => event.detail > 1 && event.preventDefault()}
+      >
+        {/* A browser's translation replaces text nodes, so a text that changes needs a new element. */}
+        <span key={label}>{label}</span>
+      </button>
+      <Failure problem={problem} />
+    </form>
+  );
+}

@@ -1,0 +1,43 @@
+import { MAX_FILE_BYTES, type FileId } from "../../../../protocol/files/cid";
+import { fetchFile } from "../../../../sdk/files/fetchFile";
+import { decryptFile, type NamedFile } from "../../../../sdk/files/privateFile";
+import type { ServerError } from "../../../../sdk/site/server";
+import { UserFacingError, dynamicCode } from "../../ui/userFacingError";
+import { t } from "../../ui/language";
+import type { SharedFile } from "./sharedFile";
+
+/** Time that a browser gets to begin saving a file. */
+const SAVING_MS = 60_000;
+
+/** Downloads a file from this site, and checks it. Throws UserFacingError. */
+export async function download(file: FileId): Promise<Uint8Array> {
+  const missing = t("This site does not have the file. Its owner may have dropped it.");
+  if (file.size > MAX_FILE_BYTES) throw new UserFacingError("FILE_MISSING", missing);
+  return fetchFile({ origins: [location.origin] }, file).catch((cause: ServerError): never => {
+    throw new UserFacingError(
+      dynamicCode(cause.code),
+      cause.code === "BLOCKED" ? t("This file is blocked here.") : missing,
+      { cause },
+    );
+  });
+}
+
+export async function opened(key: string, bytes: Uint8Array): Promise<NamedFile> {
+  const file = await decryptFile(key, bytes);
+  if (file !== undefined) return file;
+  throw new UserFacingError(
+    "FILE_KEY_MISMATCH",
+    t("This key does not open the file. Only the passkey or wallet that encrypted it has the right one."),
+  );
+}
+
+/** Saves a file to the device. Its type is one that no browser shows: this origin holds keys. */
+export function save({ name, content }: NamedFile): void {
+  const href = URL.createObjectURL(
+    new Blob([content as Uint8Array<ArrayBuffer>], { type: "application/octet-stream" }),
+  );
+  Object.assign(document.createElement("a"), { href, download: name || "file" }).click();
+  setTimeout(() => URL.revokeObjectURL(href), SAVING_MS);
+}
+
+export const saveShared = async (file: SharedFile): Promise<void> => save(await opened(file.key, await download(file)));

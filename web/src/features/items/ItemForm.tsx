@@ -1,0 +1,85 @@
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import type { AccountProps } from "../../account/AccountFrame";
+import { UserFacingError } from "../../ui/userFacingError";
+import { payingTo } from "../../chain/receiver";
+import { nativeTokenOf } from "../../chain/site";
+import { requireFunds } from "../../chain/transact";
+import { AccountField, useTypedAccount } from "../../account/AccountField";
+import { useCachedQuery } from "../../chain/queries";
+import { AmountField, SelectField, Terms } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { Age, Empty, Skeleton } from "../../ui/parts";
+import { amountText, parseAmount } from "../../ui/text";
+import { ActionForm } from "../../chain/useAction";
+import { itemsOf, type ItemBalance } from "../wallet/assets";
+import { bridgeItem, itemFee, type ItemRoute } from "./itemBridgeTransfer";
+
+type ItemProps = AccountProps & { readonly route: ItemRoute };
+
+/** The bridge's form for items. */
+export function ItemForm({ user, route }: ItemProps) {
+  const [{ site, address }, { from, to }] = [user, route];
+  const read = () => Promise.all([itemsOf(site, from, address), itemFee(route)]);
+  const query = useCachedQuery(`items ${from.name} ${to.name} ${address}`, read, { topics: [address] });
+  const [found, fee = 0n] = query.value ?? [];
+  const items = found?.rows.filter(({ free }) => free > 0n) ?? [];
+  return (
+    <>
+      {found === undefined && query.failure === undefined && <Skeleton />}
+      {items.length > 0 && <Choice user={user} route={route} items={items} fee={fee} />}
+      {found?.isComplete && items.length === 0 && (
+        <Empty text={t("You have no item on {name} that can cross.", { name: from.name })}>
+          {from === site.home && <a href="/market">{t("Take items out of layer 2 in the market")}</a>}
+        </Empty>
+      )}
+      {found?.isComplete === false && (
+        <p class="note">{t("The index does not answer in full, so you may have more than is listed here.")}</p>
+      )}
+      <Age of={query} source={from.name} />
+      <p class="verdict muted">
+        {from === site.home && `${t("Bound and worn items stay. Games do not see an item until it is back.")} `}
+        {t("If the other chain refuses it, you reclaim the item in your wallet. The fee is spent.")}
+      </p>
+    </>
+  );
+}
+
+function Choice({
+  user,
+  route,
+  items,
+  fee,
+}: ItemProps & { readonly items: readonly ItemBalance[]; readonly fee: bigint }) {
+  const go = useLocation().route;
+  const [chosen, typed] = [useSignal(items[0]?.id ?? ""), useSignal("1")];
+  const receiver = useTypedAccount(user.site, user.address);
+  // If the chosen item leaves, no other takes its place.
+  const item = items.find(({ id }) => id === chosen.value);
+  const action = async (): Promise<void> => {
+    if (item === undefined) throw new UserFacingError("NO_ITEM", t("Choose an item."));
+    const [amount, account] = [parseAmount(typed.value, item), await receiver.resolve()];
+    requireFunds(item.free, amount, item, route.from.name);
+    await bridgeItem(payingTo(user, account), {
+      ...route,
+      receiver: account.address,
+      id: BigInt(item.id),
+      amount,
+      fee,
+    });
+    if (location.pathname.startsWith("/wallet/bridge")) go("/wallet");
+  };
+  const chain = route.to.name;
+  return (
+    <ActionForm look="primary" label={t("Send to {chain}", { chain })} action={action}>
+      <SelectField label={t("Item")} value={chosen} options={items.map(({ id, symbol }) => [id, symbol])} />
+      <AmountField label={t("Amount")} value={typed} unit={{ symbol: "", decimals: 0 }} held={item?.free} />
+      <AccountField
+        label={t("Receiver on {chain}", { chain })}
+        of={receiver}
+        placeholder={t("Leave empty for your own address")}
+      />
+      <Terms of={{ [t("Fee, beside gas")]: amountText(fee, nativeTokenOf(route.from)) }} />
+    </ActionForm>
+  );
+}

@@ -1,0 +1,142 @@
+import { dataSlice } from "ethers";
+import { GAME_ASSETS } from "../../../../protocol/abi/gameAssets";
+import { GATEWAY } from "../../../../protocol/abi/gateway";
+import { ITEM_LOCKBOX } from "../../../../protocol/abi/itemLockbox";
+import type { SentItem } from "../../../../protocol/apps/items/itemBridgeApi";
+import { ITEM_GAS, itemDelivery } from "../../../../protocol/apps/items/itemTransfer";
+import { emittedIn } from "../../chain/emitted";
+import { Contract, simulate, type Chain } from "../../chain/chain";
+import { UserFacingError } from "../../ui/userFacingError";
+import { gather, type Position } from "../../chain/position";
+import { asReverted } from "../../chain/reverted";
+import { nativeTokenOf } from "../../chain/site";
+import { transact, type ConnectedAccount } from "../../chain/transact";
+import { t } from "../../ui/language";
+import { amountText, exactText, isSameAddress } from "../../ui/text";
+import { itemName } from "../wallet/itemName";
+import { requireOpenLane } from "../wallet/bridge/bridgeTransfer";
+import { messageProgress } from "../wallet/bridge/progress";
+
+/** The home chain and another one, in either order. */
+export interface ItemRoute {
+  readonly from: Chain;
+  readonly to: Chain;
+}
+
+/** A transfer at the fee that was shown; no other one is paid. */
+export interface ItemBridgeTransfer extends ItemRoute {
+  readonly receiver: string;
+  readonly id: bigint;
+  readonly amount: bigint;
+  readonly fee: bigint;
+}
+
+/** Both ends have the lockbox's functions for transfers. */
+const endOn = (chain: Chain) =>
+  new Contract(chain, chain.optional?.ItemLockbox ?? chain.optional?.BridgedItems ?? "", ITEM_LOCKBOX, [
+    GAME_ASSETS,
+    GATEWAY,
+  ]);
+
+const unitOf = async ({ site }: ConnectedAccount, id: bigint) => ({ symbol: await itemName(site, id), decimals: 0 });
+
+export const itemFee = ({ from, to }: ItemRoute): Promise<bigint> => endOn(from).read("fee", [to.chainId, ITEM_GAS]);
+
+/** Refuses a transfer that would not arrive now. Throws UserFacingError. */
+async function checkItemBridgeTransfer(
+  sender: string,
+  { from, to, receiver, id, amount }: ItemBridgeTransfer,
+): Promise<void> {
+  const [source, target, { name }] = [endOn(from), endOn(to), to];
+  if (!isSameAddress(await source.read("counterpartOn", [to.chainId]), target.address))
+    throw new UserFacingError("ItemChainNotLinked", t("The bridge for items to {name} is not open.", { name }));
+  const [{ capacity }, { available }] = await Promise.all([
+    source.read("inboundLimit", [to.chainId, id]),
+    target.read("inboundLimit", [from.chainId, id]),
+    requireOpenLane(from, to, receiver),
+  ]);
+  const max = capacity < available ? capacity : available;
+  if (amount > max)
+    throw new UserFacingError(
+      "ItemLimitExceeded",
+      t("At most {most} pieces may cross now. The limit refills within a day.", { most: max }),
+    );
+  const delivery = itemDelivery(BigInt(from.chainId), source.address, { from: sender, to: receiver, id, amount });
+  await simulate(to, { ...target.call("receiveMessage", delivery), gas: ITEM_GAS }, to.gateway).catch(
+    (error: unknown) => {
+      const { code, message } = asReverted(error);
+      // Only the receiver's hook fails without a known error.
+      const reason =
+        code === "ERC1155InvalidReceiver" || code === "REVERTED" ? t("The receiver does not accept items.") : message;
+      throw new UserFacingError(code, t("It would fail on {name}. {reason}", { name, reason }));
+    },
+  );
+}
+
+/** Sends pieces to another chain if it would accept them. */
+export async function bridgeItem(user: ConnectedAccount, transfer: ItemBridgeTransfer): Promise<void> {
+  const [{ site, address }, { from, to, receiver, id, amount, fee }] = [user, transfer];
+  await checkItemBridgeTransfer(address, transfer);
+  const [end, assets] = [endOn(from), site.contract("GameAssets", GAME_ASSETS)];
+  if (from === site.home && !(await assets.read("isApprovedForAll", [address, end.address]))) {
+    const call = assets.call("setApprovalForAll", [end.address, true]);
+    await transact(user, { label: t("Let the bridge take the items that you send it"), call });
+  }
+  const placeholders = { amount: exactText(amount, await unitOf(user, id)), name: to.name };
+  await transact(user, {
+    label: t("Send {amount} to {name}", placeholders),
+    terms: {
+      leaves: placeholders.amount,
+      arrives: t("{amount} on {name}", placeholders),
+      to: receiver,
+      when: t("Once the validators have signed and delivered it."),
+      fee: amountText(fee, nativeTokenOf(from)),
+    },
+    call: end.call("send", [to.chainId, receiver, id, amount, 0, ITEM_GAS], fee),
+  });
+}
+
+/** Returns the holder's unfinished transfers and the newest one, from this browser's journal and the index's list. */
+export function itemBridgeTransfersOf(
+  user: ConnectedAccount,
+  indexed: readonly SentItem[],
+): Promise<readonly Position[]> {
+  const { site, address, journal } = user;
+  const bridges = site.chains.map(({ optional }) => optional?.ItemLockbox ?? optional?.BridgedItems);
+  const own = journal
+    .entries()
+    .flatMap((entry) => emittedIn(entry, bridges, ITEM_LOCKBOX, "ItemSent"))
+    .map(({ args }) => args);
+  const all = [...new Map([...own, ...indexed].map((sent) => [sent.sendId, sent])).values()];
+  return gather([...all.entries()], async ([age, { sendId, id, amount }]): Promise<readonly Position[]> => {
+    const [from, to] = [0, 8].map((at) =>
+      site.chains.find(({ chainId }) => chainId === Number(dataSlice(sendId, at, at + 8))),
+    );
+    if (!from || !to || (age > 0 && site.finished.has(sendId))) return [];
+    const placeholders = { amount: amountText(BigInt(amount), await unitOf(user, BigInt(id))), name: to.name };
+    // The chain confirms the index's word: a transfer that is invented or reclaimed has no record.
+    const record = [sendId, address, to.chainId, BigInt(id), BigInt(amount)] as const;
+    const [isRecorded, progress] = await Promise.all([
+      endOn(from).read("isRecorded", record),
+      messageProgress(from, to, sendId),
+    ]);
+    if (progress?.isFinished) site.finished.add(sendId);
+    if (!isRecorded || (age > 0 && progress?.isFinished)) return [];
+    const failure = {
+      state: t("It failed on {name}. Reclaim your items: only the fee is spent.", placeholders),
+      action: {
+        label: t("Reclaim {amount}", placeholders),
+        call: endOn(from).call("reclaim", [...record, address]),
+        terms: { arrives: placeholders.amount },
+      },
+    };
+    return [
+      {
+        key: sendId,
+        title: t("{amount} to {name}", placeholders),
+        link: `/explorer/messages/${sendId}`,
+        ...(progress ?? failure),
+      },
+    ];
+  });
+}

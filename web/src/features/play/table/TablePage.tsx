@@ -1,0 +1,170 @@
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
+import { tableName } from "../../../../../protocol/layer2/tableName";
+import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
+import { playsAt, seatOf, type PlayerAccount } from "../../../../../sdk/site/playerAccount";
+import { PostedApi } from "../../../../../sdk/site/postedApi";
+import type { ServerError } from "../../../../../sdk/site/server";
+import { apiOf } from "../../../../../sdk/site/siteL2";
+import { knownPlayer, playOnHere, player } from "../../../account/player";
+import { readyNetwork, requireNetwork, server } from "../../../chain/networkState";
+import { NoSuchPage } from "../../../ui/NoSuchPage";
+import { formatError } from "../../../chain/errorMessages";
+import { t } from "../../../ui/language";
+import { ActionForm } from "../../../chain/useAction";
+import { readGame } from "../../../chain/games";
+import { signedSeat } from "../signedSeats";
+import { FinishedTable } from "./FinishedTable";
+import { LiveTable } from "./LiveTable";
+import { lockSeat, type SeatLock } from "./seatLock";
+
+const LOOK_AGAIN_MS = 3_000;
+
+interface Found {
+  readonly game: GameWithRules;
+  readonly session: L2Session;
+  /** Undefined for a spectator. */
+  readonly playerAccount: PlayerAccount | undefined;
+}
+
+/** The states of a table's page. `locked`: another device has the seat; `elsewhere`: another tab. */
+type Scene =
+  | { readonly kind: "loading" | "over" | "foreign" }
+  | ({ readonly kind: "live" | "locked" | "elsewhere" } & Found)
+  | { readonly kind: "failed"; readonly why: string };
+
+/** @param id Name of a table (`tableName`), or a leaf for whichever table is there now. */
+export function TablePage({ id }: { readonly id: string }) {
+  if (!/^\d{1,10}(-\w{1,13})?$/.test(id)) return <NoSuchPage />;
+  const ready = readyNetwork();
+  return ready === undefined ? (
+    <p class="muted">{t("Waiting for the network…")}</p>
+  ) : (
+    <AtTable key={ready.id} name={id} />
+  );
+}
+
+function AtTable({ name }: { readonly name: string }) {
+  const { scene, enter, refresh } = useScene(name);
+  switch (scene.kind) {
+    case "loading":
+      return <p class="muted">{t("Looking at the table…")}</p>;
+    case "live":
+      return <LiveTable {...scene} />;
+    case "over":
+      return <FinishedTable name={name} />;
+    case "elsewhere":
+      return (
+        <Notice title={t("You sit here in another tab.")}>
+          <ActionForm look="primary" label={t("Play in this tab")} action={() => enter(scene, true)} />
+        </Notice>
+      );
+    case "locked":
+      return (
+        <Notice title={t("You sit at this table.")}>
+          <p>
+            {t(
+              "The seat is not with this browser. Move it here, and the game goes on. A choice that you made in secret can be shown only where you made it.",
+            )}
+          </p>
+          <ActionForm look="primary" label={t("Play on here")} action={() => playOnHere(scene.session).then(refresh)} />
+        </Notice>
+      );
+    case "foreign":
+      return (
+        <Notice title={t("This site cannot show this table.")}>
+          <p>{t("It has no board for its game, or the table is not played for coins.")}</p>
+        </Notice>
+      );
+    case "failed":
+      return (
+        <Notice title={t("This table does not open yet.")}>
+          <p>{t("{why} This page tries again by itself.", { why: scene.why })}</p>
+        </Notice>
+      );
+  }
+}
+
+/** Reads a table, and decides what this visitor can do there. */
+async function sceneOf(name: string): Promise<Scene> {
+  const [index, posted] = [Number.parseInt(name), new PostedApi(server)];
+  const told = await apiOf(server)
+    .session(index)
+    .catch((error: unknown) => ({ error }));
+  // A sequencer that is silent, or denies a table that runs in the posted batches, does not keep its players away.
+  const isTold = told !== undefined && !("error" in told);
+  const session = isTold
+    ? told
+    : await posted.table(index).then(
+        (table) => table?.whole(),
+        () => undefined,
+      );
+  if (session === undefined && told !== undefined && "error" in told) throw told.error;
+  if (session === undefined || ![`${index}`, tableName(session)].includes(name)) return { kind: "over" };
+  const game = await readGame(session.game.gameId).catch((error: ServerError) => {
+    if (error.code !== "UNKNOWN") throw error;
+  });
+  if (game === undefined || session.game.asset !== 0) return { kind: "foreign" };
+  const found = await seatedIn(game, session, isTold ? undefined : posted);
+  if (found.kind === "live" && found.playerAccount !== undefined) return found;
+  // Nor does one that denies a seat for which this browser has signed.
+  const whole =
+    signedSeat(name) &&
+    (await posted.table(session).then(
+      (table) => table?.whole(),
+      () => undefined,
+    ));
+  const other = whole && (await seatedIn(game, whole, posted));
+  return other?.kind === "live" && other.playerAccount !== undefined ? other : found;
+}
+
+async function seatedIn(game: GameWithRules, session: L2Session, reader: PostedApi | undefined) {
+  const own = seatOf(session, player.value?.address);
+  const playerAccount = own && (await knownPlayer({ account: own.account, reader }));
+  const kind =
+    own === undefined || (playerAccount && playsAt(playerAccount, own)) ? ("live" as const) : ("locked" as const);
+  return { kind, game, session, playerAccount };
+}
+
+/** Keeps a table's scene, and locks the player's seat for this tab. */
+function useScene(name: string) {
+  const scene = useSignal<Scene>({ kind: "loading" });
+  const [lock, isShown] = [useRef<SeatLock | undefined>(undefined), useRef(true)];
+  const enter = async (found: Found, takeOver = false): Promise<void> => {
+    const held = await lockSeat(`table-${requireNetwork().id}-${tableName(found.session)}`, takeOver);
+    if (!isShown.current) return held?.release();
+    lock.current = held;
+    void held?.lost.then(() => (scene.value = { ...found, kind: "elsewhere" }));
+    scene.value = { ...found, kind: held === undefined ? "elsewhere" : "live" };
+  };
+  const refresh = async (): Promise<void> => {
+    const found = await sceneOf(name);
+    return found.kind === "live" && found.playerAccount !== undefined ? enter(found) : void (scene.value = found);
+  };
+  useEffect(() => {
+    isShown.current = true;
+    document.title = `${t("Table {index}", { index: Number.parseInt(name) })} · COS GameNet`;
+    let again: ReturnType<typeof setTimeout> | undefined;
+    const tryLook = (): void =>
+      void refresh().catch((error: unknown) => {
+        scene.value = { kind: "failed", why: formatError(error) };
+        if (isShown.current) again = setTimeout(tryLook, LOOK_AGAIN_MS);
+      });
+    tryLook();
+    return () => {
+      isShown.current = false;
+      clearTimeout(again);
+      lock.current?.release();
+    };
+  }, [name]);
+  return { scene: scene.value, enter, refresh };
+}
+
+const Notice = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+  <section>
+    <h1>{title}</h1>
+    {children}
+  </section>
+);

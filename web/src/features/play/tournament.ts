@@ -1,0 +1,21 @@
+import { signal } from "@preact/signals";
+import type { Tournament } from "../../../../protocol/api/siteNetwork";
+import { chainSeconds } from "../../../../sdk/site/server";
+import { readyNetwork } from "../../chain/networkState";
+
+/** Time for which a tournament's points are shown after its end. */
+const SHOWN_SECONDS = 86_400;
+
+/** The game in whose tournament this tab plays. Its player is paired again after each table. */
+export const joinedGame = signal<number | undefined>(undefined);
+
+/** Returns a game's running or next tournament, or else one that has just ended. */
+export function tournamentOf(
+  id: number,
+): (Tournament & { readonly isRunning: boolean; readonly hasBegun: boolean }) | undefined {
+  const network = readyNetwork();
+  const now = network === undefined ? 0 : chainSeconds(network);
+  const all = (network?.tournaments ?? []).filter(({ gameId }) => gameId === id).toSorted((a, b) => a.from - b.from);
+  const found = all.find(({ until }) => now < until) ?? all.findLast(({ until }) => now < until + SHOWN_SECONDS);
+  return found && { ...found, hasBegun: found.from <= now, isRunning: found.from <= now && now < found.until };
+}

@@ -1,0 +1,110 @@
+import { useSignal } from "@preact/signals";
+import { passDays } from "../../chain/localNetwork";
+import type { Site } from "../../chain/site";
+import { useDueVotes } from "../governance/dueVotes";
+import { knownName } from "../../account/knownNames";
+import { refreshNetwork, requireNetwork } from "../../chain/networkState";
+import { chainSeconds } from "../../../../sdk/site/server";
+import { LANGUAGES, choose, language, theme } from "../../ui/settings";
+import { SelectField } from "../../ui/fields";
+import { Avatar } from "../../ui/Identity";
+import { Section } from "../../ui/parts";
+import { showSheet } from "../../ui/Sheet";
+import { dayText } from "../../ui/text";
+import { ActionForm } from "../../chain/useAction";
+import { Devices } from "../../account/Devices";
+import { connectedAccount } from "../../account/connectedAccount";
+import { SiteFrame } from "../../account/AccountFrame";
+import { forgetPlayer } from "../../account/player";
+import { Recovery } from "./Recovery";
+import { remembered, type Remembered } from "../../account/remembered";
+import { t } from "../../ui/language";
+
+export function AccountPage() {
+  const [user, account] = [connectedAccount.value, remembered.value];
+  const votes = useDueVotes();
+  return (
+    <SiteFrame title={t("Account")}>
+      {user && account && (
+        <div key={user.address}>
+          <p class="identity">
+            <Avatar address={user.address} /> <code>{user.address}</code>
+          </p>
+          {votes > 0 && (
+            <p class="note">
+              <a href="/govern">{t("Votes that wait for you: {votes}", { votes })}</a>
+            </p>
+          )}
+          <p>
+            <a href={`/players/${user.address}`}>{t("My ratings, items and games")}</a>
+          </p>
+          <p>
+            <a href="/account/logins">{t("My logins at games, Google and Apple")}</a>
+          </p>
+          <p>
+            <a href="/market/names">{knownName(user.address) ?? t("Get a name")}</a>
+          </p>
+          <p>
+            <a href="/friends">{t("My friends and messages")}</a>
+          </p>
+          <Devices user={user} />
+          {account.wallet === undefined && <Recovery site={user.site} account={account} />}
+        </div>
+      )}
+      <Settings />
+      {user?.site.isLocal && user.site.network.isTestnet && <Clock site={user.site} />}
+      {account && <ActionForm label={t("Sign out")} action={() => signOut(account)} />}
+    </SiteFrame>
+  );
+}
+
+async function signOut({ address, passkey, wallet }: Remembered): Promise<void> {
+  if ((passkey ?? wallet) === undefined) {
+    await showSheet(t("Sign out"), (done) => (
+      <>
+        <p>
+          {t("This deletes your twelve words from this browser. Without your sheet, your coins are lost for good.")}
+        </p>
+        <button class="primary" onClick={done}>
+          {t("I have my sheet")}
+        </button>
+      </>
+    ));
+  }
+  await forgetPlayer(address);
+}
+
+function Settings() {
+  const [tongue, colours] = [useSignal(language()), useSignal(theme())];
+  const themes = Object.entries({ "": t("As this device"), light: t("Light"), dark: t("Dark") });
+  return (
+    <Section title={t("Settings")}>
+      <div class="pair">
+        <div onChange={() => choose("language", tongue.value)}>
+          <SelectField label={t("Language")} value={tongue} options={Object.entries(LANGUAGES)} />
+        </div>
+        <div onChange={() => choose("theme", colours.value)}>
+          <SelectField label={t("Theme")} value={colours} options={themes} />
+        </div>
+      </div>
+    </Section>
+  );
+}
+
+function Clock({ site }: { readonly site: Site }) {
+  const pass = (days: number) => async (): Promise<string> => {
+    await passDays(site, days);
+    await refreshNetwork();
+    return t("{days} days have passed", { days });
+  };
+  const day = dayText(chainSeconds(requireNetwork()));
+  return (
+    <Section title={t("This machine’s chains")}>
+      <p class="muted">{t("Here it is {day}. Time passes for everybody, and ends running games.", { day })}</p>
+      <div class="row">
+        <ActionForm label={t("Let 15 days pass")} action={pass(15)} />
+        <ActionForm label={t("Let two years pass")} action={pass(730)} />
+      </div>
+    </Section>
+  );
+}

@@ -1,0 +1,39 @@
+import { useSignal } from "@preact/signals";
+import type { ComponentType } from "preact";
+import { useEffect } from "preact/hooks";
+import { t } from "./language";
+
+interface LazyProps<Props> {
+  readonly load: () => Promise<ComponentType<Props>>;
+  readonly props: Props;
+  /** True for a side part of a page: it shows nothing until its code is there. */
+  readonly isQuiet?: boolean;
+}
+
+/** Loaded code by its loader. A page that is shown again is there at once, so that Back finds its position. */
+const loaded = new WeakMap<object, { readonly Page: unknown }>();
+
+/** A page whose code is loaded when it is first shown. */
+export function Lazy<Props extends object>({ load, props, isQuiet }: LazyProps<Props>) {
+  type Loaded = { readonly Page: ComponentType<Props> };
+  const page = useSignal<Loaded | "failed" | undefined>(loaded.get(load) as Loaded | undefined);
+  useEffect(() => {
+    if (page.value !== undefined) return;
+    load().then(
+      (Page) => loaded.set(load, (page.value = { Page })),
+      () => (page.value = "failed"),
+    );
+  }, []);
+  if (isQuiet && typeof page.value !== "object") return null;
+  if (page.value === "failed") {
+    return (
+      <p class="problem" role="alert">
+        {t("This page did not load. Check your connection, then")}{" "}
+        <button onClick={() => location.reload()}>{t("try again")}</button>
+      </p>
+    );
+  }
+  if (page.value === undefined) return <p class="muted">{t("Loading…")}</p>;
+  const { Page } = page.value;
+  return <Page {...props} />;
+}
