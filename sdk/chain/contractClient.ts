@@ -11,6 +11,7 @@ import {
 import type { AbiTypes, AnyAbi, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
 import { SdkError } from "../errors";
 import { explainContractError } from "./contractErrors";
+import { UNFUNDED } from "./preparedCall";
 
 /** Most blocks per `eth_getLogs`: the limit of BSC's endpoints. */
 const LOG_BLOCKS = 5_000;
@@ -18,8 +19,6 @@ const LOG_BLOCKS = 5_000;
 const MIN_LOG_BLOCKS = 250;
 /** Receipts that are requested at the same time. */
 const RECEIPTS_AT_ONCE = 16;
-/** Words of nodes for a sender that cannot pay; the second are Hardhat's. */
-const UNFUNDED = /insufficient funds|doesn't have enough funds/i;
 /** First distance from the newest block at which an earlier one is looked for; it doubles. */
 const FIRST_DISTANCE = 16;
 

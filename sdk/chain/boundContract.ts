@@ -1,0 +1,54 @@
+import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
+import { decodeRevert, type KnownErrors, type PreparedCall } from "./preparedCall";
+
+/** Executes `eth_call`. An ethers provider or a connected ethers signer is a `ChainReader`. */
+export interface ChainReader {
+  /** Returns the call's result as a hex string. If the call reverts, the thrown error must contain the revert data. */
+  call(request: { to: string; data: string; from?: string }): Promise<string>;
+  /** A signer's provider. It is used in the signer's place, because a signer can only simulate its own calls. */
+  readonly provider?: Pick<ChainReader, "call"> | null;
+}
+
+/** Finds a contract's address by its name. A `DeploymentFile` is a `ContractAddresses`. */
+export interface ContractAddresses {
+  /** Throws if the deployment has no contract with this name. */
+  contract(name: string): { readonly address: string };
+}
+
+/** A contract at an address, which reads its functions and prepares calls to them. */
+export class BoundContract<Abi extends AbiTypes> {
+  constructor(
+    readonly address: string,
+    private readonly abi: ContractAbi<Abi>,
+    private readonly reader: ChainReader,
+    private readonly errors: KnownErrors,
+  ) {}
+
+  /**
+   * Calls a function without sending a transaction. Returns its only result, or all of them if it has several.
+   *
+   * @param from The sender to simulate.
+   * @throws `CHAIN_REVERTED` if the call reverts. Any other error of the reader is passed on unchanged.
+   */
+  async read<Name extends FunctionName<Abi>>(
+    method: Name,
+    args: Args<Abi, Name>,
+    from?: string,
+  ): Promise<Returned<Abi, Name>> {
+    const request = { to: this.address, data: this.abi.encodeFunctionData(method, args), from };
+    const result = await (this.reader.provider ?? this.reader).call(request).catch((error: unknown) => {
+      throw decodeRevert(error, this.errors) ?? error;
+    });
+    return this.abi.decodeReturned(method, result);
+  }
+
+  /** Encodes a call, with the native value and the approval that it needs. */
+  prepare<Name extends FunctionName<Abi>>(
+    method: Name,
+    args: Args<Abi, Name>,
+    needs: Partial<Pick<PreparedCall, "value" | "approval">> = {},
+  ): PreparedCall {
+    const data = this.abi.encodeFunctionData(method, args);
+    return { to: this.address, data, value: 0n, ...needs, errors: this.errors };
+  }
+}
