@@ -6,7 +6,10 @@ export const ASSET_ERRORS: ErrorCatalogue = {
   AssetWorn: ["the asset is equipped on a character", "its owner must unequip it first"],
   CharacterDressed: ["the character has items equipped", "unequip them first"],
   ConsentMissing: ["the owner has not allowed the game to use their assets", "ask the owner to sign a consent"],
-  ItemCapExceeded: ["the amount would exceed the item's supply cap", "the cap cannot be raised"],
+  ItemCapExceeded: [
+    "the amount would exceed the item's supply cap",
+    "choose a smaller amount, unless the item is sold out",
+  ],
   CounterMismatch: ["the order's maker has cancelled it", "choose another order"],
   DepositTooSmall: ["the bidder's deposit does not cover the bid", "the bidder must deposit more"],
   FeeAboveSigned: [

@@ -21,7 +21,7 @@ export const LAYER2_ERRORS: ErrorCatalogue = {
   RepaymentTooHigh: ["the posting repayment exceeds 20% of the fees", "set a lower share"],
   WrongDepositPayment: [
     "the BNB sent does not cover the L1 queue fee plus the deposit",
-    "fetch the current fee and try again",
+    "check the new fee and try again",
   ],
   ZeroDeposit: ["the deposit amount is zero", "deposit a positive amount"],
   DepositToNobody: ["the receiver is the zero address", "specify the account that will own the deposit on layer 2"],

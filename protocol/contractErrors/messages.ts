@@ -2,21 +2,25 @@ import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of a `Gateway`. */
 export const MESSAGE_ERRORS: ErrorCatalogue = {
-  UnknownLane: ["there is no lane to this chain", "qcp:status lists the open lanes"],
+  UnknownLane: ["there is no lane to this chain", "choose another chain", "qcp:status lists the open lanes"],
   LaneExists: ["a lane to this chain already exists", "a lane can be opened only once"],
   LaneFull: ["the lane has too many pending messages", "try again after some have been delivered"],
-  LanePaused: ["the lane is paused", "an account with the RECOVERY role can resume it"],
+  LanePaused: [
+    "the lane between these chains is paused",
+    "try again after it has been resumed",
+    "an account with the RECOVERY role can resume it",
+  ],
   LimitsUndeliverable: [
     "a message at these limits would not fit in a delivery transaction",
     "lower maxGas or maxBytes",
   ],
-  GasLimitTooHigh: ["the gas limit exceeds the lane's maximum", "lower it (see qcp:status for the lane's limits)"],
-  PayloadTooLong: ["the payload exceeds the lane's maximum size", "shorten it (see qcp:status for the lane's limits)"],
+  GasLimitTooHigh: ["the gas limit exceeds the lane's maximum", "lower it", "qcp:status shows the lane's limits"],
+  PayloadTooLong: ["the payload exceeds the lane's maximum size", "shorten it", "qcp:status shows the lane's limits"],
   DeadlineOutOfRange: ["the deadline is in the past, or too far in the future", "choose a time in the near future"],
   MessageExpired: ["the message has expired", "it cannot be delivered after the deadline that its sender set"],
-  WrongFee: ["the amount sent does not match the lane's current fee", "try again with the current fee"],
+  WrongFee: ["the amount sent does not match the current bridge fee", "check the new fee and try again"],
   InvalidTopUp: ["the top-up amount is invalid", "use a whole number of mwei (10^6 wei)"],
-  NotPending: ["the message has already been acknowledged", "check its status with qcp:status"],
+  NotPending: ["the message has already been acknowledged", "check its status", "use qcp:status"],
   NotRetriable: [
     "the message cannot be retried",
     "it never failed, was already retried, or can be reclaimed on the source chain",

@@ -16,18 +16,20 @@ export const STAKING_ERRORS: ErrorCatalogue = {
   ],
   PokeFirst: [
     "too many expired staking positions are waiting to be settled",
-    "call poke(100) on the pool, then try again",
+    "update the pool, then try again",
+    "call poke(100) on the pool",
   ],
   EmissionEndsTooEarly: [
     "the rewards are not funded for long enough",
     "ask for less, or wait until the pool is funded again",
   ],
-  EpochsOpen: ["earlier revenue periods have not been settled", "settle them first with revenue:close-epoch"],
+  EpochsOpen: ["earlier revenue periods have not been settled", "settle them first", "use revenue:close-epoch"],
   NothingToClaim: ["there is nothing to claim", "it was paid already, or no rewards were funded during the period"],
   TokenNeverAllowed: ["this token has never been accepted as revenue", "check the token's address"],
   AlreadyClaimed: ["this allocation has already been claimed", "each allocation can be claimed only once"],
   ClaimNotSigned: [
     "the signature does not match this account and claim",
+    "sign the claim again",
     "run without --signature to see what to sign",
   ],
   ProofMismatch: ["the proof does not match the round's Merkle root", "use the Merkle tree of this round"],

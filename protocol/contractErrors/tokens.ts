@@ -12,13 +12,18 @@ export const TOKEN_ERRORS: ErrorCatalogue = {
     "the owner has not approved the caller to transfer their assets",
     "the owner must call `setApprovalForAll`",
   ],
-  ERC7943InsufficientUnfrozenBalance: ["part of the balance is frozen", "send no more than the unfrozen balance"],
-  EnforcedPause: ["the token is paused, or its lockbox is", "its pauser can resume it with qsc:pause --unpause"],
+  ERC7943InsufficientUnfrozenBalance: ["part of the balance is frozen", "send less, or contact the token's issuer"],
+  EnforcedPause: [
+    "the token is paused, either entirely or for bridging",
+    "try again after the token's issuer has resumed it",
+    "its pauser can run qsc:pause --unpause",
+  ],
   ExpectedPause: ["the token is not paused", "no action is needed"],
   CapExceeded: ["the token's cap would be exceeded", "issue less"],
   UnfreezeExceedsFrozen: ["the amount exceeds the frozen balance", "unfreeze less"],
-  ChainNotLinked: ["the token has no counterpart on that chain", "link it first with qsc:link"],
+  ChainNotLinked: ["the token has no counterpart on that chain", "it must be linked first", "use qsc:link"],
   HomeChainOnly: ["this can only be done on the chain where the token was issued", "run the command on that chain"],
+  InboundLimitExceeded: ["the amount exceeds the bridge's current limit", "send less, or wait for the limit to refill"],
   InboundOutOfRange: [
     "the inbound limit is out of range",
     "use a limit that fits in 96 bits and a window of 1 to 16,777,215 seconds",
@@ -29,7 +34,8 @@ export const TOKEN_ERRORS: ErrorCatalogue = {
   ],
   NotReclaimable: [
     "the bridge transfer has not failed permanently, so it cannot be reclaimed",
-    "check its status with qcp:status",
+    "check its status",
+    "use qcp:status",
   ],
   NothingToReclaim: ["this token has no such bridge transfer, or has already refunded it", "check the message ID"],
   InexactTransfer: [
@@ -44,7 +50,7 @@ export const TOKEN_ERRORS: ErrorCatalogue = {
   SymbolTaken: ["another token has this symbol", "choose another symbol"],
   AllocationCountOutOfRange: ["the distribution is empty or too long", "provide 1 to 16 allocations"],
   InvalidAllocation: ["an allocation is not valid", "provide a beneficiary, an amount, and a label of up to 40 bytes"],
-  NotCertified: ["the issuer has no certificate", "the multisig can certify the issuer with qsc:certify"],
+  NotCertified: ["the issuer has no certificate", "ask the multisig to certify the issuer", "use qsc:certify"],
   CreationCodeMismatch: [
     "the creation code does not match the code that the factory expects",
     "build the sources that the factory was deployed from",

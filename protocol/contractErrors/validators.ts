@@ -18,7 +18,8 @@ export const VALIDATOR_ERRORS: ErrorCatalogue = {
   StillUnbonding: ["the COS is still unbonding", "wait until the time shown in the error"],
   UnknownUnbonding: [
     "there is no unbonding request with this number, or it was already paid",
-    "list the requests with validator:undelegate",
+    "check the number",
+    "validator:undelegate prints it",
   ],
   NotSignedBySigner: [
     "the signing key's consent is invalid",

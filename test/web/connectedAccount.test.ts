@@ -411,7 +411,7 @@ describe("A holder, by the pages' code", () => {
   it("is told that layer 2 has not started, and signs no deposit", async () => {
     const { site } = scene;
     const sent = deposit(user, site.tokens[0] as Token, 1n, await depositFee(site));
-    expect(await sent.catch((error: unknown) => error)).to.include({ code: "RollupNotLaunched", isExplained: true });
+    expect(await sent.catch((error: unknown) => error)).to.include({ code: "RollupNotLaunched" });
   });
 
   it("cannot name a receiver that is mistyped, or that would keep what it gets", () => {

@@ -8,7 +8,8 @@ export const ITEM_BRIDGE_ERRORS: ErrorCatalogue = {
   ],
   ItemChainNotLinked: [
     "the item bridge is not linked to this chain",
-    "choose the home chain, or a chain that was linked with asset:link",
+    "choose the home chain, or a linked chain",
+    "asset:link links one",
   ],
   InvalidItemRecipient: ["the receiver is the zero address", "specify a receiver"],
   ItemAmountOutOfRange: ["the amount is zero or above the item's daily limit", "send an amount from 1 to that limit"],

@@ -17,11 +17,11 @@ export const POLL_ERRORS: ErrorCatalogue = {
   ],
   WrongPollStage: [
     "this action is not allowed in the poll's current stage",
-    "call stageOf to see whether the poll is in registration, in voting or over",
+    "check whether the poll is in registration, in voting or over",
   ],
   SeatNotOpen: [
-    "the member index does not exist, or already has a key",
-    "use the member's index in the list, and register only once",
+    "the member has already registered, or is not on the poll's list",
+    "each member can register only once",
   ],
   NoMemberConsent: [
     "the member has not signed for this key and payee",
@@ -37,7 +37,7 @@ export const POLL_ERRORS: ErrorCatalogue = {
   ],
   RingKeyRepeated: ["this key is already registered in the poll", "derive a key from the member's own secret"],
   UnknownChoice: ["the poll has no such choice", "choice indexes start at 0"],
-  TagUsed: ["this key has already voted", "a vote cannot be changed"],
+  TagUsed: ["this member has already voted", "a vote cannot be changed"],
   InvalidRingSignature: [
     "the ballot's ring signature is invalid",
     "sign again using all of the poll's registered keys",

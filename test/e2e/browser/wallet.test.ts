@@ -271,9 +271,9 @@ describe("A holder with an installed wallet", () => {
     restore = () => limit("1000000");
     await Promise.all([limit("5"), mined(gold.home.frozen(wallet.key.address, parseEther("60")))]);
     for (const [token, amount, words] of [
-      ["FROST", "1", "It would fail on Remote. The token’s issuer has paused it."],
-      ["GOLD", "6", "It would fail on Remote. That is more than may cross now."],
-      ["GOLD", "41", "The token’s issuer has frozen this much"],
+      ["FROST", "1", "It would fail on Remote. The token is paused"],
+      ["GOLD", "6", "It would fail on Remote. The amount exceeds the bridge's current limit."],
+      ["GOLD", "41", "Part of the balance is frozen"],
       ["GOLD", "1,500", "A comma can mean two things."],
     ] as const) {
       await (await fillBridge(page, `${token}: Home → Remote`, amount)).click();

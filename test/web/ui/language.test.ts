@@ -1,6 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
+import { CONTRACT_ERRORS } from "../../../protocol/contractErrors/all";
 import { CONDITIONS } from "../../../services/indexer/api/queries/conditions";
 import { plural, rich, setLanguage, t } from "../../../web/src/ui/language";
 import { dayText, durationText } from "../../../web/src/ui/text";
@@ -25,8 +26,10 @@ describe("The pages' texts", () => {
       [...used].filter((text) => !ids.includes(text)),
       "missing",
     ).to.deep.equal([]);
+    // Only the contract errors that players are likely to meet are translated.
+    const optional = Object.values(CONTRACT_ERRORS).flatMap(([means, remedy]) => [means, remedy]);
     expect(
-      ids.filter((id, at) => !used.has(id) || ids.indexOf(id) !== at),
+      ids.filter((id, at) => !(used.has(id) || optional.includes(id)) || ids.indexOf(id) !== at),
       "unused or twice",
     ).to.deep.equal([]);
     expect(chinese.filter(([id, text]) => placeholdersOf(id) !== placeholdersOf(text))).to.deep.equal([]);

@@ -1,17 +1,28 @@
 import { findExplanation } from "../../../protocol/contractErrors/explanation";
 import { UserFacingError } from "../ui/userFacingError";
+import { Reverted } from "./reverted";
 import { RpcError } from "./rpc";
 import { t } from "../ui/language";
 
 const UNAVAILABLE = t("The server does not answer. Nothing is lost: try again in a moment.");
 
-/** Explains an error in a sentence for holders. The words of rare errors are loaded only now. */
+const capitalized = (clause: string): string => clause.charAt(0).toUpperCase() + clause.slice(1);
+
+/**
+ * Explains a contract's error with the wording of `protocol/contractErrors`, which is loaded only when it is needed. To
+ * translate an explanation, add its meaning and its remedy to a `zh.json`.
+ */
+async function explainRevert({ code, message }: Reverted): Promise<string> {
+  const catalogue = await import("../../../protocol/contractErrors/all").catch(() => undefined);
+  const explanation = catalogue && findExplanation(catalogue.CONTRACT_ERRORS, code);
+  if (explanation === undefined) return message;
+  const [means, remedy] = explanation;
+  return t("{means}. {remedy}.", { means: capitalized(t(means)), remedy: capitalized(t(remedy)) });
+}
+
+/** Returns the text that the user reads for any error. */
 export async function explain(error: unknown): Promise<string> {
-  if (error instanceof UserFacingError && !error.isExplained) {
-    const catalogue = await import("../../../protocol/contractErrors/all").catch(() => undefined);
-    const [means] = (catalogue && findExplanation(catalogue.CONTRACT_ERRORS, error.code)) ?? [];
-    if (means !== undefined) return t("The contract refuses this: {means}.", { means });
-  }
+  if (error instanceof Reverted) return explainRevert(error);
   if (error instanceof UserFacingError) return error.message;
   if (error instanceof RpcError)
     return t("The blockchain’s server refuses: {message}", { message: error.message.slice(0, 200) });

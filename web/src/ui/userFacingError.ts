@@ -18,9 +18,6 @@ export const dynamicCode = (code: string): UserFacingErrorCode => code as UserFa
 
 /** A failure with a sentence for the holder. */
 export class UserFacingError extends Error {
-  /** False if the sentence only names a contract's error. */
-  readonly isExplained: boolean = true;
-
   constructor(
     readonly code: UserFacingErrorCode,
     sentence: string,

@@ -1,7 +1,7 @@
 import type { Args, FunctionName } from "../../../../protocol/contractAbi";
 import { MUTUAL, type MutualAbi } from "../../../../protocol/abi/mutual";
 import { emittedIn } from "../../chain/emitted";
-import { UserFacingError, reworded, type Sentences } from "../../ui/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { resolveAddresses } from "../../chain/receiver";
 import type { Site, Token } from "../../chain/site";
 import { spend } from "../../chain/spend";
@@ -12,18 +12,6 @@ import { lesser, mutualOf, type Club, type OpenClaim } from "./clubs";
 
 /* Each act shows a review, returns the words of its button, and throws UserFacingError. */
 
-const REJECTIONS: Sentences = {
-  InvalidClubTerms: t("Give a name of up to 64 letters or 21 Chinese characters, and 2 to 63 friends."),
-  AlreadyInClub: t("This account is invited already, or is still a member."),
-  ClubFull: t("The club has 64 members. Wait until one has left."),
-  DepositNotExact: t("This token takes a fee on transfer, so a club cannot take it. Nothing was deposited."),
-  TokenShortfall: t("This token has taken from the clubs’ balances, so deposits are closed. Ask its issuer."),
-  AboveFreeBalance: t("That is more than is free. If the token takes a fee on top, withdraw a little less."),
-  TooFewPayers: t("A claim needs two other members who are covered."),
-  ClaimVotingEnded: t("The voting on this claim has ended."),
-  ClaimNotOpen: t("This claim is settled, or has lapsed."),
-};
-
 async function send<Name extends FunctionName<MutualAbi>>(
   user: ConnectedAccount,
   label: string,
@@ -31,7 +19,7 @@ async function send<Name extends FunctionName<MutualAbi>>(
   args: Args<MutualAbi, Name>,
   terms: Action["terms"] = {},
 ) {
-  await transact(user, { label, call: mutualOf(user.site).call(method, args), terms }).catch(reworded(REJECTIONS));
+  await transact(user, { label, call: mutualOf(user.site).call(method, args), terms });
   return label;
 }
 
@@ -69,9 +57,7 @@ export async function createClub(
   const friends = addresses.filter((each) => !isSameAddress(each, user.address));
   const call = mutualOf(site).call("createClub", [token.address, cap, typed.name.trim(), friends]);
   const effect = `${t("Invites {count} friends for 14 days.", { count: friends.length })} ${riskOf({ cap, token })}`;
-  const entry = await transact(user, { label: t("Found the club"), call, terms: { effect } }).catch(
-    reworded(REJECTIONS),
-  );
+  const entry = await transact(user, { label: t("Found the club"), call, terms: { effect } });
   return emittedIn(entry, [call.to], MUTUAL, "ClubCreated")[0]?.args.clubId;
 }
 
@@ -109,7 +95,7 @@ export async function deposit(user: ConnectedAccount, club: Club, text: string):
     amount,
     terms,
     call: mutualOf(user.site).call("deposit", [club.id, amount]),
-  }).catch(reworded(REJECTIONS));
+  });
   return label;
 }
 

@@ -2,6 +2,7 @@ import type { Returned } from "../../../../protocol/contractAbi";
 import { REVENUE_SPLITTER } from "../../../../protocol/abi/revenueSplitter";
 import { eventsOf, type Found } from "../../chain/events";
 import type { Call } from "../../chain/chain";
+import { explain } from "../../chain/explain";
 import { asReverted } from "../../chain/reverted";
 import { NODE_NAMES, type Pool, type PoolAbi, cosStakingOf, nodeStakingOf } from "./pools";
 import { amountOf, gather, upTo, type Position } from "../../chain/position";
@@ -161,7 +162,7 @@ function revenueOf(site: Site, pool: Pool, account: string, numbers: readonly bi
       }
       if (due.code === "NothingOwed") return [];
       if (due.code !== "EpochsOpen")
-        return [{ ...names, state: t("It cannot be paid now. {message}", { message: due.message }) }];
+        return [{ ...names, state: t("It cannot be paid now. {message}", { message: await explain(due) }) }];
       const call = splitter.call("closeEpoch", [index, token.address, WEEKS_AT_ONCE]);
       return [
         {

@@ -8,6 +8,7 @@ import { emittedIn } from "../../chain/emitted";
 import { Contract, simulate, type Chain } from "../../chain/chain";
 import { UserFacingError } from "../../ui/userFacingError";
 import { gather, type Position } from "../../chain/position";
+import { explain } from "../../chain/explain";
 import { asReverted } from "../../chain/reverted";
 import { nativeTokenOf } from "../../chain/site";
 import { transact, type ConnectedAccount } from "../../chain/transact";
@@ -63,11 +64,13 @@ async function checkItemBridgeTransfer(
     );
   const delivery = itemDelivery(BigInt(from.chainId), source.address, { from: sender, to: receiver, id, amount });
   await simulate(to, { ...target.call("receiveMessage", delivery), gas: ITEM_GAS }, to.gateway).catch(
-    (error: unknown) => {
-      const { code, message } = asReverted(error);
+    async (error: unknown) => {
+      const { code } = asReverted(error);
       // Only the receiver's hook fails without a known error.
       const reason =
-        code === "ERC1155InvalidReceiver" || code === "REVERTED" ? t("The receiver does not accept items.") : message;
+        code === "ERC1155InvalidReceiver" || code === "REVERTED"
+          ? t("The receiver does not accept items.")
+          : await explain(error);
       throw new UserFacingError(code, t("It would fail on {name}. {reason}", { name, reason }));
     },
   );

@@ -1,7 +1,7 @@
 import { ZeroAddress, hexlify, isHexString, randomBytes } from "ethers";
 import { NAME_LOOKUP } from "../../../../protocol/abi/nameLookup";
 import { BILL_BYTES, MAX_PAYMENT, STANDING_BILL } from "../../../../protocol/apps/mining/bills";
-import { UserFacingError, reworded } from "../../ui/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { likenessOf } from "../../chain/names";
 import { parseReceiver, payingTo } from "../../chain/receiver";
 import type { Reviewer } from "../../ui/review";
@@ -99,10 +99,6 @@ export async function payBill(user: ConnectedAccount, checkout: Checkout, amount
     ...{ label, token: site.cos, amount: amount + commission, call: contract.call("pay", args) },
     withPermit: (permit) => contract.call("payWithPermit", [...args, permit]),
     terms: { arrives: exactText(amount, site.cos), to: payee, ...(mining && { fee: exactText(commission, site.cos) }) },
-  }).catch(
-    reworded({
-      NothingToMine: t("The last tokens have just been mined. Nothing was paid: pay again, without a commission."),
-    }),
-  );
+  });
   return label;
 }

@@ -4,7 +4,7 @@ import type { KnownErrorName } from "../../../../protocol/abi/all";
 import { CONSUMPTION_MINING, type ConsumptionMiningAbi } from "../../../../protocol/abi/consumptionMining";
 import { QSC } from "../../../../protocol/abi/qsc";
 import { Contract, type Call } from "../../chain/chain";
-import { UserFacingError, reworded } from "../../ui/userFacingError";
+import { UserFacingError } from "../../ui/userFacingError";
 import { Reverted, asReverted } from "../../chain/reverted";
 import type { Site, Token } from "../../chain/site";
 import { spend } from "../../chain/spend";
@@ -54,9 +54,7 @@ export async function lock(user: ConnectedAccount, token: Token, amount: bigint)
   const label = t("Lock {amount}", { amount: exactText(amount, token) });
   const call = miningOn(user.site).call("lock", [token.address, amount]);
   const effect = t("You share the commission. You can unlock at any time, unless the token’s issuer stops transfers.");
-  await spend(user, { label, call, token, amount, terms: { effect } }).catch(
-    reworded({ TokenTookFee: t("This token takes a fee on transfers, so it cannot be locked. You still have it.") }),
-  );
+  await spend(user, { label, call, token, amount, terms: { effect } });
   return label;
 }
 

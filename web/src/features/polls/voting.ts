@@ -3,7 +3,8 @@ import { ServerError, ask } from "../../../../sdk/site/server";
 import type { Fetch } from "../../../../sdk/transport/fetch";
 import type { OwnerSecret } from "../../account/ownerSecret";
 import type { Call } from "../../chain/chain";
-import { UserFacingError, type Sentences, dynamicCode } from "../../ui/userFacingError";
+import { Reverted } from "../../chain/reverted";
+import { UserFacingError, type Sentences, type UserFacingErrorCode, dynamicCode } from "../../ui/userFacingError";
 import type { Site } from "../../chain/site";
 import { transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
@@ -25,10 +26,9 @@ const KEEPER_MS = 120_000;
 /** Pauses before each reading of the counts: the pages' endpoint may be behind the keeper's. */
 const RECOUNTS_MS = [0, 500, 1_500];
 
+/** The contract's errors that the keeper passes on, and that the member's own transaction would meet as well. */
+const REVERTS: readonly UserFacingErrorCode[] = ["TagUsed", "SeatNotOpen", "WrongPollStage"];
 const REJECTIONS: Sentences = {
-  TagUsed: t("You have voted already. A vote cannot be changed."),
-  SeatNotOpen: t("You take part already."),
-  WrongPollStage: t("It is too late for that in this poll."),
   OVERTAKEN: t("It is too late for that in this poll."),
   RATE_LIMITED: t("That was a lot at once. Wait a few seconds and try again."),
 };
@@ -44,6 +44,7 @@ async function askKeeper<Value>({ server }: Site, path: string, body?: object): 
   const fetcher: Fetch = (url, init) => server.fetcher(url, { ...init, ...own });
   return ask<Value>({ ...server, fetcher }, KEEPER_PATH + path, body).catch((cause: ServerError): never => {
     const code = dynamicCode(cause.code);
+    if (REVERTS.includes(code)) throw new Reverted(code);
     const [rejection, failure] = [REJECTIONS[code], KEEPER_FAILURES[code]];
     if (rejection !== undefined) throw new UserFacingError(code, rejection, { cause });
     throw new UserFacingError(NO_KEEPER, failure ?? t("This site’s keeper does not answer. Try again later."), {

@@ -2,6 +2,7 @@ import { EXCHANGE_GAS, gasSteps, receiveArguments } from "../../../../../protoco
 import { interoperableAddress } from "../../../../../protocol/crosschain/message";
 import { simulate, timeOf, requireOnBoth, type Chain } from "../../../chain/chain";
 import { UserFacingError } from "../../../ui/userFacingError";
+import { explain } from "../../../chain/explain";
 import { Reverted, asReverted } from "../../../chain/reverted";
 import { nativeTokenOf } from "../../../chain/site";
 import { checkSpending, spend, type Spending } from "../../../chain/spend";
@@ -98,11 +99,11 @@ async function deliveryGas(sender: string, transfer: BridgeTransfer, max: bigint
     } catch (error) {
       rejection = asReverted(error);
       // More gas does not lift a pause or a limit.
-      if (rejection.isExplained) break;
+      if (["EnforcedPause", "InboundLimitExceeded"].includes(rejection.code)) break;
     }
   }
   const waiting = rejection.code === "InboundLimitExceeded" ? await waitingLimit(transfer) : undefined;
-  const reason = waiting ?? rejection.message;
+  const reason = waiting ?? (await explain(rejection));
   throw new UserFacingError(rejection.code, t("It would fail on {name}. {reason}", { name: to.chain.name, reason }));
 }
 
