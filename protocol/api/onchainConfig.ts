@@ -1,5 +1,7 @@
-/** Contracts of the home chain that holders' pages call, by their names in a deployment's record. */
-export const APP_CONTRACT_NAMES = [
+import type { DeployedAbis } from "../deployedAbis";
+
+/** The core contracts that the web app calls, by their names in a deployment file. Every home chain has them. */
+export const CORE_CONTRACT_NAMES = [
   "COSToken",
   "NodeStaking",
   "COSStaking",
@@ -17,30 +19,22 @@ export const APP_CONTRACT_NAMES = [
   "StateChannels",
   "Marketplace",
   "GameQuests",
-  "World",
-  "Files",
-  "Names",
-  "SavingsModule",
-  "StakeGovernor",
   "AccessManager",
   "GameRegistry",
   "QSCFactory",
   "EcosystemVault",
   "AirdropVault",
-  "Polls",
 ] as const;
-export type AppContractName = (typeof APP_CONTRACT_NAMES)[number];
+export type CoreContractName = (typeof CORE_CONTRACT_NAMES)[number];
 
-/** Contracts that a deployment may lack, by their names in its record. Their pages are absent without them. */
-export const OPTIONAL_CONTRACT_NAMES = [
-  "SwapRouter",
-  "ItemLockbox",
-  "BridgedItems",
-  "EAS",
-  "Mutual",
-  "ConsumptionMining",
-] as const;
-export type OptionalContracts = Readonly<Partial<Record<(typeof OPTIONAL_CONTRACT_NAMES)[number], string>>>;
+/** The name of any contract that the web app can call. */
+export type AppContractName = keyof DeployedAbis;
+
+/**
+ * The addresses of the other contracts in a deployment file, including external ones such as `EAS`. An optional
+ * application is present on a network exactly when its contracts are.
+ */
+export type OptionalContracts = Readonly<Partial<Record<Exclude<AppContractName, CoreContractName>, string>>>;
 
 export interface ListedChain {
   readonly chainId: number;
@@ -72,6 +66,7 @@ export interface ListedToken {
 /** The part of a network's description for the pages Earn and Wallet. */
 export interface OnchainConfig {
   readonly chains: readonly ListedChain[];
-  readonly contracts: Readonly<Record<AppContractName, string>>;
+  /** The addresses of the home chain's contracts. Those of an application are absent unless it is deployed. */
+  readonly contracts: Readonly<Record<CoreContractName, string>> & OptionalContracts;
   readonly tokens: readonly ListedToken[];
 }

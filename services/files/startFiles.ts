@@ -9,15 +9,15 @@ import { systemClock as clock } from "../../runtime/systemClock";
 import type { FilesConfig } from "./filesConfig";
 import { buildFiles } from "./filesApi";
 import { FileServer } from "./fileServer";
-import { chainAt, indexerAt, type Endpoint } from "./pinning/sources";
+import { WITHOUT_WORLD, chainAt, indexerAt, type Endpoint } from "./pinning/sources";
 import type { Bucket } from "./store/bucket";
 import { diskBucket } from "./store/diskBucket";
 import { s3Bucket } from "./store/s3Bucket";
 import { createSeeder } from "./torrent/seeder";
 
 export interface FilesSources {
-  /** Origin of the index's API. */
-  readonly indexer: string;
+  /** Origin of the indexer's API. Undefined if the network has no world, so that only the files of games are served. */
+  readonly indexer: string | undefined;
   readonly endpoint: Endpoint;
   /** Adds further routes before the server listens. */
   readonly extend?: (app: FastifyInstance) => Promise<void>;
@@ -25,7 +25,8 @@ export interface FilesSources {
 
 /** Starts a host of files. Throws CONFIG_INVALID if a port is taken. */
 export async function startFiles(config: FilesConfig, sources: FilesSources, log: Log): Promise<Started> {
-  const [indexer, chain] = [indexerAt(sources.indexer, config.owner), chainAt(sources.endpoint, log)];
+  const indexer = sources.indexer === undefined ? WITHOUT_WORLD : indexerAt(sources.indexer, config.owner);
+  const chain = chainAt(sources.endpoint, log);
   const fileServer = await FileServer.open(config, { bucket: await bucketOf(config, log), indexer, chain, clock, log });
   const app = buildFiles(fileServer);
   await sources.extend?.(app);

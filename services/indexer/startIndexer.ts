@@ -8,12 +8,13 @@ import type { Clock } from "../../runtime/ports";
 import { systemClock } from "../../runtime/systemClock";
 import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto";
 import { buildIndexerApi } from "./api/indexerServer";
-import { readAttestations } from "./apps/eas/attestations";
+import { isDeployed } from "./app";
+import { APPS } from "./apps/apps";
 import { ChainFollower } from "./chains/chainFollower";
 import { ChainSource } from "./chains/chainSource";
+import { CONTRACTS } from "./chains/contracts";
 import { followLayer2 } from "./layer2/followLayer2";
 import { HomeState } from "./chains/homeState";
-import { readSafeOwners } from "./apps/people/safeOwners";
 import type { IndexerConfig } from "./indexerConfig";
 import { IndexerStore } from "./indexerStore";
 
@@ -58,14 +59,13 @@ export async function startIndexer(config: IndexerConfig, log: Log, clock: Clock
     if (config.follow && home !== undefined) {
       const state = new HomeState(home, store);
       parts.push(loop("failed to read validators", POLLS_PER_STATE * pollMs, (signal) => state.read(signal)));
-      parts.push(loop("failed to read Safe owners", pollMs, (signal) => readSafeOwners(home, store, signal)));
-      parts.push(
-        loop("failed to read attestations", pollMs, (signal) => readAttestations(home, { store, clock, log }, signal)),
-      );
+      for (const { failure, step } of APPS.flatMap((each) => (isDeployed(each, config) ? (each.loops ?? []) : [])))
+        parts.push(loop(failure, pollMs, (signal) => step(home, { store, clock, log }, signal)));
       parts.push(...(await followLayer2(home, { config, store, clock, log }, closables)));
     }
     const seen = () => followers.flatMap((follower) => follower.seen);
-    const app = buildIndexerApi({ config, store, chains, home, clock, seen, crypto: await createLedgerCrypto() }, log);
+    const [crypto, abis] = [await createLedgerCrypto(), Object.values(CONTRACTS).map(({ abi }) => abi)];
+    const app = buildIndexerApi({ config, store, chains, home, clock, seen, crypto, abis }, log);
     closables.unshift({ name: "api", close: () => app.close() });
     const address = await listen(app, config, "indexer.port");
     return { address, parts: [...parts, untilAborted], closables };

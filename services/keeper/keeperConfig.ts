@@ -5,12 +5,8 @@ import type { Listening } from "../../runtime/http/listen";
 export interface KeeperConfig extends Listening {
   /** The home chain. */
   readonly chain: ChainConfig;
-  /** Address of `SavingsModule`. */
-  readonly module: string;
-  /** Address of `Polls`. */
-  readonly polls: string;
-  /** Address of `StakeGovernor`. */
-  readonly governor: string;
+  /** The home chain's contracts, by name. The keeper runs the job of each application that has its contract here. */
+  readonly contracts: Readonly<Record<string, { readonly address: string } | undefined>>;
   readonly sender: KeySource;
   /** Path of its store. */
   readonly sqlite: string;

@@ -1,6 +1,4 @@
 import { Wallet } from "ethers";
-import type { Page } from "../../protocol/api/indexerApi";
-import type { IndexedScheduledTx } from "../../protocol/apps/people/savingsApi";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { Store } from "../../relayer/store/store";
 import { lockStore } from "../../relayer/store/storeLock";
@@ -15,34 +13,37 @@ import type { Log } from "../../runtime/log/log";
 import type { Clock, TransactionCall } from "../../runtime/ports";
 import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../runtime/systemClock";
-import { addBallotRoutes } from "./apps/polls/ballots";
-import { openBarredSafes } from "./apps/people/barredSafes";
-import { Keeper, type KeeperDeps } from "./apps/people/keeper";
+import { JOBS } from "./apps/jobs";
 import type { KeeperConfig } from "./keeperConfig";
-import { ProposalKeeper } from "./apps/governance/proposals";
 
 /** Pause between two rounds. */
 const ROUND_MS = 15_000;
 /** The site's web process, which names its visitors' addresses. */
 const LOOPBACK = "127.0.0.1";
-const INDEXER = { timeoutMs: 10_000, maxBytes: 1_000_000, pageMs: 200 } as const;
+const INDEXER = { timeoutMs: 10_000, maxBytes: 1_000_000 } as const;
 
-/** Starts the keeper, and serves `/health` and the routes of polls. */
+/** Starts the keeper, with the jobs of the deployed applications, and serves `/health`. */
 export async function startKeeper(config: KeeperConfig, log: Log): Promise<Started> {
   const closables: Closable[] = [];
   try {
     const deps = await openKeeper(config, log, clock, closables);
-    const [keeper, proposals] = [new Keeper(deps), new ProposalKeeper(deps)];
     const api = createHttpApi([LOOPBACK], log).get("/health", async () => ({ alive: true }));
     const closing = new AbortController();
-    addBallotRoutes(api, { ...deps, polls: config.polls }, closing.signal);
+    const workers: { round(signal: AbortSignal): Promise<void> }[] = [];
+    for (const { contract, addRoutes, open } of JOBS) {
+      const address = config.contracts[contract]?.address;
+      if (address === undefined) continue;
+      addRoutes?.(api, deps, address, closing.signal);
+      if (open !== undefined) workers.push(await open(deps, address));
+    }
     closables.unshift({ name: "api", close: () => (closing.abort(), api.close()) });
     const onError = (error: unknown): void => log.warn({ error }, "keeper round failed");
     const step = async (signal: AbortSignal): Promise<void> => {
       await clock.sleep(ROUND_MS, signal);
       const ready = await deps.txManager.recover(signal);
-      await proposals.round(ready).catch(onError);
-      await keeper.round(ready);
+      // One job's failure does not stop the next. The last one's failure reaches `repeat`, which backs off.
+      for (const worker of workers.slice(0, -1)) await worker.round(ready).catch(onError);
+      await workers.at(-1)?.round(ready);
     };
     const parts = [(signal: AbortSignal) => repeat(step, { clock, maxBackoffMs: 4 * ROUND_MS, onError }, signal)];
     return { address: await listen(api, config, "keeper.port"), parts, closables };
@@ -54,7 +55,7 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
 
 /** Opens a keeper's key, store and endpoints. @param closables Receives what is open, in the order of closing. */
 export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, closables: Closable[]) {
-  const { chain, module, governor, sqlite } = config;
+  const { chain, sqlite } = config;
   const warn = (message: string, context: object): void => log.warn(context, message);
   const signer = new Wallet(await loadPrivateKey(config.sender, { prompt: undefined, warn }));
   const lock = lockStore({ sqlite });
@@ -80,25 +81,6 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
     if (response.status !== 200) throw new Error(`The indexer returned HTTP status ${response.status}: ${text}`);
     return JSON.parse(text) as Result;
   };
-  const dueScheduledTxs: KeeperDeps["dueScheduledTxs"] = async (before, signal) => {
-    // The index limits the requests of one address.
-    if (before !== undefined) await clock.sleep(INDEXER.pageMs, signal);
-    return ask<Page<IndexedScheduledTx>>(
-      `/scheduled-txs?limit=100${before === undefined ? "" : `&before=${before}`}`,
-      signal,
-    );
-  };
   const access = new ChainAccess(chain);
-  const barred = await openBarredSafes(store);
-  return {
-    module,
-    governor,
-    ask,
-    dueScheduledTxs,
-    request: access.request.bind(access),
-    txManager,
-    barred,
-    clock,
-    log,
-  };
+  return { ask, request: access.request.bind(access), txManager, store, clock, log };
 }

@@ -30,10 +30,10 @@ export class FreeNames {
   /** Names the site's domain while the sponsor holds it. */
   async offer(signal: AbortSignal): Promise<SponsorNames> {
     const { account, config, clock } = this.deps;
-    const { domain } = config;
-    if (domain === undefined) return {};
+    const { domain, names } = config;
+    if (domain === undefined || names === undefined) return {};
     if (clock.monotonic() < this.heldUntil) return { domain };
-    const holder = await account.view(NAMES, config.names, "addr", [nodeOf(`${domain}.cos`)], signal);
+    const holder = await account.view(NAMES, names, "addr", [nodeOf(`${domain}.cos`)], signal);
     if (holder.toLowerCase() !== account.address.toLowerCase()) return {};
     this.heldUntil = clock.monotonic() + HELD_MS;
     return { domain };
@@ -52,7 +52,9 @@ export class FreeNames {
     const cost = await account.costOf(GAS, signal);
     await budget.demand("names", client, cost);
     const [{ domain }, owner] = [await this.offer(signal), address.toLowerCase()];
-    if (domain === undefined) throw notFound("NO_DOMAIN", "This site does not offer free names.");
+    const { names } = config;
+    if (domain === undefined || names === undefined)
+      throw notFound("NO_DOMAIN", "This site does not offer free names.");
     if (RESERVED.includes(outlineOf(label))) throw taken();
     if ((await account.spare(signal)) < cost)
       throw new HttpError(
@@ -61,7 +63,7 @@ export class FreeNames {
         "The sponsor's balance is too low to pay for gas. Contact the site's operator.",
       );
     const data = NAMES.encodeFunctionData("give", [nodeOf(`${domain}.cos`), label, owner, deadline, consent]);
-    const gas = await account.estimate({ to: config.names, data }, signal).catch((error: unknown) => {
+    const gas = await account.estimate({ to: names, data }, signal).catch((error: unknown) => {
       if (!(error instanceof ContractRevert)) throw error;
       if (error.data.startsWith(NAMES.getError("NameTaken").selector)) throw taken();
     });
@@ -74,7 +76,7 @@ export class FreeNames {
     // In this order: a promise is deleted when its name is mined.
     const waiting = await this.promisedTo(owner);
     if (waiting === label) return;
-    if (waiting !== undefined || (await account.view(NAMES, config.names, "primaryOf", [owner], signal)) !== "")
+    if (waiting !== undefined || (await account.view(NAMES, names, "primaryOf", [owner], signal)) !== "")
       throw hasName();
     // Requests at once would all pass the same limit.
     await this.mutex.runExclusive(() => this.promise({ owner, label, data }, client, cost));
@@ -107,9 +109,11 @@ export class FreeNames {
   /** Sends the promised names, each once: one that reverts was charged once. */
   async step(signal: AbortSignal): Promise<void> {
     const { db, account, config, log } = this.deps;
+    const { names } = config;
+    if (names === undefined) return;
     const rows = await db.selectFrom("sponsor_names").selectAll().orderBy("asked_at").limit(AT_ONCE).execute();
     const sending = rows.map(async ({ owner, label, data }) => {
-      const sent = await account.send(`name ${keccak256(data)}`, { to: config.names, data, maxGas: GAS }, signal);
+      const sent = await account.send(`name ${keccak256(data)}`, { to: names, data, maxGas: GAS }, signal);
       await db.deleteFrom("sponsor_names").where("owner", "=", owner).execute();
       log.info({ owner, label }, succeeded(sent) ? "name registered" : "name registration rejected by the contract");
     });

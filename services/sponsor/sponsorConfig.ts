@@ -35,8 +35,8 @@ export interface SponsorConfig extends Readonly<z.output<typeof sponsorSettings>
   readonly vault: string;
   /** Address of `GameQuests`. */
   readonly quests: string;
-  /** Address of `Names`. */
-  readonly names: string;
+  /** Address of `Names`. If the deployment has none, the sponsor offers no free names. */
+  readonly names: string | undefined;
   /** URL of the sequencer. */
   readonly sequencer: string;
   /** Numbers of the site's games, which it brings to layer 2. */

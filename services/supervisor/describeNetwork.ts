@@ -1,8 +1,7 @@
 import { getAddress } from "ethers";
 import { COS_TOKEN } from "../../protocol/abi/cosToken";
 import {
-  APP_CONTRACT_NAMES,
-  OPTIONAL_CONTRACT_NAMES,
+  CORE_CONTRACT_NAMES,
   type OnchainConfig,
   type ListedToken,
   type OptionalContracts,
@@ -39,21 +38,25 @@ export function listedChains({ chains }: SiteConfig): OnchainConfig["chains"] {
 
 type Addresses = Readonly<Record<string, { readonly address: string } | undefined>>;
 
-/** Picks the optional contracts that a chain's record has. */
-export function optionalContracts(deploymentFile: {
+interface DeployedAddresses {
   readonly contracts: Addresses;
   readonly external?: Addresses;
-}): OptionalContracts {
-  const all = { ...deploymentFile.external, ...deploymentFile.contracts };
+}
+
+/** Returns the addresses in a deployment file that the web app cannot count on, such as those of applications. */
+export function optionalContracts({ contracts, external }: DeployedAddresses): OptionalContracts {
+  const core = new Set<string>(CORE_CONTRACT_NAMES);
   return Object.fromEntries(
-    OPTIONAL_CONTRACT_NAMES.flatMap((name) => (all[name] ? [[name, getAddress(all[name].address)]] : [])),
+    Object.entries({ ...external, ...contracts }).flatMap(([name, contract]) =>
+      contract === undefined || core.has(name) ? [] : [[name, getAddress(contract.address)]],
+    ),
   );
 }
 
-/** Picks the contracts that holders' pages call from the home chain's record. */
-export function appContracts(deploymentFile: { readonly contracts: Addresses }): OnchainConfig["contracts"] {
-  const entries = APP_CONTRACT_NAMES.map((name) => [name, getAddress(deploymentFile.contracts[name]?.address ?? "")]);
-  return Object.fromEntries(entries) as OnchainConfig["contracts"];
+/** Returns the addresses of the home chain's contracts. Throws if its deployment file lacks a core contract. */
+export function appContracts({ contracts }: DeployedAddresses): OnchainConfig["contracts"] {
+  const core = CORE_CONTRACT_NAMES.map((name) => [name, getAddress(contracts[name]?.address ?? "")]);
+  return { ...optionalContracts({ contracts }), ...Object.fromEntries(core) } as OnchainConfig["contracts"];
 }
 
 /** Derives what the pages need to know from the records and the home chain. */

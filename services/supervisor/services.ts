@@ -72,7 +72,8 @@ export const SERVICES: Readonly<Record<string, Service>> = {
         request: access.request.bind(access),
         addressOf: async (name: string) => contracts[name]?.address,
       };
-      return (await import("../files/startFiles")).startFiles(files, { indexer: urlOf(indexer), endpoint }, log);
+      const sources = { indexer: contracts.World && urlOf(indexer), endpoint };
+      return (await import("../files/startFiles")).startFiles(files, sources, log);
     },
   },
   nostr: {

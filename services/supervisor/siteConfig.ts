@@ -160,7 +160,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
       storeAt("sponsor.postgres", file.sponsor.postgres) ?? shared,
     ),
     vault: chains[0].deploymentFile.contracts.RollupVault?.address as string,
-    names: chains[0].deploymentFile.contracts.Names?.address as string,
+    names: chains[0].deploymentFile.contracts.Names?.address,
     quests: chains[0].deploymentFile.contracts.GameQuests?.address as string,
   };
   const s3 = file.files.s3 && { ...file.files.s3, secretFile: resolve(folder, file.files.s3.secretFile) };
@@ -203,9 +203,7 @@ function keeperOf({ sender, store, api }: RelayerConfig, chain: SiteChain, index
   return {
     ...{ host: api.host, port: api.port, chain, sender: sender as KeySource, indexer: urlOf(indexer) },
     ...(store as { readonly sqlite: string }),
-    module: chain.deploymentFile.contracts.SavingsModule?.address as string,
-    polls: chain.deploymentFile.contracts.Polls?.address as string,
-    governor: chain.deploymentFile.contracts.StakeGovernor?.address as string,
+    contracts: chain.deploymentFile.contracts,
   };
 }
 

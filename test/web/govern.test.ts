@@ -201,6 +201,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     const asked: string[] = [];
     const keeper = new ProposalKeeper({
       ...deps,
+      governor: `${config.contracts.StakeGovernor?.address}`,
       request: (method, ...rest) => (asked.push(method), deps.request(method, ...rest)),
     });
     await keeper.round(await deps.txManager.recover(signal));

@@ -141,6 +141,13 @@ export function indexerAt(origin: string, owner: string | undefined, maxPages = 
   };
 }
 
+/** Stands in for the indexer on a network without the world, which has no parcels, creations or complaints. */
+export const WITHOUT_WORLD: IndexerPort = {
+  lists: async () => ({ parcels: [], creations: [], listings: [] }),
+  blocked: async () => [],
+  grid: async () => [],
+};
+
 /** An endpoint of the home chain, and the addresses of its contracts by their names in a deployment's record. */
 export interface Endpoint {
   request(method: string, params: readonly unknown[], signal: AbortSignal): Promise<unknown>;
@@ -166,6 +173,7 @@ export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
       .then((response) => abi.decodeReturned(name, response))
       .catch(unavailable);
   const registry: Views<GameRegistryAbi> = (name, ...args) => view("GameRegistry", GAME_REGISTRY, name, ...args);
+  const has = async (contract: string) => (await endpoint.addressOf(contract).catch(unavailable)) !== undefined;
   const named = (digest: string, size: bigint) => (size === 0n ? undefined : fileAt(digest, Number(size)));
   return {
     uriOf: async (game) => (game === 0 || game > (await registry("gameCount")) ? "" : registry("metadataOf", game)),
@@ -174,17 +182,20 @@ export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
       return { code: await request("eth_getCode", rules).catch(unavailable), callGas: Number(callGas) };
     },
     async sceneAt(x, y) {
+      if (!(await has("World"))) return undefined;
       const [digest, size] = await view("World", WORLD, "parcelAt", x, y);
       return named(digest, size);
     },
     holds: async (holder, item) => (await view("GameAssets", GAME_ASSETS, "balanceOf", holder, BigInt(item))) > 0n,
     async creationOf(item) {
+      if (!(await has("World"))) return undefined;
       const [creator] = await view("World", WORLD, "creationOf", BigInt(item));
       if (creator === ZeroAddress) return undefined;
       const { uri } = await view("GameAssets", GAME_ASSETS, "itemOf", BigInt(item));
       return { id: item, creator: creator.toLowerCase(), cid: cidIn(uri) };
     },
     async listingOf(lister, cid) {
+      if (!(await has("Files"))) return undefined;
       const size = await view("Files", FILES, "sizeOf", lister, digestOf(cid));
       return named(digestOf(cid), size);
     },

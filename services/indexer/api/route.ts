@@ -1,5 +1,6 @@
 import * as z from "zod";
 import type { Page, WholeMessage } from "../../../protocol/api/indexerApi";
+import type { AnyAbi } from "../../../protocol/contractAbi";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import { HttpError, notFound, parseRequest } from "../../../runtime/http/httpError";
 import type { Clock } from "../../../runtime/ports";
@@ -16,6 +17,8 @@ export interface Indexer {
   readonly home: ChainSource | undefined;
   readonly clock: Clock;
   readonly crypto: LedgerCrypto;
+  /** The ABIs of all contracts that the indexer knows. */
+  readonly abis: readonly AnyAbi[];
   readonly seen: () => readonly WholeMessage[];
 }
 

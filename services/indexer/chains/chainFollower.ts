@@ -9,7 +9,7 @@ import { toQuantity } from "../../../runtime/chain/endpoints/quantity";
 import { SwapRouter } from "../../../sdk/chain/swapRouter";
 import { logsUpTo, type ChainSource } from "./chainSource";
 import { Changes } from "../changes";
-import { CONTRACTS, subjectsOf } from "./contracts";
+import { CONTRACTS, handlersOf, subjectsOf } from "./contracts";
 import { decodeLog, decodeAnyLog } from "./decodeLog";
 import { Swaps } from "../apps/swap/swaps";
 import { eventKey } from "../entities";
@@ -165,7 +165,8 @@ export class ChainFollower {
     };
     const subjects = subjectsOf(contract, decoded);
     const [text, number] = [(arg: string) => args[arg] as string, (arg: string) => Number(args[arg])];
-    dispatch(known?.handlers, { place, data: log.data, subjects, text, number, ...event, ...shared });
+    for (const handlers of handlersOf(contract))
+      dispatch(handlers, { place, data: log.data, subjects, text, number, ...event, ...shared });
     shared.changes.add(event, subjects);
   }
 

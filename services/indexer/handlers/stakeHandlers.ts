@@ -6,7 +6,6 @@ import type { ValidatorRegistryAbi } from "../../../protocol/abi/validatorRegist
 import type { IndexedPosition } from "../../../protocol/api/indexerApi";
 import type { Changes } from "../changes";
 import { plus } from "../entities";
-import { countVotes } from "../apps/governance/governorHandlers";
 import type { Handlers, Occurrence } from "./handler";
 
 function countNode(changes: Changes, owner: string, { isCore }: IndexedPosition, by: number): void {
@@ -45,12 +44,6 @@ function delegate({ changes, text }: Occurrence<"validator" | "delegator" | "sha
   });
 }
 
-/** A bond votes for its delegator, and in its validator's pool. */
-function countBond(event: Occurrence<"validator" | "delegator" | "shares">, sign: bigint): void {
-  for (const name of ["delegator", "validator"] as const)
-    countVotes(event, event.text(name), sign * BigInt(event.text("shares")));
-}
-
 /** Handlers of nodes, pledges, delegations and the validator registry. */
 export const STAKE_HANDLERS: Handlers<
   COSStakingAbi | NodeStakingAbi | DelegationAbi | ValidatorRegistryAbi | RevenueSplitterAbi
@@ -66,13 +59,7 @@ export const STAKE_HANDLERS: Handlers<
   NodeWithdrawn: close,
   Pledged: (event) => open(event, { contract: "COSStaking", amount: event.text("amount") }),
   PledgeWithdrawn: close,
-  DelegateVotesChanged: (event) =>
-    countVotes(event, event.text("delegate"), BigInt(event.text("newVotes")) - BigInt(event.text("previousVotes"))),
-  Delegated(event) {
-    delegate(event, 1n);
-    countBond(event, 1n);
-  },
-  Undelegated: (event) => countBond(event, -1n),
+  Delegated: (event) => delegate(event, 1n),
   Withdrawn: (event) => delegate(event, -1n),
   OperatorRegistered: ({ changes, text }) => changes.set("operator", text("operator"), true),
 };

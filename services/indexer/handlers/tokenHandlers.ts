@@ -5,7 +5,6 @@ import type { QSCAbi } from "../../../protocol/abi/qsc";
 import { parseInteroperableAddress } from "../../../protocol/crosschain/message";
 import type { Changes } from "../changes";
 import { plus, type Movement, type Token } from "../entities";
-import { matchAllocation } from "../apps/distribution/distributionHandlers";
 import type { Handlers, Occurrence } from "./handler";
 
 const idOf = ({ chainId, emitter }: Occurrence): string => `${chainId}:${emitter}`;
@@ -63,7 +62,6 @@ export const TOKEN_HANDLERS: Handlers<COSTokenAbi | QSCAbi | LockboxAbi> = {
   },
   Issued(event) {
     add(event.changes, idOf(event), "backing", BigInt(event.text("amount")));
-    matchAllocation(event);
   },
   Paused: (event) => change(event, () => ({ pausedSince: event.time })),
   Unpaused: (event) => change(event, () => ({ pausedSince: undefined })),

@@ -68,7 +68,11 @@ describe("The keeper of polls", () => {
     );
     const clock = { ...systemClock, monotonic: () => 0 };
     api = createHttpApi([], log);
-    addBallotRoutes(api, { ...deps, clock, polls: config.polls, txManager: { ...deps.txManager, submit } }, signal);
+    addBallotRoutes(
+      api,
+      { ...deps, clock, polls: `${config.contracts.Polls?.address}`, txManager: { ...deps.txManager, submit } },
+      signal,
+    );
   });
   afterEach(async () => {
     for (const each of closables.splice(0)) await each.close();

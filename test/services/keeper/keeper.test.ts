@@ -10,7 +10,7 @@ import type { IndexedScheduledTx } from "../../../protocol/apps/people/savingsAp
 import type { Closable } from "../../../runtime/lifecycle";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
-import { Keeper } from "../../../services/keeper/apps/people/keeper";
+import { Keeper, savingsDeps } from "../../../services/keeper/apps/people/keeper";
 import type { KeeperConfig } from "../../../services/keeper/keeperConfig";
 import { openKeeper } from "../../../services/keeper/startKeeper";
 import { transact, type ConnectedAccount } from "../../../web/src/chain/transact";
@@ -63,7 +63,7 @@ describe("The keeper", () => {
     );
     const submit = deps.txManager.submit.bind(deps.txManager);
     return new Keeper({
-      ...deps,
+      ...(await savingsDeps(deps, `${config.contracts.SavingsModule?.address}`)),
       request: (method, ...rest) => (asked.push(method), deps.request(method, ...rest)),
       txManager: {
         ...{ address: KEY.address, recover: async () => signal, prices: () => deps.txManager.prices(signal) },

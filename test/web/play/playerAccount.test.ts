@@ -19,7 +19,7 @@ import type { FromLobby, MatchmakingTicket } from "../../../protocol/api/lobby";
 import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
 import type { Server } from "../../../sdk/site/server";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
-import { APP_CONTRACT_NAMES, type OnchainConfig } from "../../../protocol/api/onchainConfig";
+import { CORE_CONTRACT_NAMES, type OnchainConfig } from "../../../protocol/api/onchainConfig";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
@@ -165,7 +165,7 @@ const join = ({ index }: L2Session): FromLobby => ({ type: "join", session: inde
 function accountAt(scene: Scene, script: Script) {
   const { address, privateKey } = walletOf(0);
   const contracts = Object.fromEntries(
-    APP_CONTRACT_NAMES.map((name) => [name, VENUE.rollup]),
+    CORE_CONTRACT_NAMES.map((name) => [name, VENUE.rollup]),
   ) as OnchainConfig["contracts"];
   const chains = [
     { chainId: NETWORK.chainId, name: "Home", nativeSymbol: "BNB", walletRpc: "", gateway: VENUE.rollup },

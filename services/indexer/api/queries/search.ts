@@ -1,9 +1,8 @@
 import type { Match } from "../../../../protocol/api/indexerApi";
-import { shownName } from "../../../../protocol/apps/people/shownName";
 import { findBatch, leavesWhere } from "./batches";
 import { newestEvent, type EventFilter } from "./events";
 import { findMessage, messageAt } from "./messages";
-import { findName } from "../../apps/people/nameQueries";
+import { APPS } from "../../apps/apps";
 import type { Indexer } from "../route";
 
 const MAX_MATCHES = 25;
@@ -48,7 +47,6 @@ export async function search(indexer: Indexer, given: string): Promise<Match[]> 
   if (isHash) {
     if (await findMessage(indexer, text)) found.push({ kind: "messages", id: text, label: "Message" });
     await byEvent({ hash: text }, { kind: "transactions", id: text, label: "Transaction" });
-    await byEvent({ subject: `attestation:${text}` }, { kind: "attestations", id: text, label: "Record" });
   }
   if (isHash || /^\d{1,78}$/.test(text)) {
     const batch = await findBatch(store, text);
@@ -85,8 +83,7 @@ export async function search(indexer: Indexer, given: string): Promise<Match[]> 
       }
     }
   }
-  // Anybody can buy the name of a token or contract, so accounts come last.
-  const { name = "", holder } = (await findName(indexer, given)) ?? {};
-  if (holder !== undefined) found.push({ kind: "addresses", id: holder, label: `Account ${shownName(name)}` });
+  // Anybody can buy the name of a token or contract, so the applications' results come last.
+  for (const app of APPS) found.push(...((await app.search?.(indexer, given)) ?? []));
   return found.slice(0, MAX_MATCHES);
 }

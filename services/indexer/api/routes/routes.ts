@@ -1,6 +1,8 @@
 import * as z from "zod";
-import { distributionSchema } from "../../../../protocol/apps/distribution/distributionApi";
 import * as api from "../../../../protocol/api/indexerApi";
+import { notFound } from "../../../../runtime/http/httpError";
+import { isDeployed, type IndexerApp } from "../../app";
+import { APPS } from "../../apps/apps";
 import { LAYER2, ONLY } from "../../entities";
 import { LAYER2_ROUTES } from "./layer2Routes";
 import { MESSAGE_ROUTES } from "./messageRoutes";
@@ -10,22 +12,26 @@ import { eventsOf } from "../queries/events";
 import { descending, valuesOf } from "../queries/entityPages";
 import { lanesOf } from "../queries/messages";
 import { rolesOf } from "../queries/roles";
-import { PAYMENT_ROUTES } from "../../apps/mining/paymentRoutes";
 import { PLAY_ROUTES } from "./playRoutes";
 import { PAGING, PARAMETER, requireOne, route, type Indexer, type Route } from "../route";
 import { search } from "../queries/search";
 import { rotationOf } from "../queries/signatures";
 import { suppliesOf } from "../queries/supplies";
-import { GOVERNANCE_ROUTES } from "../../apps/governance/governanceRoutes";
-import { ITEM_BRIDGE_ROUTES } from "../../apps/items/itemBridgeRoutes";
-import { NAME_ROUTES } from "../../apps/people/nameRoutes";
-import { POLL_ROUTES } from "../../apps/polls/pollRoutes";
-import { EAS_ROUTES } from "../../apps/eas/easRoutes";
-import { SAVINGS_ROUTES } from "../../apps/people/savingsRoutes";
 import { VALIDATOR_ROUTES } from "./validatorRoutes";
-import { WORLD_ROUTES } from "../../apps/world/worldRoutes";
 
 const { whole, hash, address } = PARAMETER;
+
+const SUBJECT_KINDS = [
+  "batch",
+  "exit",
+  "game",
+  "item",
+  "leaf",
+  "session",
+  "table",
+  ...APPS.flatMap((app) => app.subjectKinds ?? []),
+];
+const SUBJECT = new RegExp(`^(${SUBJECT_KINDS.toSorted().join("|")}):(0x)?[0-9a-f]{1,78}$`);
 
 const allRoles = ({ store, config }: Indexer) => Promise.all(config.chains.map((chain) => rolesOf(store, chain)));
 
@@ -64,6 +70,17 @@ async function operationsOf(indexer: Indexer): Promise<api.Condition[]> {
   });
 }
 
+/** Returns an application's routes. On a network without the application, they respond with 404 `APP_NOT_DEPLOYED`. */
+function routesOf(app: IndexerApp): readonly Route[] {
+  return (app.routes ?? []).map((each) => ({
+    ...each,
+    async handler(indexer, input, signal) {
+      if (isDeployed(app, indexer.config)) return each.handler(indexer, input, signal);
+      throw notFound("APP_NOT_DEPLOYED", `The application "${app.name}" is not deployed on this network.`);
+    },
+  }));
+}
+
 /** The GET routes below `/api`. */
 export const ROUTES: readonly Route[] = [
   route({
@@ -96,13 +113,7 @@ export const ROUTES: readonly Route[] = [
     cost: "stored",
     input: {
       address: address.optional(),
-      subject: z
-        .string()
-        .regex(
-          /^(batch|club|clubmoney|exit|game|item|leaf|proposal|attestation|session|table):(0x)?[0-9a-f]{1,78}$/,
-          "expected a kind and an id, such as leaf:7",
-        )
-        .optional(),
+      subject: z.string().regex(SUBJECT, "expected a kind and an id, such as leaf:7").optional(),
       name: z
         .string()
         .regex(/^\w{1,64}$/, "expected the name of an event")
@@ -143,17 +154,6 @@ export const ROUTES: readonly Route[] = [
     handler: ({ store }) => suppliesOf(store),
   }),
   route({
-    path: "/tokens/:chainId/:address/distribution",
-    summary: "Get a token's initial allocations on its origin chain, and their locks",
-    cost: "stored",
-    input: { chainId: PARAMETER.whole, address },
-    output: distributionSchema,
-    async handler({ store }, query) {
-      const known = await store.entity("distribution", `${query.chainId}:${query.address}`);
-      return { state: known?.state ?? "none", allocations: known?.state === "filled" ? known.allocations : [] };
-    },
-  }),
-  route({
     path: "/revenue",
     summary: "Get the revenue distributed to node stakes and staking positions",
     cost: "shared",
@@ -182,12 +182,5 @@ export const ROUTES: readonly Route[] = [
   ...LAYER2_ROUTES,
   ...VALIDATOR_ROUTES,
   ...PLAY_ROUTES,
-  ...SAVINGS_ROUTES,
-  ...EAS_ROUTES,
-  ...PAYMENT_ROUTES,
-  ...POLL_ROUTES,
-  ...GOVERNANCE_ROUTES,
-  ...WORLD_ROUTES,
-  ...ITEM_BRIDGE_ROUTES,
-  ...NAME_ROUTES,
+  ...APPS.flatMap(routesOf),
 ];

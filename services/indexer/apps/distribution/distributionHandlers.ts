@@ -1,4 +1,5 @@
 import type { DistributionsAbi } from "../../../../protocol/abi/distributions";
+import type { QSCAbi } from "../../../../protocol/abi/qsc";
 import type { QSCFactoryAbi } from "../../../../protocol/abi/qscFactory";
 import type { Handlers, Occurrence } from "../../handlers/handler";
 
@@ -28,8 +29,11 @@ export const CREATION_HANDLERS: Handlers<QSCFactoryAbi> = {
     }),
 };
 
+/** Handlers of `QSC`. */
+export const ISSUE_HANDLERS: Handlers<QSCAbi> = { Issued: matchAllocation };
+
 /** Compares an `Issued` event of a token's constructor with the next declared allocation. */
-export function matchAllocation({ changes, chainId, emitter, text }: Occurrence<"to" | "amount">): void {
+function matchAllocation({ changes, chainId, emitter, text }: Occurrence<"to" | "amount">): void {
   changes.update("distribution", `${chainId}:${emitter}`, (known) => {
     if (known?.state !== "none") return known;
     const next = known.allocations[known.matched];

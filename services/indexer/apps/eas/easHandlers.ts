@@ -18,7 +18,7 @@ function underWriter({ args, subjects, text }: OccurrenceOf<EASAbi, "Attested" |
   if (needsConsent(kindOf(text("schemaUID")))) Reflect.deleteProperty(args, "recipient" satisfies keyof typeof args);
 }
 
-/** Handlers of EAS. Its logs have no content, so `chains/attestations.ts` reads that later. */
+/** Handlers of EAS. Its logs have no content, so `attestations.ts` reads that later. */
 export const EAS_HANDLERS: Handlers<EASAbi> = {
   Attested(event) {
     underWriter(event);

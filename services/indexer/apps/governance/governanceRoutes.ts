@@ -4,7 +4,6 @@ import { ACCESS_MANAGER } from "../../../../protocol/abi/accessManager";
 import * as api from "../../../../protocol/apps/governance/governanceApi";
 import { pageOf } from "../../../../protocol/api/indexerApi";
 import { ContractRevert } from "../../../../runtime/errors";
-import { CONTRACTS } from "../../chains/contracts";
 import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type Route } from "../../api/route";
 
 const MAX_OPEN = 20;
@@ -51,7 +50,7 @@ const simulated = {
 };
 
 /** Makes a call as `execute` would: through the access manager if the governor has its role, and directly otherwise. */
-async function simulate({ home }: Indexer, given: z.output<z.ZodObject<typeof simulated>>, signal: AbortSignal) {
+async function simulate({ home, abis }: Indexer, given: z.output<z.ZodObject<typeof simulated>>, signal: AbortSignal) {
   const [{ to, data }, chain] = [given, known(home, "governor")];
   const [selector, { AccessManager, StakeGovernor: own }] = [data.slice(0, 10), chain.config.contracts];
   const [manager, governor] = [known(AccessManager, "access manager").address, known(own, "governor").address];
@@ -69,7 +68,7 @@ async function simulate({ home }: Indexer, given: z.output<z.ZodObject<typeof si
   } catch (error) {
     if (!(error instanceof ContractRevert)) throw error;
     const reason = error.data.slice(0, 10).padEnd(10, "0");
-    const name = Object.values(CONTRACTS).flatMap(({ abi }) => abi.dynamic.getError(reason)?.name ?? [])[0];
+    const name = abis.flatMap((abi) => abi.dynamic.getError(reason)?.name ?? [])[0];
     return { succeeds: false, ...(name !== undefined && { error: name }) };
   }
 }

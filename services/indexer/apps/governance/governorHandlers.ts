@@ -1,3 +1,5 @@
+import type { COSStakingAbi } from "../../../../protocol/abi/cosStaking";
+import type { DelegationAbi } from "../../../../protocol/abi/delegation";
 import type { StakeGovernorAbi } from "../../../../protocol/abi/stakeGovernor";
 import { EXPIRY_SECONDS, SUPPORTS, descriptionText, contentOf } from "../../../../protocol/apps/governance/proposal";
 import { plus } from "../../entities";
@@ -7,12 +9,26 @@ const TITLE_CHARACTERS = 120;
 const COS = 10n ** 18n;
 
 /** Notes that an account's votes have changed by some units. */
-export function countVotes({ changes, time }: Occurrence, account: string, by: bigint): void {
+function countVotes({ changes, time }: Occurrence, account: string, by: bigint): void {
   changes.update("voter", account, (known) => {
     const units = plus(known?.units, by);
     return units === "0" ? undefined : { units, since: known?.since ?? time };
   });
 }
+
+/** A bond votes for its delegator, and in its validator's pool. */
+function countBond(event: Occurrence<"validator" | "delegator" | "shares">, sign: bigint): void {
+  for (const name of ["delegator", "validator"] as const)
+    countVotes(event, event.text(name), sign * BigInt(event.text("shares")));
+}
+
+/** Handlers of `COSStaking` and `Delegation`, which track who has votes. */
+export const VOTE_HANDLERS: Handlers<COSStakingAbi | DelegationAbi> = {
+  DelegateVotesChanged: (event) =>
+    countVotes(event, event.text("delegate"), BigInt(event.text("newVotes")) - BigInt(event.text("previousVotes"))),
+  Delegated: (event) => countBond(event, 1n),
+  Undelegated: (event) => countBond(event, -1n),
+};
 
 /** Handlers of `StakeGovernor`. A proposal's `expires_at` is the time from which nothing can come of it. */
 export function governorHandlers(): Handlers<StakeGovernorAbi> {

@@ -28,7 +28,7 @@ function acted(event: Occurrence<"safe">, caller = ""): void {
 const drop = ({ changes, text, number }: Occurrence<"safe" | "txId">): void =>
   changes.run("delete from indexer_scheduled_txs where safe = ? and id = ?", text("safe"), number("txId"));
 
-/** Handlers of `SavingsModule`. Any contract can call it as a Safe; `chains/safeOwners.ts` finds the genuine ones. */
+/** Handlers of `SavingsModule`. Any contract can call it as a Safe; `safeOwners.ts` finds the genuine ones. */
 export const SAVINGS_HANDLERS: Handlers<SavingsModuleAbi> = {
   SavingsConfigured({ changes, key, text }) {
     const replace = "on conflict (safe) do update set holder = excluded.holder, unread = excluded.unread";

@@ -3,18 +3,16 @@ import { STAKE_GOVERNOR } from "../../../../protocol/abi/stakeGovernor";
 import type { IndexedProposal, OpenProposals, WholeProposal } from "../../../../protocol/apps/governance/governanceApi";
 import { PROPOSAL_STATES, callArguments } from "../../../../protocol/apps/governance/proposal";
 import { gasLimitFor } from "../../../../runtime/txManager/fees/gasLimit";
-import { requireGasBalance, type KeeperDeps } from "../people/keeper";
+import { requireGasBalance, type KeeperDeps, type KeeperJob } from "../../job";
 
 /** Highest estimate of a step, which nobody repays. Only a vote that has passed causes one. */
 const MAX_GAS = 2_000_000n;
 /** Pause after a step that could not be made, and after one that was sent: a reorg may undo it. */
 const PAUSE_MS = 600_000;
 
-export interface ProposalDeps extends Pick<KeeperDeps, "request" | "txManager" | "clock" | "log"> {
+export interface ProposalDeps extends Pick<KeeperDeps, "ask" | "request" | "txManager" | "clock" | "log"> {
   /** Address of `StakeGovernor`. */
   readonly governor: string;
-  /** Returns an answer of the index, by its path below `/api`. */
-  readonly ask: <Result>(path: string, signal: AbortSignal) => Promise<Result>;
 }
 
 /** Queues the proposals that have passed, and executes them after their delay. */
@@ -70,3 +68,8 @@ export class ProposalKeeper {
     return "sent";
   }
 }
+
+export const PROPOSAL_JOB: KeeperJob = {
+  contract: "StakeGovernor",
+  open: async (deps, governor) => new ProposalKeeper({ ...deps, governor }),
+};

@@ -1,13 +1,12 @@
-import { formatEther, toQuantity } from "ethers";
+import { toQuantity } from "ethers";
 import { SAVINGS_MODULE } from "../../../../protocol/abi/savingsModule";
 import type { Page } from "../../../../protocol/api/indexerApi";
 import type { IndexedScheduledTx } from "../../../../protocol/apps/people/savingsApi";
-import { RelayerError } from "../../../../runtime/errors";
-import type { Log } from "../../../../runtime/log/log";
-import type { Clock, GasMarket, TransactionOutcome, TxManager } from "../../../../runtime/ports";
+import type { TransactionOutcome } from "../../../../runtime/ports";
 import { gasLimitFor } from "../../../../runtime/txManager/fees/gasLimit";
 import { ownersOf, type SafeReader } from "../../../../sdk/chain/safeOwners";
-import type { BarredSafes } from "./barredSafes";
+import { requireGasBalance, type KeeperDeps, type KeeperJob } from "../../job";
+import { openBarredSafes, type BarredSafes } from "./barredSafes";
 
 /** Highest estimate of a run. With its margin that is less gas than a new Safe with a plan costs. */
 const MAX_GAS = 200_000n;
@@ -19,19 +18,17 @@ const ATTEMPTS = 4;
 const PAUSE_MS = { first: 60_000, max: 3_600_000 } as const;
 /** Attempts to read what a run has cost, a second apart. */
 const CHECKS = 20;
+/** The pause between two pages of due plans, because the indexer limits the requests of one address. */
+const PAGE_MS = 200;
 /** A plan number after all others. */
 const LAST_ID = 10 ** 14;
 
-export interface KeeperDeps {
+export interface SavingsDeps extends Pick<KeeperDeps, "request" | "txManager" | "clock" | "log"> {
   /** Address of `SavingsModule`. */
   readonly module: string;
   /** Returns a page of the index's due plans. */
   readonly dueScheduledTxs: (before: string | undefined, signal: AbortSignal) => Promise<Page<IndexedScheduledTx>>;
-  readonly request: (method: string, params: readonly unknown[], signal: AbortSignal) => Promise<unknown>;
-  readonly txManager: TxManager & GasMarket;
   readonly barred: BarredSafes;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 interface Pause {
@@ -39,25 +36,11 @@ interface Pause {
   readonly until: number;
 }
 
-/** Throws unless the keeper can pay a cost twice: a transaction that cannot be paid would block all later nonces. */
-export async function requireGasBalance(
-  deps: Pick<KeeperDeps, "request" | "txManager">,
-  cost: bigint,
-  signal: AbortSignal,
-) {
-  const { address } = deps.txManager;
-  if (BigInt(`${await deps.request("eth_getBalance", [address, "latest"], signal)}`) >= 2n * cost) return;
-  throw new RelayerError(
-    "CONFIG_INVALID",
-    `The keeper's balance is too low to pay for gas. Send ${formatEther(10n * cost)} BNB to ${address}.`,
-  );
-}
-
 /** Runs the due plans of all savings, one at a time, for their tips. */
 export class Keeper {
   private pauses = new Map<string, Pause>();
 
-  constructor(private readonly deps: KeeperDeps) {}
+  constructor(private readonly deps: SavingsDeps) {}
 
   /** Goes through all due plans once. It asks no endpoint while none is due. */
   async round(signal: AbortSignal): Promise<void> {
@@ -154,3 +137,17 @@ export class Keeper {
     return BigInt(`${await this.deps.request("eth_getBalance", [this.deps.txManager.address, block], signal)}`);
   }
 }
+
+/** Completes the keeper's dependencies for the `SavingsModule` at an address. */
+export async function savingsDeps(deps: KeeperDeps, module: string): Promise<SavingsDeps> {
+  const dueScheduledTxs: SavingsDeps["dueScheduledTxs"] = async (before, signal) => {
+    if (before !== undefined) await deps.clock.sleep(PAGE_MS, signal);
+    return deps.ask(`/scheduled-txs?limit=100${before === undefined ? "" : `&before=${before}`}`, signal);
+  };
+  return { ...deps, module, dueScheduledTxs, barred: await openBarredSafes(deps.store) };
+}
+
+export const SAVINGS_JOB: KeeperJob = {
+  contract: "SavingsModule",
+  open: async (deps, module) => new Keeper(await savingsDeps(deps, module)),
+};

@@ -9,7 +9,7 @@ import { clientIp } from "../../../../runtime/http/clientIp";
 import { HttpError, parseRequest, rateLimited } from "../../../../runtime/http/httpError";
 import { RateLimit } from "../../../../runtime/http/rateLimit";
 import type { TransactionCall } from "../../../../runtime/ports";
-import type { KeeperDeps } from "../people/keeper";
+import type { KeeperDeps, KeeperJob } from "../../job";
 
 /** Limits of one network address: calls a second, at once, and waiting; and the seconds that it pauses after a loss. */
 const CLIENT = { perSecond: 1, burst: 30, waiting: 8, lossSeconds: 600 } as const;
@@ -124,3 +124,8 @@ async function send(deps: BallotDeps, call: TransactionCall, signal: AbortSignal
   }
   return txManager.submit(call, signal);
 }
+
+export const BALLOT_JOB: KeeperJob = {
+  contract: "Polls",
+  addRoutes: (api, deps, polls, closing) => addBallotRoutes(api, { ...deps, polls }, closing),
+};

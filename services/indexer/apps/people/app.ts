@@ -1,0 +1,26 @@
+import { NAMES } from "../../../../protocol/abi/names";
+import { SAVINGS_MODULE } from "../../../../protocol/abi/savingsModule";
+import { shownName } from "../../../../protocol/apps/people/shownName";
+import type { IndexerApp } from "../../app";
+import { NAME_HANDLERS } from "./nameHandlers";
+import { findName } from "./nameQueries";
+import { NAME_ROUTES } from "./nameRoutes";
+import { readSafeOwners } from "./safeOwners";
+import { SAVINGS_HANDLERS } from "./savingsHandlers";
+import { SAVINGS_ROUTES } from "./savingsRoutes";
+
+export const PEOPLE_APP: IndexerApp = {
+  name: "people",
+  contracts: {
+    Names: { abi: NAMES, handlers: NAME_HANDLERS },
+    SavingsModule: { abi: SAVINGS_MODULE, handlers: SAVINGS_HANDLERS },
+  },
+  routes: [...SAVINGS_ROUTES, ...NAME_ROUTES],
+  loops: [
+    { failure: "failed to read Safe owners", step: (home, { store }, signal) => readSafeOwners(home, store, signal) },
+  ],
+  async search(indexer, text) {
+    const { name = "", holder } = (await findName(indexer, text)) ?? {};
+    return holder === undefined ? [] : [{ kind: "addresses", id: holder, label: `Account ${shownName(name)}` }];
+  },
+};

@@ -1,0 +1,41 @@
+import { formatEther } from "ethers";
+import type { FastifyInstance } from "fastify";
+import type { Store } from "../../relayer/store/store";
+import { RelayerError } from "../../runtime/errors";
+import type { Log } from "../../runtime/log/log";
+import type { Clock, GasMarket, TxManager } from "../../runtime/ports";
+
+/** What the keeper provides to all of its jobs. */
+export interface KeeperDeps {
+  /** Returns a response of the indexer, by its path below `/api`. */
+  readonly ask: <Result>(path: string, signal: AbortSignal) => Promise<Result>;
+  readonly request: (method: string, params: readonly unknown[], signal: AbortSignal) => Promise<unknown>;
+  readonly txManager: TxManager & GasMarket;
+  readonly store: Store;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/** Work that the keeper does for one application. */
+export interface KeeperJob {
+  /** The name of the application's contract in the deployment file. Without that contract, the job does not start. */
+  readonly contract: string;
+  /** Adds the job's routes to the keeper's server. `closing` aborts when the server closes. */
+  readonly addRoutes?: (api: FastifyInstance, deps: KeeperDeps, address: string, closing: AbortSignal) => void;
+  /** Prepares the work that the job does in each of the keeper's rounds. */
+  readonly open?: (deps: KeeperDeps, address: string) => Promise<{ round(signal: AbortSignal): Promise<void> }>;
+}
+
+/** Throws unless the keeper can pay a cost twice: a transaction that cannot be paid would block all later nonces. */
+export async function requireGasBalance(
+  deps: Pick<KeeperDeps, "request" | "txManager">,
+  cost: bigint,
+  signal: AbortSignal,
+) {
+  const { address } = deps.txManager;
+  if (BigInt(`${await deps.request("eth_getBalance", [address, "latest"], signal)}`) >= 2n * cost) return;
+  throw new RelayerError(
+    "CONFIG_INVALID",
+    `The keeper's balance is too low to pay for gas. Send ${formatEther(10n * cost)} BNB to ${address}.`,
+  );
+}
