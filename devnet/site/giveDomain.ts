@@ -1,6 +1,7 @@
 import { Wallet, hexlify, randomBytes } from "ethers";
 import { COS_TOKEN } from "../../protocol/abi/cosToken";
 import { NAMES } from "../../protocol/abi/names";
+import { requireContract } from "../../protocol/api/onchainConfig";
 import { nameCommitment } from "../../protocol/apps/people/nameClaims";
 import { ContractClient } from "../../sdk/chain/contractClient";
 import { waitFor, withStudio } from "../../sdk/command/studio";
@@ -12,12 +13,13 @@ export const DOMAIN = "guest";
 export const giveDomain = (site: string, sponsor: string): Promise<void> =>
   withStudio({ site, key: Wallet.createRandom().privateKey, say: () => undefined }, async (studio) => {
     const { wallet, provider, contracts } = studio;
-    const names = new ContractClient(contracts.Names, NAMES, provider);
+    const address = requireContract(contracts, "Names");
+    const names = new ContractClient(address, NAMES, provider);
     const cos = new ContractClient(contracts.COSToken, COS_TOKEN, provider);
     const secret = hexlify(randomBytes(32));
     const commitment = nameCommitment(DOMAIN, sponsor, secret);
     await names.write(wallet, "commit", [commitment]);
-    await cos.write(wallet, "approve", [contracts.Names, await names.read("priceOf", [DOMAIN])]);
+    await cos.write(wallet, "approve", [address, await names.read("priceOf", [DOMAIN])]);
     const from = (await names.read("committedAt", [commitment])) + (await names.read("MIN_COMMITMENT_SECONDS", []));
     await waitFor("the time to buy the domain", async () => (await names.time()) >= from);
     await names.write(wallet, "register", [DOMAIN, sponsor, secret]);

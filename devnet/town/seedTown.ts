@@ -3,6 +3,7 @@ import type { AbiTypes, Args, FunctionName } from "../../protocol/contractAbi";
 import { ContractClient } from "../../sdk/chain/contractClient";
 import { COS_TOKEN } from "../../protocol/abi/cosToken";
 import { WORLD } from "../../protocol/abi/world";
+import { requireContract } from "../../protocol/api/onchainConfig";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { digestOf } from "../../protocol/files/cid";
 import { jsonFile, type UserCreation } from "../../protocol/apps/world/scene";
@@ -31,7 +32,8 @@ export const seedTown = (site: string): Promise<void> =>
   withStudio({ site, key: Wallet.createRandom().privateKey, say: () => undefined }, build);
 
 async function build({ server: { origin }, network, wallet, provider, contracts }: Studio): Promise<void> {
-  const world = new ContractClient(contracts.World, WORLD, provider);
+  const worldAddress = requireContract(contracts, "World");
+  const world = new ContractClient(worldAddress, WORLD, provider);
   const cos = new ContractClient(contracts.COSToken, COS_TOKEN, provider);
   let nonce = 0;
   const send = <Abi extends AbiTypes, Name extends FunctionName<Abi>>(
@@ -53,10 +55,10 @@ async function build({ server: { origin }, network, wallet, provider, contracts 
     creations.push({ sent, files: model ? [metadata, model] : [metadata] });
   }
   await waitFor("the faucet's COS", async () => (await cos.read("balanceOf", [wallet.address])) > 0n);
-  await send(cos, "approve", contracts.World, MaxUint256);
+  await send(cos, "approve", worldAddress, MaxUint256);
   const ids: string[] = [];
   for (const { sent, files } of creations) {
-    const priced = (await sent.wait())?.logs.find(({ address }) => address === contracts.World);
+    const priced = (await sent.wait())?.logs.find(({ address }) => address === worldAddress);
     ids.push(`${BigInt(priced?.topics[1] ?? 0)}`);
     await uploadFiles(origin, files, { creation: ids.at(-1) as string });
   }

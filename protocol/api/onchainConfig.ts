@@ -70,3 +70,10 @@ export interface OnchainConfig {
   readonly contracts: Readonly<Record<CoreContractName, string>> & OptionalContracts;
   readonly tokens: readonly ListedToken[];
 }
+
+/** Returns the address of a contract on the home chain. Throws a `RangeError` if its application is not deployed. */
+export function requireContract(contracts: OnchainConfig["contracts"], name: AppContractName): string {
+  const address = contracts[name];
+  if (address === undefined) throw new RangeError(`The contract ${name} is not deployed on this network.`);
+  return address;
+}

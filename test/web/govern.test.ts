@@ -102,7 +102,12 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     );
     expect(ACTIONS.map(({ name }) => name)).to.have.members([...wanted, "StakeGovernor.grant"]);
     for (const { name, contract, fragment, sentence } of ACTIONS) {
-      expect(interfaceOf((await testArtifacts(contract)).abi).getFunction(fragment.selector), name).not.to.equal(null);
+      expect(
+        interfaceOf((await testArtifacts(contract as Parameters<typeof testArtifacts>[0])).abi).getFunction(
+          fragment.selector,
+        ),
+        name,
+      ).not.to.equal(null);
       const names = fragment.inputs.map((input) => input.name);
       expect(FIELDS).to.include.all.keys(names);
       expect(

@@ -24,6 +24,7 @@ describe("The index's stream", () => {
       store,
       chains: [],
       home: undefined,
+      abis: [],
       clock,
       crypto,
       seen: () => [],

@@ -1,7 +1,12 @@
 import { ZeroAddress } from "ethers";
 import type { AbiTypes, AnyAbi, Args, ContractAbi, FunctionName, Returned } from "../../../protocol/contractAbi";
 import { isLocalChain } from "../../../protocol/chains";
-import type { AppContractName, OnchainConfig, ListedToken } from "../../../protocol/api/onchainConfig";
+import {
+  requireContract,
+  type AppContractName,
+  type OnchainConfig,
+  type ListedToken,
+} from "../../../protocol/api/onchainConfig";
 import type { Server } from "../../../sdk/site/server";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { Contract, type Chain } from "./chain";
@@ -57,12 +62,17 @@ export class Site {
     return found;
   }
 
+  /** Returns the address of a contract on the home chain. Throws if its application is not deployed. */
+  addressOf(name: AppContractName): string {
+    return requireContract(this.contracts, name);
+  }
+
   contract<Abi extends AbiTypes>(
     name: AppContractName,
     abi: ContractAbi<Abi>,
     ...passedOn: readonly AnyAbi[]
   ): Contract<Abi> {
-    return new Contract(this.home, this.contracts[name], abi, passedOn);
+    return new Contract(this.home, this.addressOf(name), abi, passedOn);
   }
 
   tokensOn(chain: Chain): readonly Token[] {

@@ -13,6 +13,9 @@ export const Known = createContext<{ readonly chains: readonly IndexedChain[]; r
 
 export const hasEas = (): boolean => readyNetwork()?.onchain?.chains.some(({ optional }) => optional?.EAS) === true;
 
+export const hasDistributions = (): boolean =>
+  readyNetwork()?.onchain?.chains.some(({ optional }) => optional?.Distributions) === true;
+
 export const pathOf = (kind: Match["kind"], id: unknown): string =>
   `${kind === "attestations" ? "" : "/explorer"}/${kind}/${id}`;
 

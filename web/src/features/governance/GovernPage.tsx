@@ -124,7 +124,7 @@ function VotingRules({ site }: SiteProps) {
   const roles = all
     ?.find(({ chainId }) => chainId === site.home.chainId)
     ?.roles.filter(({ members }) =>
-      members.some(({ account }) => isSameAddress(account, site.contracts.StakeGovernor)),
+      members.some(({ account }) => isSameAddress(account, site.addressOf("StakeGovernor"))),
     );
   if (rules === undefined) return null;
   return (

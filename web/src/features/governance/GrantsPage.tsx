@@ -21,7 +21,7 @@ export const GrantsPage = () => <GovernFrame title={t("Governance")} Content={Gr
 async function readGrants(site: Site, query: string) {
   const path = `/api/events${query || "?"}${query && "&"}${nameFilter("GrantPaid")}&limit=${PAGE_ROWS}`;
   const [budget, { rows, next }] = await Promise.all([
-    balanceOf(site.cos, site.contracts.StakeGovernor),
+    balanceOf(site.cos, site.addressOf("StakeGovernor")),
     askLists<Page<NamedEvent<"GrantPaid">>>(site, path),
   ]);
   const grants = rows.map(async ({ key, time, args: grant }) => {

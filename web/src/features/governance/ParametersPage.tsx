@@ -21,7 +21,7 @@ export const ParametersPage = () => <GovernFrame title={t("Governance")} Content
 function Card({ site, parameter }: Props) {
   const [{ contract, fragment, name: action }, isOpen] = [actionNamed(parameter.action) as Action, useSignal(false)];
   const read = () =>
-    Promise.all([parameter.read(site), isGoverned(site, { to: site.contracts[contract], data: fragment.selector })]);
+    Promise.all([parameter.read(site), isGoverned(site, { to: site.addressOf(contract), data: fragment.selector })]);
   const query = useGoverned(site, `parameter ${action}`, read);
   const [values, canPropose] = query.value ?? [];
   return (

@@ -47,7 +47,7 @@ export const ACTIONS: readonly Action[] = Object.entries(SENTENCES).map(([key, s
 export const actionNamed = (name: string): Action | undefined => ACTIONS.find((action) => action.name === name);
 
 export const callOf = (site: Site, { contract, fragment }: Action, values: readonly unknown[]): ProposalCall => ({
-  to: site.contracts[contract],
+  to: site.addressOf(contract),
   value: "0",
   data: new Interface([fragment]).encodeFunctionData(fragment, values),
 });
@@ -62,7 +62,7 @@ export function sentenceOf(site: Site, { fragment, sentence }: Action, values?: 
 /** Tells what a call does. Undefined unless it is a known action in its one encoding, without a payment. */
 export function callText(site: Site, { to, value, data }: ProposalCall): string | undefined {
   const action = ACTIONS.find(
-    ({ contract, fragment }) => isSameAddress(to, site.contracts[contract]) && data.startsWith(fragment.selector),
+    ({ contract, fragment }) => isSameAddress(site.contracts[contract], to) && data.startsWith(fragment.selector),
   );
   if (action === undefined || value !== "0") return undefined;
   try {

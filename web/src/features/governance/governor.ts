@@ -172,7 +172,7 @@ export async function stepsOf(site: Site, proposal: Proposal, account?: string):
 
 /** Returns true if a proposal can make this call. It cannot while the multisig holds the role for the call. */
 export async function isGoverned(site: Site, { to, data }: Pick<ProposalCall, "to" | "data">): Promise<boolean> {
-  const governor = site.contracts.StakeGovernor;
+  const governor = site.addressOf("StakeGovernor");
   if (isSameAddress(to, governor)) return true;
   const manager = site.contract("AccessManager", ACCESS_CHECKS);
   const [immediate, delay] = await manager.read("canCall", [governor, to, data.slice(0, 10)]);

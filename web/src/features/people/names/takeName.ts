@@ -103,7 +103,7 @@ export async function buyName(user: ConnectedAccount, label: string, onWait: () 
 export async function takeFreeName(user: ConnectedAccount, name: string): Promise<void> {
   const { site, address } = user;
   const deadline = Number((await timeOf(site.home)) + MARGIN_SECONDS);
-  const typed = nameConsent(site.home.chainId, site.contracts.Names, nodeOf(name), deadline);
+  const typed = nameConsent(site.home.chainId, site.addressOf("Names"), nodeOf(name), deadline);
   const consent = await signTyped(user, site.home, typed);
   const nameRequest: NameRequest = { label: labelsOf(name)[0] as string, address, deadline, consent };
   await ask(site.server, "/sponsor/names", nameRequest).catch(reworded(REJECTIONS));

@@ -79,7 +79,7 @@ export function stepsOf(site: Site, state: State, change: Change): readonly Step
   ): void =>
     void steps.push({
       text,
-      to: site.contracts.SavingsModule,
+      to: site.addressOf("SavingsModule"),
       value: 0n,
       data: SAVINGS_MODULE.encodeFunctionData(method, args),
     });

@@ -61,14 +61,18 @@ export async function requireKeys({ home }: Site, accounts: readonly string[]): 
  */
 export async function setUp(user: ConnectedAccount, change: Change): Promise<string> {
   const { site, address: key } = user;
-  const { home, contracts } = site;
+  const { home } = site;
   await requireKeys(site, [key, ...(change.partners ?? [])]);
   const free = (await ownSafes(site, key)).find(({ isUsed }) => !isUsed);
   if (free === undefined) throw new UserFacingError("TOO_MANY", t("This key has set up as many savings as it can."));
   const { safe, salt, exists } = free;
   const blank = { safe, key, owners: [key], threshold: 1, delaySeconds: 0, idleSeconds: 0, holdings: [] };
   const steps = stepsOf(site, blank, change);
-  const enabling = { to: safe, value: 0n, data: SAFE.encodeFunctionData("enableModule", [contracts.SavingsModule]) };
+  const enabling = {
+    to: safe,
+    value: 0n,
+    data: SAFE.encodeFunctionData("enableModule", [site.addressOf("SavingsModule")]),
+  };
   const data = executionOf(safeTransaction([enabling, ...steps], 0n), [key], new Map());
 
   const [label, nativeToken] = [t("Set up savings"), nativeTokenOf(home)];

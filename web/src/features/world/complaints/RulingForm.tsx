@@ -41,7 +41,7 @@ export function RulingForm({ site, rules, complaint }: Arbitration & { readonly 
   const home = useApi<Roles[]>("/roles").value?.find(({ chainId }) => chainId === site.home.chainId);
   const arbiters = home?.roles.find(({ name }) => name === "ARBITER")?.members.map(({ account }) => account) ?? [];
   if (user === undefined || !arbiters.some((account) => isSameAddress(account, user.address))) {
-    if (arbiters.some((account) => isSameAddress(account, site.contracts.StakeGovernor)))
+    if (arbiters.some((account) => isSameAddress(site.contracts.StakeGovernor, account)))
       return (
         <a href={`/govern/propose?action=Files.rule&complaint=${complaint.id}`}>
           {t("A vote rules on this. Propose a ruling")}
