@@ -16,7 +16,7 @@ struct CalldataOpening {
 }
 
 /// @title Segments in calldata
-/// @notice The commitment is keccak256 of all segment hashes. See `IBatchData`. Twin: `protocol/layer2/batches/batch.ts`.
+/// @notice The commitment is keccak256 of all segment hashes. See `IBatchData`. Twin: `protocol/layer2/batch.ts`.
 contract CalldataSegments is IBatchData {
     /// @notice Longest body in bytes, so that a proof with the whole body fits into one transaction.
     uint256 public constant MAX_BODY = 6_000;

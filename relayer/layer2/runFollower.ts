@@ -12,10 +12,10 @@ import { Challenger } from "./challenger/challenger";
 import type { RollupPart } from "./follower/followerEvents";
 import { Follower, type BeforeBatch } from "./follower/follower";
 import type { QueueReader } from "./follower/queueReader";
-import { Replica } from "./follower/replica/replica";
-import { MemoryStorage, type ReplicaStorage } from "./follower/replica/replicaStorage";
+import { Replica } from "./replica/replica";
+import { MemoryStorage, type ReplicaStorage } from "./replica/replicaStorage";
 import { RollupReaders } from "./follower/rollupReaders";
-import { type RollupProgress } from "./follower/peers/nodeMessages";
+import { type RollupProgress } from "./follower/nodeMessages";
 import type { SignatureRecovery } from "./signatures/signatureBatch";
 import { StartingState, type StateSources } from "./startingState";
 

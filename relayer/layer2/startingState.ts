@@ -1,7 +1,7 @@
 import { createReadStream } from "node:fs";
 import { hexlify } from "ethers";
 import type { RollupTarget } from "../../protocol/layer2/batches/certificate";
-import { batchHash } from "../../protocol/layer2/batches/batch";
+import { batchHash } from "../../protocol/layer2/batch";
 import type { LedgerCrypto } from "../../protocol/layer2/crypto";
 import type { Ledger } from "../../protocol/layer2/ledger/ledger";
 import { within } from "../../runtime/async/abort";
@@ -10,11 +10,11 @@ import type { VerifiedBlock } from "../../runtime/ports";
 import type { Layer2Store } from "./layer2Store";
 import { BatchReader } from "./follower/batchReader";
 import type { EmitRollup } from "./follower/followerEvents";
-import type { NodePeer } from "./follower/peers/nodePeer";
-import type { Journal } from "./follower/replica/journal";
-import { type Ledgers, type ReplicaStorage } from "./follower/replica/replicaStorage";
+import type { NodePeer } from "./peers/nodePeer";
+import type { Journal } from "./replica/journal";
+import { type Ledgers, type ReplicaStorage } from "./replica/replicaStorage";
 import type { RollupConstants, RollupView } from "./contract/rollupView";
-import { NODE_PAGE } from "./follower/peers/nodeMessages";
+import { NODE_PAGE } from "./follower/nodeMessages";
 import { readSnapshot, type Snapshot, type SnapshotHeader } from "./follower/snapshots/snapshot";
 import type { SnapshotFiles } from "./follower/snapshots/snapshotFiles";
 

@@ -1,5 +1,5 @@
 import { hexlify } from "ethers";
-import type { ProvenLeaf } from "../../relayer/layer2/follower/replica/replica";
+import type { ProvenLeaf } from "../../relayer/layer2/replica/replica";
 import type { Returned } from "../../protocol/contractAbi";
 import { GAME_RULES } from "../../protocol/abi/gameRules";
 import { GAME_QUESTS, type GameQuestsAbi } from "../../protocol/abi/gameQuests";

@@ -14,7 +14,7 @@ const ENTRY_POINTS: Readonly<Record<string, Readonly<Record<string, string>>>> =
     relayer: "relayer/cli.ts",
     site: "services/cli.ts",
     threadProgram: "relayer/layer2/thread/threadProgram.ts",
-    checkpointThread: "relayer/layer2/follower/replica/checkpointThread.ts",
+    checkpointThread: "relayer/layer2/replica/checkpointThread.ts",
     kzgThread: "relayer/layer2/kzg/kzgThread.ts",
     signatureThread: "relayer/layer2/signatures/signatureThread.ts",
   },

@@ -14,7 +14,7 @@ import {
 } from "../../protocol/layer2/transactions/transactions";
 import { LedgerTree } from "../../protocol/layer2/ledger/tree";
 import { RulesBookExecutor } from "../../sdk/rules/rulesExecutor";
-import { runSegment } from "../../relayer/layer2/follower/replica/segmentRun";
+import { runSegment } from "../../relayer/layer2/replica/segmentRun";
 import { SdkError } from "../../sdk/errors";
 import { EvmRules, createRulesEvm } from "../../sdk/rules/evmRules";
 import { DOMAIN, crypto, digests, player, signInContext } from "../../test/support/layer2/ledger";

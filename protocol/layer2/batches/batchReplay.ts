@@ -1,5 +1,5 @@
 import { same, type BatchContext } from "../transition/authority";
-import { stateHash, type PostedSegment, type StateHeader } from "./batch";
+import { stateHash, type PostedSegment, type StateHeader } from "../batch";
 import type { LedgerCrypto } from "../crypto";
 import type { L1QueueEntry } from "../transactions/l1QueueEntries";
 import { decodeLeaf, encodeLeaf, type Leaf } from "../ledger/leaves";

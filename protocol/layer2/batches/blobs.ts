@@ -1,4 +1,4 @@
-import type { PostedSegment } from "./batch";
+import type { PostedSegment } from "../batch";
 import type { LedgerCrypto } from "../crypto";
 
 /** Field elements of a blob (EIP-4844); each takes 32 bytes and carries 31. */

@@ -1,7 +1,7 @@
 import { TypedDataEncoder, ZeroHash, formatEther, getAddress, hexlify } from "ethers";
 import type { Views } from "../../../protocol/contractAbi";
 import { rollupDomain } from "../../../protocol/layer2/batches/certificate";
-import { batchHash } from "../../../protocol/layer2/batches/batch";
+import { batchHash } from "../../../protocol/layer2/batch";
 import { chainOf, followsRollup, type RelayerConfig, type RollupConfig } from "../../config/config";
 import { whyNot } from "../../../runtime/files/unusableFile";
 import { wholeBody } from "../../../runtime/chain/blocks/blockBody";

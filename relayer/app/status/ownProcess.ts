@@ -1,6 +1,6 @@
 import { within } from "../../../runtime/async/abort";
 import type { RelayerConfig } from "../../config/config";
-import { progressResponseSchema, type RollupProgress } from "../../layer2/follower/peers/nodeMessages";
+import { progressResponseSchema, type RollupProgress } from "../../layer2/follower/nodeMessages";
 
 /** Timeout of requests to a process on this machine. */
 const TIMEOUT_MS = 5_000;

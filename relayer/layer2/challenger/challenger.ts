@@ -9,7 +9,7 @@ import type { BlobProver } from "../kzg/blobProver";
 import type { EmitRollup } from "../follower/followerEvents";
 import { commitmentOf, fraudProofCall } from "./fraudProof";
 import type { Follower } from "../follower/follower";
-import type { InvalidSegment } from "../follower/replica/replica";
+import type { InvalidSegment } from "../replica/replica";
 import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
 import { abiBatch, firstBatch } from "../contract/rollupCalls";
 import type { RollupAt, RollupConstants, RollupView } from "../contract/rollupView";

@@ -1,9 +1,9 @@
 import { AbiCoder, hexlify, keccak256 } from "ethers";
-import { DATA_MODE, segmentHash } from "../../../protocol/layer2/batches/batch";
+import { DATA_MODE, segmentHash } from "../../../protocol/layer2/batch";
 import { BLOB_OPENING_TYPE } from "../../../protocol/layer2/batches/blobs";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import type { BlobProver } from "../kzg/blobProver";
-import type { InvalidSegment, PostedBatch } from "../follower/replica/replica";
+import type { InvalidSegment, PostedBatch } from "../replica/replica";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { abiBatch, abiState } from "../contract/rollupCalls";
 

@@ -1,6 +1,6 @@
 import { hexlify } from "ethers";
 import { ROLLUP } from "../../../protocol/abi/rollup";
-import { DATA_MODE, batchHash, type Batch, type PostedSegment } from "../../../protocol/layer2/batches/batch";
+import { DATA_MODE, batchHash, type Batch, type PostedSegment } from "../../../protocol/layer2/batch";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import type { BlockBody, LogFilter } from "../../../runtime/ports";
 import { blobBatch, calldataBatch, decodePosting } from "./rollupCalls";

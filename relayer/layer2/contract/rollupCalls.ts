@@ -11,11 +11,11 @@ import {
   type Batch,
   type DataMode,
   type StateHeader,
-} from "../../../protocol/layer2/batches/batch";
+} from "../../../protocol/layer2/batch";
 import { blobsCommitment } from "../../../protocol/layer2/batches/blobs";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
-import type { KnownBatch } from "../follower/replica/knownBatch";
-import type { PostedBatch } from "../follower/replica/replica";
+import type { KnownBatch } from "../replica/knownBatch";
+import type { PostedBatch } from "../replica/replica";
 
 /** A queue entry as stored by layer 1. */
 export type StoredL1QueueEntry = Returned<RollupAbi, "l1QueueEntryOf">;

@@ -1,6 +1,6 @@
 import { hexlify } from "ethers";
 import { LRUCache } from "lru-cache";
-import { batchHash, claimedState } from "../../../protocol/layer2/batches/batch";
+import { batchHash, claimedState } from "../../../protocol/layer2/batch";
 import { decodeBlobs } from "../../../protocol/layer2/batches/blobs";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
@@ -8,8 +8,8 @@ import type { BlobReader, BodyReader, ChainReader, ServedBlob } from "../../../r
 import type { BlobProver } from "../kzg/blobProver";
 import { logsOfPostings, type Posting } from "../contract/postings";
 import { PostingReader, type BatchPlace } from "./postingReader";
-import type { KnownBatch } from "./replica/knownBatch";
-import type { PostedBatch } from "./replica/replica";
+import type { KnownBatch } from "../replica/knownBatch";
+import type { PostedBatch } from "../replica/replica";
 import { firstBatch } from "../contract/rollupCalls";
 
 /** Cached parents: more than the batches of a seven-day challenge window, one every 15 s. */

@@ -4,7 +4,7 @@ import type { BatchReader } from "./batchReader";
 import { readAhead, type ReadyBatch } from "./readAhead";
 import type { EmitRollup } from "./followerEvents";
 import type { QueueReader } from "./queueReader";
-import type { InvalidSegment, Replica } from "./replica/replica";
+import type { InvalidSegment, Replica } from "../replica/replica";
 import type { RollupAt, RollupConstants, RollupView } from "../contract/rollupView";
 import type { StoredRules } from "./storedRules";
 

@@ -1,5 +1,5 @@
-import type { KnownBatch } from "./replica/knownBatch";
-import type { InvalidSegment } from "./replica/replica";
+import type { KnownBatch } from "../replica/knownBatch";
+import type { InvalidSegment } from "../replica/replica";
 
 /** Parts of a rollup node, as named in failures. */
 export type RollupPart = "node" | "queue" | "challenger" | "certifier" | "certificate collector" | "snapshots";

@@ -4,7 +4,7 @@ import type { VerifiedBlock } from "../../../runtime/ports";
 import type { BatchReader } from "./batchReader";
 import type { BatchPlace } from "./postingReader";
 import type { QueueReader } from "./queueReader";
-import type { BatchInputs, PostedBatch } from "./replica/replica";
+import type { BatchInputs, PostedBatch } from "../replica/replica";
 import type { RollupView } from "../contract/rollupView";
 import type { Halt } from "../../../protocol/layer2/transition/gameClock";
 import type { StoredRules } from "./storedRules";

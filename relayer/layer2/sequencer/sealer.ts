@@ -4,7 +4,7 @@ import type { Change } from "./execution/draft";
 import { parentOf, type Parent } from "./batches/nextHeader";
 import { Progress } from "./execution/receipts";
 import type { RecoveredState, RecoveryDeps, RecoveryOptions } from "./recovery/recovery";
-import { writeState } from "./recovery/stateFile";
+import { writeState } from "./storage/stateFile";
 
 export interface SealerOptions extends RecoveryOptions {
   /** Unposted sealed batches at which nothing more is accepted. */

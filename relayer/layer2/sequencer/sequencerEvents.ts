@@ -1,4 +1,4 @@
-import type { RejectionCode } from "./intake/rejections";
+import type { RejectionCode } from "./rejections";
 
 /** Events of a sequencer, for log and metrics. */
 export type SequencerEvent =

@@ -3,8 +3,8 @@ import type { ChainConfig, RelayerConfig, RollupConfig } from "../../config/conf
 import type { PackedError } from "../../../runtime/threads/packedError";
 import type { ChainReader, StateReader } from "../../../runtime/ports";
 import type { EndpointEvent } from "../../../runtime/chain/endpoints/endpointPool";
-import type { Checkpoints } from "../follower/replica/checkpoints";
-import type { RollupProgress } from "../follower/peers/nodeMessages";
+import type { Checkpoints } from "../replica/checkpoints";
+import type { RollupProgress } from "../follower/nodeMessages";
 import type { FollowerEvent } from "../follower/followerEvents";
 import type { Layer2Store } from "../layer2Store";
 import type { SendText } from "../sequencer/api/layer2Socket";

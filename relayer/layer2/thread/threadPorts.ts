@@ -5,7 +5,7 @@ import type { ThreadLink } from "../../../runtime/threads/threadLink";
 import { BlockData } from "../../../runtime/chain/blocks/blockData";
 import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
 import type { CertifierKey } from "../certifier/certifier";
-import type { OwnCheckpoints } from "../follower/replica/replicaDatabase";
+import type { OwnCheckpoints } from "../replica/replicaDatabase";
 import type { EmitRollup } from "../follower/followerEvents";
 import { ROLLUP_RECORDS, type Layer2Store } from "../layer2Store";
 import type { RollupDeps } from "../runFollower";

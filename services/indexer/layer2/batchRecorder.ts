@@ -1,7 +1,7 @@
 import { concat, hexlify, keccak256, toBeHex } from "ethers";
 import { bytesToHex } from "../../../protocol/hex";
 import type { IndexedLeaf, ReplayData } from "../../../protocol/api/indexerApi";
-import { DATA_MODE } from "../../../protocol/layer2/batches/batch";
+import { DATA_MODE } from "../../../protocol/layer2/batch";
 import { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
 import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { decodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
@@ -12,7 +12,7 @@ import type { Clock } from "../../../runtime/ports";
 import { TimeSlices } from "../../../runtime/async/timeSlices";
 import type { BlobProver } from "../../../relayer/layer2/kzg/blobProver";
 import type { ReadyBatch } from "../../../relayer/layer2/follower/readAhead";
-import type { Replica } from "../../../relayer/layer2/follower/replica/replica";
+import type { Replica } from "../../../relayer/layer2/replica/replica";
 import type { RollupReaders } from "../../../relayer/layer2/follower/rollupReaders";
 import { jsonOf } from "../../../relayer/layer2/sequencer/api/leafJson";
 import { Changes } from "../changes";

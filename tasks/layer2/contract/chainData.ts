@@ -9,7 +9,7 @@ import { parseUrl } from "../../parseValues";
 import type { Session } from "../../session";
 import type * as storeModule from "../../../relayer/store/store";
 import type * as endpointQuorumModule from "../../../runtime/chain/endpointQuorum";
-import type * as nodePeerModule from "../../../relayer/layer2/follower/peers/nodePeer";
+import type * as nodePeerModule from "../../../relayer/layer2/peers/nodePeer";
 import type * as ledgerCryptoModule from "../../../relayer/layer2/signatures/ledgerCrypto";
 import type * as kzgThreadsModule from "../../../relayer/layer2/kzg/kzgThreads";
 import type * as systemClockModule from "../../../runtime/systemClock";
@@ -40,7 +40,7 @@ export async function withChainData<Result>(
   // Hardhat loads every task at every start: what only these need waits until then.
   const { Store: Stores } = load("../../../relayer/store/store") as typeof storeModule;
   const { EndpointQuorum } = load("../../../runtime/chain/endpointQuorum") as typeof endpointQuorumModule;
-  const { NodePeer } = load("../../../relayer/layer2/follower/peers/nodePeer") as typeof nodePeerModule;
+  const { NodePeer } = load("../../../relayer/layer2/peers/nodePeer") as typeof nodePeerModule;
   const { createLedgerCrypto } = load("../../../relayer/layer2/signatures/ledgerCrypto") as typeof ledgerCryptoModule;
   const { KzgThreads } = load("../../../relayer/layer2/kzg/kzgThreads") as typeof kzgThreadsModule;
   const { systemClock } = load("../../../runtime/systemClock") as typeof systemClockModule;

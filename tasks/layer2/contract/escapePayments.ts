@@ -2,7 +2,7 @@ import { ZeroAddress, getAddress, getBytes, hexlify, keccak256 } from "ethers";
 import type { RollupContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import { decodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { decodeLeaf, type Leaf, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
-import type { ProvenLeaf, Replica } from "../../../relayer/layer2/follower/replica/replica";
+import type { ProvenLeaf, Replica } from "../../../relayer/layer2/replica/replica";
 import { abiBatch, firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
 import { earningsOf } from "../earnings";
 import { assetOf } from "../layer2";

@@ -1,6 +1,6 @@
 import { getAddress, hexlify } from "ethers";
 import type { FollowerEvent } from "../../../relayer/layer2/follower/followerEvents";
-import type { InvalidSegment, Replica } from "../../../relayer/layer2/follower/replica/replica";
+import type { InvalidSegment, Replica } from "../../../relayer/layer2/replica/replica";
 import { RollupRunner, type RollupDeps } from "../../../relayer/layer2/runFollower";
 import { RelayerError } from "../../../runtime/errors";
 import { formatTime } from "../../explain";

@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect } from "chai";
 import { HttpPeer } from "../../../relayer/cassini/attestor/httpPeer";
-import { NodePeer } from "../../../relayer/layer2/follower/peers/nodePeer";
+import { NodePeer } from "../../../relayer/layer2/peers/nodePeer";
 import { PeerList } from "../../../relayer/role/peerList";
 import { peerRequest, type PeerSettings } from "../../../relayer/role/peerRequest";
 import { readResponseText } from "../../../runtime/http/httpRequest";

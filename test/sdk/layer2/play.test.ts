@@ -3,7 +3,7 @@ import { ZeroAddress, ZeroHash, hexlify, keccak256, type Provider } from "ethers
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { placedAt } from "../../../protocol/layer2/transactions/transactions";
 import { systemClock } from "../../../runtime/systemClock";
-import { RETENTION_MS } from "../../../relayer/layer2/sequencer/execution/freeLeaves";
+import { RETENTION_MS } from "../../../relayer/layer2/sequencer/batches/freeLeaves";
 import type { SdkError } from "../../../sdk/errors";
 import { Layer2 } from "../../../sdk/layer2/layer2";
 import { NO_STAKES } from "../../../relayer/layer2/sequencer/quotas/stakes";

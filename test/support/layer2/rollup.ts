@@ -19,7 +19,7 @@ import {
   segmentHash,
   type PostedSegment,
   type StateHeader,
-} from "../../../protocol/layer2/batches/batch";
+} from "../../../protocol/layer2/batch";
 import { encodeBlobs } from "../../../protocol/layer2/batches/blobs";
 import {
   decodeL1QueueEntry,

@@ -1,5 +1,5 @@
 import { hexlify } from "ethers";
-import { batchHash, type PostedSegment } from "../../../protocol/layer2/batches/batch";
+import { batchHash, type PostedSegment } from "../../../protocol/layer2/batch";
 import {
   decodeL1QueueEntry,
   encodeL1QueueEntry,
@@ -8,10 +8,10 @@ import {
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
-import type { Journal } from "../../../relayer/layer2/follower/replica/journal";
-import type { KnownBatch } from "../../../relayer/layer2/follower/replica/knownBatch";
-import { Replica, type BatchInputs, type PostedBatch } from "../../../relayer/layer2/follower/replica/replica";
-import type { Ledgers } from "../../../relayer/layer2/follower/replica/replicaStorage";
+import type { Journal } from "../../../relayer/layer2/replica/journal";
+import type { KnownBatch } from "../../../relayer/layer2/replica/knownBatch";
+import { Replica, type BatchInputs, type PostedBatch } from "../../../relayer/layer2/replica/replica";
+import type { Ledgers } from "../../../relayer/layer2/replica/replicaStorage";
 import { firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
 import type { SignatureRecovery } from "../../../relayer/layer2/signatures/signatureBatch";
 import { TIME, digests, player, run, segmentOf, sign } from "./ledger";

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { hexlify } from "ethers";
 import type { RollupAbi } from "../../../protocol/abi/rollup";
 import type { ErrorName } from "../../../protocol/contractAbi";
-import { batchHash, calldataCommitment, claimedState, type Batch } from "../../../protocol/layer2/batches/batch";
+import { batchHash, calldataCommitment, claimedState, type Batch } from "../../../protocol/layer2/batch";
 import { encodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";

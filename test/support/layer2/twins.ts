@@ -3,7 +3,7 @@ import { ethers, network } from "hardhat";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
 import type { Ledger, Undo } from "../../../protocol/layer2/ledger/ledger";
 import type { Result } from "../../../protocol/layer2/transition/result";
-import { runSegment } from "../../../relayer/layer2/follower/replica/segmentRun";
+import { runSegment } from "../../../relayer/layer2/replica/segmentRun";
 import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
 import { SdkError } from "../../../sdk/errors";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";

@@ -11,7 +11,7 @@ import { gameTime, type Halt } from "../../../protocol/layer2/transition/gameClo
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { MAX_EXTENSIONS, PROTECTED_MOVE_SECONDS } from "../../../protocol/layer2/transition/turns";
 import { WireReader } from "../../../protocol/layer2/wireFormat";
-import type { SegmentRun } from "../../../relayer/layer2/follower/replica/segmentRun";
+import type { SegmentRun } from "../../../relayer/layer2/replica/segmentRun";
 
 /** An entry or a transaction that was applied, with the session or offer that it names as it was before its segment. */
 interface Applied {

@@ -13,7 +13,7 @@ import type { Clock } from "../../../runtime/ports";
 import { KzgThreads } from "../../../relayer/layer2/kzg/kzgThreads";
 import { SignatureWorkers } from "../../../relayer/layer2/signatures/signatureWorkers";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
-import { nodeRoutes } from "../../../relayer/layer2/follower/peers/nodeRoutes";
+import { nodeRoutes } from "../../../relayer/layer2/peers/nodeRoutes";
 import { RollupRunner } from "../../../relayer/layer2/runFollower";
 import { assembleSequencer } from "../../../relayer/layer2/sequencer/runSequencer";
 import { Store } from "../../../relayer/store/store";

@@ -2,7 +2,7 @@ import { setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { AbiCoder, ZeroAddress, formatEther, hexlify, randomBytes } from "ethers";
 import { ethers } from "hardhat";
 import { LIVE_RATES, localRollup } from "../../../deploy/parameters/layer2";
-import { stateHash, encodeSegments, type PostedSegment } from "../../../protocol/layer2/batches/batch";
+import { stateHash, encodeSegments, type PostedSegment } from "../../../protocol/layer2/batch";
 import { BLOB_OPENING_TYPE, encodeBlobs, openBlobSegment } from "../../../protocol/layer2/batches/blobs";
 import { MICROS } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";

@@ -4,7 +4,7 @@ import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
-import { runSegment } from "../../../relayer/layer2/follower/replica/segmentRun";
+import { runSegment } from "../../../relayer/layer2/replica/segmentRun";
 import { SignersAhead } from "../../../relayer/layer2/signatures/signersAhead";
 import { SignatureWorkers } from "../../../relayer/layer2/signatures/signatureWorkers";
 import { MOVES_IN_SEGMENT, makeMoves } from "./moves";

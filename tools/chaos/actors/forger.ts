@@ -3,7 +3,7 @@ import { decodePosting } from "../../../relayer/layer2/contract/rollupCalls";
 import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
 import type { Actor } from "./actor";
 import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
-import { encodeSegments, stateHash, type StateHeader } from "../../../protocol/layer2/batches/batch";
+import { encodeSegments, stateHash, type StateHeader } from "../../../protocol/layer2/batch";
 import { METER, SEGMENT_METER } from "../../../protocol/layer2/batches/meter";
 import { MICROS, MILLIS, charged } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { crypto, segmentOf } from "../../../test/support/layer2/ledger";

@@ -9,9 +9,9 @@ import { MAX_PLAYERS } from "../../../../protocol/layer2/transition/seats";
 import { MAX_STATE_BYTES } from "../../../../protocol/game/gameCall";
 import { toJson, uint64 } from "../../../../runtime/json";
 import { RelayerError } from "../../../../runtime/errors";
-import { batchCodec, uint32 } from "../replica/batchJson";
-import type { KnownBatch } from "../replica/knownBatch";
-import { MAX_ENTRY_BYTES } from "../peers/nodeMessages";
+import { batchCodec, uint32 } from "../../replica/batchJson";
+import type { KnownBatch } from "../../replica/knownBatch";
+import { MAX_ENTRY_BYTES } from "../nodeMessages";
 
 /*
  * Snapshot format: magic, u32 length and JSON of the header; then each leaf as u32 index, u16 length and bytes,

@@ -6,7 +6,7 @@ import type { Change } from "../execution/draft";
 import type { SubmissionResult } from "../intake/intake";
 import { addressKey, type OwnerIndex } from "../execution/ownerIndex";
 import type { BatchStatus, Receipt } from "../execution/receipts";
-import { rejected } from "../intake/rejections";
+import { rejected } from "../rejections";
 import { jsonOf, leafJson, type JsonValue } from "./leafJson";
 import { unixTime, type Halt } from "../../../../protocol/layer2/transition/gameClock";
 

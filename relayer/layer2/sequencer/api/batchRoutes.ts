@@ -1,8 +1,8 @@
 import type { FastifyInstance } from "fastify";
-import type { Batch, PostedSegment } from "../../../../protocol/layer2/batches/batch";
+import type { Batch, PostedSegment } from "../../../../protocol/layer2/batch";
 import { closingSignal } from "../../../../runtime/http/closingSignal";
 import { notFound, parseRequest, type HttpError } from "../../../../runtime/http/httpError";
-import type { KnownBatch } from "../../follower/replica/knownBatch";
+import type { KnownBatch } from "../../replica/knownBatch";
 import type { Sequencer } from "../sequencer";
 import { jsonOf } from "./leafJson";
 import { batchParams, indexParams, proofQuery, segmentParams } from "./requestMessages";

@@ -1,13 +1,13 @@
 import { getBytes } from "ethers";
 import { LRUCache } from "lru-cache";
-import type { PostedSegment } from "../../../../protocol/layer2/batches/batch";
+import type { PostedSegment } from "../../../../protocol/layer2/batch";
 import { rootOf } from "../../../../protocol/layer2/ledger/tree";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { HttpError } from "../../../../runtime/http/httpError";
 import type { Clock } from "../../../../runtime/ports";
 import { RateLimit } from "../../../../runtime/http/rateLimit";
 import type { ChainArchive, LeafProof } from "./batchRoutes";
-import type { KnownBatch } from "../../follower/replica/knownBatch";
+import type { KnownBatch } from "../../replica/knownBatch";
 import type { RollupRunner } from "../../runFollower";
 import type { RollupView } from "../../contract/rollupView";
 import type { Progress } from "../execution/receipts";

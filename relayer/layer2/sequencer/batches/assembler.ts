@@ -1,6 +1,6 @@
 import type { SignedTransaction } from "../../../../protocol/layer2/transactions/transactions";
 import type { BatchHeader, Engine, Execution, SealedBatch } from "../execution/engine";
-import type { LogRecord } from "../recovery/logRecord";
+import type { LogRecord } from "../storage/logRecord";
 import { entryFits, fitOf, type BatchLimits } from "./batchLimits";
 
 /** A signed transaction with its bytes in a segment, and its hash: that of the bytes without the prefix for `at`. */

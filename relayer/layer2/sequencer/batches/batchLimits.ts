@@ -1,4 +1,4 @@
-import { MAX_SEGMENT_BODY, type PostedSegment } from "../../../../protocol/layer2/batches/batch";
+import { MAX_SEGMENT_BODY, type PostedSegment } from "../../../../protocol/layer2/batch";
 import { MAX_BLOB_BODY, SLOTS_PER_BLOB } from "../../../../protocol/layer2/batches/blobs";
 import { MAX_IN_SEGMENT, METER, SEGMENT_METER } from "../../../../protocol/layer2/batches/meter";
 import type { SignedTransaction } from "../../../../protocol/layer2/transactions/transactions";

@@ -6,7 +6,7 @@ import { hexlify } from "ethers";
 import type { SealedBatch } from "../execution/engine";
 import type { EmitSequencer } from "../sequencerEvents";
 import type { ChainHead, PostingChain } from "../sequencerPorts";
-import { STALE_SECONDS } from "../recovery/replay";
+import { STALE_SECONDS } from "./replay";
 import type { WorkBudget } from "./workBudget";
 
 /** Sealed batches must be executed again, on another parent or with a newer clock. */

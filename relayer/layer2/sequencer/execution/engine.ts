@@ -1,5 +1,5 @@
 import type { BatchContext } from "../../../../protocol/layer2/transition/authority";
-import type { PostedSegment } from "../../../../protocol/layer2/batches/batch";
+import type { PostedSegment } from "../../../../protocol/layer2/batch";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { decodeL1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
 import type { Ledger, LedgerState, Undo } from "../../../../protocol/layer2/ledger/ledger";

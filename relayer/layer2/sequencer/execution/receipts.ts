@@ -1,7 +1,7 @@
 import { LRUCache } from "lru-cache";
 import type { TransactionKind } from "../../../../protocol/layer2/transactions/transactions";
 import type { Place } from "./engine";
-import type { RejectedTransaction } from "../intake/rejections";
+import type { RejectedTransaction } from "../rejections";
 
 /** Status of a batch. */
 export type BatchStatus = "pending" | "included" | "posted" | "certified" | "final";

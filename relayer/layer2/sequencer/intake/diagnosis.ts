@@ -10,7 +10,7 @@ import type {
 import { same } from "../../../../protocol/layer2/transition/authority";
 import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
 import type { RateLimit } from "../../../../runtime/http/rateLimit";
-import { LEDGER_REJECTIONS, rejected, type RejectedTransaction } from "./rejections";
+import { LEDGER_REJECTIONS, rejected, type RejectedTransaction } from "../rejections";
 
 /** Nonces tried on either side, to tell a wrong nonce from a forgery. */
 const NONCES_TRIED = 8n;

@@ -17,7 +17,7 @@ import { reservedEveryMs, type Applicant, type Reservations } from "../quotas/re
 import type { Shares } from "../quotas/shares";
 import { contentOf, digestOf, isSigner, rejectSignature, type DiagnosisDeps, type SignedContent } from "./diagnosis";
 import type { Mempool, Waiting } from "./mempool";
-import { rejected, type RejectedTransaction } from "./rejections";
+import { rejected, type RejectedTransaction } from "../rejections";
 import { tableOf } from "./tablePolicy";
 
 /** Longest signed transaction: an opening with a setup of 255 bytes and seven guests has 497. */

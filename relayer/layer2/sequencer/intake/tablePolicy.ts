@@ -10,7 +10,7 @@ import {
   type Reservations,
   type TableSettings,
 } from "../quotas/reservations";
-import { rejected, type RejectedTransaction } from "./rejections";
+import { rejected, type RejectedTransaction } from "../rejections";
 
 /** The table that a transaction opens or names. */
 export function tableOf(

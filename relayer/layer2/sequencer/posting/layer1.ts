@@ -8,7 +8,7 @@ import {
   claimedState,
   type Batch,
   type DataMode,
-} from "../../../../protocol/layer2/batches/batch";
+} from "../../../../protocol/layer2/batch";
 import { blobsCommitment } from "../../../../protocol/layer2/batches/blobs";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { decodeCallResult } from "../../../../runtime/chain/callResult";

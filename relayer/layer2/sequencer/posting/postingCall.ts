@@ -1,6 +1,6 @@
 import { hexlify } from "ethers";
 import type { Args } from "../../../../protocol/contractAbi";
-import { encodeSegments } from "../../../../protocol/layer2/batches/batch";
+import { encodeSegments } from "../../../../protocol/layer2/batch";
 import { ROLLUP, type RollupAbi } from "../../../../protocol/abi/rollup";
 import { wordToHex } from "../../../../protocol/hex";
 import { abiState } from "../../contract/rollupCalls";

@@ -2,13 +2,13 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { hexlify } from "ethers";
-import { claimedState } from "../../../../protocol/layer2/batches/batch";
+import { claimedState } from "../../../../protocol/layer2/batch";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { RelayerError, retriableError } from "../../../../runtime/errors";
 import type { RollupRunner } from "../../runFollower";
 import type { Follower } from "../../follower/follower";
 import type { ChainState, StateSource } from "../sequencerPorts";
-import { readState, writeState } from "./stateFile";
+import { readState, writeState } from "../storage/stateFile";
 
 /** States of the node that re-executes posted batches, copied through a file. */
 export class ChainStates implements StateSource {

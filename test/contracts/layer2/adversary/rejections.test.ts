@@ -1,7 +1,7 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { encodeSegments } from "../../../../protocol/layer2/batches/batch";
+import { encodeSegments } from "../../../../protocol/layer2/batch";
 import { HOUR } from "../../../support/layer2/rollup";
 import { ALICE, openScene } from "../../../support/layer2/lies";
 

@@ -1,4 +1,4 @@
-import { stateHash, type StateHeader } from "../../../../protocol/layer2/batches/batch";
+import { stateHash, type StateHeader } from "../../../../protocol/layer2/batch";
 import { crypto } from "../../../support/layer2/ledger";
 import { Layer2, type Draft } from "../../../support/layer2/rollup";
 import { ALICE, BOB, expectCaught, openScene, type Scene } from "../../../support/layer2/lies";

@@ -22,8 +22,8 @@ import { RESULT, type Result } from "../../../../protocol/layer2/transition/resu
 import type { Asking, RulesResult, RulesCall } from "../../../../protocol/layer2/transition/rulesCall";
 import { applyL1QueueEntry, applyTransaction } from "../../../../protocol/layer2/transition/transition";
 import { MAX_EXTENSIONS } from "../../../../protocol/layer2/transition/turns";
-import { Timeouts } from "../../../../relayer/layer2/sequencer/execution/timeouts";
-import { rejected } from "../../../../relayer/layer2/sequencer/intake/rejections";
+import { Timeouts } from "../../../../relayer/layer2/sequencer/intake/timeouts";
+import { rejected } from "../../../../relayer/layer2/sequencer/rejections";
 import { OPEN_TABLE, NEVER, TIME, contextOf, crypto as realCrypto, digests } from "../../../support/layer2/ledger";
 import { Random } from "../../../support/random";
 

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
 import { encodeTransaction } from "../../../../protocol/layer2/transactions/transactions";
-import { encodeSegments } from "../../../../protocol/layer2/batches/batch";
+import { encodeSegments } from "../../../../protocol/layer2/batch";
 import { player } from "../../../support/layer2/ledger";
 import { until } from "../../../support/scenes/operators";
 import { HOUR, PARAMS, bodyOf } from "../../../support/layer2/rollup";

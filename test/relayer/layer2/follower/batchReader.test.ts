@@ -1,13 +1,13 @@
 import { expect } from "chai";
 import { ZeroHash, hexlify } from "ethers";
 import { setImmediate } from "node:timers/promises";
-import { batchHash } from "../../../../protocol/layer2/batches/batch";
+import { batchHash } from "../../../../protocol/layer2/batch";
 import { encodeBlobs } from "../../../../protocol/layer2/batches/blobs";
 import type { BlockBody, ChainLog, LogPage, ServedBlob, SidecarBlob } from "../../../../runtime/ports";
 import { versionedHash } from "../../../../protocol/layer2/batches/versionedHash";
 import { BatchReader } from "../../../../relayer/layer2/follower/batchReader";
 import type { BatchPlace } from "../../../../relayer/layer2/follower/postingReader";
-import type { KnownBatch } from "../../../../relayer/layer2/follower/replica/knownBatch";
+import type { KnownBatch } from "../../../../relayer/layer2/replica/knownBatch";
 import { ROLLUP } from "../../../../protocol/abi/rollup";
 import {
   blobBatch,

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import type { BatchPlace } from "../../../../relayer/layer2/follower/postingReader";
-import { MemoryJournal } from "../../../../relayer/layer2/follower/replica/journal";
-import { MemoryStorage } from "../../../../relayer/layer2/follower/replica/replicaStorage";
+import { MemoryJournal } from "../../../../relayer/layer2/replica/journal";
+import { MemoryStorage } from "../../../../relayer/layer2/replica/replicaStorage";
 import { Follower } from "../../../../relayer/layer2/follower/follower";
 import { INTERVAL, ScriptedBatches } from "../../../support/layer2/scriptedBatches";
 import { NO_HALT } from "../../../../protocol/layer2/transition/gameClock";

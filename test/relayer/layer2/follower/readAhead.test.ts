@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises";
 import type { VerifiedBlock } from "../../../../runtime/ports";
 import type { BatchPlace } from "../../../../relayer/layer2/follower/postingReader";
 import { readAhead } from "../../../../relayer/layer2/follower/readAhead";
-import type { PostedBatch } from "../../../../relayer/layer2/follower/replica/replica";
+import type { PostedBatch } from "../../../../relayer/layer2/replica/replica";
 import { NO_HALT, type Halt } from "../../../../protocol/layer2/transition/gameClock";
 
 const BLOCK = { number: 99n } as VerifiedBlock;

@@ -1,5 +1,5 @@
 import { writeSync } from "node:fs";
-import { ReplicaFile } from "../../../../../relayer/layer2/follower/replica/replicaFile";
+import { ReplicaFile } from "../../../../../relayer/layer2/replica/replicaFile";
 import { systemClock } from "../../../../../runtime/systemClock";
 import { Random } from "../../../../support/random";
 import { ScriptedBatches } from "../../../../support/layer2/scriptedBatches";

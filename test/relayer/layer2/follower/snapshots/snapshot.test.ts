@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { hexlify } from "ethers";
 import { createReadStream, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { batchHash, type Batch } from "../../../../../protocol/layer2/batches/batch";
+import { batchHash, type Batch } from "../../../../../protocol/layer2/batch";
 import { MAX_STATE_BYTES } from "../../../../../protocol/game/gameCall";
 import { FREE_SEAT } from "../../../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { placedAt, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { systemClock } from "../../../../../runtime/systemClock";
-import { RETENTION_MS, placeAgain } from "../../../../../relayer/layer2/sequencer/execution/freeLeaves";
-import { prepare } from "../../../../../relayer/layer2/sequencer/recovery/replay";
+import { RETENTION_MS, placeAgain } from "../../../../../relayer/layer2/sequencer/batches/freeLeaves";
+import { prepare } from "../../../../../relayer/layer2/sequencer/batches/replay";
 import { OPEN_TABLE } from "../../../../support/layer2/ledger";
 import {
   MemoryChain,

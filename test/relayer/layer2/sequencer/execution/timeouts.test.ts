@@ -2,8 +2,8 @@ import { expect } from "chai";
 import type { SessionLeaf } from "../../../../../protocol/layer2/ledger/leaves";
 import { encodeTransaction, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { NO_HALT } from "../../../../../protocol/layer2/transition/gameClock";
-import { Timeouts } from "../../../../../relayer/layer2/sequencer/execution/timeouts";
-import { rejected, type RejectionCode } from "../../../../../relayer/layer2/sequencer/intake/rejections";
+import { Timeouts } from "../../../../../relayer/layer2/sequencer/intake/timeouts";
+import { rejected, type RejectionCode } from "../../../../../relayer/layer2/sequencer/rejections";
 import { OPTIONS, balanceOf, player } from "../../../../support/layer2/sequencer";
 import { SequencerScene, gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";
 

@@ -10,7 +10,7 @@ import { RollupView } from "../../../../../relayer/layer2/contract/rollupView";
 import { headerFor } from "../../../../../relayer/layer2/sequencer/batches/nextHeader";
 import { Engine, type BatchHeader, type SealedBatch } from "../../../../../relayer/layer2/sequencer/execution/engine";
 import { Layer1, type Layer1Deps } from "../../../../../relayer/layer2/sequencer/posting/layer1";
-import { leafOf } from "../../../../../relayer/layer2/sequencer/execution/pendingState";
+import { leafOf } from "../../../../../relayer/layer2/sequencer/batches/pendingState";
 import { Poster } from "../../../../../relayer/layer2/sequencer/posting/poster";
 import { Sidecars } from "../../../../../relayer/layer2/sequencer/posting/sidecars";
 import { Store } from "../../../../../relayer/store/store";

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import type { PostedSegment } from "../../../../../protocol/layer2/batches/batch";
+import type { PostedSegment } from "../../../../../protocol/layer2/batch";
 import { MAX_BLOB_BODY, encodeBlobs } from "../../../../../protocol/layer2/batches/blobs";
 import type { DataRoute } from "../../../../../relayer/config/config";
 import { ContractRevert } from "../../../../../runtime/errors";

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
-import { DATA_MODE, encodeSegments } from "../../../../../protocol/layer2/batches/batch";
+import { DATA_MODE, encodeSegments } from "../../../../../protocol/layer2/batch";
 import { ROLLUP } from "../../../../../protocol/abi/rollup";
 import { decodePosting } from "../../../../../relayer/layer2/contract/rollupCalls";
 import { calldataCall } from "../../../../../relayer/layer2/sequencer/posting/postingCall";

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { StateSource } from "../../../../../relayer/layer2/sequencer/sequencerPorts";
-import { readState, writeState } from "../../../../../relayer/layer2/sequencer/recovery/stateFile";
+import { readState, writeState } from "../../../../../relayer/layer2/sequencer/storage/stateFile";
 import {
   MemoryChain,
   OPTIONS,

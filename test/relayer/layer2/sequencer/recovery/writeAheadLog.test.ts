@@ -2,8 +2,8 @@ import { expect } from "chai";
 import { cpSync, readFileSync, readdirSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { RelayerError } from "../../../../../runtime/errors";
-import { lockDirectory } from "../../../../../relayer/layer2/sequencer/recovery/directoryLock";
-import { WriteAheadLog, type Checkpoint } from "../../../../../relayer/layer2/sequencer/recovery/writeAheadLog";
+import { lockDirectory } from "../../../../../relayer/layer2/sequencer/storage/directoryLock";
+import { WriteAheadLog, type Checkpoint } from "../../../../../relayer/layer2/sequencer/storage/writeAheadLog";
 import { newDirectory } from "../../../../support/layer2/sequencer";
 import { codeOf } from "../../../../support/expectError";
 

@@ -7,7 +7,7 @@ import {
   claimedState,
   type Batch,
   type PostedSegment,
-} from "../../../../../protocol/layer2/batches/batch";
+} from "../../../../../protocol/layer2/batch";
 import { isBlobOf } from "../../../../../protocol/layer2/batches/blobProof";
 import { versionedHash } from "../../../../../protocol/layer2/batches/versionedHash";
 import { BLOB_BYTES, blobsCommitment, decodeBlobs } from "../../../../../protocol/layer2/batches/blobs";

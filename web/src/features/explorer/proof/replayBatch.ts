@@ -4,7 +4,7 @@ import { bytesToHex, hexToBytes, wordToHex } from "../../../../../protocol/hex";
 import { batchSchema, replaySchema, type IndexedBatch, type Replay } from "../../../../../protocol/api/indexerApi";
 import { mappingSlot } from "../../../../../protocol/crosschain/laneStorage";
 import { same } from "../../../../../protocol/layer2/transition/authority";
-import { DATA_MODE, batchHash, type Batch } from "../../../../../protocol/layer2/batches/batch";
+import { DATA_MODE, batchHash, type Batch } from "../../../../../protocol/layer2/batch";
 import { BatchReplay } from "../../../../../protocol/layer2/batches/batchReplay";
 import type { LedgerCrypto } from "../../../../../protocol/layer2/crypto";
 import { decodeL1QueueEntry, type L1QueueEntry } from "../../../../../protocol/layer2/transactions/l1QueueEntries";

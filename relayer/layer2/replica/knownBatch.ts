@@ -1,4 +1,4 @@
-import type { Batch } from "../../../../protocol/layer2/batches/batch";
+import type { Batch } from "../../../protocol/layer2/batch";
 
 /** A batch without its data, identified by its hash. */
 export interface KnownBatch {

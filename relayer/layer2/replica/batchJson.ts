@@ -1,7 +1,7 @@
 import { getBytes } from "ethers";
 import * as z from "zod";
-import type { DataMode } from "../../../../protocol/layer2/batches/batch";
-import { uint64, lowercaseHex } from "../../../../runtime/json";
+import type { DataMode } from "../../../protocol/layer2/batch";
+import { uint64, lowercaseHex } from "../../../runtime/json";
 
 const bytesOf = (length: number) => lowercaseHex(length).transform((value) => getBytes(value));
 

@@ -1,8 +1,8 @@
-import type { BatchContext } from "../../../../protocol/layer2/transition/authority";
-import { decodeL1QueueEntry, type L1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
-import type { Ledger } from "../../../../protocol/layer2/ledger/ledger";
-import { executeSegment, type SegmentResult } from "../../../../protocol/layer2/batches/segment";
-import type { RulesExecutor } from "../../../../sdk/rules/rulesExecutor";
+import type { BatchContext } from "../../../protocol/layer2/transition/authority";
+import { decodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
+import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
+import { executeSegment, type SegmentResult } from "../../../protocol/layer2/batches/segment";
+import type { RulesExecutor } from "../../../sdk/rules/rulesExecutor";
 
 /** Returns the queue entry with this number, as layer 1 has it. */
 export type EntryBytes = (number: bigint) => Uint8Array;

@@ -1,4 +1,4 @@
-import type { Ledger } from "../../../../protocol/layer2/ledger/ledger";
+import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { changedLeaves } from "./leafChanges";
 import type { KnownBatch } from "./knownBatch";
 

@@ -5,12 +5,12 @@ import { readSigned, AT_BYTES } from "../../../../protocol/layer2/transactions/t
 import { WireReader } from "../../../../protocol/layer2/wireFormat";
 import { hexlify } from "ethers";
 import { RelayerError } from "../../../../runtime/errors";
-import type { Prepared } from "../batches/assembler";
+import type { Prepared } from "./assembler";
 import { Engine, type BatchHeader, type EngineDeps, type Execution, type SealedBatch } from "../execution/engine";
-import { decodeRecord, type LogRecord } from "./logRecord";
-import { nonceOf } from "../execution/pendingState";
-import { readState } from "./stateFile";
-import type { Checkpoint, WriteAheadLog } from "./writeAheadLog";
+import { decodeRecord, type LogRecord } from "../storage/logRecord";
+import { nonceOf } from "./pendingState";
+import { readState } from "../storage/stateFile";
+import type { Checkpoint, WriteAheadLog } from "../storage/writeAheadLog";
 
 /** Maximum age of an unposted batch's clock: layer 1 accepts 15 minutes, minus the time until it is posted. */
 export const STALE_SECONDS = 720n;

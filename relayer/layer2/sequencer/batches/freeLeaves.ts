@@ -1,9 +1,9 @@
 import { isFree } from "../../../../protocol/layer2/transition/seats";
 import { AT_BYTES, placedAt } from "../../../../protocol/layer2/transactions/transactions";
 import type { Clock } from "../../../../runtime/ports";
-import type { Prepared } from "../batches/assembler";
-import type { Change } from "./draft";
-import type { Engine } from "./engine";
+import type { Prepared } from "./assembler";
+import type { Change } from "../execution/draft";
+import type { Engine } from "../execution/engine";
 import { leafOf } from "./pendingState";
 
 /** Time for which a free leaf is not reused: players can read a finished session's end, and fetch its proof. */

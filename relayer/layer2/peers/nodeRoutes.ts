@@ -1,13 +1,13 @@
 import { Readable } from "node:stream";
 import type { FastifyInstance } from "fastify";
 import { hexlify } from "ethers";
-import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
-import { clientIp } from "../../../../runtime/http/clientIp";
-import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
-import { toJson, storable } from "../../../../runtime/json";
-import type { Store } from "../../../store/store";
-import type { SnapshotFiles } from "../snapshots/snapshotFiles";
-import { NODE_PAGE, certificatesQuery, entriesQuery, type RollupProgress } from "./nodeMessages";
+import type { RollupTarget } from "../../../protocol/layer2/batches/certificate";
+import { clientIp } from "../../../runtime/http/clientIp";
+import { HttpError, notFound, parseRequest } from "../../../runtime/http/httpError";
+import { toJson, storable } from "../../../runtime/json";
+import type { Store } from "../../store/store";
+import type { SnapshotFiles } from "../follower/snapshots/snapshotFiles";
+import { NODE_PAGE, certificatesQuery, entriesQuery, type RollupProgress } from "../follower/nodeMessages";
 
 /** Concurrent snapshot downloads, in total and per IP address. */
 const MAX_READERS = 64;

@@ -1,4 +1,4 @@
-import type { LedgerCrypto } from "../crypto";
+import type { LedgerCrypto } from "./crypto";
 
 /** Location of a batch's segments. */
 export const DATA_MODE = { Calldata: 0, Blobs: 1 } as const;

@@ -3,9 +3,9 @@ import type { Transaction } from "../../../../protocol/layer2/transactions/trans
 import { gameTime } from "../../../../protocol/layer2/transition/gameClock";
 import { PROMPT_SECONDS, hasEnded } from "../../../../protocol/layer2/transition/turns";
 import type { Clock } from "../../../../runtime/ports";
-import type { SubmissionResult } from "../intake/intake";
-import type { Change } from "./draft";
-import type { BatchHeader } from "./engine";
+import type { SubmissionResult } from "./intake";
+import type { Change } from "../execution/draft";
+import type { BatchHeader } from "../execution/engine";
 
 /** Pause between two rounds. */
 export const ROUND_MS = 1_000;

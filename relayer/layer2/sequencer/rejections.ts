@@ -1,4 +1,4 @@
-import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
+import { RESULT, type Result } from "../../../protocol/layer2/transition/result";
 
 /** Reasons for which a transaction is rejected, as clients see them. */
 export type RejectionCode =

@@ -1,22 +1,22 @@
 import { hexlify } from "ethers";
-import { type BatchContext, same } from "../../../../protocol/layer2/transition/authority";
-import type { Batch, PostedSegment, StateHeader } from "../../../../protocol/layer2/batches/batch";
-import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
-import type { Ledger, Undo, Witness } from "../../../../protocol/layer2/ledger/ledger";
-import type { SegmentResult } from "../../../../protocol/layer2/batches/segment";
-import type { TransactionDigests } from "../../../../protocol/layer2/transactions/transactions";
-import { rootOf } from "../../../../protocol/layer2/ledger/tree";
-import { TimeSlices } from "../../../../runtime/async/timeSlices";
+import { type BatchContext, same } from "../../../protocol/layer2/transition/authority";
+import type { Batch, PostedSegment, StateHeader } from "../../../protocol/layer2/batch";
+import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
+import type { Ledger, Undo, Witness } from "../../../protocol/layer2/ledger/ledger";
+import type { SegmentResult } from "../../../protocol/layer2/batches/segment";
+import type { TransactionDigests } from "../../../protocol/layer2/transactions/transactions";
+import { rootOf } from "../../../protocol/layer2/ledger/tree";
+import { TimeSlices } from "../../../runtime/async/timeSlices";
 import { damagedState } from "./damagedState";
 import { redoBatch, undoBatch, type Journal } from "./journal";
 import type { KnownBatch } from "./knownBatch";
-import { KnownSigners } from "../../signatures/knownSigners";
+import { KnownSigners } from "../signatures/knownSigners";
 import { encodeChanges } from "./leafChanges";
-import type { RulesExecutor } from "../../../../sdk/rules/rulesExecutor";
+import type { RulesExecutor } from "../../../sdk/rules/rulesExecutor";
 import { runSegment, type EntryBytes } from "./segmentRun";
-import { SignersAhead } from "../../signatures/signersAhead";
-import type { SignatureRecovery } from "../../signatures/signatureBatch";
-import type { Halt } from "../../../../protocol/layer2/transition/gameClock";
+import { SignersAhead } from "../signatures/signersAhead";
+import type { SignatureRecovery } from "../signatures/signatureBatch";
+import type { Halt } from "../../../protocol/layer2/transition/gameClock";
 
 /** Segments whose signers are recovered together. */
 const IN_GROUP = 4;

@@ -1,5 +1,5 @@
 import LibsqlDatabase from "libsql";
-import { serveJobs } from "../../../../runtime/threads/jobProgram";
+import { serveJobs } from "../../../runtime/threads/jobProgram";
 
 /** Jobs of the thread that moves committed writes from a database's write-ahead log to its file. */
 export type CheckpointJobs = { readonly checkpoint: (path: string) => void };

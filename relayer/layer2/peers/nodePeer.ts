@@ -5,14 +5,14 @@ import {
   readResponseText,
   httpRequest,
   type HttpResponse,
-} from "../../../../runtime/http/httpRequest";
-import { within } from "../../../../runtime/async/abort";
-import { RelayerError } from "../../../../runtime/errors";
-import type { SignedCertificate } from "../../../../runtime/ports";
-import { PEER_TIMEOUT_MS, peerUrl, type PeerRequest } from "../../../role/peerRequest";
-import type { CertificatePeer } from "../../certifier/certificateCollector";
-import type { L1QueuePeer } from "../queueReader";
-import { certificatesPage, entriesPage } from "./nodeMessages";
+} from "../../../runtime/http/httpRequest";
+import { within } from "../../../runtime/async/abort";
+import { RelayerError } from "../../../runtime/errors";
+import type { SignedCertificate } from "../../../runtime/ports";
+import { PEER_TIMEOUT_MS, peerUrl, type PeerRequest } from "../../role/peerRequest";
+import type { CertificatePeer } from "../certifier/certificateCollector";
+import type { L1QueuePeer } from "../follower/queueReader";
+import { certificatesPage, entriesPage } from "../follower/nodeMessages";
 
 /** Largest response that is read, in bytes; full pages are smaller. */
 const MAX_RESPONSE_BYTES = 1_048_576;

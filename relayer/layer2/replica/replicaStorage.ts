@@ -1,5 +1,5 @@
-import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
-import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
+import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
+import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { MemoryJournal, type Journal } from "./journal";
 import type { KnownBatch } from "./knownBatch";
 

@@ -1,8 +1,8 @@
 import { LRUCache } from "lru-cache";
-import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
-import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
-import { Ledger, PAGE_SETS } from "../../../../protocol/layer2/ledger/ledger";
-import type { Clock } from "../../../../runtime/ports";
+import type { RollupTarget } from "../../../protocol/layer2/batches/certificate";
+import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
+import { Ledger, PAGE_SETS } from "../../../protocol/layer2/ledger/ledger";
+import type { Clock } from "../../../runtime/ports";
 import { Checkpoints } from "./checkpoints";
 import { damagedState } from "./damagedState";
 import { undoBatch, type Journal } from "./journal";

@@ -1,4 +1,4 @@
-import type { Pages } from "../../../../protocol/layer2/ledger/pages";
+import type { Pages } from "../../../protocol/layer2/ledger/pages";
 
 /** Durable pages by their set and number. */
 export interface PageRows {

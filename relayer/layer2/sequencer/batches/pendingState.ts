@@ -1,8 +1,8 @@
 import { decodeLeaf, type Leaf } from "../../../../protocol/layer2/ledger/leaves";
-import type { Prepared } from "../batches/assembler";
+import type { Prepared } from "./assembler";
 import { signingOf } from "../../../../protocol/layer2/transactions/signing";
-import type { Engine, Execution } from "./engine";
-import type { Receipt } from "./receipts";
+import type { Engine, Execution } from "../execution/engine";
+import type { Receipt } from "../execution/receipts";
 import { isFree } from "../../../../protocol/layer2/transition/seats";
 
 /** Returns a leaf of the pending state, open batch included. */

@@ -1,4 +1,4 @@
-import { RelayerError } from "../../../../runtime/errors";
+import { RelayerError } from "../../../runtime/errors";
 
 /** Error for a state on disk that contradicts itself, with the remedy. */
 export function damagedState(reason: string, cause?: unknown): RelayerError {

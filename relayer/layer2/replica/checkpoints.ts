@@ -1,5 +1,5 @@
 import type { CheckpointJobs } from "./checkpointThread";
-import { JobThread } from "../../../../runtime/threads/jobThread";
+import { JobThread } from "../../../runtime/threads/jobThread";
 
 /** Moves committed writes from a database's write-ahead log to its file, in a thread that starts on demand. */
 export class Checkpoints {

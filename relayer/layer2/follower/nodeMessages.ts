@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { isHexBytes } from "../../../../protocol/hex";
-import { address, uint64, lowercaseHex, wholeNumber } from "../../../../runtime/json";
+import { isHexBytes } from "../../../protocol/hex";
+import { address, uint64, lowercaseHex, wholeNumber } from "../../../runtime/json";
 
 /** Messages between rollup nodes: JSON with integers as decimal strings, parsed on both sides. */
 
