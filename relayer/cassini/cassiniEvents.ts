@@ -1,6 +1,6 @@
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import type { Header, Rotation, Target } from "../../protocol/crosschain/header";
-import type { Disagreement } from "./watcher/headers";
+import type { Disagreement } from "./headers";
 import type { Attestation } from "../../runtime/ports";
 
 /** Loops that are retried after a failure. */

@@ -1,5 +1,5 @@
 import { CassiniRun, type CassiniDeps } from "./cassiniRun";
-import { EpochLoops } from "./epochs/epochLoops";
+import { EpochLoops } from "./epochLoops";
 import { LaneLoops } from "./laneLoops";
 
 /** Runs all lanes until `signal` aborts; resolves when every loop has ended. */

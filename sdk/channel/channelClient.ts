@@ -6,17 +6,17 @@ import { Closings } from "./steps/closings";
 import type { DisputedClient } from "./disputes/dispute";
 import { EarlyMessages } from "./messages/earlyMessages";
 import { guardChannel } from "./disputes/guard";
-import { Inbox } from "./messages/inbox";
+import { Inbox } from "./steps/inbox";
 import { Invitations } from "./steps/invitations";
-import { Handshake } from "./messages/handshake";
+import { Handshake } from "./steps/handshake";
 import { LocalSteps } from "./steps/localSteps";
-import { Messenger } from "./messages/messenger";
+import { Messenger } from "./messenger";
 import { Proposals } from "./steps/proposals";
 import { decodeRecord, firstRecord, type ChannelRecord } from "./record";
 import { Requests } from "./steps/requests";
 import { Participant } from "./participant";
 import { Signing } from "./steps/signing";
-import type { RoundTerms } from "./steps/step";
+import type { RoundTerms } from "./step";
 
 const REPEAT_MS = 5_000;
 

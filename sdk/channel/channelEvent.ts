@@ -1,6 +1,6 @@
 import type { ChannelState } from "../../protocol/game/channel";
 import type { SdkErrorCode } from "../errors";
-import type { RoundTerms, Step } from "./steps/step";
+import type { RoundTerms, Step } from "./step";
 
 /**
  * An event that `ChannelOptions.onEvent` receives, for display or logging. In each event, `by` is the player number of

@@ -5,7 +5,7 @@ import type { StateStore } from "../store/stateStore";
 import type { PeerLink } from "../transport/peerLink";
 import type { ChannelEvent } from "./channelEvent";
 import type { GuardOptions } from "./disputes/guard";
-import type { RoundTerms } from "./steps/step";
+import type { RoundTerms } from "./step";
 
 /** Options of {@link ChannelClient.open}. */
 export interface ChannelOptions {

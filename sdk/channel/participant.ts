@@ -5,7 +5,7 @@ import { ChannelChecks } from "./messages/channelChecks";
 import type { ChannelEvent } from "./channelEvent";
 import type { ChannelOptions } from "./channelOptions";
 import { Condition } from "./condition";
-import { Consent } from "./steps/consent";
+import { Consent } from "./consent";
 import { PhaseObservations } from "./disputes/phaseObservations";
 import { encodeRecord, type ChannelRecord } from "./record";
 

@@ -3,7 +3,7 @@ import { initialState, type Channel, type ChannelVenue, type SignedState } from 
 import { isEncodableMove } from "../../protocol/game/gameCall";
 import { SdkError } from "../errors";
 import { toText } from "../transport/messageText";
-import type { Proposal, RoundTerms, Step } from "./steps/step";
+import type { Proposal, RoundTerms, Step } from "./step";
 import {
   closingSchema,
   proposalSchema,

@@ -14,7 +14,7 @@ export type { ChannelStatus } from "../channel/channelStatus";
 export { Dispute } from "../channel/disputes/dispute";
 export type { DisputeStep, DisputeView } from "../channel/disputes/dispute";
 export type { GuardEndpoint, GuardOptions } from "../channel/disputes/guard";
-export { Watchtower, WatchtowerFeed } from "../channel/disputes/watchtower";
+export { Watchtower, WatchtowerFeed } from "../channel/watchtower";
 export { IndexedDbStore } from "../store/indexedDbStore";
 export { MemoryStore } from "../store/memoryStore";
 export type { StateStore } from "../store/stateStore";

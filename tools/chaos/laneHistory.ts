@@ -1,5 +1,5 @@
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
-import { LANE_TOPICS, laneEvent, type LaneEvent } from "../../relayer/cassini/watcher/gatewayLogs";
+import { LANE_TOPICS, laneEvent, type LaneEvent } from "../../relayer/cassini/gatewayLogs";
 import type { LocalChain } from "../../devnet/network";
 
 export async function laneBetween(source: LocalChain, target: LocalChain): Promise<LaneEnds> {

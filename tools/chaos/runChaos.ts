@@ -16,7 +16,7 @@ import { Duelists } from "./actors/duelists";
 import { Flooder } from "./actors/flooder";
 import { Endpoints } from "./endpoints";
 import { Forger } from "./actors/forger";
-import { Gamers } from "./actors/gamers";
+import { Gamers } from "./gamers";
 import { Journal } from "./journal";
 import { LaneFiller } from "./actors/laneFiller";
 import { Messenger, deployReceivers } from "./actors/messenger";

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { LocalNetwork } from "../../devnet/network";
-import type { Gamers } from "./actors/gamers";
+import type { Gamers } from "./gamers";
 import type { Messenger } from "./actors/messenger";
 import type { Promises } from "./site/promises";
 

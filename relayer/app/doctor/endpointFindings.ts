@@ -1,7 +1,7 @@
 import { laneSlots } from "../../../protocol/crosschain/laneStorage";
 import { isLocalChain } from "../../../protocol/chains";
 import type { ChainConfig, RelayerConfig } from "../../config/config";
-import { LANE_TOPICS } from "../../cassini/watcher/gatewayLogs";
+import { LANE_TOPICS } from "../../cassini/gatewayLogs";
 import { toQuantity } from "../../../runtime/chain/endpoints/quantity";
 import { RpcClient } from "../../../runtime/chain/endpoints/rpc";
 import { fail, find, type Finding } from "./finding";

@@ -1,5 +1,5 @@
 import type { ChainReader, LogPage } from "../../../runtime/ports";
-import { LANE_TOPICS } from "./gatewayLogs";
+import { LANE_TOPICS } from "../gatewayLogs";
 
 /** Key of a page of logs. */
 interface Place {

@@ -5,8 +5,8 @@ import type { ChainLog, ChainReader, LogPage } from "../../../runtime/ports";
 import type { BlockRecord } from "../../store/repositories/blockRepository";
 import type { Store } from "../../store/store";
 import type { Emit } from "../cassiniEvents";
-import { concerns } from "./gatewayLogs";
-import { advance, disagreementOf, initialCursor, normalized, type Disagreement, type LaneCursor } from "./headers";
+import { concerns } from "../gatewayLogs";
+import { advance, disagreementOf, initialCursor, normalized, type Disagreement, type LaneCursor } from "../headers";
 import type { SharedLogs } from "./sharedLogs";
 import { sourceOf, targetOf, requireLaneTo } from "../lane";
 

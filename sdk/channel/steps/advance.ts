@@ -4,7 +4,7 @@ import { roundResult } from "../../../protocol/game/roundResult";
 import type { SdkErrorCode } from "../../errors";
 import type { Rules } from "../../rules/rules";
 import { NO_ROUND } from "../participant";
-import type { Step } from "./step";
+import type { Step } from "../step";
 
 export type Advance =
   | { readonly ok: true; readonly state: ChannelState }

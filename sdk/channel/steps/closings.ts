@@ -1,7 +1,7 @@
 import type { SignedClose } from "../../../protocol/game/channel";
 import { SdkError } from "../../errors";
 import type { EarlyMessages } from "../messages/earlyMessages";
-import type { Messenger } from "../messages/messenger";
+import type { Messenger } from "../messenger";
 import type { Closing } from "../record";
 import { NO_ROUND, type Participant, type Verdict } from "../participant";
 import type { MessageOf } from "../messages/channelMessages";

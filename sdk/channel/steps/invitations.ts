@@ -1,10 +1,10 @@
 import { SdkError, type SdkErrorCode } from "../../errors";
 import type { EarlyMessages } from "../messages/earlyMessages";
-import type { Messenger } from "../messages/messenger";
+import type { Messenger } from "../messenger";
 import { FIRST, type Participant, type Verdict } from "../participant";
 import type { PendingStep } from "./pendingStep";
 import type { Signing } from "./signing";
-import { isSameTerms, type RoundTerms, type Step } from "./step";
+import { isSameTerms, type RoundTerms, type Step } from "../step";
 import type { MessageOf } from "../messages/channelMessages";
 
 /** Agrees on the terms of a round by invitation and acceptance, before a state with them is signed. */

@@ -7,7 +7,7 @@ import { FIRST, NO_ROUND, type Participant } from "../participant";
 import type { PendingStep } from "./pendingStep";
 import type { Requests } from "./requests";
 import type { Signing } from "./signing";
-import type { Step } from "./step";
+import type { Step } from "../step";
 
 /** End of a step: all have signed it, it became void and is to be taken again, or the code with which it was refused. */
 type Outcome = "signed" | "void" | SdkErrorCode;

@@ -2,10 +2,10 @@ import type { ChannelState } from "../../../protocol/game/channel";
 import type { SdkErrorCode } from "../../errors";
 import { nextVersion } from "./advance";
 import type { EarlyMessages } from "../messages/earlyMessages";
-import type { Messenger } from "../messages/messenger";
+import type { Messenger } from "../messenger";
 import { FIRST, type Participant, type Verdict } from "../participant";
 import type { Signing } from "./signing";
-import { isSameStep, isSameTerms, type Proposal, type Step } from "./step";
+import { isSameStep, isSameTerms, type Proposal, type Step } from "../step";
 import type { MessageOf } from "../messages/channelMessages";
 
 /** Checks states that peers propose, and countersigns the valid ones. */

@@ -2,11 +2,11 @@ import { hexToBytes } from "../../../protocol/hex";
 import type { SdkErrorCode } from "../../errors";
 import { ANYONE } from "../../rules/rules";
 import type { EarlyMessages } from "../messages/earlyMessages";
-import type { Messenger } from "../messages/messenger";
+import type { Messenger } from "../messenger";
 import { FIRST, NO_ROUND, type Participant, type Verdict } from "../participant";
 import type { PendingStep } from "./pendingStep";
 import type { Signing } from "./signing";
-import { isSameStep, type Step } from "./step";
+import { isSameStep, type Step } from "../step";
 import type { MessageOf } from "../messages/channelMessages";
 
 /**

@@ -1,8 +1,8 @@
 import type { ChannelState, SignedState } from "../../../protocol/game/channel";
 import { advance, type Advance } from "./advance";
-import type { Messenger } from "../messages/messenger";
+import type { Messenger } from "../messenger";
 import type { Participant, Verdict } from "../participant";
-import { isSameStep, type Proposal, type Step } from "./step";
+import { isSameStep, type Proposal, type Step } from "../step";
 import type { Message } from "../messages/channelMessages";
 
 /** Signs states and collects the peers' signatures. Each own signature is stored before it is sent. */

@@ -10,7 +10,7 @@ import {
   type ResultRecord,
 } from "../../../protocol/crosschain/hashChain";
 import { messageLeaf } from "../../../protocol/crosschain/message";
-import { LANE_TOPICS, laneEvent } from "../../../relayer/cassini/watcher/gatewayLogs";
+import { LANE_TOPICS, laneEvent } from "../../../relayer/cassini/gatewayLogs";
 import { TaskError } from "../../taskError";
 
 /** Messages between two accumulators that a gateway stores. */

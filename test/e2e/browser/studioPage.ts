@@ -1,5 +1,5 @@
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
-import { Watchtower } from "../../../sdk/channel/disputes/watchtower";
+import { Watchtower } from "../../../sdk/channel/watchtower";
 import { SdkError } from "../../../sdk/errors";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import { L2Account } from "../../../sdk/layer2/l2Account";

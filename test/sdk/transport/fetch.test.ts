@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { Watchtower } from "../../../sdk/channel/disputes/watchtower";
+import { Watchtower } from "../../../sdk/channel/watchtower";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import { codeOf } from "../../support/failures";

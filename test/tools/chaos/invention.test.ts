@@ -3,7 +3,7 @@ import { type JsonRpcProvider, NonceManager, Wallet } from "ethers";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { messageIdSeq } from "../../../protocol/crosschain/message";
 import { RelayerError } from "../../../runtime/errors";
-import { LANE_TOPICS } from "../../../relayer/cassini/watcher/gatewayLogs";
+import { LANE_TOPICS } from "../../../relayer/cassini/gatewayLogs";
 import { systemClock } from "../../../runtime/systemClock";
 import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
 import { Invention } from "../../../tools/chaos/invention";

@@ -1,14 +1,14 @@
 import { expect } from "chai";
 import { extend, messageSeed } from "../../../../protocol/crosschain/hashChain";
 import { messageLeaf } from "../../../../protocol/crosschain/message";
-import { laneEvent } from "../../../../relayer/cassini/watcher/gatewayLogs";
+import { laneEvent } from "../../../../relayer/cassini/gatewayLogs";
 import {
   advance,
   disagreementOf,
   initialCursor,
   type Advance,
   type LaneCursor,
-} from "../../../../relayer/cassini/watcher/headers";
+} from "../../../../relayer/cassini/headers";
 import type { ChainLog } from "../../../../runtime/ports";
 import { deployGateway, load, onRemote, REMOTE_CHAIN } from "../../../support/contracts/crosschain";
 import { FakeChain, RECIPIENT, THERE } from "../support/fakeChain";

@@ -11,7 +11,7 @@ import { Store } from "../../../../relayer/store/store";
 import { systemClock } from "../../../../runtime/systemClock";
 import { STATE_CHANNELS } from "../../../../protocol/abi/stateChannels";
 import { Submissions } from "../../../../relayer/watchtower/submissions";
-import { Watchtower, WatchtowerFeed } from "../../../../sdk/channel/disputes/watchtower";
+import { Watchtower, WatchtowerFeed } from "../../../../sdk/channel/watchtower";
 import type { Fetch } from "../../../../sdk/transport/fetch";
 import { SdkError } from "../../../../sdk/errors";
 import { take } from "../../../support/games/countdown";

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { initialState, type ChannelState } from "../../../../protocol/game/channel";
 import { advance } from "../../../../sdk/channel/steps/advance";
-import { isSameStep, isSameTerms, type Step } from "../../../../sdk/channel/steps/step";
+import { isSameStep, isSameTerms, type Step } from "../../../../sdk/channel/step";
 import type { Rules } from "../../../../sdk/rules/rules";
 import { CountdownRules, take } from "../../../support/games/countdown";
 import { DEPOSIT, VENUE, channelOf } from "../../../support/games/channelPlayers";

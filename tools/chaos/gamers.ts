@@ -1,20 +1,20 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { Wallet, hexlify, parseEther, randomBytes } from "ethers";
-import { within } from "../../../runtime/async/abort";
-import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
-import { SdkError } from "../../../sdk/errors";
-import type { Exit } from "../../../sdk/layer2/exit";
-import { L2Account } from "../../../sdk/layer2/l2Account";
-import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
-import { SequencerApi, type Receipt } from "../../../sdk/layer2/sequencerApi";
-import { walletSigner, type L2Signer } from "../../../sdk/layer2/l2Signer";
-import { Random } from "../../../test/support/random";
-import { ACCOUNTS } from "../../../devnet/network";
-import { AMPLE_PRICE, type Actor } from "./actor";
-import { siteFacts } from "../../../services/supervisor/siteFacts";
-import type { ChaosNetwork } from "../network";
-import type { Journal } from "../journal";
-import type { GameTerms } from "../../../sdk/layer2/terms";
+import { within } from "../../runtime/async/abort";
+import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
+import { SdkError } from "../../sdk/errors";
+import type { Exit } from "../../sdk/layer2/exit";
+import { L2Account } from "../../sdk/layer2/l2Account";
+import { ASSET, RollupClient } from "../../sdk/layer2/rollupClient";
+import { SequencerApi, type Receipt } from "../../sdk/layer2/sequencerApi";
+import { walletSigner, type L2Signer } from "../../sdk/layer2/l2Signer";
+import { Random } from "../../test/support/random";
+import { ACCOUNTS } from "../../devnet/network";
+import { AMPLE_PRICE, type Actor } from "./actors/actor";
+import { siteFacts } from "../../services/supervisor/siteFacts";
+import type { ChaosNetwork } from "./network";
+import type { Journal } from "./journal";
+import type { GameTerms } from "../../sdk/layer2/terms";
 
 interface Gamer {
   readonly address: string;

@@ -1,12 +1,12 @@
-import { extend, messageSeed, resultLeaf, resultSeed, type LaneEnds } from "../../../protocol/crosschain/hashChain";
-import type { Header } from "../../../protocol/crosschain/header";
-import type { LaneState } from "../../../protocol/crosschain/laneStorage";
-import { encodeMessage } from "../../../protocol/crosschain/message";
+import { extend, messageSeed, resultLeaf, resultSeed, type LaneEnds } from "../../protocol/crosschain/hashChain";
+import type { Header } from "../../protocol/crosschain/header";
+import type { LaneState } from "../../protocol/crosschain/laneStorage";
+import { encodeMessage } from "../../protocol/crosschain/message";
 import { keccak256 } from "ethers";
-import type { ChainLog } from "../../../runtime/ports";
-import type { BlockRecord, StoredMessage, StoredResult } from "../../store/repositories/blockRepository";
+import type { ChainLog } from "../../runtime/ports";
+import type { BlockRecord, StoredMessage, StoredResult } from "../store/repositories/blockRepository";
 import { laneEvent, type LaneEvent } from "./gatewayLogs";
-import { opposite } from "../lane";
+import { opposite } from "./lane";
 
 /**
  * Reading position on a lane's source: its state at the end of `block` and the number of result records up to there.

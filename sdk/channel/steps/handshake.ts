@@ -1,10 +1,10 @@
-import type { Closings } from "../steps/closings";
-import type { Invitations } from "../steps/invitations";
-import type { Messenger } from "./messenger";
-import type { Proposals } from "../steps/proposals";
+import type { Closings } from "./closings";
+import type { Invitations } from "./invitations";
+import type { Messenger } from "../messenger";
+import type { Proposals } from "./proposals";
 import { FIRST, type Participant, type Verdict } from "../participant";
-import type { Signing } from "../steps/signing";
-import type { MessageOf } from "./channelMessages";
+import type { Signing } from "./signing";
+import type { MessageOf } from "../messages/channelMessages";
 
 /** Exchanges records with peers at each connection, so that a participant never continues from an old backup. */
 export class Handshake {

@@ -1,4 +1,4 @@
-import type { ChannelRecord } from "../record";
+import type { ChannelRecord } from "./record";
 import type { RoundTerms } from "./step";
 
 /** The stored record of a participant. */

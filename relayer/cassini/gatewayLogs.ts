@@ -1,16 +1,16 @@
 import { dataSlice, toBeHex } from "ethers";
-import type { EventName } from "../../../protocol/contractAbi";
-import { type LaneEnds, type ResultRecord } from "../../../protocol/crosschain/hashChain";
+import type { EventName } from "../../protocol/contractAbi";
+import { type LaneEnds, type ResultRecord } from "../../protocol/crosschain/hashChain";
 import {
   DEFAULT_GAS_LIMIT,
   messageId,
   messageIdSeq,
   parseInteroperableAddress,
   type Message,
-} from "../../../protocol/crosschain/message";
-import type { ChainLog } from "../../../runtime/ports";
-import { ATTRIBUTES } from "../../../protocol/abi/attributes";
-import { GATEWAY, type GatewayAbi } from "../../../protocol/abi/gateway";
+} from "../../protocol/crosschain/message";
+import type { ChainLog } from "../../runtime/ports";
+import { ATTRIBUTES } from "../../protocol/abi/attributes";
+import { GATEWAY, type GatewayAbi } from "../../protocol/abi/gateway";
 
 /** A decoded log of the source gateway, for one lane. */
 export type LaneEvent = { readonly block: bigint; readonly transactionHash: string } & (

@@ -1,4 +1,4 @@
-import type { ChannelState } from "../../../protocol/game/channel";
+import type { ChannelState } from "../../protocol/game/channel";
 
 /** Stake and options of a round. */
 export interface RoundTerms {

@@ -1,15 +1,15 @@
-import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
-import type { Target } from "../../../protocol/crosschain/header";
-import type { AttestationSigner, TxManager } from "../../../runtime/ports";
-import { whileSending } from "../../../runtime/txManager/whileSending";
-import { AuthorityEpochs, type Authority } from "./authorityEpochs";
-import type { CassiniChain, CassiniRun } from "../cassiniRun";
-import type { Part } from "../cassiniEvents";
-import { EpochPublisher } from "./epochPublisher";
-import { targetOf } from "../lane";
-import { LivenessKeeper } from "../liveness/livenessKeeper";
-import { RotationAttestor } from "./rotationAttestor";
-import { RotationRelay } from "./rotationRelay";
+import type { LaneEnds } from "../../protocol/crosschain/hashChain";
+import type { Target } from "../../protocol/crosschain/header";
+import type { AttestationSigner, TxManager } from "../../runtime/ports";
+import { whileSending } from "../../runtime/txManager/whileSending";
+import { AuthorityEpochs, type Authority } from "./epochs/authorityEpochs";
+import type { CassiniChain, CassiniRun } from "./cassiniRun";
+import type { Part } from "./cassiniEvents";
+import { EpochPublisher } from "./epochs/epochPublisher";
+import { targetOf } from "./lane";
+import { LivenessKeeper } from "./liveness/livenessKeeper";
+import { RotationAttestor } from "./epochs/rotationAttestor";
+import { RotationRelay } from "./epochs/rotationRelay";
 
 /**
  * Loops that keep all gateways at the registry's set: one publishes epochs, one signs rotations, one per gateway

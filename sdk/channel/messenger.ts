@@ -1,6 +1,6 @@
-import type { SdkErrorCode } from "../../errors";
-import type { Participant } from "../participant";
-import type { Message, MessageType, UnsignedMessage } from "./channelMessages";
+import type { SdkErrorCode } from "../errors";
+import type { Participant } from "./participant";
+import type { Message, MessageType, UnsignedMessage } from "./messages/channelMessages";
 
 /** Sends the local participant's messages to its peers. */
 export class Messenger {

@@ -1,8 +1,8 @@
-import { channelId, type Channel, type ChannelVenue, type SignedState } from "../../../protocol/game/channel";
-import { SdkError } from "../../errors";
-import { excerpt, request, type FetchResponse, type Fetch } from "../../transport/fetch";
-import type { ChannelClient } from "../channelClient";
-import { toWire } from "../messages/channelMessages";
+import { channelId, type Channel, type ChannelVenue, type SignedState } from "../../protocol/game/channel";
+import { SdkError } from "../errors";
+import { excerpt, request, type FetchResponse, type Fetch } from "../transport/fetch";
+import type { ChannelClient } from "./channelClient";
+import { toWire } from "./messages/channelMessages";
 
 const OK = 200;
 const STATE_NOT_FOUND = "STATE_NOT_FOUND";

@@ -1,12 +1,12 @@
-import type { Closings } from "../steps/closings";
-import type { Invitations } from "../steps/invitations";
+import type { Closings } from "./closings";
+import type { Invitations } from "./invitations";
 import type { Handshake } from "./handshake";
-import type { Messenger } from "./messenger";
-import type { Proposals } from "../steps/proposals";
-import type { Requests } from "../steps/requests";
+import type { Messenger } from "../messenger";
+import type { Proposals } from "./proposals";
+import type { Requests } from "./requests";
 import type { Participant, Verdict } from "../participant";
-import { ThreadBreaks } from "./threadBreaks";
-import { parseMessage, type SignedMessage, type Message, type MessageOf } from "./channelMessages";
+import { ThreadBreaks } from "../messages/threadBreaks";
+import { parseMessage, type SignedMessage, type Message, type MessageOf } from "../messages/channelMessages";
 
 /** Limit of unread messages per peer; further ones are dropped. */
 const MAX_WAITING = 256;
