@@ -15,7 +15,7 @@ import type { Transaction } from "../../../protocol/layer2/transactions/transact
 import { TREE_CAPACITY } from "../../../protocol/layer2/ledger/ledgerView";
 import { TIME, contextOf, player, segmentOf, sign } from "../../support/layer2/ledger";
 import { Random } from "../../support/random";
-import { FullTree } from "./fullTree";
+import { FullTree } from "../../support/layer2/fullTree";
 import {
   HEAVY_RULES,
   PLAIN_ENTRIES,
@@ -24,7 +24,7 @@ import {
   type HeavySegment,
   type Part,
 } from "../../support/layer2/heaviestSegments";
-import { deployVerifier, verifierCall } from "./verifierCall";
+import { deployVerifier, verifierCall } from "../../support/layer2/verifierCall";
 
 /** Number of new leaves for each kind that needs any. */
 const TAKES: Readonly<Partial<Record<Part, number>>> = {

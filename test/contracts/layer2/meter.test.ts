@@ -14,7 +14,7 @@ import {
   type HeavySegment,
   type Part,
 } from "../../support/layer2/heaviestSegments";
-import { deployVerifier, verifierCall } from "./verifierCall";
+import { deployVerifier, verifierCall } from "../../support/layer2/verifierCall";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { TRANSACTIONS } from "../../../protocol/layer2/transactions/transactions";
 

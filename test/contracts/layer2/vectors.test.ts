@@ -10,7 +10,7 @@ import {
   transactionVectors,
   treeVectors,
 } from "../../support/layer2/vectors";
-import { deployVerifier } from "./verifierCall";
+import { deployVerifier } from "../../support/layer2/verifierCall";
 
 /** Encoding of a field in `LedgerLeaves`: its offset and its length. */
 const field = (offset: number, bytes: number): number => (offset << 8) | bytes;

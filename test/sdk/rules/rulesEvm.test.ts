@@ -8,7 +8,7 @@ import { createRulesEvm } from "../../../sdk/rules/evmRules";
 import { HOSTILE_CODES } from "../../support/games/gameRules";
 import { operationCount } from "../../support/operationCount";
 import { Random } from "../../support/random";
-import { assemble } from "../../support/rulesEvm/assemble";
+import { assemble } from "../../support/assemble";
 import { EvmComparison } from "../../support/rulesEvm/comparison";
 import { EDGE_PROGRAMS } from "../../support/rulesEvm/edgePrograms";
 

@@ -8,7 +8,7 @@ import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
 import { LogReader } from "../../../runtime/chain/logs/logReader";
 import type { Store } from "../../../relayer/store/store";
 import { LogEndpoint } from "./logEndpoint";
-import { LongLane, type LongLaneShape } from "../../relayer/cassini/support/longLane";
+import { LongLane, type LongLaneShape } from "./longLane";
 
 export const LANE: LaneEnds = {
   sourceChainId: 56n,

@@ -1,7 +1,7 @@
 import { setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { hexlify, id, toBeHex } from "ethers";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
-import { assemble } from "../rulesEvm/assemble";
+import { assemble } from "../assemble";
 
 const ADDRESS = "0x000000000000000000000000000000000000f12e";
 

@@ -24,7 +24,7 @@ import { TREE_CAPACITY } from "../../../protocol/layer2/ledger/ledgerView";
 import { itemOf } from "../../../protocol/game/assetId";
 import { MAX_EXTENSIONS } from "../../../protocol/layer2/transition/turns";
 import { DOMAIN, OWNERS_KINDS, TIME, contextOf, crypto, player, sign } from "./ledger";
-import { FullTree, nonZero } from "../../contracts/layer2/fullTree";
+import { FullTree, nonZero } from "./fullTree";
 import { Random } from "../random";
 
 /** Input of a verifier for a segment, with the expected result. */

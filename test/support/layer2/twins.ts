@@ -11,7 +11,7 @@ import type { RollupVerifier } from "../../../typechain-types";
 import { bodyOf } from "./segmentBody";
 import { sampleGame, scriptedGame, type GeneratedGame, type GeneratedSegment } from "./segmentGenerator";
 import { variantsOf } from "./variants";
-import { deployVerifier, verifierCall } from "../../contracts/layer2/verifierCall";
+import { deployVerifier, verifierCall } from "./verifierCall";
 
 /** Results of both implementations for a segment. */
 export interface Comparison {

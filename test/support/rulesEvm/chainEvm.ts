@@ -1,7 +1,7 @@
 import { dataLength, dataSlice, getBytes, hexlify, toBeHex } from "ethers";
 import type { EthereumProvider } from "hardhat/types";
 import type { CallResult } from "../../../sdk/rules/engine/rulesEvm";
-import { assemble } from "./assemble";
+import { assemble } from "../assemble";
 
 const PROBE = "0x00000000000000000000000000000000000000aa";
 const TARGET = "0x00000000000000000000000000000000000000bb";

@@ -1,5 +1,5 @@
 import { toBeHex } from "ethers";
-import { assemble } from "./assemble";
+import { assemble } from "../assemble";
 
 const MAX = `0x${"ff".repeat(32)}`;
 const RETURN_TOP = "PUSH0 MSTORE 0x20 PUSH0 RETURN";

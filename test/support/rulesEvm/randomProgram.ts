@@ -1,7 +1,7 @@
 import { opcodeName } from "../../../protocol/game/opcodes";
 import { isAdmitted } from "../../../protocol/game/purity";
 import type { Random } from "../random";
-import { assemble } from "./assemble";
+import { assemble } from "../assemble";
 
 const STEPS = 120;
 /** Words that are returned at most. */

@@ -6,7 +6,7 @@ import { opcodeName } from "../../../protocol/game/opcodes";
 import { isAdmitted } from "../../../protocol/game/purity";
 import type { RulesEvm } from "../../../sdk/rules/engine/rulesEvm";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
-import { assemble } from "../../../test/support/rulesEvm/assemble";
+import { assemble } from "../../../test/support/assemble";
 
 const MAX_CODE_BYTES = 24_576;
 const GAS_PER_HASHED_WORD = 6;

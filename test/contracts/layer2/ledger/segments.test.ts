@@ -3,7 +3,7 @@ import { hexlify } from "ethers";
 import { RESULT } from "../../../../protocol/layer2/transition/result";
 import { contextOf } from "../../../support/layer2/ledger";
 import { ALICE, FUNDS, NEXT, Scene, moveOf, timeOutOf, transferOf, type Queued } from "../../../support/layer2/scene";
-import { deployVerifier, verifierCall } from "../verifierCall";
+import { deployVerifier, verifierCall } from "../../../support/layer2/verifierCall";
 
 const { Applied, WrongLeaf, Malformed } = RESULT;
 

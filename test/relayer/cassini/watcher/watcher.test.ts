@@ -6,7 +6,7 @@ import { Watcher } from "../../../../relayer/cassini/watcher/watcher";
 import { Store } from "../../../../relayer/store/store";
 import { LANE, catchUp } from "../../../support/endpoints/catchUp";
 import { FakeChain } from "../support/fakeChain";
-import { LongLane } from "../support/longLane";
+import { LongLane } from "../../../support/endpoints/longLane";
 import { epochOf } from "../../../support/scenes/operators";
 
 const { signal } = new AbortController();

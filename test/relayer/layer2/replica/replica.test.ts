@@ -1,14 +1,14 @@
 import { expect } from "chai";
-import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
-import { MemoryPages } from "../../../../../protocol/layer2/ledger/pages";
-import { TREE_PAGE_SETS } from "../../../../../protocol/layer2/ledger/tree";
-import { MemoryJournal } from "../../../../../relayer/layer2/replica/journal";
-import { Replica } from "../../../../../relayer/layer2/replica/replica";
-import type { SignatureRecovery } from "../../../../../relayer/layer2/signatures/signatureBatch";
-import { SignatureWorkers } from "../../../../../relayer/layer2/signatures/signatureWorkers";
-import { digests } from "../../../../support/layer2/ledger";
-import { ScriptedBatches } from "../../../../support/layer2/scriptedBatches";
-import { codeOf } from "../../../../support/expectError";
+import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
+import { MemoryPages } from "../../../../protocol/layer2/ledger/pages";
+import { TREE_PAGE_SETS } from "../../../../protocol/layer2/ledger/tree";
+import { MemoryJournal } from "../../../../relayer/layer2/replica/journal";
+import { Replica } from "../../../../relayer/layer2/replica/replica";
+import type { SignatureRecovery } from "../../../../relayer/layer2/signatures/signatureBatch";
+import { SignatureWorkers } from "../../../../relayer/layer2/signatures/signatureWorkers";
+import { digests } from "../../../support/layer2/ledger";
+import { ScriptedBatches } from "../../../support/layer2/scriptedBatches";
+import { codeOf } from "../../../support/expectError";
 
 describe("a replica", () => {
   it("finds no true batch false because its own leaves are damaged", async () => {

@@ -8,7 +8,7 @@ import type {
   RollupVerifier,
   WitnessStruct,
 } from "../../../typechain-types/contracts/layer2/RollupVerifier";
-import { DOMAIN } from "../../support/layer2/ledger";
+import { DOMAIN } from "./ledger";
 
 interface State {
   readonly root: Uint8Array;

@@ -1,11 +1,11 @@
 import { expect } from "chai";
-import type { ChannelOptions } from "../../../../sdk/channel/channelOptions";
-import { SdkError } from "../../../../sdk/errors";
-import { memoryTransports } from "../../../support/games/memoryTransport";
-import { PeerLink } from "../../../../sdk/transport/peerLink";
-import type { Transport } from "../../../../sdk/transport/transport";
-import { CountdownRules, SimultaneousRules, heapOf, take } from "../../../support/games/countdown";
-import { channelOf, clientsOf, join, sendingBy, table, until, type Party } from "../../../support/games/channelPlayers";
+import type { ChannelOptions } from "../../../sdk/channel/channelOptions";
+import { SdkError } from "../../../sdk/errors";
+import { memoryTransports } from "../../support/games/memoryTransport";
+import { PeerLink } from "../../../sdk/transport/peerLink";
+import type { Transport } from "../../../sdk/transport/transport";
+import { CountdownRules, SimultaneousRules, heapOf, take } from "../../support/games/countdown";
+import { channelOf, clientsOf, join, sendingBy, table, until, type Party } from "../../support/games/channelPlayers";
 
 const TERMS = { stake: 100n, setup: "0x05" };
 /** Terms of a round in which anyone may move, so that the first participant proposes. */

@@ -1,18 +1,18 @@
 import { expect } from "chai";
-import { extend, messageSeed } from "../../../../protocol/crosschain/hashChain";
-import { messageLeaf } from "../../../../protocol/crosschain/message";
-import { laneEvent } from "../../../../relayer/cassini/gatewayLogs";
+import { extend, messageSeed } from "../../../protocol/crosschain/hashChain";
+import { messageLeaf } from "../../../protocol/crosschain/message";
+import { laneEvent } from "../../../relayer/cassini/gatewayLogs";
 import {
   advance,
   disagreementOf,
   initialCursor,
   type Advance,
   type LaneCursor,
-} from "../../../../relayer/cassini/headers";
-import type { ChainLog } from "../../../../runtime/ports";
-import { deployGateway, load, onRemote, REMOTE_CHAIN } from "../../../support/contracts/crosschain";
-import { FakeChain, RECIPIENT, THERE } from "../support/fakeChain";
-import { epochOf } from "../../../support/scenes/operators";
+} from "../../../relayer/cassini/headers";
+import type { ChainLog } from "../../../runtime/ports";
+import { deployGateway, load, onRemote, REMOTE_CHAIN } from "../../support/contracts/crosschain";
+import { FakeChain, RECIPIENT, THERE } from "./support/fakeChain";
+import { epochOf } from "../../support/scenes/operators";
 
 const GENESIS = epochOf(1n, ["a", "b", "c", "d"]);
 

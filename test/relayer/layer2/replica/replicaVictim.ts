@@ -1,8 +1,8 @@
 import { writeSync } from "node:fs";
-import { ReplicaFile } from "../../../../../relayer/layer2/replica/replicaFile";
-import { systemClock } from "../../../../../runtime/systemClock";
-import { Random } from "../../../../support/random";
-import { ScriptedBatches } from "../../../../support/layer2/scriptedBatches";
+import { ReplicaFile } from "../../../../relayer/layer2/replica/replicaFile";
+import { systemClock } from "../../../../runtime/systemClock";
+import { Random } from "../../../support/random";
+import { ScriptedBatches } from "../../../support/layer2/scriptedBatches";
 
 export const SEED = 7;
 export const BATCHES = 24n;

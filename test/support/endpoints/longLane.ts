@@ -1,17 +1,17 @@
 import { keccak256, toBeHex } from "ethers";
-import { extend, messageSeed, resultSeed, type LaneEnds } from "../../../../protocol/crosschain/hashChain";
-import type { ProvenLane } from "../../../../protocol/crosschain/laneStorage";
+import { extend, messageSeed, resultSeed, type LaneEnds } from "../../../protocol/crosschain/hashChain";
+import type { ProvenLane } from "../../../protocol/crosschain/laneStorage";
 import {
   interoperableAddress,
   encodeMessage,
   gatewayTag,
   messageId,
   type Message,
-} from "../../../../protocol/crosschain/message";
-import type { ChainLog, VerifiedBlock } from "../../../../runtime/ports";
-import { opposite } from "../../../../relayer/cassini/lane";
-import { ATTRIBUTES } from "../../../../protocol/abi/attributes";
-import { GATEWAY } from "../../../../protocol/abi/gateway";
+} from "../../../protocol/crosschain/message";
+import type { ChainLog, VerifiedBlock } from "../../../runtime/ports";
+import { opposite } from "../../../relayer/cassini/lane";
+import { ATTRIBUTES } from "../../../protocol/abi/attributes";
+import { GATEWAY } from "../../../protocol/abi/gateway";
 
 const ACCOUNT = "0x00000000000000000000000000000000000A11cE";
 const MESSAGE_SENT = GATEWAY.getEvent("MessageSent").topicHash;

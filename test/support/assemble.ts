@@ -1,5 +1,5 @@
 import { getBytes } from "ethers";
-import { opcodeName } from "../../../protocol/game/opcodes";
+import { opcodeName } from "../../protocol/game/opcodes";
 
 const OPCODES = new Map(Array.from({ length: 256 }, (_, opcode) => [opcodeName(opcode) ?? "", opcode] as const));
 const PUSH0 = 0x5f;

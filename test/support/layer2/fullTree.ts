@@ -1,8 +1,8 @@
 import { decodeLeaf, encodeLeaf, type Leaf } from "../../../protocol/layer2/ledger/leaves";
 import { rootOf, type Multiproof } from "../../../protocol/layer2/ledger/tree";
 import { TREE_CAPACITY, type LedgerView } from "../../../protocol/layer2/ledger/ledgerView";
-import { crypto } from "../../support/layer2/ledger";
-import type { Random } from "../../support/random";
+import { crypto } from "./ledger";
+import type { Random } from "../random";
 
 const INDEX_BITS = 32;
 const SPREAD_BITS = 8;
