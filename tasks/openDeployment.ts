@@ -5,6 +5,8 @@ import {
 } from "../deploy/deploymentFile/deployedContracts";
 import { connect, type ContractTypes } from "../deploy/contracts";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
+import type { ContractAddresses } from "../sdk/chain/boundContract";
+import { DeploymentFile as Addresses } from "../sdk/deploymentFile";
 import { TaskError } from "./taskError";
 import { type Session, withExplainedErrors } from "./session";
 import { parseAccount } from "./parseValues";
@@ -42,6 +44,9 @@ export async function openDeployment(session: Session): Promise<DeployedContract
   const deploymentFile = await loadDeployed(session);
   return withExplainedErrors(session, () => connectContracts(deploymentFile, session.provider, session.artifacts));
 }
+
+/** Returns a deployment's addresses in the form that the SDK's clients take. */
+export const addressesOf = (deploymentFile: DeploymentFile): ContractAddresses => Addresses.read(deploymentFile);
 
 /** COS and what gives it out, on the home chain. */
 export async function openCOS(session: Session): Promise<TokenContracts> {

@@ -1,5 +1,15 @@
-import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
-import { decodeRevert, type KnownErrors, type PreparedCall } from "./preparedCall";
+import type {
+  AbiTypes,
+  Args,
+  ContractAbi,
+  Decoded,
+  EventFields,
+  EventName,
+  FunctionName,
+  Returned,
+} from "../../protocol/contractAbi";
+import type { SdkError } from "../errors";
+import { decodeRevert, revertError, type KnownErrors, type PreparedCall } from "./preparedCall";
 
 /** Executes `eth_call`. An ethers provider or a connected ethers signer is a `ChainReader`. */
 export interface ChainReader {
@@ -17,6 +27,8 @@ export interface ContractAddresses {
 
 /** A contract at an address, which reads its functions and prepares calls to them. */
 export class BoundContract<Abi extends AbiTypes> {
+  private readonly constants = new Map<string, unknown>();
+
   constructor(
     readonly address: string,
     private readonly abi: ContractAbi<Abi>,
@@ -40,6 +52,29 @@ export class BoundContract<Abi extends AbiTypes> {
       throw decodeRevert(error, this.errors) ?? error;
     });
     return this.abi.decodeReturned(method, result);
+  }
+
+  /** Like `read`, for a result that never changes. Only the first call makes a request. */
+  async constant<Name extends FunctionName<Abi>>(method: Name, args: Args<Abi, Name>): Promise<Returned<Abi, Name>> {
+    const key = [method, ...args].join();
+    if (!this.constants.has(key)) this.constants.set(key, await this.read(method, args));
+    return this.constants.get(key) as Returned<Abi, Name>;
+  }
+
+  /** Decodes the events of one name that this contract emitted. */
+  events<Name extends EventName<Abi>>(
+    name: Name,
+    logs: readonly { readonly address: string; readonly topics: readonly string[]; readonly data: string }[],
+  ): readonly Decoded<EventFields<Abi, Name>>[] {
+    const { topicHash } = this.abi.getEvent(name);
+    return logs
+      .filter(({ address, topics }) => address.toLowerCase() === this.address.toLowerCase() && topics[0] === topicHash)
+      .map((log) => this.abi.decodeEventLog(name, log));
+  }
+
+  /** Creates the error for a call that is certain to revert. Its cause has the revert data, as a provider's error would. */
+  revert<Name extends keyof Abi["errors"] & string>(name: Name, args: Abi["errors"][Name]): SdkError {
+    return revertError(this.errors, name, args, { data: this.abi.dynamic.encodeErrorResult(name, args) });
   }
 
   /** Encodes a call, with the native value and the approval that it needs. */

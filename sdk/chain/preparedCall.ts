@@ -1,4 +1,4 @@
-import type { AnyAbi } from "../../protocol/contractAbi";
+import type { AnyAbi, Bytes, Integer } from "../../protocol/contractAbi";
 import { findExplanation, type ErrorCatalogue } from "../../protocol/contractErrors/explanation";
 import { revertData } from "../../protocol/revertData";
 import { SdkError } from "../errors";
@@ -24,6 +24,18 @@ export interface ItemApproval {
   readonly token: string;
   /** The contract that transfers the items. It is approved for all of the sender's items. */
   readonly spender: string;
+}
+
+/** An ERC-2612 signature that grants an allowance within the call that uses it, which saves a transaction. */
+export interface Permit {
+  /** When the permit expires, in Unix seconds. */
+  readonly deadline: Integer;
+  /** The signature's recovery ID: 27 or 28. */
+  readonly v: Integer;
+  /** The signature's first 32 bytes. */
+  readonly r: Bytes;
+  /** The signature's second 32 bytes. */
+  readonly s: Bytes;
 }
 
 /** What is needed to decode and explain the errors of some contracts. */

@@ -8,9 +8,9 @@ export interface GovernorRules {
   readonly quorum: bigint;
   /** The time from a proposal's creation to the start of its vote. */
   readonly votingDelaySeconds: bigint;
-  /** The duration of a vote. */
+  /** The duration of a vote, without extensions. */
   readonly votingPeriodSeconds: bigint;
-  /** The time by which a vote is extended if its outcome changes shortly before its end. */
+  /** The voting time that must remain after a vote changes the outcome. The deadline is extended if necessary. */
   readonly extensionSeconds: bigint;
   /** The time from queueing a proposal until it can be executed. */
   readonly delaySeconds: bigint;

@@ -133,6 +133,11 @@ export class DelegationClient {
     return { validator, shares, bond, reward, unbondings: (await Promise.all(all)).flat() };
   }
 
+  /** Returns the address of the ecosystem vault, which funds the rewards. */
+  ecosystemVault(): Promise<string> {
+    return this.contract.constant("VAULT", []);
+  }
+
   /** Returns true if part of the reward budget was left unpaid. See `prepareSweep`. */
   async hasUndistributed(): Promise<boolean> {
     return (await this.contract.read("undistributed", [])) > 0n;

@@ -1,8 +1,9 @@
 import { ZeroAddress } from "ethers";
 import { connect } from "../../deploy/contracts";
+import type { Permit } from "../../sdk/chain/preparedCall";
 import { showCOS } from "../currency";
 import { contractError, formatRevert } from "../explain";
-import { signPermit, type Permit } from "./permit";
+import { signPermit } from "./permit";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import { rehearse, submit, type Call } from "./submit";

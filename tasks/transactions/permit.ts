@@ -1,14 +1,7 @@
 import { Signature, TypedDataEncoder } from "ethers";
 import { connect } from "../../deploy/contracts";
+import type { Permit } from "../../sdk/chain/preparedCall";
 import type { Session } from "../session";
-
-/** An ERC-2612 signature, as the contracts take it. */
-export interface Permit {
-  readonly deadline: bigint;
-  readonly v: number;
-  readonly r: string;
-  readonly s: string;
-}
 
 /** Time for a person to confirm the transaction that carries the permit. */
 const PERMIT_SECONDS = 3_600n;

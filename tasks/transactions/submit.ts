@@ -16,6 +16,14 @@ export interface Call {
   readonly gasLimit?: bigint;
 }
 
+/** Leaves out the other fields of a call that one of the SDK's clients has prepared. */
+const requestOf = ({ to, data, value, gasLimit }: Call): Call => ({
+  to,
+  data,
+  ...(value !== undefined && { value }),
+  ...(gasLimit !== undefined && { gasLimit }),
+});
+
 /**
  * Simulates a call, asks for confirmation if required, sends it and waits until it is mined. Reverts are decoded into
  * readable errors.
@@ -31,7 +39,7 @@ export async function submit(session: Session, what: string, call: Call): Promis
     await session.confirm(`${what}\n  as ${signer.address} on ${session.network} (chain ${session.chainId})${cost}`);
     const nonce = await session.nonce(signer);
     const receipt = await onceOnly(what, nonce, async () => {
-      const sent = await signer.sendTransaction({ ...call, ...fees, gasLimit, nonce });
+      const sent = await signer.sendTransaction({ ...requestOf(call), ...fees, gasLimit, nonce });
       return sent.wait();
     });
     if (receipt === null) throw new TaskError("The transaction was not mined.");
@@ -80,7 +88,7 @@ async function onceOnly<Result>(what: string, nonce: number, send: () => Promise
 }
 
 async function estimated(signer: TaskSigner, call: Call): Promise<bigint> {
-  return withGasMargin(await signer.estimateGas(call));
+  return withGasMargin(await signer.estimateGas(requestOf(call)));
 }
 
 /**
@@ -88,7 +96,7 @@ async function estimated(signer: TaskSigner, call: Call): Promise<bigint> {
  */
 export async function rehearse(session: Session, from: string, call: Call): Promise<void> {
   const blockTag = session.live ? "latest" : "pending";
-  await withExplainedErrors(session, () => session.provider.call({ from, ...call, blockTag }));
+  await withExplainedErrors(session, () => session.provider.call({ from, ...requestOf(call), blockTag }));
 }
 
 /** Returns the arguments of a contract's first event of this name in a receipt. Throws if there is none. */

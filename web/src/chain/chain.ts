@@ -10,6 +10,8 @@ import type {
 } from "../../../protocol/contractAbi";
 import type { ListedChain } from "../../../protocol/api/onchainConfig";
 import { revertData } from "../../../protocol/revertData";
+import type { ChainReader } from "../../../sdk/chain/boundContract";
+import type { PreparedCall } from "../../../sdk/chain/preparedCall";
 import { t } from "../ui/language";
 import { UserFacingError, dynamicCode } from "../ui/userFacingError";
 import { Reverted } from "./reverted";
@@ -30,6 +32,20 @@ export interface Call {
   /** ABIs with the errors that it may revert with. */
   readonly errors?: readonly AnyAbi[];
 }
+
+/** Lets the SDK's clients read from a chain. */
+export const readerOf = (chain: Chain): ChainReader => ({
+  call: (request) => chain.rpc("eth_call", request, "latest"),
+});
+
+/** Converts a call that one of the SDK's clients has prepared. `spend` takes care of a token approval. */
+export const callOn = ({ chainId }: Chain, { to, data, value, errors }: PreparedCall): Call => ({
+  chainId,
+  to,
+  data,
+  value,
+  errors: errors.abis,
+});
 
 /** Returns the contracts' clock, in Unix seconds. */
 export async function timeOf({ rpc }: Chain): Promise<bigint> {

@@ -1,6 +1,6 @@
 import { findExplanation } from "../../../protocol/contractErrors/explanation";
 import { UserFacingError } from "../ui/userFacingError";
-import { Reverted } from "./reverted";
+import { revertIn, type Reverted } from "./reverted";
 import { RpcError } from "./rpc";
 import { t } from "../ui/language";
 
@@ -22,7 +22,8 @@ async function explainRevert({ code, message }: Reverted): Promise<string> {
 
 /** Returns the text that the user reads for any error. */
 export async function explain(error: unknown): Promise<string> {
-  if (error instanceof Reverted) return explainRevert(error);
+  const reverted = revertIn(error);
+  if (reverted !== undefined) return explainRevert(reverted);
   if (error instanceof UserFacingError) return error.message;
   if (error instanceof RpcError)
     return t("The blockchain’s server refuses: {message}", { message: error.message.slice(0, 200) });

@@ -1,5 +1,6 @@
+import type { SdkError } from "../../../sdk/errors";
 import { t } from "../ui/language";
-import { UserFacingError, type UserFacingErrorCode } from "../ui/userFacingError";
+import { UserFacingError, dynamicCode, type UserFacingErrorCode } from "../ui/userFacingError";
 
 /**
  * A call that a contract rejected. Its message only names the contract's error, so show it to the user with `explain`,
@@ -17,8 +18,19 @@ export class Reverted extends UserFacingError {
   }
 }
 
+/** Returns the revert that a simulation or one of the SDK's clients has thrown, or undefined for any other error. */
+export function revertIn(error: unknown): Reverted | undefined {
+  if (error instanceof Reverted) return error;
+  // `instanceof SdkError` would add all of the SDK's error texts to the first page.
+  const { code, context } = Object(error) as Partial<SdkError>;
+  if (code !== "CHAIN_REVERTED") return undefined;
+  const name = context?.error;
+  return new Reverted(typeof name === "string" && name !== "unknown" ? dynamicCode(name) : undefined);
+}
+
 /** Returns the error if it is a revert, and throws it otherwise, so that a failed request is never taken for a result. */
 export function asReverted(error: unknown): Reverted {
-  if (error instanceof Reverted) return error;
-  throw error;
+  const reverted = revertIn(error);
+  if (reverted === undefined) throw error;
+  return reverted;
 }

@@ -9,7 +9,8 @@ import {
 } from "../../../protocol/api/onchainConfig";
 import type { Server } from "../../../sdk/site/server";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
-import { Contract, type Chain } from "./chain";
+import type { ChainReader, ContractAddresses } from "../../../sdk/chain/boundContract";
+import { Contract, readerOf, type Chain } from "./chain";
 import { UserFacingError } from "../ui/userFacingError";
 import { batchingRpc } from "./rpc";
 import { isSameAddress, type Unit } from "../ui/text";
@@ -39,6 +40,7 @@ export class Site {
   /** Leaves of the exits that this page has made or seen waiting. They stay listed when they are paid. */
   readonly awaited = new Set<number>();
   private readonly constants = new Map<string, unknown>();
+  private readonly clients = new Map<unknown, unknown>();
 
   constructor(
     readonly server: Server,
@@ -73,6 +75,13 @@ export class Site {
     ...passedOn: readonly AnyAbi[]
   ): Contract<Abi> {
     return new Contract(this.home, this.addressOf(name), abi, passedOn);
+  }
+
+  /** Returns one of the SDK's clients for the home chain. It is created once, so that it keeps the constants it has read. */
+  client<Client>(Class: new (reader: ChainReader, deployment: ContractAddresses) => Client): Client {
+    const contract = (name: string) => ({ address: this.addressOf(name as AppContractName) });
+    if (!this.clients.has(Class)) this.clients.set(Class, new Class(readerOf(this.home), { contract }));
+    return this.clients.get(Class) as Client;
   }
 
   tokensOn(chain: Chain): readonly Token[] {
