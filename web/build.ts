@@ -18,11 +18,13 @@ const TEXTS = /\.(js|json|css|html|svg)$/;
 
 const STAKING_ABIS =
   /abi.(cosStaking|delegation|merkleAirdrop|nodeStaking|releaseSchedule|revenueSplitter|validatorRegistry|vesting)\.ts/;
+const EVENT_SENTENCES = /features.(explorer.sentences|\w+.explorer)\.ts$/;
 /** Modules that always load together compress better as one file. A group takes what its modules import, in this order. */
 const CHUNKS = [
   { name: "settings", tags: ["$initial" as const] },
   { name: "shell", test: /src.app.start\.tsx/ },
   { name: "stakingAbis", test: STAKING_ABIS, includeDependenciesRecursively: false },
+  { name: "sentences", test: EVENT_SENTENCES, includeDependenciesRecursively: false },
   { name: "three", test: /node_modules.three./ },
 ];
 
@@ -54,7 +56,7 @@ async function buildWebApp(): Promise<void> {
       rolldownOptions: { checks: { bundlerTimings: false }, output: { codeSplitting: { groups: CHUNKS } } },
     },
   });
-  writeFileSync(join(DRAFT, PAGE_PATHS_FILE), JSON.stringify(["/", ...Object.keys(ROUTES)]));
+  writeFileSync(join(DRAFT, PAGE_PATHS_FILE), JSON.stringify(["/", ...ROUTES.map(({ pattern }) => pattern)]));
   writeFileSync(join(DRAFT, "licences.txt"), licencesOf(bundled));
   await compress();
   writeFileSync(join(DRAFT, WORLD_FILE), await world);

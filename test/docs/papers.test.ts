@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { expect } from "chai";
 
 const text = readFileSync("docs/WHITEPAPER.md", "utf8");
@@ -17,7 +17,10 @@ describe("The promises of the five papers", () => {
   });
 
   it("name only pages that a site has", () => {
-    const routes = readFileSync("web/src/app/routes.ts", "utf8");
+    const routes = readdirSync("web/src", { recursive: true, encoding: "utf8" })
+      .filter((file) => /\b(routes|webApp)\.ts$/.test(file))
+      .map((file) => readFileSync(`web/src/${file}`, "utf8"))
+      .join("");
     const pages = Array.from(text.matchAll(/`(\/[^`]*)`/g), ([, path]) => path);
     expect(pages).to.include("/world");
     expect(pages.filter((path) => !routes.includes(`"${path}":`))).to.deep.equal([]);

@@ -1,17 +1,15 @@
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { id, toBeHex } from "ethers";
-import { ethers } from "hardhat";
 import { FILES } from "../../protocol/abi/files";
 import type { Fetch } from "../../sdk/transport/fetch";
 import { eventsOf } from "../../web/src/chain/events";
 import type { UserFacingError } from "../../web/src/ui/userFacingError";
-import { likenessOf } from "../../web/src/chain/names";
+import { likenessOf } from "../../web/src/features/people/names/names";
 import { Site } from "../../web/src/chain/site";
 import { spend } from "../../web/src/chain/spend";
 import type { ConnectedAccount } from "../../web/src/chain/transact";
 import { requireSubject } from "../../web/src/features/world/complaints/subject";
-import { readCandidates, readClub, type Club } from "../../web/src/features/cover/clubs";
 import {
   findByFile,
   forkWarning,
@@ -45,18 +43,12 @@ describe("The pages, with an index that lies or is silent", () => {
   });
   beforeEach(() => void ([told, calls] = [undefined, 0]));
 
-  it("look up no more records, candidates or events than they have asked for", async () => {
+  it("look up no more records or events than they have asked for", async () => {
     told = { rows: many(32).map((uid) => ({ uid })), withheld: many(32).reverse() };
     await findByFile(site, id("file"));
     expect(calls).to.equal(10);
 
-    await home
-      .mutual!.connect(await ethers.getSigner(records.farm))
-      .createClub(home.token.cos, 1, "Club", [records.mill, records.shop]);
-    const club = (await readClub(site, 1n)) as Club;
-    [told, calls] = [{ rows: many(20).map((account) => ({ args: { account } })) }, 0];
-    await readCandidates(site, club);
-    expect(calls).to.equal(64);
+    told = { rows: many(20).map((account) => ({ args: { account } })) };
     expect((await eventsOf(site, user.address, undefined, 1)).rows).to.have.length(100);
   });
 

@@ -10,6 +10,7 @@ import { begunPurchase, buyName, primaryOf } from "../../web/src/features/people
 import { codeOf } from "../support/failures";
 import { buyName as boughtFor } from "../support/scenes/buyName";
 import { deployForWebApp, accountScene } from "../support/scenes/accountScene";
+import { Site } from "../../web/src/chain/site";
 
 describe("Names, by the pages' code", () => {
   let home: Awaited<ReturnType<typeof deployForWebApp>>;
@@ -33,6 +34,15 @@ describe("Names, by the pages' code", () => {
       "NOT_A_RECEIVER",
       "NOT_AN_ADDRESS",
     ]);
+  });
+
+  it("are not accepted on a network without them, where addresses still are", async () => {
+    const { server, network, chains, contracts } = scene.site;
+    const [coreOnly, address] = [chains.map((chain) => ({ ...chain, optional: {} })), Wallet.createRandom().address];
+    const site = new Site(server, network, { chains: coreOnly, contracts, tokens: [] });
+    await boughtFor(home, "ada", address);
+    expect(await codeOf(resolveAccount(site, "@ada"))).to.equal("NOT_AN_ADDRESS");
+    expect(await resolveAccount(site, address)).to.deep.equal({ address });
   });
 
   it("stand in a review beside the address, and get nothing if they change hands before it is confirmed", async () => {

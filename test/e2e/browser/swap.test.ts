@@ -7,7 +7,7 @@ import { newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
 
 describe("A holder of BNB", () => {
-  it("swaps it for GOLD and bridges that; a site without a router has no such page", async () => {
+  it("swaps it for GOLD and bridges that; a site without a router says that it has no swaps", async () => {
     const [browser, { webApp, tokens, seedCommerce }] = [await startBrowser(), await playground()];
     try {
       const person = await newPerson(browser, webApp.url, "phone");
@@ -46,7 +46,7 @@ describe("A holder of BNB", () => {
         route.fulfill({ json: { ...network, onchain: { ...network.onchain, chains } } }),
       );
       await page.reload();
-      await see(page, "There is no such page.");
+      await see(page, "This feature is not available on this network.");
       await open(page, "Wallet");
       await link(page, "Bridge").waitFor();
       expect(await link(page, "Swap").count()).to.equal(0);

@@ -11,6 +11,8 @@ import type { Review } from "../../../web/src/ui/review";
 import { Site } from "../../../web/src/chain/site";
 import { connectAccount } from "../../../web/src/chain/transact";
 import { homeParameters, optionsFor, startValidators } from "./deployment";
+import { installApps } from "../../../web/src/chain/webApps";
+import { NAME_SERVICE } from "../../../web/src/features/people/names/nameService";
 
 const KEY = new Wallet(id("holder"));
 
@@ -55,6 +57,7 @@ interface Script {
 
 /** Returns a holder on the in-process chain, whose endpoint, wallet and index follow `script`. */
 export function accountScene({ deploymentFile, gateway }: Awaited<ReturnType<typeof deployForWebApp>>) {
+  installApps([{ contract: "Names", nameService: NAME_SERVICE }]);
   const script: Script = {};
   const { chainId } = deploymentFile;
   const contracts = appContracts(deploymentFile);

@@ -1,9 +1,7 @@
 import { signal } from "@preact/signals";
-import type { ShownNames } from "../../../protocol/apps/people/namesApi";
-import { shownName } from "../../../protocol/apps/people/shownName";
-import { ask } from "../../../sdk/site/server";
-import { readyNetwork, server } from "../chain/networkState";
+import { server } from "../chain/networkState";
 import { shortHex } from "../ui/text";
+import { currentNameService, formatName } from "../chain/deployedApps";
 
 /** Most accounts of one request to the index. */
 const BATCH = 100;
@@ -20,7 +18,9 @@ async function askWanted(): Promise<void> {
   while (wanted.length > 0) {
     const accounts = wanted.splice(0, BATCH);
     // Without an answer the addresses stay.
-    const names = await ask<ShownNames>(server, `/api/names?accounts=${accounts.join()}`).catch(() => undefined);
+    const names = await currentNameService()
+      ?.namesOf(server, accounts)
+      .catch(() => undefined);
     const changed = accounts.filter((account) => names && names[account] !== known.peek().get(account));
     if (changed.length > 0)
       known.value = new Map([...known.peek(), ...changed.map((account) => [account, names?.[account]] as const)]);
@@ -33,12 +33,12 @@ async function askWanted(): Promise<void> {
  */
 export function knownName(address: string): string | undefined {
   const [account, now] = [address.toLowerCase(), performance.now()];
-  if (readyNetwork() && /^0x\w{40}$/.test(account) && now > (askedAt.get(account) ?? -Infinity) + FRESH_MS) {
+  if (currentNameService() && /^0x\w{40}$/.test(account) && now > (askedAt.get(account) ?? -Infinity) + FRESH_MS) {
     askedAt.set(account, now);
     if (wanted.push(account) === 1) setTimeout(askWanted, GATHER_MS);
   }
   const name = known.value.get(account);
-  return name && shownName(name);
+  return name && formatName(name);
 }
 
 /** Returns an account's name, or else its short address. */

@@ -1,5 +1,4 @@
 import { useSignal } from "@preact/signals";
-import { useDueVotes } from "../features/governance/dueVotes";
 import { nativeToken, readyNetwork } from "../chain/networkState";
 import { Icon } from "../ui/Icon";
 import { Avatar } from "../ui/Identity";
@@ -8,13 +7,15 @@ import { remembered } from "../account/remembered";
 import { useStanding } from "../account/standing";
 import { t } from "../ui/language";
 import { accountText } from "../account/knownNames";
+import { useReminders } from "../account/reminders";
 
 /** The account in the header, or the way to it. */
 export function AccountBar() {
   const address = remembered.value?.address;
-  const [standing, votes, hasFailed] = [useStanding().value, useDueVotes(), useSignal(false)];
+  const [standing, reminders, hasFailed] = [useStanding().value, useReminders(), useSignal(false)];
   if (address !== undefined) {
-    const [account, count] = [accountText(address), (standing?.tables.length ?? 0) + votes];
+    const account = accountText(address);
+    const count = reminders.reduce((sum, reminder) => sum + reminder.count, standing?.tables.length ?? 0);
     return (
       <div class="account" data-account={address}>
         {standing !== undefined && (

@@ -6,7 +6,6 @@ import { AccountBar } from "./AccountBar";
 import { chatNote } from "../account/chatAccount";
 import { OpenTables } from "../features/play/OpenTables";
 import { Home } from "../features/play/pages/Home";
-import { SavingsWatch } from "../features/people/savings/SavingsWatch";
 import { Icon } from "../ui/Icon";
 import { Toast } from "../ui/Toast";
 import { Halts } from "./Halts";
@@ -14,34 +13,55 @@ import { Lazy } from "../ui/Lazy";
 import { isUnavailable, network } from "../chain/networkState";
 import { NoSuchPage } from "../ui/NoSuchPage";
 import { queries } from "../chain/queries";
-import { ROUTES } from "./routes";
+import { ROUTES, type PageRoute } from "./routes";
+import { currentTab, mainTabs } from "./tabs";
 import { LANGUAGES, choose, language } from "../ui/settings";
 import { t } from "../ui/language";
+import { remembered } from "../account/remembered";
+import { deployedApps, shownApps } from "../chain/deployedApps";
 
-const TABS = [
-  { href: "/", name: t("Play"), icon: "play", paths: /^\/($|play|table)/ },
-  { href: "/world", name: t("World"), icon: "world", paths: /^\/(world|files|complaints)/ },
-  { href: "/market", name: t("Market"), icon: "market", paths: /^\/market/ },
-  { href: "/earn", name: t("Earn"), icon: "earn", paths: /^\/(earn|govern|polls|cover)/ },
-  { href: "/wallet", name: t("Wallet"), icon: "wallet", paths: /^\/(wallet|swap|pay)/ },
-  { href: "/explorer", name: t("Explorer"), icon: "explorer", paths: /^\/(explorer|attestations)/ },
-] as const;
+function RoutePage({ route: { load, app }, id }: { readonly route: PageRoute; readonly id: string }) {
+  const { path } = useRoute();
+  if (app !== undefined && !shownApps().includes(app))
+    return <NoSuchPage title={t("This feature is not available on this network.")} />;
+  return <Lazy key={path} load={load} props={{ id }} />;
+}
 
-const PAGES = Object.entries(ROUTES).map(([pattern, load]) => {
-  function Page() {
-    const { path, params } = useRoute();
-    return <Lazy key={path} load={load} props={{ id: params.id ?? "" }} />;
-  }
-  return <Route key={pattern} path={pattern} component={Page} />;
+const PAGES = ROUTES.map((route) => {
+  const Page = () => <RoutePage route={route} id={useRoute().params.id ?? ""} />;
+  return <Route key={route.pattern} path={route.pattern} component={Page} />;
 });
 
 const notice = async () => (await import("../features/friends/Notice")).Notice;
 /** The shell is not rendered again for each change of what was read. */
 const ChatNotice = () => (chatNote() === null ? null : <Lazy isQuiet load={notice} props={{}} />);
-/** The router matches whole parts of a path only, so the page of a name is found here. */
+/** The router matches only whole segments of a path, so a pattern with a prefix, such as `/@:id`, is matched here. */
 function OtherPage() {
-  const [[, id], load] = [/^\/@([^/]+)$/.exec(useRoute().path) ?? [], ROUTES["/@:id"]];
-  return id && load ? <Lazy key={id} load={load} props={{ id }} /> : <NoSuchPage />;
+  const [, prefix, id = ""] = /^\/(\W)([^/]+)$/.exec(useRoute().path) ?? [];
+  const route = ROUTES.find(({ pattern }) => pattern === `/${prefix}:id`);
+  return route ? <RoutePage route={route} id={id} /> : <NoSuchPage />;
+}
+
+/** The applications' notices for the account that is signed in. */
+function Banners() {
+  const account = remembered.value?.address;
+  return deployedApps().map(
+    ({ contract, banner }) => account && banner && <Lazy key={contract} isQuiet load={banner} props={{ account }} />,
+  );
+}
+
+function MainTabs() {
+  const current = currentTab(shownApps(), useLocation().path);
+  return (
+    <nav class="main-tabs" aria-label={t("Main")}>
+      {mainTabs(shownApps()).map(({ href, name, icon }) => (
+        <a key={href} href={href} aria-current={href === current ? "page" : undefined}>
+          <Icon name={icon} />
+          {name}
+        </a>
+      ))}
+    </nav>
+  );
 }
 
 export const App = () => (
@@ -69,14 +89,7 @@ function Shell() {
         <a class="brand" href="/" translate={false}>
           <img src="/icon.svg" alt="" width="28" height="28" /> COS GameNet
         </a>
-        <nav class="main-tabs" aria-label={t("Main")}>
-          {TABS.map(({ href, name, icon, paths }) => (
-            <a key={href} href={href} aria-current={paths.test(path) ? "page" : undefined}>
-              <Icon name={icon} />
-              {name}
-            </a>
-          ))}
-        </nav>
+        <MainTabs />
         <AccountBar />
         <ChatNotice />
       </header>
@@ -90,7 +103,7 @@ function Shell() {
       {network.value?.state === "ready" && <Halts />}
       <main ref={main} id="main" tabIndex={-1}>
         <Boundary>
-          <SavingsWatch />
+          <Banners />
           <OpenTables />
           <Router>{[<Route path="/" component={Home} />, ...PAGES, <Route default component={OtherPage} />]}</Router>
         </Boundary>

@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { AmountField, SelectField, Terms, TextField } from "../ui/fields";
-import { ICONS, Icon } from "../ui/Icon";
+import { Icon } from "../ui/Icon";
+import { ICONS } from "../ui/icons";
 import { Identity } from "../ui/Identity";
 import { Age, Badge, Empty, Row, Section, Skeleton, Table, Tabs, Title } from "../ui/parts";
 import { QrCode } from "../ui/QrCode";

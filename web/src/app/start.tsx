@@ -2,6 +2,8 @@ import { render } from "preact";
 import { t } from "../ui/language";
 import { App } from "./App";
 import { followSite } from "../chain/changes";
+import { installApps } from "../chain/webApps";
+import { APPS } from "./apps";
 
 /** Names what this browser lacks, which would otherwise look like a failure of the server. */
 function obstacle(): string | undefined {
@@ -10,6 +12,7 @@ function obstacle(): string | undefined {
   return t("This browser is too old for these pages. Update it; on an iPhone, update iOS.");
 }
 
+installApps(APPS);
 const [root, problem] = [document.getElementById("app") as HTMLElement, obstacle()];
 if (problem === undefined) void followSite();
 render(

@@ -1,13 +1,11 @@
 import { getAddress, isAddress } from "ethers";
-import { meansAddress } from "../../../protocol/apps/people/names";
-import { shownName } from "../../../protocol/apps/people/shownName";
 import { UserFacingError } from "../ui/userFacingError";
-import { holderOfName, likenessOf, parseName } from "./names";
 import type { Reviewer } from "../ui/review";
 import type { Site } from "./site";
 import type { ConnectedAccount } from "./transact";
 import { isSameAddress } from "../ui/text";
 import { t } from "../ui/language";
+import { nameServiceOn } from "./webApps";
 
 /** Parses a typed receiver. Refuses the zero address, tokens and this network's contracts, which would keep what they get. */
 export function parseReceiver({ tokens, contracts, chains, network }: Site, text: string): string {
@@ -41,31 +39,35 @@ export interface Account {
  * @param shown The account that was shown for this text. Another holder is refused.
  */
 export async function resolveAccount(site: Site, text: string, shown?: Account): Promise<Account> {
-  if (text.trim() === "" || meansAddress(text.trim())) return { address: parseReceiver(site, text) };
-  const name = parseName(text);
-  const holder = await holderOfName(site, name);
+  const names = nameServiceOn(site.home);
+  // An address needs no resolver, so paying one never depends on loading more code.
+  if (names === undefined || /^(0x|$)/.test(text.trim())) return { address: parseReceiver(site, text) };
+  const resolver = await names.loadResolver();
+  const name = resolver.parse(text);
+  if (name === undefined) return { address: parseReceiver(site, text) };
+  const holder = await resolver.ownerOf(site, name);
   if (holder === undefined)
-    throw new UserFacingError("UNKNOWN_NAME", t("Nobody has the name {name}.", { name: shownName(name) }));
-  if (shown !== undefined && shown.address !== holder) throw nameMoved(shown);
+    throw new UserFacingError("UNKNOWN_NAME", t("Nobody has the name {name}.", { name: names.format(name) }));
+  if (shown !== undefined && shown.address !== holder) throw nameMoved(names.format(name));
   return { address: parseReceiver(site, holder), name };
 }
 
-const nameMoved = ({ name = "" }: Account): UserFacingError =>
+const nameMoved = (name: string): UserFacingError =>
   new UserFacingError(
     "NAME_MOVED",
-    t("{name} has just changed hands. Nothing was signed: ask whom you mean before you go on.", {
-      name: shownName(name),
-    }),
+    t("{name} has just changed hands. Nothing was signed: ask whom you mean before you go on.", { name }),
   );
 
 /** Returns a holder whose reviews show the receiver's name, and refuse it if it has changed hands when they are confirmed. */
 export function payingTo(user: ConnectedAccount, account: Account): ConnectedAccount {
   const { address, name } = account;
-  if (name === undefined) return user;
+  const names = nameServiceOn(user.site.home);
+  if (name === undefined || names === undefined) return user;
   const review: Reviewer = async (terms) => {
-    const warning = [await likenessOf(user.site, name), terms.warning].filter(Boolean).join(" ");
-    await user.review({ ...terms, name: shownName(name), ...(warning && { warning }) });
-    if ((await holderOfName(user.site, name)) !== address) throw nameMoved(account);
+    const resolver = await names.loadResolver();
+    const warning = [await resolver.warningFor(user.site, name), terms.warning].filter(Boolean).join(" ");
+    await user.review({ ...terms, name: names.format(name), ...(warning && { warning }) });
+    if ((await resolver.ownerOf(user.site, name)) !== address) throw nameMoved(names.format(name));
   };
   return { ...user, review };
 }

@@ -1,9 +1,9 @@
 import { t } from "./language";
 
-export function NoSuchPage() {
+export function NoSuchPage({ title = t("There is no such page.") }: { readonly title?: string }) {
   return (
     <section>
-      <h1>{t("There is no such page.")}</h1>
+      <h1>{title}</h1>
       <a class="button primary" href="/">
         {t("Choose a game")}
       </a>

@@ -4,13 +4,13 @@ import { lockedAt } from "../../../../protocol/token/allocation";
 import { t } from "../../ui/language";
 import { Section, Table } from "../../ui/parts";
 import { amountText, dayText, percentText, type Unit } from "../../ui/text";
-import { hasDistributions, useKnown } from "../explorer/known";
+import { useKnown } from "../explorer/known";
 import { Address, Link, Read } from "../explorer/parts";
 
 /** The allocations with which a token was created; nothing if its issuer declared none. */
 export function Distribution({ token }: { readonly token: Supply }) {
   const home = token.contracts.find(({ isLockbox, backing }) => !isLockbox && backing !== "0");
-  if (home === undefined || !hasDistributions()) return null;
+  if (home === undefined) return null;
   return (
     <Read<IndexedDistribution> path={`/tokens/${home.chainId}/${home.address}/distribution`}>
       {({ state, allocations }) =>

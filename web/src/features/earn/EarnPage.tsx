@@ -27,6 +27,7 @@ import { readPledges, type PledgeView } from "./pledgeView";
 import { BPS, YEAR_SECONDS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake, type Term } from "./pools";
 import { t } from "../../ui/language";
 import { AccountName } from "../../account/AccountName";
+import { appLinks } from "../../chain/deployedApps";
 
 const YEAR_DAYS = 365n;
 
@@ -43,8 +44,7 @@ const pageOf = (Offer: ComponentType<ViewProps>) => () => (
         "/earn": t("Pledge COS"),
         "/earn/nodes": t("Nodes"),
         "/earn/validators": t("Validators"),
-        "/govern": t("Vote"),
-        ...(currentSite.value?.home.optional?.Mutual && { "/cover": t("Cover") }),
+        ...appLinks("earn"),
       }}
     />
     {currentSite.value && <Earn site={currentSite.value} Offer={Offer} />}

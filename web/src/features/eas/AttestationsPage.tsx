@@ -26,7 +26,7 @@ import { findByFile } from "./attestations";
 /** The overview, the form `new`, or one record. */
 export function AttestationsPage({ id }: WithId) {
   const site = currentSite.value;
-  if (!site?.home.optional?.EAS || !/^(|new|0x[0-9a-f]{64})$/.test(id)) return <NoSuchPage />;
+  if (site === undefined || !/^(|new|0x[0-9a-f]{64})$/.test(id)) return <NoSuchPage />;
   return (
     <div class="attestations">
       {id === "" ? (

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import type { IndexedEvent, Match } from "../../../../protocol/api/indexerApi";
 import { amountOf, assetOf, humanize } from "./format";
 import { useKnown } from "./known";
-import { sentenceOf } from "./sentence";
+import { explorerExtensions, sentenceOf } from "./sentence";
 import { List } from "./List";
 import { Address, Ago, Link } from "./parts";
 import { shortHex } from "../../ui/text";
@@ -114,7 +114,11 @@ export function Events({ title, filter, isWhole = false }: EventsProps) {
                   {t("Replay")}
                 </Link>
               )}
-              {event.contract === "EAS" && <Link to="attestations" id={event.args.uid} />}
+              {explorerExtensions()
+                .flatMap(({ subjectOf }) => subjectOf?.(event) ?? [])
+                .map(({ kind, id }) => (
+                  <Link to={kind} id={id} />
+                ))}
             </div>
             <details open={isWhole}>
               <summary>{t("Raw fields")}</summary>

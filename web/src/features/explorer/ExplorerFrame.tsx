@@ -7,10 +7,11 @@ import { NoSuchPage } from "../../ui/NoSuchPage";
 import { useApi } from "../../chain/queries";
 import { Tabs } from "../../ui/parts";
 import { Search } from "./Search";
-import { Known, hasEas, useKnown } from "./known";
+import { Known, useKnown } from "./known";
 import { Ago, Staleness, type WithId } from "./parts";
 import { durationText } from "../../ui/text";
 import { rich, t } from "../../ui/language";
+import { appLinks } from "../../chain/deployedApps";
 
 /** Age from which the last block that was read is pointed out. */
 const OLD_SECONDS = 120;
@@ -19,7 +20,7 @@ const tabs = () => ({
   "/explorer": t("Messages"),
   "/explorer/batches": t("Layer 2"),
   "/explorer/tokens": t("Tokens"),
-  ...(hasEas() && { "/attestations": t("Records") }),
+  ...appLinks("explorer"),
   "/explorer/validators": t("Validators"),
   "/explorer/roles": t("Roles"),
   "/explorer/operations": t("Operations"),

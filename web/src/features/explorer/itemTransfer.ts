@@ -1,10 +1,12 @@
 import type { WholeMessage } from "../../../../protocol/api/indexerApi";
-import { readItemTransfer, type ItemTransfer } from "../../../../protocol/apps/items/itemTransfer";
 import { readyNetwork } from "../../chain/networkState";
-import { isSameAddress } from "../../ui/text";
+import type { ItemTransferDecoder } from "../../chain/webApps";
+import { loadExtensions } from "./extensions";
 
-/** Returns the pieces that a message of the site's bridge for items moves. They come from its payload, which its proof covers. */
-export function itemTransferOf({ source, sender, payload }: WholeMessage): ItemTransfer | undefined {
-  const ends = readyNetwork()?.onchain?.chains.find(({ chainId }) => chainId === source)?.optional;
-  return isSameAddress(ends?.ItemLockbox ?? ends?.BridgedItems, sender) ? readItemTransfer(payload) : undefined;
+const decoders = loadExtensions((app) => app.itemTransferDecoder?.());
+
+/** Returns the items that a message moves, if an application recognizes it as an item transfer. */
+export function itemTransferOf(message: WholeMessage): ReturnType<ItemTransferDecoder> {
+  const source = readyNetwork()?.onchain?.chains.find(({ chainId }) => chainId === message.source);
+  return source && decoders().flatMap((decode) => decode(message, source) ?? [])[0];
 }

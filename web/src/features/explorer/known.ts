@@ -1,9 +1,9 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 import type { IndexedChain, Match, Supply } from "../../../../protocol/api/indexerApi";
-import { readyNetwork } from "../../chain/networkState";
 import type { Unit } from "../../ui/text";
 import { chainName, listedToken } from "./format";
+import { installedApps } from "../../chain/webApps";
 
 /** Chains and tokens, by which all pages name things. */
 export const Known = createContext<{ readonly chains: readonly IndexedChain[]; readonly tokens: readonly Supply[] }>({
@@ -11,13 +11,11 @@ export const Known = createContext<{ readonly chains: readonly IndexedChain[]; r
   tokens: [],
 });
 
-export const hasEas = (): boolean => readyNetwork()?.onchain?.chains.some(({ optional }) => optional?.EAS) === true;
-
-export const hasDistributions = (): boolean =>
-  readyNetwork()?.onchain?.chains.some(({ optional }) => optional?.Distributions) === true;
-
-export const pathOf = (kind: Match["kind"], id: unknown): string =>
-  `${kind === "attestations" ? "" : "/explorer"}/${kind}/${id}`;
+/** Returns the page of a search result. It is the explorer's own, unless an application has a page for that kind. */
+export function pathOf(kind: Match["kind"], id: unknown): string {
+  const isAppPage = installedApps().some(({ pages }) => pages?.[`/${kind}/:id`]);
+  return `${isAppPage ? "" : "/explorer"}/${kind}/${id}`;
+}
 
 export function useKnown() {
   const { chains, tokens } = useContext(Known);

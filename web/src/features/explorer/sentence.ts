@@ -1,10 +1,14 @@
 import type { IndexedEvent } from "../../../../protocol/api/indexerApi";
-import { shownName } from "../../../../protocol/apps/people/shownName";
 import { readyNetwork } from "../../chain/networkState";
 import { rich, t } from "../../ui/language";
 import { isSameAddress, momentText, percentText, shortHex } from "../../ui/text";
 import { COS, amountOf, assetOf, chainName, nativeTokenOn, listedToken, humanize } from "./format";
 import { SENTENCES } from "./sentences";
+import { formatName } from "../../chain/deployedApps";
+import { loadExtensions } from "./extensions";
+
+/** Lists what the network's applications add to the explorer. */
+export const explorerExtensions = loadExtensions((app) => app.explorer?.());
 
 const NOBODY = `0x${"0".repeat(40)}`;
 
@@ -35,9 +39,10 @@ export function sentenceOf<Part>(
   tokenOf: typeof listedToken = listedToken,
 ): readonly (Part | string | undefined)[] {
   const { chainId, contract, name, emitter } = event;
-  const sentence = [`${contract}.${name}`, name].flatMap((key) =>
-    Object.hasOwn(SENTENCES, key) ? [SENTENCES[key]] : [],
-  )[0];
+  const tables = [SENTENCES, ...explorerExtensions().map(({ sentences }) => sentences)];
+  const [sentence] = [`${contract}.${name}`, name].flatMap((key) =>
+    tables.flatMap((table) => (Object.hasOwn(table, key) ? [table[key]] : [])),
+  );
   const { result = "Applied" } = event.args;
   if (result !== "Applied")
     return [t("A transaction had no effect: {name}, {result}", { name: humanize(name), result })];
@@ -61,7 +66,7 @@ export function sentenceOf<Part>(
   const contracts = Object.entries(readyNetwork()?.onchain?.contracts ?? {});
   const parts = Array.from(sentence.matchAll(/\{(([^_}]+)_?(\w*))\}/g), ([, placeholder = "", arg = "", unit = ""]) => {
     const value = `${args[arg] ?? "?"}`;
-    if (unit === "name") return [placeholder, shownName(value)] as const;
+    if (unit === "name") return [placeholder, formatName(value)] as const;
     if (/^\d+$/.test(value) && unit !== "") return [placeholder, units[unit]?.(value)] as const;
     if (value === NOBODY) return [placeholder, t("nobody")] as const;
     if (!/^0x[0-9a-f]{40}$/.test(value)) return [placeholder, shortHex(value)] as const;

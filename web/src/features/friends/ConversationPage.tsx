@@ -14,10 +14,12 @@ import { Failure } from "../../chain/useAction";
 import { Act, Person, WithChat, Write, stateText, type ChatProps } from "./parts";
 import { currentChat, markRead } from "./session";
 import { editTeam } from "./teamSheet";
+import { deployedApps } from "../../chain/deployedApps";
 
 /** The only texts that become links: an invitation to a table of this site, whose page shows the stake, and a poll. */
 const INVITATION = /^\/play\/[\w-]+\?room=[\w-]{1,64}&table=\d+-\d+-\d+$/;
-const POLL = /^\/polls\/0x[0-9a-f]{64}$/;
+
+const chatExtensions = () => deployedApps().flatMap(({ chat }) => chat ?? []);
 
 /** The messages with a friend or a team. @param id An address, a team's id, or the key of a friend without a profile. */
 export function ConversationPage({ id }: { readonly id: string }) {
@@ -87,11 +89,7 @@ function Conversation(props: ConversationProps) {
       />
       <div class="row">
         <Act label={t("Invite to a table")} action={invite} />
-        {team && (
-          <a class="button" href={askingPath(chat, team)}>
-            {t("Ask the team")}
-          </a>
-        )}
+        {team && <TeamLinks chat={chat} team={team} />}
         <Membership {...props} leave={() => route("/friends")} />
       </div>
       {team && (
@@ -112,9 +110,14 @@ function Conversation(props: ConversationProps) {
   );
 }
 
-function askingPath(chat: ChatProps["chat"], { id, members }: Team): string {
-  const accounts = members.flatMap((key) => chat.accounts.get(key) ?? []);
-  return `/polls/new?team=${id}&members=${accounts.join()}`;
+function TeamLinks({ chat, team }: { readonly chat: ChatProps["chat"]; readonly team: Team }) {
+  const accounts = team.members.flatMap((key) => chat.accounts.get(key) ?? []);
+  const links = chatExtensions().flatMap(({ teamLinks }) => Object.entries(teamLinks(team.id, accounts)));
+  return links.map(([href, label]) => (
+    <a key={href} class="button" href={href}>
+      {label}
+    </a>
+  ));
 }
 
 function Membership({ chat, conversation, team, leave }: ConversationProps & { leave(): void }) {
@@ -142,6 +145,7 @@ interface BubbleProps {
 function Bubble({ message: { from, text, time, purpose }, isOwn, hasName }: BubbleProps) {
   const path = text.startsWith(location.origin) ? text.slice(location.origin.length) : "";
   const file = sharedIn(text);
+  const [appLabel] = chatExtensions().flatMap(({ labelOf }) => labelOf(path) ?? []);
   return (
     <div class={isOwn ? "bubble own" : "bubble"}>
       {hasName && !isOwn ? (
@@ -155,8 +159,8 @@ function Bubble({ message: { from, text, time, purpose }, isOwn, hasName }: Bubb
         <em>{t("Let us be friends.")}</em>
       ) : INVITATION.test(path) ? (
         <a href={path}>{t("Come to my table")}</a>
-      ) : POLL.test(path) ? (
-        <a href={path}>{t("Take part in my secret poll")}</a>
+      ) : appLabel ? (
+        <a href={path}>{appLabel}</a>
       ) : file ? (
         <Act
           label={t("Save the private file")}

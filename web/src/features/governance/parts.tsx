@@ -16,6 +16,7 @@ import { Badge, Row, Tabs } from "../../ui/parts";
 import { amountText } from "../../ui/text";
 import { callText } from "./actions";
 import { CHOICE_NAMES, UNREADABLE, type Weight } from "./governor";
+import { appLinks } from "../../chain/deployedApps";
 
 export interface SiteProps {
   readonly site: Site;
@@ -33,7 +34,7 @@ export function GovernFrame({ Content, ...frame }: FrameProps) {
     "/govern": t("Proposals"),
     "/govern/parameters": t("Parameters"),
     "/govern/grants": t("Grants"),
-    "/polls": t("Polls"),
+    ...appLinks("governance"),
   };
   return (
     <SiteFrame {...frame}>

@@ -13,7 +13,8 @@ import { Age, Empty, Skeleton } from "../../ui/parts";
 import { amountText, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { itemsOf, type ItemBalance } from "../wallet/assets";
-import { bridgeItem, itemFee, type ItemRoute } from "./itemBridgeTransfer";
+import { bridgeItem, itemFee } from "./itemBridgeTransfer";
+import type { ItemRoute } from "../../chain/webApps";
 
 type ItemProps = AccountProps & { readonly route: ItemRoute };
 

@@ -17,12 +17,7 @@ import { amountText, exactText, isSameAddress } from "../../ui/text";
 import { itemName } from "../wallet/itemName";
 import { requireOpenLane } from "../wallet/bridge/bridgeTransfer";
 import { messageProgress } from "../wallet/bridge/progress";
-
-/** The home chain and another one, in either order. */
-export interface ItemRoute {
-  readonly from: Chain;
-  readonly to: Chain;
-}
+import type { ItemRoute } from "../../chain/webApps";
 
 /** A transfer at the fee that was shown; no other one is paid. */
 export interface ItemBridgeTransfer extends ItemRoute {

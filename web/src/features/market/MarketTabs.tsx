@@ -1,6 +1,5 @@
 import { t } from "../../ui/language";
 import { Tabs } from "../../ui/parts";
+import { appLinks } from "../../chain/deployedApps";
 
-export const MarketTabs = () => (
-  <Tabs label={t("Market")} of={{ "/market": t("Items"), "/market/names": t("Names") }} />
-);
+export const MarketTabs = () => <Tabs label={t("Market")} of={{ "/market": t("Items"), ...appLinks("market") }} />;

@@ -2,7 +2,7 @@ import { ZeroAddress, hexlify, isHexString, randomBytes } from "ethers";
 import { NAME_LOOKUP } from "../../../../protocol/abi/nameLookup";
 import { BILL_BYTES, MAX_PAYMENT, STANDING_BILL } from "../../../../protocol/apps/mining/bills";
 import { UserFacingError } from "../../ui/userFacingError";
-import { likenessOf } from "../../chain/names";
+import { likenessOf } from "../people/names/names";
 import { parseReceiver, payingTo } from "../../chain/receiver";
 import type { Reviewer } from "../../ui/review";
 import type { Site } from "../../chain/site";
@@ -65,7 +65,7 @@ export interface Checkout extends Bill {
 
 export async function readCheckout(site: Site, bill: Bill): Promise<Checkout> {
   const [name, paid, commissionBps, minings] = await Promise.all([
-    site.contract("Names", NAME_LOOKUP).read("primaryOf", [bill.payee]),
+    site.contracts.Names ? site.contract("Names", NAME_LOOKUP).read("primaryOf", [bill.payee]) : "",
     paidOf(site, bill, "latest"),
     site.constant(miningOn(site), "COMMISSION_BPS"),
     readMinings(site),

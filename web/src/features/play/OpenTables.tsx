@@ -2,6 +2,7 @@ import { useLocation } from "preact-iso/router";
 import { useStanding } from "../../account/standing";
 import { Lazy } from "../../ui/Lazy";
 import { doubtedTables } from "./signedSeats";
+import { backdropPath } from "./tablePaths";
 
 /** Each one takes two topics of the page's socket. */
 const MAX_TABLES = 3;
@@ -11,10 +12,11 @@ const hiddenTable = async () => (await import("./table/OpenTable")).HiddenTable;
 
 /** The tables at which the account has a seat, but for the one that is shown. */
 export function OpenTables() {
-  const [, shown] = /^\/(?:table\/|world\?.*\bsit=)(\d+)/.exec(useLocation().url) ?? [];
+  const { path, query } = useLocation();
+  const shown = Number.parseInt((backdropPath() ? query.sit : /^\/table\/(.*)/.exec(path)?.[1]) ?? "");
   const [told, doubted] = [useStanding().value?.tables ?? [], doubtedTables()];
-  const hidden = doubted.filter((name) => ![...told, Number(shown)].includes(Number.parseInt(name)));
-  const tables = told.filter((index) => index !== Number(shown));
+  const hidden = doubted.filter((name) => ![...told, shown].includes(Number.parseInt(name)));
+  const tables = told.filter((index) => index !== shown);
   return [
     ...tables.slice(0, MAX_TABLES).map((index) => <Lazy key={index} load={openTable} props={{ index }} />),
     ...hidden.slice(0, MAX_TABLES).map((name) => <Lazy key={name} load={hiddenTable} props={{ name }} />),

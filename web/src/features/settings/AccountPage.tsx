@@ -1,7 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { passDays } from "../../chain/localNetwork";
 import type { Site } from "../../chain/site";
-import { useDueVotes } from "../governance/dueVotes";
 import { knownName } from "../../account/knownNames";
 import { refreshNetwork, requireNetwork } from "../../chain/networkState";
 import { chainSeconds } from "../../../../sdk/site/server";
@@ -19,10 +18,12 @@ import { forgetPlayer } from "../../account/player";
 import { Recovery } from "./Recovery";
 import { remembered, type Remembered } from "../../account/remembered";
 import { t } from "../../ui/language";
+import { useReminders } from "../../account/reminders";
+import { currentNameService } from "../../chain/deployedApps";
 
 export function AccountPage() {
   const [user, account] = [connectedAccount.value, remembered.value];
-  const votes = useDueVotes();
+  const [reminders, names] = [useReminders(), currentNameService()];
   return (
     <SiteFrame title={t("Account")}>
       {user && account && (
@@ -30,20 +31,22 @@ export function AccountPage() {
           <p class="identity">
             <Avatar address={user.address} /> <code>{user.address}</code>
           </p>
-          {votes > 0 && (
-            <p class="note">
-              <a href="/govern">{t("Votes that wait for you: {votes}", { votes })}</a>
+          {reminders.map(({ href, label, count }) => (
+            <p key={href} class="note">
+              <a href={href}>{label(count)}</a>
             </p>
-          )}
+          ))}
           <p>
             <a href={`/players/${user.address}`}>{t("My ratings, items and games")}</a>
           </p>
           <p>
             <a href="/account/logins">{t("My logins at games, Google and Apple")}</a>
           </p>
-          <p>
-            <a href="/market/names">{knownName(user.address) ?? t("Get a name")}</a>
-          </p>
+          {names && (
+            <p>
+              <a href={names.href}>{knownName(user.address) ?? t("Get a name")}</a>
+            </p>
+          )}
           <p>
             <a href="/friends">{t("My friends and messages")}</a>
           </p>

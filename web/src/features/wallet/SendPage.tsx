@@ -1,5 +1,4 @@
 import { useSignal } from "@preact/signals";
-import { shownName } from "../../../../protocol/apps/people/shownName";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { UserFacingError } from "../../ui/userFacingError";
 import { payingTo } from "../../chain/receiver";
@@ -11,6 +10,7 @@ import { amountText, ifValid, parseAmount, shortHex } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { useAssets } from "./useAssets";
 import { t } from "../../ui/language";
+import { formatName } from "../../chain/deployedApps";
 
 export const SendPage = () => <AccountFrame title={t("Send")} back="/wallet" Content={Send} />;
 
@@ -43,7 +43,7 @@ function Send({ user }: AccountProps) {
     if (to === user.address) throw new UserFacingError("NOT_A_RECEIVER", t("That is your own address."));
     requireFunds(all, amount, asset, place);
     await asset.send(payingTo(user, account), to, amount === free ? "all" : amount);
-    const address = account.name ? shownName(account.name) : shortHex(to);
+    const address = account.name ? formatName(account.name) : shortHex(to);
     return t("Send {what} to {address}", { what, address });
   };
   const frozen = amountText(all - free, asset);

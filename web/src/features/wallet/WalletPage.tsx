@@ -6,7 +6,6 @@ import type { Found } from "../../chain/events";
 import { amountOf, type Amount, type Position } from "../../chain/position";
 import { nativeTokenOf } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";
-import { watchedBy } from "../people/savings/watched";
 import { Lazy } from "../../ui/Lazy";
 import { SOON_MS, useCachedQuery, type QueryResult } from "../../chain/queries";
 import { chainSeconds } from "../../../../sdk/site/server";
@@ -15,10 +14,10 @@ import { Age, Row, Skeleton } from "../../ui/parts";
 import { amountText } from "../../ui/text";
 import { useArmed } from "../../ui/useArmed";
 import { bridgeTransfersOf } from "./bridge/progress";
-import { bridgedItemsOf } from "../items/bridgedItems";
 import { owedOn } from "./owed";
 import { useAssets } from "./useAssets";
 import { t } from "../../ui/language";
+import { appsOn, menuLinks } from "../../chain/webApps";
 
 /** Time for which the lists wait for each other, so that they appear at once. */
 const TIMEOUT_MS = 4_000;
@@ -28,6 +27,8 @@ const MAX_MS = 2 ** 31 - 1;
 type NamedQueryResult = QueryResult<Found<unknown>> & { readonly name: string };
 
 const activity = async () => (await import("./Activity")).Activity;
+
+const extensionsOf = ({ site }: ConnectedAccount) => appsOn(site.home).flatMap(({ wallet }) => wallet ?? []);
 
 export const WalletPage = () => <AccountFrame title={t("Wallet")} Content={Wallet} />;
 
@@ -48,15 +49,6 @@ function nextChange(found: Found<Position> | undefined): number | undefined {
   return ms > MAX_MS ? undefined : Math.max(ms, SOON_MS);
 }
 
-/** Reads the holder's transfers of items. Their code is loaded only for somebody who has made some. */
-async function itemsInTransit(user: ConnectedAccount): Promise<readonly Position[]> {
-  const { site, address, journal } = user;
-  const { sent } = await bridgedItemsOf(site, address);
-  const ends = site.chains.map(({ optional }) => optional?.ItemLockbox ?? optional?.BridgedItems);
-  if (sent.length === 0 && !journal.entries().some(({ to }) => ends.includes(to))) return [];
-  return (await import("../items/itemBridgeTransfer")).itemBridgeTransfersOf(user, sent);
-}
-
 /** Reads what is on its way or owed, each source by itself: a silent one hides nothing of the others. */
 function useWaiting(user: ConnectedAccount) {
   const { site, address } = user;
@@ -64,7 +56,9 @@ function useWaiting(user: ConnectedAccount) {
   const sources: readonly (readonly [string, () => Promise<Found<Position>>])[] = [
     [t("Layer 2"), () => whole(import("./inTransit").then(({ inTransit }) => inTransit(user)))],
     [t("The bridge"), () => bridgeTransfersOf(user)],
-    [t("The bridge for items"), () => whole(itemsInTransit(user))],
+    ...extensionsOf(user).flatMap(({ pending }) =>
+      pending ? [[pending.name, () => whole(pending.read(user))] as const] : [],
+    ),
     ...site.chains.map((chain) => [chain.name, () => whole(owedOn(site, chain, address))] as const),
   ];
   return sources.map(([name, read]) => ({
@@ -73,28 +67,28 @@ function useWaiting(user: ConnectedAccount) {
   }));
 }
 
-/** Reads the holder's own savings. Their code is loaded only for somebody who has some. */
-function useSaved({ site, address }: ConnectedAccount) {
-  const read = async (): Promise<Found<Amount>> => {
-    const safes = await watchedBy(address);
-    const rows =
-      safes.length === 0 ? [] : await (await import("../people/savings/savings")).savedBy(site, address, safes);
-    return { rows, isComplete: true };
-  };
-  return { name: site.home.name, ...useCachedQuery(`saved ${address}`, read) };
+/** Reads the funds that the account keeps in applications. */
+function useAppBalances(user: ConnectedAccount) {
+  return extensionsOf(user)
+    .flatMap(({ balance }) => balance ?? [])
+    .map(({ name, href, read }) => ({
+      name: user.site.home.name,
+      link: <a href={href}>{name}</a>,
+      ...useCachedQuery(`balance ${href} ${user.address}`, async () => ({ rows: await read(user), isComplete: true })),
+    }));
 }
 
 function Wallet({ user }: AccountProps) {
   const { site, address } = user;
-  const [places, waiting, saved] = [useAssets(user), useWaiting(user), useSaved(user)];
+  const [places, waiting, inApps] = [useAssets(user), useWaiting(user), useAppBalances(user)];
   const readLocked = async () => (await (await import("../earn/pledgeView")).readPledges(site, address)).positions;
   const locked = { name: site.home.name, ...useCachedQuery(`locked ${address}`, readLocked, { topics: [address] }) };
-  const results: readonly NamedQueryResult[] = [...places, ...waiting, locked, saved];
+  const results: readonly NamedQueryResult[] = [...places, ...waiting, locked, ...inApps];
   const isShown = useArmed(TIMEOUT_MS) || results.every(({ value, failure }) => (value ?? failure) !== undefined);
   const isWhole = results.every(({ value }) => value !== undefined);
   const moving = waiting.flatMap(({ value }) => value?.rows ?? []);
   const lockedAmounts = locked.value?.rows.map(({ holds }) => holds);
-  const held = [...places, saved].flatMap(({ value }) => value?.rows.filter(({ decimals }) => decimals > 0) ?? []);
+  const held = [...places, ...inApps].flatMap(({ value }) => value?.rows.filter(({ decimals }) => decimals > 0) ?? []);
   const [total, others] = split(user, [...held, ...moving.map(({ holds }) => holds), ...(lockedAmounts ?? [])]);
   const failed = new Map(results.filter(({ failure }) => failure !== undefined).map((each) => [each.name, each]));
   const due = locked.value?.rows.filter(({ action }) => action !== undefined) ?? [];
@@ -123,7 +117,9 @@ function Wallet({ user }: AccountProps) {
               />
             ))}
             <Balance user={user} title={t("Locked")} amounts={lockedAmounts} />
-            <Balance user={user} title={<a href="/wallet/savings">{t("Savings")}</a>} amounts={saved.value?.rows} />
+            {inApps.map(({ link, value }) => (
+              <Balance user={user} title={link} amounts={value?.rows} />
+            ))}
           </ul>
           <Positions rows={due} now={now} />
           {results.some(({ value }) => value?.isComplete === false) && (
@@ -137,14 +133,12 @@ function Wallet({ user }: AccountProps) {
 }
 
 function Actions({ user }: AccountProps) {
-  const { optional } = user.site.home;
   const actions = Object.entries({
     "/wallet/add": t("Add"),
     "/wallet/send": t("Send"),
     "/wallet/bridge": t("Bridge"),
     "/wallet/cash-out": t("Cash out"),
-    ...(optional?.SwapRouter && { "/swap": t("Swap") }),
-    ...(optional?.ConsumptionMining && { "/pay": t("Pay") }),
+    ...menuLinks(user.site.home, "wallet"),
   });
   return (
     <div class="main-actions">

@@ -4,7 +4,6 @@ import { QSC } from "../../../../protocol/abi/qsc";
 import { Contract, requireOnBoth, type Chain } from "../../chain/chain";
 import { eventsOf, type Found } from "../../chain/events";
 import { UserFacingError } from "../../ui/userFacingError";
-import { bridgedItemsOf } from "../items/bridgedItems";
 import { itemName } from "./itemName";
 import { gather } from "../../chain/position";
 import type { Site } from "../../chain/site";
@@ -12,6 +11,7 @@ import { balanceOf } from "../../chain/spend";
 import { amountText, exactText, shortHex, type Unit } from "../../ui/text";
 import { gasOf, transact, type Action, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
+import { remoteItemsOn } from "../../chain/webApps";
 
 /** Pages of the index that are searched for items; strangers can send any number. */
 const PAGES = 4;
@@ -95,12 +95,6 @@ export async function itemIdsOf(site: Site, account: string): Promise<Found<stri
   };
 }
 
-/** Lists ids that an account may have on another chain. Strangers' gifts cannot push out those that it has sent itself. */
-async function bridgedItemIds(site: Site, account: string): Promise<Found<string>> {
-  const { sent, held, isComplete } = await bridgedItemsOf(site, account);
-  return { rows: [...new Set([...sent, ...held].map(({ id }) => id))], isComplete };
-}
-
 export interface ItemBalance extends WalletAsset {
   readonly id: string;
 }
@@ -108,10 +102,11 @@ export interface ItemBalance extends WalletAsset {
 /** Returns an account's items on a chain. */
 export async function itemsOf(site: Site, chain: Chain, account: string): Promise<Found<ItemBalance>> {
   const isHome = chain === site.home;
-  const address = isHome ? site.contracts.GameAssets : chain.optional?.BridgedItems;
+  const remote = isHome ? undefined : remoteItemsOn(site.home);
+  const address = isHome ? site.contracts.GameAssets : remote?.contractOn(chain);
   if (address === undefined) return { rows: [], isComplete: true };
   const assets = new Contract(chain, address, GAME_ASSETS);
-  const { rows: ids, isComplete } = await (isHome ? itemIdsOf : bridgedItemIds)(site, account);
+  const { rows: ids, isComplete } = await (remote?.idsOf ?? itemIdsOf)(site, account);
   const rows = await gather(ids, async (id): Promise<readonly ItemBalance[]> => {
     const amount = await assets.read("balanceOf", [account, BigInt(id)]);
     if (amount === 0n) return [];

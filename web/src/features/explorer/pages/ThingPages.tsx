@@ -10,12 +10,12 @@ import type {
   IndexedPosition,
   Match,
   Page,
+  Supply,
 } from "../../../../../protocol/api/indexerApi";
 import { BATCH_MEANINGS } from "./BatchPages";
-import { Distribution } from "../../distribution/Distribution";
 import { Events, Values } from "../Events";
 import { COS, amountOf, chainName, nativeTokenOn, humanize } from "../format";
-import { hasEas, useKnown } from "../known";
+import { useKnown } from "../known";
 import { List } from "../List";
 import { NotPosted } from "../NotPosted";
 import { Matches, pagesOf, searchPath } from "../Search";
@@ -30,6 +30,8 @@ import { Equation } from "./TokensPage";
 import { momentText } from "../../../ui/text";
 import { rich, t } from "../../../ui/language";
 import { knownName } from "../../../account/knownNames";
+import { explorerExtensions } from "../sentence";
+import { Lazy } from "../../../ui/Lazy";
 
 export function SearchPage() {
   const text = useLocation().query.q ?? "";
@@ -74,7 +76,7 @@ export function AddressPage({ id }: WithId) {
       />
       <NativeBalances id={id} />
       {token && <Equation {...token} />}
-      {token && <Distribution token={token} />}
+      {token && <TokenSections token={token} />}
       <List<IndexedBalance>
         title={t("Tokens")}
         path={`/addresses/${id}/balances`}
@@ -85,11 +87,7 @@ export function AddressPage({ id }: WithId) {
           [t("Token")]: ({ token }) => <Address id={token} />,
         }}
       />
-      {hasEas() && (
-        <p>
-          <a href={`/attestations?account=${id}`}>{t("Records by and for this account")}</a>
-        </p>
-      )}
+      <AddressLinks id={id} />
       <Events title={t("History")} filter={`address=${id}`} />
       <List<IndexedLeaf>
         title={t("On layer 2")}
@@ -120,6 +118,20 @@ export function AddressPage({ id }: WithId) {
       <Messages filter={`?address=${id}`} isOptional />
     </>
   );
+}
+
+function TokenSections({ token }: { readonly token: Supply }) {
+  const sections = explorerExtensions().flatMap(({ tokenSection }) => tokenSection ?? []);
+  return sections.map((load) => <Lazy key={load} isQuiet load={load} props={{ token }} />);
+}
+
+function AddressLinks({ id }: WithId) {
+  const links = explorerExtensions().flatMap(({ addressLinks }) => Object.entries(addressLinks?.(id) ?? {}));
+  return links.map(([href, label]) => (
+    <p key={href}>
+      <a href={href}>{label}</a>
+    </p>
+  ));
 }
 
 function NativeBalances({ id }: WithId) {

@@ -1,7 +1,7 @@
 import { ensName } from "../../../../../protocol/apps/people/names";
 import { shownName } from "../../../../../protocol/apps/people/shownName";
 import { currentSite } from "../../../chain/currentSite";
-import { holderOfName, likenessOf } from "../../../chain/names";
+import { holderOfName, likenessOf } from "./names";
 import type { Site } from "../../../chain/site";
 import { PlayerPage } from "../../play/pages/PlayerPage";
 import { NoSuchPage } from "../../../ui/NoSuchPage";

@@ -9,7 +9,7 @@ import { ask } from "../../../../../sdk/site/server";
 import { connectedAccount, requireAccount } from "../../../account/connectedAccount";
 import { SiteFrame, type AccountProps } from "../../../account/AccountFrame";
 import { currentSite } from "../../../chain/currentSite";
-import { holderOfName, likenessOf, parseName } from "../../../chain/names";
+import { holderOfName, likenessOf, parseName } from "./names";
 import type { Site } from "../../../chain/site";
 import { MarketTabs } from "../../market/MarketTabs";
 import { useApi, useCachedQuery } from "../../../chain/queries";

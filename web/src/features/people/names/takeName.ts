@@ -8,7 +8,7 @@ import { shownName } from "../../../../../protocol/apps/people/shownName";
 import { ask } from "../../../../../sdk/site/server";
 import { timeOf } from "../../../chain/chain";
 import { UserFacingError, reworded, type Sentences } from "../../../ui/userFacingError";
-import { holderOfName } from "../../../chain/names";
+import { holderOfName } from "./names";
 import type { Site } from "../../../chain/site";
 import { balanceOf, spend } from "../../../chain/spend";
 import { requireFunds, transact, type ConnectedAccount } from "../../../chain/transact";

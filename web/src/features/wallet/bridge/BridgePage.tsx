@@ -18,8 +18,8 @@ import { amountText, durationText, ifValid, parseAmount } from "../../../ui/text
 import { ActionForm } from "../../../chain/useAction";
 import { checkBridgeTransfer, bridgeToken, quote, type BridgeTransfer, type Price } from "./bridgeTransfer";
 import { routesOf, type Route } from "./progress";
-import type { ItemRoute } from "../../items/itemBridgeTransfer";
 import { t } from "../../../ui/language";
+import { remoteItemsOn, type ItemRoute } from "../../../chain/webApps";
 
 const LAYER2 = t("Layer 2");
 
@@ -36,7 +36,6 @@ interface Way {
 
 const depositForm = async () => (await import("../DepositForm")).DepositForm;
 const cashOutForm = async () => (await import("../CashOutPage")).CashOutForm;
-const itemForm = async () => (await import("../../items/ItemForm")).ItemForm;
 
 export const BridgePage = () => <AccountFrame title={t("Bridge")} back="/wallet" Content={Bridge} />;
 
@@ -47,7 +46,7 @@ function itemWaysOf({ home, chains }: Site): readonly Way[] {
     token: { ...nativeTokenOf(from), symbol: t("Items") },
     items: { from, to },
   });
-  const others = chains.filter(({ optional }) => home.optional?.ItemLockbox && optional?.BridgedItems);
+  const others = chains.filter((chain) => remoteItemsOn(home)?.contractOn(chain));
   return others.flatMap((other) => [way(home, other), way(other, home)]);
 }
 
@@ -85,6 +84,7 @@ function Bridge({ user }: AccountProps) {
   const leaving = narrow(ways, from, (way) => way.from);
   const arriving = narrow(leaving, to, (way) => way.to);
   const { token, route, items } = narrow(arriving, symbol, (way) => way.token.symbol)[0] as Way;
+  const itemForm = remoteItemsOn(user.site.home)?.bridgeForm;
   const key = `${from.value} ${to.value} ${symbol.value}`;
   return (
     <div class="column">
@@ -96,7 +96,7 @@ function Bridge({ user }: AccountProps) {
         <SelectField label={t("To")} value={to} options={optionsOf(leaving.map((way) => way.to))} />
         <SelectField label={t("Token")} value={symbol} options={optionsOf(arriving.map((way) => way.token.symbol))} />
       </div>
-      {items ? (
+      {items && itemForm ? (
         <Lazy key={key} load={itemForm} props={{ user, route: items }} />
       ) : route === undefined ? (
         <Lazy key={key} load={to.value === LAYER2 ? depositForm : cashOutForm} props={{ user, token }} />

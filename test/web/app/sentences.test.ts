@@ -2,9 +2,14 @@ import { expect } from "chai";
 import { TRANSACTIONS } from "../../../protocol/layer2/transactions/transactions";
 import { CONTRACTS } from "../../../services/indexer/chains/contracts";
 import { SENTENCES } from "../../../web/src/features/explorer/sentences";
+import { APPS } from "../../../web/src/app/apps";
 
 describe("The sentences of events", () => {
-  it("exist for each event that the index reads, and name only its arguments", () => {
+  it("exist for each event that the index reads, and name only its arguments", async () => {
+    const extensions = await Promise.all(APPS.map((app) => app.explorer?.()));
+    const entries = [SENTENCES, ...extensions.map((each) => each?.sentences ?? {})].flatMap(Object.entries<string>);
+    const sentences = new Map(entries);
+    expect(sentences.size, "an event has two sentences").to.equal(entries.length);
     const events = Object.entries(TRANSACTIONS).map(([name, { fields }]) => {
       return { contract: "Layer2", name, args: [...Object.keys(fields), "signer", "receiver", "session"] };
     });
@@ -13,7 +18,7 @@ describe("The sentences of events", () => {
         ({ name, inputs }) => void events.push({ contract, name, args: inputs.map((each) => each.name) }),
       );
     const wrong = events.filter(({ contract, name, args }) => {
-      const sentence = SENTENCES[`${contract}.${name}`] ?? SENTENCES[name];
+      const sentence = sentences.get(`${contract}.${name}`) ?? sentences.get(name);
       return (
         sentence === undefined || [...sentence.matchAll(/\{([^_}]+)/g)].some(([, arg = ""]) => !args.includes(arg))
       );

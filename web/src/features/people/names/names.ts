@@ -1,12 +1,13 @@
 import { ZeroAddress } from "ethers";
-import { NAME_LOOKUP } from "../../../protocol/abi/nameLookup";
-import type { IndexedName } from "../../../protocol/apps/people/namesApi";
-import { labelFault, labelsOf, nodeOf } from "../../../protocol/apps/people/names";
-import { shownName } from "../../../protocol/apps/people/shownName";
-import { ask } from "../../../sdk/site/server";
-import { t } from "../ui/language";
-import { UserFacingError } from "../ui/userFacingError";
-import type { Site } from "./site";
+import { NAME_LOOKUP } from "../../../../../protocol/abi/nameLookup";
+import type { IndexedName } from "../../../../../protocol/apps/people/namesApi";
+import { labelFault, labelsOf, meansAddress, nodeOf } from "../../../../../protocol/apps/people/names";
+import { shownName } from "../../../../../protocol/apps/people/shownName";
+import { ask } from "../../../../../sdk/site/server";
+import { t } from "../../../ui/language";
+import { UserFacingError } from "../../../ui/userFacingError";
+import type { Site } from "../../../chain/site";
+import type { NameResolver } from "../../../chain/webApps";
 
 const FAULTS = {
   length: t("A name has 3 to 32 characters."),
@@ -50,3 +51,9 @@ export async function likenessOf({ server }: Site, name: string): Promise<string
   const [given, older] = [shownName(name), shownName(found.resembles)];
   return t("{given} looks like the older name {older}. Read it letter by letter.", { given, older });
 }
+
+export const NAME_RESOLVER: NameResolver = {
+  parse: (text) => (meansAddress(text.trim()) ? undefined : parseName(text)),
+  ownerOf: holderOfName,
+  warningFor: likenessOf,
+};

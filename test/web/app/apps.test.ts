@@ -1,0 +1,101 @@
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import { APPS } from "../../../web/src/app/apps";
+import { ROUTES } from "../../../web/src/app/routes";
+import { currentTab, mainTabs } from "../../../web/src/app/tabs";
+import {
+  appsOn,
+  installApps,
+  installedApps,
+  menuLinks,
+  nameServiceOn,
+  remoteItemsOn,
+  type Menu,
+  type WebApp,
+} from "../../../web/src/chain/webApps";
+import { SOURCES } from "../../support/web/texts";
+
+const MENUS: readonly Menu[] = ["earn", "explorer", "governance", "market", "wallet"];
+
+/** Returns a home chain on which exactly these applications are deployed. */
+const homeWith = (apps: readonly WebApp[]) => ({
+  optional: Object.fromEntries(apps.map(({ contract }) => [contract, `0x${"11".repeat(20)}`])),
+});
+
+/** Returns the paths that the menus and the main navigation link to. */
+function linksWith(apps: readonly WebApp[]): readonly string[] {
+  const home = homeWith(apps);
+  const tabs = mainTabs(appsOn(home)).map(({ href }) => href);
+  return [...tabs, ...MENUS.flatMap((menu) => Object.keys(menuLinks(home, menu)))];
+}
+
+const pathsOf = ({ pages = {} }: WebApp): readonly string[] => Object.keys(pages);
+
+describe("The web app's optional applications", () => {
+  const sources = readdirSync(SOURCES, { recursive: true, encoding: "utf8" }).filter((file) => /\.tsx?$/.test(file));
+  const folders = sources.filter((file) => file.endsWith("webApp.ts")).map((file) => join(file, "../"));
+  let previous: readonly WebApp[];
+
+  before(() => {
+    previous = installedApps();
+    installApps(APPS);
+  });
+  after(() => installApps(previous));
+
+  it("are all in the list, each with its own contract", () => {
+    expect(new Set(APPS.map(({ contract }) => contract)).size).to.equal(folders.length);
+    expect(APPS).to.have.lengthOf(folders.length);
+  });
+
+  it("add nothing to a network that has none of them", () => {
+    const home = homeWith([]);
+    expect(appsOn(home)).to.deep.equal([]);
+    expect(linksWith([])).to.deep.equal(["/", "/market", "/earn", "/wallet", "/explorer"]);
+    expect([nameServiceOn(home), remoteItemsOn(home)]).to.deep.equal([undefined, undefined]);
+  });
+
+  it("lose their own links, and no others, when their contract is missing", () => {
+    for (const app of APPS) {
+      const expected = linksWith(APPS).filter((path) => !pathsOf(app).includes(path));
+      expect(linksWith(APPS.filter((other) => other !== app)), app.contract).to.have.members(expected);
+    }
+  });
+
+  it("are reachable by a link when they are deployed alone", () => {
+    for (const app of APPS.filter(({ pages }) => pages)) {
+      const added = linksWith([app]).filter((path) => !linksWith([]).includes(path));
+      expect(added, app.contract).to.have.length.above(0);
+      expect(pathsOf(app)).to.include.members(added);
+    }
+  });
+
+  it("own their routes, which no earlier route hides", () => {
+    for (const app of APPS) {
+      for (const path of pathsOf(app)) {
+        const first = ROUTES.find(({ pattern }) => new RegExp(`^${pattern.replace(":id", "[^/]+")}$`).test(path));
+        expect(first, path).to.include({ pattern: path, app });
+      }
+    }
+  });
+
+  it("highlight the main tab that their pages belong to", () => {
+    const apps: readonly WebApp[] = [
+      { contract: "EAS", pages: { "/own/:id": ROUTES[0]!.load }, parentTab: "/earn" },
+      { contract: "EAS", pages: { "/side": ROUTES[0]!.load }, tab: { href: "/tab", name: "Tab", icon: "play" } },
+    ];
+    const tabs = ["/own/1", "/side", "/", "/table/1", "/wallet/send"].map((path) => currentTab(apps, path));
+    expect(tabs).to.deep.equal(["/earn", "/tab", "/", "/", "/wallet"]);
+  });
+
+  it("have no path that a core file links to", () => {
+    const paths = APPS.flatMap(pathsOf).filter((path) => !path.includes(":"));
+    const mentions = sources
+      .filter((file) => !folders.some((folder) => file.startsWith(folder)))
+      .flatMap((file) => {
+        const text = readFileSync(join(SOURCES, file), "utf8");
+        return paths.filter((path) => new RegExp(`["\`]${path}["\`?]`).test(text)).map((path) => `${file}: ${path}`);
+      });
+    expect(mentions).to.deep.equal([]);
+  });
+});

@@ -1,0 +1,159 @@
+import type { ComponentType } from "preact";
+import type { IndexedEvent, Match, Supply, WholeMessage } from "../../../protocol/api/indexerApi";
+import type { ListedChain, OptionalContracts } from "../../../protocol/api/onchainConfig";
+import type { Server } from "../../../sdk/site/server";
+import type { IconName } from "../ui/icons";
+import type { Chain } from "./chain";
+import type { Found } from "./events";
+import type { Amount, Position } from "./position";
+import type { Site } from "./site";
+import type { ConnectedAccount } from "./transact";
+
+/** Loads the code of a component. */
+export type LoadComponent<Props> = () => Promise<ComponentType<Props>>;
+
+/** Loads a page. Its `id` is the parameter of its path, or empty if the path has none. */
+export type LoadPage = LoadComponent<{ readonly id: string }>;
+
+/** Link labels by their paths. */
+export type Links = Readonly<Record<string, string>>;
+
+/** A list of links that applications can add to. */
+export type Menu = "earn" | "explorer" | "governance" | "market" | "wallet";
+
+/**
+ * Everything that an optional application adds to the web app. Each application declares one in `webApp.ts` in its
+ * folder, and `app/apps.ts` lists them.
+ *
+ * The first page loads these declarations, and so does the build script in Node.js. A declaration must therefore
+ * import its pages and other code with `import()`.
+ */
+export interface WebApp {
+  /** The contract on the home chain whose presence shows that a network has the application. */
+  readonly contract: keyof OptionalContracts;
+  /** Its pages, by their paths. */
+  readonly pages?: Readonly<Record<string, LoadPage>>;
+  /** A tab of its own in the main navigation. */
+  readonly tab?: { readonly href: string; readonly name: string; readonly icon: IconName };
+  /** The path of the main tab that is highlighted on its pages, if that is a tab of the core. */
+  readonly parentTab?: string;
+  /** Returns the links that it adds to menus, given the optional contracts of the home chain. */
+  readonly links?: (contracts: OptionalContracts) => Readonly<Partial<Record<Menu, Links>>>;
+  /** A notice above every page, for the account that is signed in. */
+  readonly banner?: LoadComponent<{ readonly account: string }>;
+  readonly reminder?: Reminder;
+  readonly nameService?: NameService;
+  readonly wallet?: WalletExtension;
+  readonly chat?: ChatExtension;
+  readonly explorer?: () => Promise<ExplorerExtension>;
+  /** Loads the function that recognizes its cross-chain messages as item transfers. */
+  readonly itemTransferDecoder?: () => Promise<ItemTransferDecoder>;
+  /** Returns the URL of the current page if that is one of its pages, and game tables open on top of it. */
+  readonly tableBackdrop?: (location: { readonly pathname: string; readonly search: string }) => string | undefined;
+}
+
+/** Tasks that wait for an account. The header counts them, and the account page links to them. */
+export interface Reminder {
+  readonly href: string;
+  /** Reads the number of tasks, and the seconds until that number next changes without an event. */
+  read(server: Server, account: string): Promise<{ readonly due: number; readonly nextSeconds?: number | undefined }>;
+  label(count: number): string;
+}
+
+/** Names for accounts. Without it, the pages show and accept only addresses. Names are passed in ENS form. */
+export interface NameService {
+  /** The page on which an account manages its name. */
+  readonly href: string;
+  /** Formats a name for display. */
+  format(name: string): string;
+  /** Asks the indexer for the names of lowercase addresses. Accounts without a name are left out. */
+  namesOf(server: Server, accounts: readonly string[]): Promise<Readonly<Record<string, string>>>;
+  loadResolver(): Promise<NameResolver>;
+}
+
+export interface NameResolver {
+  /** Returns the typed name, or undefined if the text is meant as an address. Throws UserFacingError `NOT_A_NAME`. */
+  parse(text: string): string | undefined;
+  /** Reads the owner of a name from the chain. Returns undefined if the name is available. */
+  ownerOf(site: Site, name: string): Promise<string | undefined>;
+  /** Returns a warning if the name could be mistaken for an older one. */
+  warningFor(site: Site, name: string): Promise<string | undefined>;
+}
+
+export interface ItemRoute {
+  readonly from: Chain;
+  readonly to: Chain;
+}
+
+export interface WalletExtension {
+  /** Funds that an account keeps in the application. They get a row of their own and count toward the total. */
+  readonly balance?: {
+    readonly name: string;
+    readonly href: string;
+    read(user: ConnectedAccount): Promise<readonly Amount[]>;
+  };
+  /** An account's unfinished transfers. The wallet shows `name` if they cannot be read. */
+  readonly pending?: { readonly name: string; read(user: ConnectedAccount): Promise<readonly Position[]> };
+  /** Game items on other chains than the home chain. */
+  readonly remoteItems?: {
+    /** Returns the address of the ERC-1155 contract that holds them on a chain, if there is one. */
+    contractOn(chain: Chain): string | undefined;
+    /** Lists the ids of the items that an account may have there. */
+    idsOf(site: Site, account: string): Promise<Found<string>>;
+    /** The form that sends items between the home chain and such a chain. */
+    readonly bridgeForm: LoadComponent<{ readonly user: ConnectedAccount; readonly route: ItemRoute }>;
+  };
+}
+
+export interface ChatExtension {
+  /** Returns the buttons for a team's conversation, given the team's id and its members' addresses. */
+  teamLinks(team: string, members: readonly string[]): Links;
+  /** Returns the label for a message that consists of a link to one of the application's pages. */
+  labelOf(path: string): string | undefined;
+}
+
+export interface ExplorerExtension {
+  /** A sentence for each of the application's events, in the format of `features/explorer/sentences.ts`. */
+  readonly sentences: Readonly<Record<string, string>>;
+  /** Returns the page that an event created or changed, as the kind and id of a search result. */
+  readonly subjectOf?: (event: IndexedEvent) => { readonly kind: Match["kind"]; readonly id: unknown } | undefined;
+  /** Returns the links for the page of an address. */
+  readonly addressLinks?: (address: string) => Links;
+  /** A section for the page of a token. */
+  readonly tokenSection?: LoadComponent<{ readonly token: Supply }>;
+}
+
+/** Returns the items that a message moves, or undefined if it is no item transfer. */
+export type ItemTransferDecoder = (
+  message: WholeMessage,
+  source: ListedChain,
+) => { readonly from: string; readonly to: string; readonly id: bigint; readonly amount: bigint } | undefined;
+
+let installed: readonly WebApp[] = [];
+
+/** Hands the list of applications to the layers below `app`, which may not import it. Call it before rendering. */
+export function installApps(apps: readonly WebApp[]): void {
+  installed = apps;
+}
+
+/** Returns every application in this build, whether or not the network has it. */
+export const installedApps = (): readonly WebApp[] => installed;
+
+/** A network's home chain, as far as it tells which applications are deployed. */
+type Home = Pick<ListedChain, "optional">;
+
+/** Returns the applications whose contracts are deployed on a home chain. */
+export const appsOn = ({ optional }: Home): readonly WebApp[] =>
+  installed.filter(({ contract }) => optional?.[contract] !== undefined);
+
+/** Returns the links that the deployed applications add to a menu. */
+export const menuLinks = (home: Home, menu: Menu): Links =>
+  Object.fromEntries(appsOn(home).flatMap(({ links }) => Object.entries(links?.(home.optional ?? {})[menu] ?? {})));
+
+/** Returns the name service of a network, if it has one. */
+export const nameServiceOn = (home: Home): NameService | undefined =>
+  appsOn(home).find(({ nameService }) => nameService)?.nameService;
+
+/** Returns the access to items on other chains, if a network can bridge them. */
+export const remoteItemsOn = (home: Home): WalletExtension["remoteItems"] =>
+  appsOn(home).flatMap(({ wallet }) => wallet?.remoteItems ?? [])[0];

@@ -1,0 +1,19 @@
+import type { WebApp } from "../../chain/webApps";
+import { t } from "../../ui/language";
+
+/** Secret polls. */
+export const POLLS_APP: WebApp = {
+  contract: "Polls",
+  pages: {
+    "/polls": async () => (await import("./PollsPage")).PollsPage,
+    "/polls/new": async () => (await import("./NewPollPage")).NewPollPage,
+    "/polls/:id": async () => (await import("./PollPage")).PollPage,
+  },
+  parentTab: "/earn",
+  links: ({ StakeGovernor }) => ({ [StakeGovernor ? "governance" : "earn"]: { "/polls": t("Polls") } }),
+  chat: {
+    teamLinks: (team, members) => ({ [`/polls/new?team=${team}&members=${members.join()}`]: t("Ask the team") }),
+    labelOf: (path) => (/^\/polls\/0x[0-9a-f]{64}$/.test(path) ? t("Take part in my secret poll") : undefined),
+  },
+  explorer: async () => (await import("./explorer")).EXPLORER,
+};

@@ -1,0 +1,9 @@
+import type { ExplorerExtension } from "../../chain/webApps";
+import { untranslated } from "../../ui/language";
+import type { EventSentences } from "../explorer/sentences";
+
+export const EXPLORER: ExplorerExtension = {
+  sentences: untranslated({
+    Swapped: "{amountIn_tokenIn} were swapped for {amountOut_tokenOut}, which went to {to}",
+  } satisfies EventSentences),
+};

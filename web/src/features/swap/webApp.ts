@@ -1,0 +1,13 @@
+import type { WebApp } from "../../chain/webApps";
+import { t } from "../../ui/language";
+
+/** Token swaps through an external exchange. */
+export const SWAP_APP: WebApp = {
+  contract: "SwapRouter",
+  pages: {
+    "/swap": async () => (await import("./SwapPage")).SwapPage,
+  },
+  parentTab: "/wallet",
+  links: () => ({ wallet: { "/swap": t("Swap") } }),
+  explorer: async () => (await import("./explorer")).EXPLORER,
+};

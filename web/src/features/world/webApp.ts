@@ -1,0 +1,19 @@
+import type { WebApp } from "../../chain/webApps";
+import { t } from "../../ui/language";
+
+/** The 3D world, with its land, files and complaints. */
+export const WORLD_APP: WebApp = {
+  contract: "World",
+  pages: {
+    "/world": async () => (await import("./WorldPage")).WorldPage,
+    "/world/creations": async () => (await import("./creations/CreationsPage")).CreationsPage,
+    "/world/publish": async () => (await import("./creations/PublishPage")).PublishPage,
+    "/files": async () => (await import("./files/FilesPage")).FilesPage,
+    "/complaints": async () => (await import("./complaints/ComplaintsPage")).ComplaintsPage,
+    "/complaints/:id": async () => (await import("./complaints/ComplaintPage")).ComplaintPage,
+  },
+  tab: { href: "/world", name: t("World"), icon: "world" },
+  tableBackdrop: ({ pathname, search }) =>
+    pathname === "/world" ? `/world?at=${new URLSearchParams(search).get("at") ?? "0,0"}` : undefined,
+  explorer: async () => (await import("./explorer")).EXPLORER,
+};
