@@ -35,7 +35,7 @@ export default tseslint.config(
   },
   {
     files: ["**/*.{ts,tsx}"],
-    ignores: ["test/**", "examples/**", "tools/{bench,chaos,fuzz,mutation}/**"],
+    ignores: ["test/**", "examples/**", "tools/{apps,bench,chaos,fuzz,mutation}/**"],
     rules: { "max-lines-per-function": ["error", 70] },
   },
   {

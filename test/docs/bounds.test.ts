@@ -1,8 +1,8 @@
 import { readFile, readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { expect } from "chai";
+import { withAuditPages } from "../../tools/reference/auditPages";
 
-const DOCUMENT = "docs/BOUNDS.md";
 const CONSTANT_ROW = /^\| `([A-Z]\w+)\.(\w+)` +\| `([^`]+)` +\|/gm;
 const MEASURED_ROW = /^\| `([a-z-]+)\.([\w.]+)` +\| `([\d_]+)` +\|/gm;
 
@@ -28,7 +28,7 @@ async function measured(results: string, keys: readonly string[]): Promise<unkno
 describe("The tables of docs/BOUNDS.md", () => {
   it("have the values of the sources", async () => {
     const constants = await constantsOfSources();
-    const rows = Array.from((await readFile(DOCUMENT, "utf8")).matchAll(CONSTANT_ROW));
+    const rows = Array.from(withAuditPages(".", "BOUNDS.md").matchAll(CONSTANT_ROW));
     expect(rows).not.to.be.empty;
     for (const [, file = "", name = "", value = ""] of rows) {
       expect(constants.get(`${file}.${name}`), `${file}.${name}`).to.equal(value);
@@ -36,7 +36,7 @@ describe("The tables of docs/BOUNDS.md", () => {
   });
 
   it("have bounds above what was measured", async () => {
-    const rows = Array.from((await readFile(DOCUMENT, "utf8")).matchAll(MEASURED_ROW));
+    const rows = Array.from(withAuditPages(".", "BOUNDS.md").matchAll(MEASURED_ROW));
     expect(rows).not.to.be.empty;
     for (const [, results = "", keys = "", bound = ""] of rows) {
       const gas = await measured(results, keys.split("."));

@@ -1,9 +1,8 @@
-import { readFile } from "node:fs/promises";
 import { expect } from "chai";
 import { Interface, type FunctionFragment, type InterfaceAbi } from "ethers";
 import { artifacts } from "hardhat";
+import { withAuditPages } from "../../tools/reference/auditPages";
 
-const DOCUMENT = "docs/THREAT_MODEL.md";
 /** Name of the row for functions that all managed contracts have. */
 const MANAGED = "Managed contracts";
 const SET_AUTHORITY = "setAuthority";
@@ -53,7 +52,7 @@ function functionsOfTables(text: string): Record<string, readonly string[]> {
 
 describe("The table of functions in docs/THREAT_MODEL.md", () => {
   it("names every function that changes state, once, and no other", async () => {
-    const { [MANAGED]: managed, ...tables } = functionsOfTables(await readFile(DOCUMENT, "utf8"));
+    const { [MANAGED]: managed, ...tables } = functionsOfTables(withAuditPages(".", "THREAT_MODEL.md"));
     expect(tables).to.deep.equal(await functionsOfContracts());
     expect(managed).to.deep.equal([SET_AUTHORITY]);
   });

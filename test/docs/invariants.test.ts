@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { posix } from "node:path";
 import { expect } from "chai";
+import { auditPages, readFromDocs } from "../../tools/reference/auditPages";
 import { anchorOf, documents } from "./markdown";
 
 const DOCUMENT = "docs/INVARIANTS.md";
@@ -17,15 +18,18 @@ interface Module {
   readonly rows: readonly Row[];
 }
 
-function modulesOf(text: string): readonly Module[] {
-  return text
-    .split(/^## /m)
-    .slice(1)
-    .map((section) => {
-      const [, target = "", anchor = ""] = /\]\(([^)#]+(?:README|DESIGN)\.md)#([^)]+)\)/.exec(section) ?? [];
-      const rows = section.split("\n").filter((line) => /^\| [A-Z]?\d/.test(line));
-      return { document: posix.join("docs", target), anchor, rows: rows.map(rowOf) };
-    });
+/** Returns the sections of the central document, and the section "Invariants" of each application's page. */
+async function gatheredModules(): Promise<readonly Module[]> {
+  const sectionsOf = (text: string): readonly string[] => text.split(/^## /m).slice(1);
+  const ofApps = auditPages(".").flatMap((page) => sectionsOf(readFromDocs(".", page)));
+  return [
+    ...sectionsOf(await readFile(DOCUMENT, "utf8")),
+    ...ofApps.filter((section) => section.startsWith("Invariants\n")),
+  ].map((section) => {
+    const [, target = "", anchor = ""] = /\]\(([^)#]+(?:README|DESIGN)\.md)#([^)]+)\)/.exec(section) ?? [];
+    const rows = section.split("\n").filter((line) => /^\| [A-Z]?\d/.test(line));
+    return { document: posix.join("docs", target), anchor, rows: rows.map(rowOf) };
+  });
 }
 
 function rowOf(line: string): Row {
@@ -71,7 +75,7 @@ async function expectTests(tests: Row["tests"]): Promise<void> {
 
 describe("The tables of docs/INVARIANTS.md", () => {
   it("have a line for every numbered invariant of the documents that they gather", async () => {
-    for (const { document, anchor, rows } of modulesOf(await readFile(DOCUMENT, "utf8"))) {
+    for (const { document, anchor, rows } of await gatheredModules()) {
       const numbers = numbersUnder(await readFile(document, "utf8"), anchor);
       expect(
         rows.map(({ number }) => number),
@@ -81,7 +85,7 @@ describe("The tables of docs/INVARIANTS.md", () => {
   });
 
   it("gather every list of invariants that a module has", async () => {
-    const gathered = modulesOf(await readFile(DOCUMENT, "utf8")).map(({ document, anchor }) => `${document}#${anchor}`);
+    const gathered = (await gatheredModules()).map(({ document, anchor }) => `${document}#${anchor}`);
     // The invariants of the pages and of the monitoring name their tests themselves.
     const isGathered = (path: string): boolean => /\/(README|DESIGN)\.md$/.test(path) && !/^(web|ops)\//.test(path);
     for (const document of (await documents()).filter(isGathered)) {
@@ -91,7 +95,7 @@ describe("The tables of docs/INVARIANTS.md", () => {
   });
 
   it("name files and titles of tests that are there", async () => {
-    const tests = modulesOf(await readFile(DOCUMENT, "utf8")).flatMap(({ rows }) => rows.flatMap((row) => row.tests));
+    const tests = (await gatheredModules()).flatMap(({ rows }) => rows.flatMap((row) => row.tests));
     await expectTests(tests);
   });
 });

@@ -16,7 +16,8 @@ describe("The modules", () => {
     const modules = [
       ...["deploy", "devnet", "ops", "protocol", "relayer", "runtime", "sdk", "sdk/command", "tasks", "web"],
       ...["relayer/layer2/sequencer", "relayer/layer2/thread"],
-      ...foldersIn("contracts", ["access", "mocks"]),
+      ...foldersIn("contracts", ["access", "apps", "mocks"]),
+      ...foldersIn("contracts/apps", []),
       ...foldersIn("services", []),
       // The relayer's own documents describe these three.
       ...foldersIn("relayer", ["app", "config", "role"]),

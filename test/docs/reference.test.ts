@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from
 import { join, resolve } from "node:path";
 import { expect } from "chai";
 import { id } from "ethers";
+import { withAuditPages } from "../../tools/reference/auditPages";
 import { referenceOf } from "../../tools/reference/pages";
 import { temporaryFolder } from "../support/temporaryFolder";
 
@@ -62,10 +63,7 @@ contract Purse is Owned {
 
 describe("The reference in docs/reference", () => {
   it("is what the sources say: `npm run docs` writes it", () => {
-    const { pages, unexplained } = referenceOf(
-      REPOSITORY,
-      readFileSync(join(REPOSITORY, "docs/THREAT_MODEL.md"), "utf8"),
-    );
+    const { pages, unexplained } = referenceOf(REPOSITORY, withAuditPages(REPOSITORY, "THREAT_MODEL.md"));
     const stale = [...pages].filter(([name, text]) => readFileSync(join(FOLDER, name), "utf8") !== text);
     expect(stale.map(([name]) => name)).to.deep.equal([]);
     expect(readdirSync(FOLDER).sort()).to.deep.equal([...pages.keys()].sort());

@@ -2,7 +2,6 @@ import { expect } from "chai";
 import { Interface, ZeroAddress, ZeroHash } from "ethers";
 import { COS_TOKEN } from "../../protocol/abi/cosToken";
 import { GAME_ASSETS } from "../../protocol/abi/gameAssets";
-import { MUTUAL, type MutualAbi } from "../../protocol/abi/mutual";
 import { NODE_STAKING } from "../../protocol/abi/nodeStaking";
 import { ROLLUP, type RollupAbi } from "../../protocol/abi/rollup";
 import { SAFE } from "../../protocol/abi/safe";
@@ -103,21 +102,21 @@ export function rejectsWrongEvents(log: { topics: string[]; data: string }, inde
   if (isEvent(indexed, "BatchPosted")) indexed.args.number satisfies bigint;
 }
 
-export const rejectsWrongHandlers: readonly Handlers<MutualAbi>[] = [
+export const rejectsWrongHandlers: readonly Handlers<RollupAbi>[] = [
   // @ts-expect-error The event does not exist.
-  { ClubCreate: () => undefined },
+  { BatchPost: () => undefined },
   // @ts-expect-error Another event has this field.
-  { ClubCreated: ({ text }) => text("claimId") },
+  { BatchPosted: ({ text }) => text("epoch") },
 ];
 
 export function rejectsWrongErrors(revert: ContractRevert, error: UserFacingError): readonly unknown[] {
   return [
     // @ts-expect-error Another contract has this error.
-    revertName(MUTUAL, revert) === "BatchIsFinal",
+    revertName(COS_TOKEN, revert) === "BatchIsFinal",
     // @ts-expect-error No contract has this error.
-    error.code === "ClubIsFull",
+    error.code === "BatchIsFull",
     // @ts-expect-error No contract has this error.
-    { ClubIsFull: ["", ""] } satisfies ErrorCatalogue,
+    { BatchIsFull: ["", ""] } satisfies ErrorCatalogue,
   ];
 }
 

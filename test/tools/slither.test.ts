@@ -1,5 +1,4 @@
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { expect } from "chai";
 import {
@@ -8,7 +7,7 @@ import {
   notAnalysed,
   slitherOutputSchema,
   subjectOf,
-  triageSchema,
+  readTriage,
   type Finding,
 } from "../../tools/slither/triage";
 
@@ -70,7 +69,7 @@ describe("the triage of what Slither finds", () => {
   });
 
   it("has a reason for each place once", () => {
-    const triage = triageSchema.parse(JSON.parse(readFileSync(`${REPOSITORY}/slither.triage.json`, "utf8")));
+    const triage = readTriage();
     const places = triage.flatMap(({ check, where }) => where.map((place) => `${check} ${place}`));
     const known = new Set<string>();
     const again = places.filter((place) => (known.has(place) ? true : (known.add(place), false)));

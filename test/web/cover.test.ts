@@ -1,6 +1,9 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
+import { toBeHex } from "ethers";
 import { ethers } from "hardhat";
+import type { Fetch } from "../../sdk/transport/fetch";
+import { Site } from "../../web/src/chain/site";
 import type { UserFacingError } from "../../web/src/ui/userFacingError";
 import { deposit, giveNotice, join } from "../../web/src/features/cover/acts";
 import { lockedOf, readCandidates, readClub, readPerson, type Club } from "../../web/src/features/cover/clubs";
@@ -59,5 +62,21 @@ describe("The pages of mutual cover", () => {
     ).sendTransaction({ to, data: data.replace("7a".repeat(8), "ff".repeat(8)) });
     expect(await readClub(site, 1n)).to.nested.include({ name: "", "token.decimals": 0, "members.length": 1 });
     expect(await readClub(site, 2n)).to.equal(null);
+  });
+
+  it("look up no more candidates than they have asked the indexer for", async () => {
+    const home = await loadFixture(deployForWebApp);
+    const scene = accountScene(home);
+    const { server, network } = scene.site;
+    const rows = Array.from({ length: 300 }, (_, at) => ({ args: { account: toBeHex(at + 1, 20) } }));
+    const fetcher: Fetch = async (url, init) =>
+      url.includes("/api/") ? Response.json({ rows }) : server.fetcher(url, init);
+    const site = new Site({ ...server, fetcher }, network, { ...scene.site, tokens: [] });
+    await home.mutual!.createClub(home.token.cos, 1, "Club", [accountAt(0), accountAt(1)]);
+    const club = (await readClub(site, 1n)) as Club;
+    let calls = 0;
+    scene.script.chain = (method) => void (method === "eth_call" && calls++);
+    await readCandidates(site, club);
+    expect(calls).to.equal(64);
   });
 });

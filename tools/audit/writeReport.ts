@@ -37,7 +37,9 @@ async function main(): Promise<void> {
     console.log(`\n${step.title} (${outcomes.length + 1} of ${STEPS.length}, after ${Math.round(process.uptime())} s)`);
     outcomes.push(await runStep(step, FOLDER, process.stdout));
   }
-  const documents = ["SECURITY", ...DOCUMENTS.map((name) => `docs/${name}`)].map((name) => `../../${name}.md`);
+  const documents = ["SECURITY", ...DOCUMENTS.map((name) => `docs/${name}`), "contracts/apps/README"].map(
+    (name) => `../../${name}.md`,
+  );
   const page = join(FOLDER, "index.html");
   writeFileSync(page, pageOf({ ...origin, outcomes, mutation: summary(), documents }));
   for (const each of outcomes) console.log(`${each.title}: ${each.passed ? "passed" : "FAILED"}. ${each.summary}`);

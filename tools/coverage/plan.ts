@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, posix, relative, resolve } from "node:path";
+import { moduleOf } from "../modules";
 
 /** Folders of `contracts` without production code. */
 const UNMEASURED: readonly string[] = ["mocks", "access"];
@@ -11,17 +12,22 @@ export const SHARED: readonly string[] = [
   "token/libraries/YearlyRate.sol",
 ];
 
-/** Lists the modules: the folders of production contracts. */
-export function modulesOf(root: string): readonly string[] {
-  return readdirSync(join(root, "contracts")).filter(
-    (entry) => !UNMEASURED.includes(entry) && statSync(join(root, "contracts", entry)).isDirectory(),
-  );
+/** Lists the folders of production contracts, relative to `contracts`. */
+function foldersOf(root: string): readonly string[] {
+  const foldersIn = (parent: string): readonly string[] =>
+    readdirSync(join(root, "contracts", parent))
+      .map((entry) => posix.join(parent, entry))
+      .filter((folder) => !UNMEASURED.includes(folder) && statSync(join(root, "contracts", folder)).isDirectory());
+  return foldersIn("").flatMap((folder) => (folder === "apps" ? foldersIn(folder) : folder));
 }
+
+/** Lists the names of the core's modules and of the applications. */
+export const modulesOf = (root: string): readonly string[] => foldersOf(root).map(moduleOf);
 
 /** Lists the modules' tests. The end-to-end tier is not measured: its models repeat what these tests do once. */
 export function testsOf(root: string): readonly string[] {
-  return modulesOf(root)
-    .map((module) => `test/contracts/${module}`)
+  return foldersOf(root)
+    .map((folder) => `test/contracts/${folder}`)
     .filter((folder) => existsSync(join(root, folder)))
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: "utf8" }).map(

@@ -1,16 +1,17 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { format, resolveConfig } from "prettier";
 import { readArguments } from "../arguments";
+import { moduleOf } from "../modules";
 import { MIN_COVERAGE, byContract, percent } from "./stats";
 import { compared, gapsOf, type Gap } from "./gaps";
 import { createApi, instrument, type Instrumented } from "./istanbul";
 import { SHARED, modulesOf, testsMatching, testsOf } from "./plan";
+import { readRecord, writeRecord } from "./record";
 import type { Progress } from "./reporter";
-import { documented, snapshotOf, tables, type CoverageSnapshot } from "./snapshot";
+import { snapshotOf, tables, type CoverageSnapshot } from "./snapshot";
 import { UNREACHED } from "./unreached";
 
 /**
@@ -21,8 +22,6 @@ import { UNREACHED } from "./unreached";
  * the tests that match a file, a folder or a glob. Such a run reports what they cover, but checks and records no figures.
  */
 const ROOT = resolve(__dirname, "../..");
-const SNAPSHOT = join(ROOT, "tools/snapshots/coverage.json");
-const DOCUMENT = join(ROOT, "docs/COVERAGE.md");
 /** A process ends after a few files, and with it what their tests and the chain have kept. */
 const FILES_PER_PROCESS = 4;
 /** Each step of the EVM becomes a short-lived object. */
@@ -74,7 +73,7 @@ function shown({ source, function: name, text, way }: Gap): string {
 async function main(): Promise<void> {
   const { subjects: modules, options } = readArguments({ jobs: 2, testfiles: "" }, modulesOf(ROOT));
   const ofModule = (path: string): boolean =>
-    modules.length === 0 || (modules.includes(path.split("/")[0] as string) && !SHARED.includes(path));
+    modules.length === 0 || (modules.includes(moduleOf(path)) && !SHARED.includes(path));
 
   const isPartial = options.testfiles !== "";
   const selected = isPartial ? testsMatching(ROOT, options.testfiles) : testsOf(ROOT);
@@ -121,7 +120,7 @@ async function main(): Promise<void> {
 
 /** Writes a measurement in the place of the last one's figures for the same sources. */
 async function record({ contracts }: CoverageSnapshot, isMeasured: (source: string) => boolean): Promise<void> {
-  const last = JSON.parse(readFileSync(SNAPSHOT, "utf8")) as CoverageSnapshot;
+  const last = readRecord();
   const all = [
     ...Object.entries(last.contracts).filter(([source]) => !isMeasured(source)),
     ...Object.entries(contracts),
@@ -129,10 +128,7 @@ async function record({ contracts }: CoverageSnapshot, isMeasured: (source: stri
   const gaps = UNREACHED.filter(
     (gap) => isMeasured(gap.source) || last.gaps.some((each) => isDeepStrictEqual(each, gap)),
   );
-  const snapshot = snapshotOf(Object.fromEntries(all.sort(([a], [b]) => (a < b ? -1 : 1))), gaps);
-  writeFileSync(SNAPSHOT, `${JSON.stringify(snapshot, undefined, 2)}\n`);
-  const document = documented(readFileSync(DOCUMENT, "utf8"), snapshot);
-  writeFileSync(DOCUMENT, await format(document, { ...(await resolveConfig(DOCUMENT)), parser: "markdown" }));
+  await writeRecord(snapshotOf(Object.fromEntries(all.sort(([a], [b]) => (a < b ? -1 : 1))), gaps));
 }
 
 main().catch((error: unknown) => {

@@ -1,3 +1,4 @@
+import { moduleOf } from "../modules";
 import type { Coverage, SourceCoverage } from "./istanbul";
 
 /** Number of covered parts, and of all. */
@@ -43,7 +44,6 @@ export function byContract(coverage: Coverage): Readonly<Record<string, Coverage
 }
 
 export function byModule(contracts: Readonly<Record<string, CoverageStats>>): Readonly<Record<string, CoverageStats>> {
-  const moduleOf = (source: string): string => source.split("/")[0] as string;
   const modules = [...new Set(Object.keys(contracts).map(moduleOf))];
   const sourcesOf = (module: string) => Object.entries(contracts).filter(([source]) => moduleOf(source) === module);
   return Object.fromEntries(modules.map((module) => [module, total(sourcesOf(module).map(([, stats]) => stats))]));

@@ -1,5 +1,7 @@
+import { APP_MUTATIONS } from "./apps";
+
 /** A mutant that behaves exactly as the contract does: the trimmed line before and after, and the reason. */
-type Equivalent = readonly [before: string, after: string, reason: string];
+export type Equivalent = readonly [before: string, after: string, reason: string];
 
 /** Equivalent mutants by source. */
 export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
@@ -101,42 +103,6 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "if (high != 0) lane.failures[(first >> 8) + 1] |= high;",
       "if (true) lane.failures[(first >> 8) + 1] |= high;",
       "saves gas only: no bit is set",
-    ],
-  ],
-  "apps/polls/RingSignature.sol": [
-    [
-      "uint256 private constant ROOT = (FIELD + 1) / 4;",
-      "uint256 private constant ROOT = (FIELD + 2) / 4;",
-      "the division rounds down to the same number",
-    ],
-    [
-      "return point.x < FIELD && point.y < FIELD && mulmod(point.y, point.y, FIELD) == _squareAt(point.x);",
-      "return point.x <= FIELD && point.y < FIELD && mulmod(point.y, point.y, FIELD) == _squareAt(point.x);",
-      "no point has an x of 0: it would have the order 3, and the group's order is prime",
-    ],
-    [
-      "return point.x < FIELD && point.y < FIELD && mulmod(point.y, point.y, FIELD) == _squareAt(point.x);",
-      "return point.x < FIELD && point.y <= FIELD && mulmod(point.y, point.y, FIELD) == _squareAt(point.x);",
-      "no point has a y of 0: it would have the order 2, and the group's order is prime",
-    ],
-    [
-      "return response < ORDER && challenge == _scalarOf(abi.encodePacked(context, key.x, key.y, commitment));",
-      "return response <= ORDER && challenge == _scalarOf(abi.encodePacked(context, key.x, key.y, commitment));",
-      "a proof with the response 0 needs a challenge that is a fixed point of the hash",
-    ],
-  ],
-  "apps/cover/Mutual.sol": [
-    [
-      "for (uint256 seat; seat < club.seats.length; ++seat) {",
-      "for (uint256 seat; seat <= club.seats.length; ++seat) {",
-      "a settlement skips a seat beyond the last, which is no payer",
-    ],
-  ],
-  "apps/people/SavingsModule.sol": [
-    [
-      "block.timestamp < expiresAt ? 0 : 1 + (block.timestamp - expiresAt) / Math.max(scheduledTx.everySeconds, 1);",
-      "block.timestamp < expiresAt ? 0 : 1 + (block.timestamp - expiresAt) / Math.max(scheduledTx.everySeconds, 2);",
-      "only a plan of one run has an interval below an hour, and one missed run ends it",
     ],
   ],
   "layer2/RollupVault.sol": [
@@ -415,9 +381,6 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "the time to return ends later than both",
     ],
   ],
-  "apps/items/ItemBridge.sol": [
-    ["if (present.level == 0) return 0;", "if (false) return 0;", "stores an empty bucket, which only costs gas"],
-  ],
   "game/GameAssets.sol": [
     ["} else if (id.isKind(Kind.Character)) {", "} else if (true) {", "only characters have outfits"],
   ],
@@ -486,4 +449,5 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "writes the time that is there already once more",
     ],
   ],
+  ...Object.fromEntries(APP_MUTATIONS.flatMap(({ equivalent = {} }) => Object.entries(equivalent))),
 };

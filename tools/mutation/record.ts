@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { moduleOf } from "../modules";
 import { handMadeOf } from "./byHand";
 import { mutantsOf, type Mutant } from "./operators";
 import { TARGETS } from "./targets";
@@ -22,13 +23,13 @@ export interface Results {
 
 /** Paths under `contracts/` of all mutated sources. */
 export const SOURCES: readonly string[] = [...new Set(TARGETS.flatMap(({ sources }) => sources))];
-export const moduleOf = (source: string): string => source.split("/")[0] as string;
 export const MODULES: readonly string[] = [...new Set(SOURCES.map(moduleOf))].sort();
 
 export const triedOf = ({ killed, equivalent, stillborn, survivors }: Results): number =>
   killed + equivalent + stillborn + survivors.length;
 
-const recorded = (): Record<string, Results> => JSON.parse(readFileSync(RECORD, "utf8")) as Record<string, Results>;
+export const recorded = (): Record<string, Results> =>
+  JSON.parse(readFileSync(RECORD, "utf8")) as Record<string, Results>;
 
 /** Returns a source's mutants by line, and the recorded results if they are of these mutants and `fresh` is not set. */
 export function load(source: string, fresh = false): { mutants: readonly Mutant[]; results: Results } {
@@ -41,9 +42,12 @@ export function load(source: string, fresh = false): { mutants: readonly Mutant[
   return { mutants, results: last?.digest === digest ? last : none };
 }
 
-/** Records a source's results, a line for each source. An interrupted write loses nothing. */
-export function save(source: string, results: Results): void {
-  const lines = Object.entries({ ...recorded(), [source]: results })
+/** Records a source's results. */
+export const save = (source: string, results: Results): void => writeResults({ ...recorded(), [source]: results });
+
+/** Writes the results of the sources that are targets, one on each line. An interrupted write loses nothing. */
+export function writeResults(all: Readonly<Record<string, Results>>): void {
+  const lines = Object.entries(all)
     .filter(([name]) => SOURCES.includes(name))
     .map(([name, each]) => `  "${name}": ${JSON.stringify(each)}`);
   writeFileSync(`${RECORD}.${process.pid}`, `{\n${lines.sort().join(",\n")}\n}\n`);

@@ -1,6 +1,7 @@
 import { readArguments } from "../arguments";
 import { Judge } from "./judge";
-import { MODULES, SOURCES, load, moduleOf, save, summary, triedOf } from "./record";
+import { moduleOf } from "../modules";
+import { MODULES, SOURCES, load, save, summary, triedOf } from "./record";
 import { prepareTests, type TestRun } from "./testRun";
 
 // Entry point of `npm run mutation`. Mutants exist only in this process; only the record is written.

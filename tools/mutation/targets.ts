@@ -1,3 +1,5 @@
+import { APP_MUTATIONS } from "./apps";
+
 /** Sources to mutate, the contracts that contain them, and the tests, one of which must fail. */
 export interface Target {
   /** Paths under `contracts/`. */
@@ -94,11 +96,6 @@ export const TARGETS: readonly Target[] = [
       IssuanceSchedule: "token/IssuanceSchedule.sol",
     },
     tests: ["test/contracts/token/Emission.test.ts", "test/e2e/models/token/Emission.test.ts"],
-  },
-  {
-    sources: ["apps/distribution/Distributions.sol"],
-    contracts: { Distributions: "apps/distribution/Distributions.sol" },
-    tests: ["test/contracts/apps/distribution/Distributions.test.ts"],
   },
   {
     sources: [...POOL, "staking/NodeStaking.sol"],
@@ -245,44 +242,5 @@ export const TARGETS: readonly Target[] = [
       "test/contracts/game/callGas.test.ts",
     ],
   },
-  {
-    sources: [
-      "apps/items/ItemBridge.sol",
-      "apps/items/ItemLockbox.sol",
-      "apps/items/ItemCustody.sol",
-      "apps/items/BridgedItems.sol",
-    ],
-    contracts: { ItemLockbox: "apps/items/ItemLockbox.sol", BridgedItems: "apps/items/BridgedItems.sol" },
-    tests: ["test/contracts/apps/items/ItemBridge.test.ts"],
-  },
-  ...["World", "Files"].map((name) => ({
-    sources: [`world/${name}.sol`],
-    contracts: { [name]: `world/${name}.sol` },
-    tests: [`test/contracts/apps/world/${name}.test.ts`],
-  })),
-  ...["Names", "SavingsModule"].map((name) => ({
-    sources: [`people/${name}.sol`],
-    contracts: { [name]: `people/${name}.sol` },
-    tests: [`test/contracts/apps/people/${name}.test.ts`],
-  })),
-  {
-    sources: ["apps/mining/ConsumptionMining.sol"],
-    contracts: { ConsumptionMining: "apps/mining/ConsumptionMining.sol" },
-    tests: ["test/contracts/apps/mining/ConsumptionMining.test.ts"],
-  },
-  {
-    sources: ["apps/governance/StakeGovernor.sol"],
-    contracts: { StakeGovernor: "apps/governance/StakeGovernor.sol" },
-    tests: ["test/contracts/apps/governance/StakeGovernor.test.ts"],
-  },
-  {
-    sources: ["apps/cover/Mutual.sol"],
-    contracts: { Mutual: "apps/cover/Mutual.sol" },
-    tests: ["test/contracts/apps/cover/Mutual.test.ts"],
-  },
-  {
-    sources: ["apps/polls/Polls.sol", "apps/polls/RingSignature.sol"],
-    contracts: { Polls: "apps/polls/Polls.sol" },
-    tests: ["test/contracts/apps/polls/Polls.test.ts"],
-  },
+  ...APP_MUTATIONS.flatMap(({ targets }) => targets),
 ];

@@ -1,3 +1,4 @@
+import { moduleFolderOf, moduleOf } from "../modules";
 import { buildOf, type Compiled } from "./build";
 import { callersOf } from "./callers";
 import { ContractSection, type Unexplained } from "./contractSection";
@@ -12,7 +13,7 @@ export interface Reference {
 
 const NOTICE = "Written by `npm run docs` from the sources; `test/docs/reference.test.ts` holds it to them.";
 
-const moduleOf = ({ source }: Compiled): string => source.split("/")[1] ?? "";
+const folderOf = ({ source }: Compiled): string => moduleFolderOf(source.slice("contracts/".length));
 const pageOf = (blocks: readonly string[]): string => `${blocks.join("\n\n")}\n`;
 
 /**
@@ -31,15 +32,16 @@ export function referenceOf(root: string, threatModel: string): Reference {
   const unexplained: Unexplained[] = [];
   const index: string[][] = [];
 
-  for (const module of [...new Set(shown.map(moduleOf))].sort()) {
-    const interfaces = shown.filter((contract) => moduleOf(contract) === module && !contract.isDeployed);
-    const deployed = shown.filter((contract) => moduleOf(contract) === module && contract.isDeployed);
+  for (const folder of [...new Set(shown.map(folderOf))].sort()) {
+    const module = moduleOf(folder);
+    const interfaces = shown.filter((contract) => folderOf(contract) === folder && !contract.isDeployed);
+    const deployed = shown.filter((contract) => folderOf(contract) === folder && contract.isDeployed);
     const sections = [...interfaces, ...deployed].map((contract) => new ContractSection(contract, callers));
     const abi = [...interfaces, ...deployed].flatMap((contract) => contract.abi);
     const named = typesIn(abi.flatMap(({ inputs = [], outputs = [] }) => [...inputs, ...outputs]));
     const blocks = [
       `# ${capital(module)}`,
-      `${NOTICE} What the module is for: [README](../../contracts/${module}/README.md).`,
+      `${NOTICE} What the module is for: [README](../../contracts/${folder}/README.md).`,
       ...sections.flatMap((section) => section.render()),
       ...headed("## Types", types.filter(({ canonicalName }) => named.includes(canonicalName)).flatMap(typeSection)),
     ];

@@ -1,5 +1,6 @@
-import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { withAuditPages } from "./auditPages";
 import { referenceOf } from "./pages";
 
 /** Writes `docs/reference`, and exits with 1 if a function has no comment. */
@@ -7,7 +8,7 @@ const REPOSITORY = resolve(__dirname, "../..");
 const FOLDER = join(REPOSITORY, "docs/reference");
 
 function main(): void {
-  const threatModel = readFileSync(join(REPOSITORY, "docs/THREAT_MODEL.md"), "utf8");
+  const threatModel = withAuditPages(REPOSITORY, "THREAT_MODEL.md");
   const { pages, unexplained } = referenceOf(REPOSITORY, threatModel);
   mkdirSync(FOLDER, { recursive: true });
   for (const name of readdirSync(FOLDER).filter((file) => !pages.has(file))) rmSync(join(FOLDER, name));

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { writeBuildInfo } from "./buildInfo";
-import { compare, isOurs, notAnalysed, slitherOutputSchema, subjectOf, triageSchema } from "./triage";
+import { compare, isOurs, notAnalysed, slitherOutputSchema, subjectOf, readTriage } from "./triage";
 
 /**
  * Runs Slither on the production contracts with `slither.config.json`. Exits with 1 if the findings differ from those explained
@@ -50,7 +50,7 @@ function main(): number {
       return NOT_RUN;
     }
     const output = slitherOutputSchema.parse(JSON.parse(readFileSync(file, "utf8")));
-    const triage = triageSchema.parse(JSON.parse(readFileSync(join(REPOSITORY, "slither.triage.json"), "utf8")));
+    const triage = readTriage();
     const findings = [...notAnalysed(slither.stderr), ...output.results.detectors.filter(isOurs)];
     const { unexplained, stale, triaged } = compare(findings, triage);
     for (const finding of unexplained) console.log(`${finding.check} ${subjectOf(finding)}\n${finding.description}`);

@@ -1,4 +1,7 @@
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import * as z from "zod";
+import { appToolFiles } from "../modules";
 
 /** A part of the source that a finding names, in Slither's JSON. */
 interface Element {
@@ -38,6 +41,12 @@ export const triageSchema = z.array(
 
 export type Finding = z.infer<typeof slitherOutputSchema>["results"]["detectors"][number];
 export type Triage = z.infer<typeof triageSchema>;
+
+/** Reads the explained findings of the core, and those of each application in `tools/apps`. */
+export const readTriage = (): Triage =>
+  [resolve(__dirname, "../../slither.triage.json"), ...appToolFiles("slither.triage.json")].flatMap((file) =>
+    triageSchema.parse(JSON.parse(readFileSync(file, "utf8"))),
+  );
 
 const pathOf = ({ name, type_specific_fields: fields }: Element): string =>
   !fields?.parent || fields.parent.type === "file" ? name : `${pathOf(fields.parent)}.${name}`;

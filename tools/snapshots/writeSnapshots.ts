@@ -9,13 +9,15 @@ import { snapshotAbi } from "./abiModules";
 import { differences } from "./differences";
 import { snapshotGas } from "./gas";
 import { snapshotPacked } from "./packed";
+import { snapshotRecords } from "./records";
 import { snapshotRulesEvm } from "./rulesEvm";
 import { snapshotSampleRules } from "./sampleRules";
 import { layoutOf, sizeOf, type Compiled } from "./views";
 
 /**
  * Writes the production contracts' sizes and storage layouts into this folder and their ABIs into `protocol/abi`, whose
- * diffs reviewers read, packs the build for `npm start` and the sample games' code, compiles the SDK's EVM for rules, and records gas. Subjects in
+ * diffs reviewers read, packs the build for `npm start` and the sample games' code, compiles the SDK's EVM for rules, records gas, and
+ * removes deleted contracts from the records of coverage and mutation testing. Subjects in
  * the arguments choose among these. With `--check` it writes nothing, prints the differences and exits with 1.
  */
 const VIEWS = { size: sizeOf, layout: layoutOf } as const;
@@ -33,6 +35,7 @@ const SUBJECTS: Readonly<Record<string, Snapshot>> = {
   packed: snapshotPacked,
   "sample-rules": async (check, contracts) => snapshotSampleRules(await contracts(), check),
   "rules-evm": snapshotRulesEvm,
+  records: snapshotRecords,
   gas: snapshotGas,
   vectors: snapshotVectors,
 };

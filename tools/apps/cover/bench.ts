@@ -1,9 +1,10 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { CAP, DAY, DOCUMENT, accountAt, coveredClub } from "../../../test/support/contracts/cover";
+import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
 /** Measures whole transactions of a small club and of a full one. The votes ascend, which makes their sorting slow. */
-export async function coverGas(): Promise<GasReport> {
+async function coverGas(): Promise<GasReport> {
   const gas: Record<string, number> = {};
   for (const size of [5, 64]) {
     const { by, creation } = await coveredClub(size);
@@ -19,3 +20,5 @@ export async function coverGas(): Promise<GasReport> {
   }
   return gas;
 }
+
+export const BENCH: AppBench = { game: [coverGas] };

@@ -1,10 +1,11 @@
 import { declaredHoldings } from "../../../protocol/apps/distribution/declaredHoldings";
 import { deployDistributions } from "../../../test/support/contracts/distributions";
 import { paramsOf } from "../../../test/support/contracts/qsc";
+import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
 /** Measures the two transactions that make a token with so many locked allocations. */
-export async function distributionGas(): Promise<GasReport> {
+async function distributionGas(): Promise<GasReport> {
   const { of, factory, code, distributions, locked } = await deployDistributions();
   const gas: Record<string, number> = {};
   for (const count of [1, 16]) {
@@ -22,3 +23,5 @@ export async function distributionGas(): Promise<GasReport> {
   }
   return gas;
 }
+
+export const BENCH: AppBench = { economy: [distributionGas] };

@@ -2,12 +2,13 @@ import { toBeHex } from "ethers";
 import { signedDescription } from "../../../protocol/apps/governance/proposal";
 import type { Account } from "../../../test/support/contracts/delegation";
 import { callTo, deployGovernor, millions, propose } from "../../../test/support/contracts/governance";
+import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
 const DESCRIPTION = "x".repeat(300);
 
 /** Measures whole transactions. Each vote is its proposal's first, and reaches the quorum: the dearest case. */
-export async function governanceGas(): Promise<GasReport> {
+async function governanceGas(): Promise<GasReport> {
   const { governor, delegation, pledges, validators, delegators } = await deployGovernor();
   const [[validator], [voter], three] = [validators as [Account], delegators as [Account], validators.slice(1)];
   for (const { address } of three) await delegation.connect(voter.signer).delegate(address, millions(2));
@@ -29,3 +30,5 @@ export async function governanceGas(): Promise<GasReport> {
     governFirstAbstentionOverThree: await gasOf(third.vote(voter, 2, ...three)),
   };
 }
+
+export const BENCH: AppBench = { game: [governanceGas] };

@@ -1,9 +1,10 @@
 import { REMOTE_CHAIN } from "../../../test/support/contracts/crosschain";
 import { deployPaidItemLockbox } from "../../../test/support/contracts/items";
+import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
 /** Measures whole transactions that lock and send an item, over a lane with fees. */
-export async function itemBridgeGas(): Promise<GasReport> {
+async function itemBridgeGas(): Promise<GasReport> {
   const { lockbox, bob, potion, hero, sword } = await deployPaidItemLockbox();
   const value = await lockbox.fee(REMOTE_CHAIN, 0);
   const send = (id: bigint) => gasOf(lockbox.send(REMOTE_CHAIN, bob, id, 1, 0, 0, { value }));
@@ -17,3 +18,5 @@ export async function itemBridgeGas(): Promise<GasReport> {
     itemSendAgain: await send(potion),
   };
 }
+
+export const BENCH: AppBench = { game: [itemBridgeGas] };

@@ -2,12 +2,13 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { dataSlice, id, parseEther } from "ethers";
 import { deployMining } from "../../../test/support/contracts/mining";
 import { DAY } from "../../../test/support/contracts/token";
+import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
 const AMOUNT = parseEther("100");
 
 /** Measures whole transactions of consumption mining. Each payment has a new bill. */
-export async function miningGas(): Promise<GasReport> {
+async function miningGas(): Promise<GasReport> {
   const { mining, cos, token, operator, payer, shop, permitOf } = await deployMining();
   await mining.create(token, operator, AMOUNT, parseEther("2"));
   await mining.fund(token, 100n * AMOUNT, AMOUNT);
@@ -30,3 +31,5 @@ export async function miningGas(): Promise<GasReport> {
   gas.miningClaim = await gasOf(payers.claim(token, false));
   return gas;
 }
+
+export const BENCH: AppBench = { economy: [miningGas] };

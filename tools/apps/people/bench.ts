@@ -1,10 +1,11 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { ZeroAddress, namehash } from "ethers";
 import * as people from "../../../test/support/contracts/people";
+import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
 /** Measures whole transactions for an account's first name, of 12 characters, after an approval of its exact price. */
-export async function nameGas(): Promise<GasReport> {
+async function nameGas(): Promise<GasReport> {
   const { names, cos, alice, bob, carol } = await people.deployNames();
   await people.buyName(names, alice, "dice");
   const label = "ada-lovelace";
@@ -19,7 +20,7 @@ export async function nameGas(): Promise<GasReport> {
 }
 
 /** Measures whole transactions of a Safe's key, to a receiver who has BNB and COS. */
-export async function savingsGas(): Promise<GasReport> {
+async function savingsGas(): Promise<GasReport> {
   const { key, safe, cos, asSafe, admin } = await people.deploySavings();
   await cos.connect(asSafe).transfer(admin, 1);
   const call = { to: admin.address, value: 1, data: "0x", tip: 1 };
@@ -29,3 +30,5 @@ export async function savingsGas(): Promise<GasReport> {
   await time.increase(people.DELAY);
   return { savingsPay, savingsPayToken, savingsSchedule, savingsRun: await gasOf(key.run(safe, 1, call)) };
 }
+
+export const BENCH: AppBench = { game: [nameGas, savingsGas] };

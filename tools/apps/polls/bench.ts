@@ -1,8 +1,9 @@
 import { createPoll, deployPolls } from "../../../test/support/contracts/polls";
+import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
 /** Measures whole transactions of polls of several sizes: the creation, the last registration, and the first vote. */
-export async function pollGas(): Promise<GasReport> {
+async function pollGas(): Promise<GasReport> {
   const [polls, gas] = [await deployPolls(), {} as Record<string, number>];
   for (const size of [5, 64, 128]) {
     const { creation, pollId, registrationOf, ballotOf } = await createPoll(polls, size, size - 1);
@@ -12,3 +13,5 @@ export async function pollGas(): Promise<GasReport> {
   }
   return gas;
 }
+
+export const BENCH: AppBench = { game: [pollGas] };

@@ -1,12 +1,13 @@
 import { id, parseEther } from "ethers";
 import { deployWorld, publish } from "../../../test/support/contracts/world";
+import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
 /**
  * Measures whole transactions in the world, each with an approval of its exact amount before it. `worldClaim` finds its
  * neighbour last of the four; `worldClaimFirst` pays the world's first COS ever.
  */
-export async function worldGas(): Promise<GasReport> {
+async function worldGas(): Promise<GasReport> {
   const fixture = await deployWorld();
   const { cos, alice, bob } = fixture;
   const [world, price] = [fixture.world.connect(bob), parseEther("100")];
@@ -25,3 +26,5 @@ export async function worldGas(): Promise<GasReport> {
     worldBuy: await paid(() => world.buy(creation, price)),
   };
 }
+
+export const BENCH: AppBench = { game: [worldGas] };

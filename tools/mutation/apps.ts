@@ -1,0 +1,15 @@
+import { createRequire } from "node:module";
+import { appToolFiles } from "../modules";
+import type { Equivalent } from "./equivalent";
+import type { Target } from "./targets";
+
+/** What an application exports as `MUTATION` from its `mutation.ts` in `tools/apps`. */
+export interface AppMutation {
+  readonly targets: readonly Target[];
+  /** Equivalent mutants by source. */
+  readonly equivalent?: Readonly<Record<string, readonly Equivalent[]>>;
+}
+
+export const APP_MUTATIONS: readonly AppMutation[] = appToolFiles("mutation.ts").map(
+  (file) => (createRequire(__filename)(file) as { readonly MUTATION: AppMutation }).MUTATION,
+);
