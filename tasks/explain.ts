@@ -2,7 +2,7 @@ import { formatEther, type ErrorDescription } from "ethers";
 import { findExplanation } from "../protocol/contractErrors/explanation";
 import { CONTRACT_NAMES, interfaceOf, type ArtifactSource } from "../deploy/contracts";
 import { revertData } from "../protocol/revertData";
-import { CONTRACT_ERRORS } from "../protocol/contractErrors/all";
+import { CONTRACT_ERRORS } from "../protocol/allContractErrors";
 
 /** Since when, or from when on, something can be done. */
 export function fromWhenOn(earliest: bigint, now: bigint): string {

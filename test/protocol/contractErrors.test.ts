@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { CONTRACT_ERRORS } from "../../protocol/contractErrors/all";
+import { CONTRACT_ERRORS } from "../../protocol/allContractErrors";
 
 const CATALOGUE = join(__dirname, "../../protocol/contractErrors");
 

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { CONTRACT_ERRORS } from "../../protocol/contractErrors/all";
+import { CONTRACT_ERRORS } from "../../protocol/allContractErrors";
 import { explain } from "../../web/src/chain/explain";
 import { Reverted } from "../../web/src/chain/reverted";
 import { setLanguage } from "../../web/src/ui/language";

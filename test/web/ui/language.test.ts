@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { CONTRACT_ERRORS } from "../../../protocol/contractErrors/all";
+import { CONTRACT_ERRORS } from "../../../protocol/allContractErrors";
 import { CONDITIONS } from "../../../services/indexer/api/queries/conditions";
 import { plural, rich, setLanguage, t } from "../../../web/src/ui/language";
 import { dayText, durationText } from "../../../web/src/ui/text";

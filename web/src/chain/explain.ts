@@ -13,7 +13,7 @@ const capitalized = (clause: string): string => clause.charAt(0).toUpperCase() +
  * translate an explanation, add its meaning and its remedy to a `zh.json`.
  */
 async function explainRevert({ code, message }: Reverted): Promise<string> {
-  const catalogue = await import("../../../protocol/contractErrors/all").catch(() => undefined);
+  const catalogue = await import("../../../protocol/allContractErrors").catch(() => undefined);
   const explanation = catalogue && findExplanation(catalogue.CONTRACT_ERRORS, code);
   if (explanation === undefined) return message;
   const [means, remedy] = explanation;

@@ -3,7 +3,7 @@ import { BRIDGED_ITEMS } from "../../../../protocol/abi/bridgedItems";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { LOCKBOX } from "../../../../protocol/abi/lockbox";
 import { QSC } from "../../../../protocol/abi/qsc";
-import { CONTRACT_ERRORS } from "../../../../protocol/contractErrors/all";
+import { CONTRACT_ERRORS } from "../../../../protocol/allContractErrors";
 import type {
   DeliveryCall,
   Diagnosis,
