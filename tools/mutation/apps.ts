@@ -1,7 +1,6 @@
 import { createRequire } from "node:module";
 import { appToolFiles } from "../modules";
-import type { Equivalent } from "./equivalent";
-import type { Target } from "./targets";
+import type { Equivalent, Target } from "./target";
 
 /** What an application exports as `MUTATION` from its `mutation.ts` in `tools/apps`. */
 export interface AppMutation {

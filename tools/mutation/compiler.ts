@@ -3,7 +3,7 @@ import { posix, resolve } from "node:path";
 import { loadSolc } from "../compiler/solc";
 import { DEFAULT_SETTINGS } from "../compiler/settings";
 import type { Mutant } from "./operators";
-import type { Target } from "./targets";
+import type { Target } from "./target";
 
 const ROOT = resolve(__dirname, "../..");
 

@@ -1,7 +1,5 @@
 import { APP_MUTATIONS } from "./apps";
-
-/** A mutant that behaves exactly as the contract does: the trimmed line before and after, and the reason. */
-export type Equivalent = readonly [before: string, after: string, reason: string];
+import type { Equivalent } from "./target";
 
 /** Equivalent mutants by source. */
 export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {

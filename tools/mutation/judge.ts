@@ -2,7 +2,8 @@ import { compile, type Codes } from "./compiler";
 import { EQUIVALENT } from "./equivalent";
 import type { Mutant } from "./operators";
 import { traceReach, type Reaching } from "./reach";
-import { TARGETS, type Target } from "./targets";
+import type { Target } from "./target";
+import { TARGETS } from "./targets";
 import type { TestRun } from "./testRun";
 
 export type Verdict = "killed" | "survived" | "equivalent" | "stillborn";

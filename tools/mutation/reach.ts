@@ -1,7 +1,7 @@
 import { ConsoleLogger } from "hardhat/internal/hardhat-network/stack-traces/consoleLogger";
 import { loadSolc } from "../compiler/solc";
 import { compile, textOf } from "./compiler";
-import type { Target } from "./targets";
+import type { Target } from "./target";
 import type { TestRun } from "./testRun";
 
 /** A statement, by its offsets in bytes and its lines. */

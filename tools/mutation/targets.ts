@@ -1,16 +1,5 @@
 import { APP_MUTATIONS } from "./apps";
-
-/** Sources to mutate, the contracts that contain them, and the tests, one of which must fail. */
-export interface Target {
-  /** Paths under `contracts/`. */
-  readonly sources: readonly string[];
-  /** Contracts with their files under `contracts/`. */
-  readonly contracts: Readonly<Record<string, string>>;
-  /** Test files, quick ones first. */
-  readonly tests: readonly string[];
-  /** Set if the contracts compile, or their tests pass, only with the optimizer, which triples the time to compile. */
-  readonly optimized?: true;
-}
+import type { Target } from "./target";
 
 /** Names test files of a folder of `test/contracts`. */
 const tests = (folder: string, names: string): string[] =>
