@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { SAFE_CONTRACTS } from "../protocol/apps/people/safe";
+import { SAFE_CONTRACTS } from "../protocol/safe";
 
 const ARTIFACTS = "@safe-global/safe-smart-account/build/artifacts/contracts";
 const FOLDERS = {

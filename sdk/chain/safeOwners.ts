@@ -1,6 +1,6 @@
 import { AbiCoder, ZeroAddress, keccak256 } from "ethers";
 import { SAFE } from "../../protocol/abi/safe";
-import { SAFE_CONTRACTS, SENTINEL } from "../../protocol/apps/people/safe";
+import { SAFE_CONTRACTS, SENTINEL } from "../../protocol/safe";
 
 /** Code hashes of `SafeProxy` 1.4.1, and of 1.5.0, which local chains have. */
 const PROXIES = [

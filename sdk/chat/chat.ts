@@ -1,6 +1,6 @@
 import { finalizeEvent, getPublicKey, verifyEvent } from "nostr-tools/pure";
-import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, TEAM_SLOTS, bindingData } from "../../protocol/apps/people/chat";
-import type { ChatRealm, FriendState } from "../../protocol/apps/people/chat";
+import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, TEAM_SLOTS, bindingData } from "../../protocol/nostr/chat";
+import type { ChatRealm, FriendState } from "../../protocol/nostr/chat";
 import type { LinkHandlers } from "../nostr/relayLink";
 import { ChatError } from "./chatError";
 import { ChatLink, NEWEST, type Found, type Query } from "./chatLink";

@@ -1,7 +1,7 @@
 import type { Filter } from "nostr-tools/filter";
 import * as z from "zod/mini";
-import { CHAT_KINDS, type FriendState } from "../../protocol/apps/people/chat";
-import { eventSchema, hex32, parseJson, type NostrEvent } from "../../protocol/apps/world/nostr";
+import { CHAT_KINDS, type FriendState } from "../../protocol/nostr/chat";
+import { eventSchema, hex32, parseJson, type NostrEvent } from "../../protocol/nostr/nostr";
 import { RESPONSE_TIMEOUT_MS, RelayLink, type LinkHandlers } from "../nostr/relayLink";
 import { ChatError } from "./chatError";
 

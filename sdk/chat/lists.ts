@@ -9,8 +9,8 @@ import {
   friendMark,
   isTeam,
   valuesOf,
-} from "../../protocol/apps/people/chat";
-import { hex32, parseJson, tagOf, type NostrEvent } from "../../protocol/apps/world/nostr";
+} from "../../protocol/nostr/chat";
+import { hex32, parseJson, tagOf, type NostrEvent } from "../../protocol/nostr/nostr";
 import { ChatError } from "./chatError";
 
 export const MAX_TEAM_NAME_LENGTH = 40;

@@ -1,7 +1,7 @@
 import { createRumor, createSeal, createWrap, unwrapEvent } from "nostr-tools/nip59";
 import { getEventHash } from "nostr-tools/pure";
-import { CHAT_KINDS, CHAT_LIMITS, valuesOf } from "../../protocol/apps/people/chat";
-import type { NostrEvent } from "../../protocol/apps/world/nostr";
+import { CHAT_KINDS, CHAT_LIMITS, valuesOf } from "../../protocol/nostr/chat";
+import type { NostrEvent } from "../../protocol/nostr/nostr";
 import type { Found } from "./chatLink";
 import { keysIn } from "./lists";
 

@@ -1,5 +1,5 @@
-import { CHAT_KINDS, bindingData, type ChatRealm } from "../../protocol/apps/people/chat";
-import type { NostrEvent } from "../../protocol/apps/world/nostr";
+import { CHAT_KINDS, bindingData, type ChatRealm } from "../../protocol/nostr/chat";
+import type { NostrEvent } from "../../protocol/nostr/nostr";
 import { recoverByNoble } from "../keys/nobleSignatures";
 import { typedDigest } from "../nostr/typedDigest";
 

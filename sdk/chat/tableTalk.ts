@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { MAX_CHAT_LENGTH, parseJson } from "../../protocol/apps/world/nostr";
+import { MAX_CHAT_LENGTH, parseJson } from "../../protocol/nostr/nostr";
 import type { Chat } from "./chat";
 import { ChatError } from "./chatError";
 

@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { NOSTR_PATH, parseJson, relayInfoSchema } from "../../protocol/apps/world/nostr";
+import { NOSTR_PATH, parseJson, relayInfoSchema } from "../../protocol/nostr/nostr";
 import { readAtMost } from "../files/fetchFile";
 import { RelayError } from "./relayError";
 

@@ -1,8 +1,8 @@
 import { decrypt, encrypt, getConversationKey } from "nostr-tools/nip44";
 import { finalizeEvent, getPublicKey, verifyEvent } from "nostr-tools/pure";
 import * as z from "zod/mini";
-import { KINDS, NOSTR_PATH, eventSchema, nearSchema, parseJson, tagOf } from "../../protocol/apps/world/nostr";
-import type { NostrEvent } from "../../protocol/apps/world/nostr";
+import { KINDS, NOSTR_PATH, eventSchema, nearSchema, parseJson, tagOf } from "../../protocol/nostr/nostr";
+import type { NostrEvent } from "../../protocol/nostr/nostr";
 import type { SocketLike } from "../transport/webSocketTransport";
 import { allowance } from "./allowance";
 

@@ -1,4 +1,4 @@
-import type { Card, Pose } from "../../protocol/apps/world/nostr";
+import type { Card, Pose } from "../../protocol/nostr/nostr";
 import { allowance } from "./allowance";
 import type { Near } from "./relayLink";
 import { vouchesFor } from "./voucher";

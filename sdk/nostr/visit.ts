@@ -1,7 +1,7 @@
 import { generateSecretKey } from "nostr-tools/pure";
-import { KINDS, MAX_CHAT_LENGTH, MAX_POSE, SIGHT, VOUCHER_SECONDS } from "../../protocol/apps/world/nostr";
-import { keyResponseSchema, cardSchema, parseJson, tagOf, visitData } from "../../protocol/apps/world/nostr";
-import type { KeyResponse, NostrEvent, Pose, Question, Voucher } from "../../protocol/apps/world/nostr";
+import { KINDS, MAX_CHAT_LENGTH, MAX_POSE, SIGHT, VOUCHER_SECONDS } from "../../protocol/nostr/nostr";
+import { keyResponseSchema, cardSchema, parseJson, tagOf, visitData } from "../../protocol/nostr/nostr";
+import type { KeyResponse, NostrEvent, Pose, Question, Voucher } from "../../protocol/nostr/nostr";
 import type { Lock } from "../../protocol/apps/world/scene";
 import { headerOf } from "./lock";
 import { RelayError } from "./relayError";

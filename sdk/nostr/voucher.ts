@@ -1,5 +1,5 @@
 import { recoverAddress } from "ethers";
-import { VOUCHER_SECONDS, visitData, type Voucher } from "../../protocol/apps/world/nostr";
+import { VOUCHER_SECONDS, visitData, type Voucher } from "../../protocol/nostr/nostr";
 import { typedDigest } from "./typedDigest";
 
 /** True if the voucher's account has signed it for `key`, and it holds at `now`, in Unix milliseconds. */

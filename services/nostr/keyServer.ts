@@ -2,7 +2,7 @@ import { linkSync, mkdirSync, readFileSync, rmSync, writeFileSync, existsSync } 
 import { dirname } from "node:path";
 import { LRUCache } from "lru-cache";
 import { generateSecretKey } from "nostr-tools/pure";
-import { KINDS, parseJson, questionSchema, type KeyResponse, type Question } from "../../protocol/apps/world/nostr";
+import { KINDS, parseJson, questionSchema, type KeyResponse, type Question } from "../../protocol/nostr/nostr";
 import { configError } from "../../runtime/config/settings";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";

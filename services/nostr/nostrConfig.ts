@@ -1,5 +1,5 @@
 import * as z from "zod";
-import type { ChatRealm } from "../../protocol/apps/people/chat";
+import type { ChatRealm } from "../../protocol/nostr/chat";
 import { httpUrl } from "../../relayer/config/configSchema";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 

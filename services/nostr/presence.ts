@@ -1,4 +1,4 @@
-import { SIGHT, type Card, type Pose } from "../../protocol/apps/world/nostr";
+import { SIGHT, type Card, type Pose } from "../../protocol/nostr/nostr";
 
 /** A rank holds a squared distance, in 256ths of a square metre, above the bits of a visitor's index. */
 const [INDEX_BITS, STEPS] = [12, 256];

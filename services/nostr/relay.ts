@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { matchFilters, type Filter } from "nostr-tools/filter";
 import { verifyEvent } from "nostr-tools/pure";
 import * as z from "zod/mini";
-import { CHAT_LIMITS } from "../../protocol/apps/people/chat";
+import { CHAT_LIMITS } from "../../protocol/nostr/chat";
 import {
   KINDS,
   MAX_FRAME_BYTES,
@@ -12,8 +12,8 @@ import {
   parseJson,
   poseSchema,
   tagOf,
-} from "../../protocol/apps/world/nostr";
-import type { NostrEvent } from "../../protocol/apps/world/nostr";
+} from "../../protocol/nostr/nostr";
+import type { NostrEvent } from "../../protocol/nostr/nostr";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
 import { STORED_KINDS, type EventStorage, type Reader } from "./storage/eventStorage";

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
-import { CHAT_LIMITS } from "../../protocol/apps/people/chat";
-import { MAX_FRAME_BYTES, NOSTR_PATH } from "../../protocol/apps/world/nostr";
+import { CHAT_LIMITS } from "../../protocol/nostr/chat";
+import { MAX_FRAME_BYTES, NOSTR_PATH } from "../../protocol/nostr/nostr";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { listen, type Listening } from "../../runtime/http/listen";
 import { SocketServer } from "../../runtime/http/socketServer";

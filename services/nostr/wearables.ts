@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import { LRUCache } from "lru-cache";
 import * as z from "zod";
-import { NOSTR_PATH } from "../../protocol/apps/world/nostr";
+import { NOSTR_PATH } from "../../protocol/nostr/nostr";
 import { clientIp } from "../../runtime/http/clientIp";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";

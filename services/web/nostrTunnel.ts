@@ -2,7 +2,7 @@ import { request } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { FastifyInstance } from "fastify";
-import { NOSTR_PATH } from "../../protocol/apps/world/nostr";
+import { NOSTR_PATH } from "../../protocol/nostr/nostr";
 import { onUpgrade, rejectUpgrade } from "../../runtime/http/socketServer";
 
 const HANDSHAKE_MS = 5_000;

@@ -6,7 +6,7 @@ import { PAGE_PATHS_FILE, WORLD_FILE } from "../../protocol/api/siteNetwork";
 import { uploadMs } from "../../protocol/api/fileServerApi";
 import { MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { KEEPER_PATH } from "../../protocol/apps/polls/polls";
-import { NOSTR_PATH } from "../../protocol/apps/world/nostr";
+import { NOSTR_PATH } from "../../protocol/nostr/nostr";
 import { keepAllHeaders } from "../../runtime/http/clientIp";
 import { registerErrorHandlers, sendHttpError, notFound } from "../../runtime/http/httpError";
 import { RelayerError } from "../../runtime/errors";

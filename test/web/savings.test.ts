@@ -5,7 +5,7 @@ import { ethers } from "hardhat";
 import { SAVINGS_MODULE } from "../../protocol/abi/savingsModule";
 import type { OpenScheduledTxs, Saver } from "../../protocol/apps/people/savingsApi";
 import { SAFE } from "../../protocol/abi/safe";
-import { SAFE_CONTRACTS, SAFE_TX, safeTransaction } from "../../protocol/apps/people/safe";
+import { SAFE_CONTRACTS, SAFE_TX, safeTransaction } from "../../protocol/safe";
 import { Site } from "../../web/src/chain/site";
 import { transact, type ConnectedAccount } from "../../web/src/chain/transact";
 import { typedFields } from "../../web/src/chain/wallet";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { generateSecretKey } from "nostr-tools/pure";
 import { WebSocket } from "ws";
-import { SIGHT } from "../../protocol/apps/world/nostr";
+import { SIGHT } from "../../protocol/nostr/nostr";
 import { RelayLink } from "../../sdk/nostr/relayLink";
 import { startTestRelay, startWebBefore } from "../../test/support/scenes/nostrScene";
 import { record } from "./record";

@@ -1,8 +1,8 @@
 import { matchFilter } from "nostr-tools/filter";
 import { verifyEvent } from "nostr-tools/pure";
-import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, isTeam, valuesOf } from "../../../protocol/apps/people/chat";
-import type { ChatRealm, FriendState } from "../../../protocol/apps/people/chat";
-import { hex32, tagOf, type NostrEvent } from "../../../protocol/apps/world/nostr";
+import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, isTeam, valuesOf } from "../../../protocol/nostr/chat";
+import type { ChatRealm, FriendState } from "../../../protocol/nostr/chat";
+import { hex32, tagOf, type NostrEvent } from "../../../protocol/nostr/nostr";
 import { RateLimit } from "../../../runtime/http/rateLimit";
 import type { Clock } from "../../../runtime/ports";
 import type { SqlNotifier } from "../../../runtime/sql/sqlEngine";

@@ -1,8 +1,8 @@
 import { createHmac, randomBytes } from "node:crypto";
 import { sql, type ExpressionBuilder, type Kysely } from "kysely";
 import type { Filter } from "nostr-tools/filter";
-import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, valuesOf } from "../../../protocol/apps/people/chat";
-import { tagOf, type NostrEvent } from "../../../protocol/apps/world/nostr";
+import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, valuesOf } from "../../../protocol/nostr/chat";
+import { tagOf, type NostrEvent } from "../../../protocol/nostr/nostr";
 import { subscriberOf } from "../../../runtime/http/clientIp";
 import type { Clock } from "../../../runtime/ports";
 import { createMissing } from "../../../runtime/sql/openEngine";

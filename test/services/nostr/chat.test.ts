@@ -2,7 +2,7 @@ import { hkdfSync } from "node:crypto";
 import { join } from "node:path";
 import { expect } from "chai";
 import { createRumor, createSeal, createWrap } from "nostr-tools/nip59";
-import { CHAT_KINDS } from "../../../protocol/apps/people/chat";
+import { CHAT_KINDS } from "../../../protocol/nostr/chat";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import { PAGE } from "../../../sdk/chat/chat";
 import type { ChatError } from "../../../sdk/chat/chatError";

@@ -8,7 +8,7 @@ import {
   sql,
   type KyselyPlugin,
 } from "kysely";
-import { CHAT_KINDS, FRIENDS, TEAM_SLOTS } from "../../../protocol/apps/people/chat";
+import { CHAT_KINDS, FRIENDS, TEAM_SLOTS } from "../../../protocol/nostr/chat";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import { EventStorage, STORED_KINDS } from "../../../services/nostr/storage/eventStorage";

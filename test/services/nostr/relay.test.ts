@@ -2,7 +2,7 @@ import { EventEmitter, once } from "node:events";
 import { expect } from "chai";
 import { decrypt, getConversationKey } from "nostr-tools/nip44";
 import { finalizeEvent, generateSecretKey, getPublicKey } from "nostr-tools/pure";
-import { KINDS } from "../../../protocol/apps/world/nostr";
+import { KINDS } from "../../../protocol/nostr/nostr";
 import { Figure, Presence } from "../../../services/nostr/presence";
 import { NostrRelay } from "../../../services/nostr/relay";
 import vector from "../../vectors/rustNostr.json";

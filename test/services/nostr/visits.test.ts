@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import { WebSocket } from "ws";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
-import { MAX_CHAT_LENGTH, VOUCHER_SECONDS, visitData } from "../../../protocol/apps/world/nostr";
+import { MAX_CHAT_LENGTH, VOUCHER_SECONDS, visitData } from "../../../protocol/nostr/nostr";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import { LOCK_BYTES, lockFile, unlockFile } from "../../../sdk/nostr/lock";
 import { relayInfo, wornUri } from "../../../sdk/nostr/relayInfo";

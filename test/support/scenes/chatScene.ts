@@ -2,7 +2,7 @@ import { EventEmitter, once } from "node:events";
 import { join } from "node:path";
 import { Signature, Wallet } from "ethers";
 import { WebSocket } from "ws";
-import type { ChatRealm } from "../../../protocol/apps/people/chat";
+import type { ChatRealm } from "../../../protocol/nostr/chat";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import { createLog } from "../../../runtime/log/log";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";

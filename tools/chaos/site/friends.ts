@@ -1,4 +1,4 @@
-import { CHAT_LIMITS } from "../../../protocol/apps/people/chat";
+import { CHAT_LIMITS } from "../../../protocol/nostr/chat";
 import { orAborted } from "../../../runtime/async/abort";
 import { relayInfo } from "../../../sdk/nostr/relayInfo";
 import { requestFunds } from "../../../sdk/site/sponsor";

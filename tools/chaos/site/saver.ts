@@ -1,7 +1,7 @@
 import { ZeroAddress, dataSlice, hexlify, parseEther, randomBytes } from "ethers";
 import { SAVINGS_MODULE } from "../../../protocol/abi/savingsModule";
 import { SAFE } from "../../../protocol/abi/safe";
-import { SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../protocol/apps/people/safe";
+import { SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../protocol/safe";
 import type { Actor } from "../actors/actor";
 import type { Step, Visit } from "./visit";
 

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { CHAT_LIMITS } from "../../../../protocol/apps/people/chat";
+import { CHAT_LIMITS } from "../../../../protocol/nostr/chat";
 import type { Team } from "../../../../sdk/chat/lists";
 import type { Message } from "../../../../sdk/chat/messages";
 import { sharedIn } from "../attachments/sharedFile";

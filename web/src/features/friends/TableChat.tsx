@@ -1,6 +1,6 @@
 import { signal, useSignal, type ReadonlySignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { MAX_CHAT_LENGTH } from "../../../../protocol/apps/world/nostr";
+import { MAX_CHAT_LENGTH } from "../../../../protocol/nostr/nostr";
 import type { Chat } from "../../../../sdk/chat/chat";
 import { PHRASES, TableTalk, type Line, type Phrase } from "../../../../sdk/chat/tableTalk";
 import { remembered } from "../../account/remembered";

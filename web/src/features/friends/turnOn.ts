@@ -1,6 +1,6 @@
 import { effect } from "@preact/signals";
 import { bytesToHex } from "../../../../protocol/hex";
-import { secretData } from "../../../../protocol/apps/people/chat";
+import { secretData } from "../../../../protocol/nostr/chat";
 import type { Chat, SignBinding } from "../../../../sdk/chat/chat";
 import { ChatError } from "../../../../sdk/chat/chatError";
 import { chatSecretOf } from "../../../../sdk/chat/chatKey";

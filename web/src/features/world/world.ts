@@ -1,6 +1,6 @@
 import { computed, signal } from "@preact/signals";
 import * as v from "valibot";
-import type { Pose } from "../../../../protocol/apps/world/nostr";
+import type { Pose } from "../../../../protocol/nostr/nostr";
 import { PITCH_METRES, whole, type Scene } from "../../../../protocol/apps/world/scene";
 import { i18n, t } from "../../ui/language";
 import { askFileServers, cellAt, isPlaza, keyOf, type Cell } from "./land/grid";

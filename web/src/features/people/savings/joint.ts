@@ -8,7 +8,7 @@ import {
   executionOf,
   safeTransaction,
   type SafeCall,
-} from "../../../../../protocol/apps/people/safe";
+} from "../../../../../protocol/safe";
 import { UserFacingError } from "../../../ui/userFacingError";
 import type { Site, Token } from "../../../chain/site";
 import { transact, type ConnectedAccount } from "../../../chain/transact";

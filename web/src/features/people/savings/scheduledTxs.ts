@@ -1,7 +1,7 @@
 import { ZeroAddress, getAddress } from "ethers";
 import { COS_TOKEN } from "../../../../../protocol/abi/cosToken";
 import { SAFE } from "../../../../../protocol/abi/safe";
-import { SENTINEL, type SafeCall } from "../../../../../protocol/apps/people/safe";
+import { SENTINEL, type SafeCall } from "../../../../../protocol/safe";
 import { UserFacingError } from "../../../ui/userFacingError";
 import { nativeTokenOf, type Site, type Token } from "../../../chain/site";
 import type { Action } from "../../../chain/transact";

@@ -1,6 +1,6 @@
 import { ZeroAddress, concat, getCreate2Address, id, keccak256, toBeHex } from "ethers";
 import { SAFE } from "../../../../../protocol/abi/safe";
-import { SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../../../protocol/apps/people/safe";
+import { SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../../../protocol/safe";
 import { getNativeBalance, isContract } from "../../../chain/chain";
 import { UserFacingError } from "../../../ui/userFacingError";
 import { nativeTokenOf, type Site } from "../../../chain/site";

@@ -1,5 +1,5 @@
 import { useComputed, useSignal, type ReadonlySignal } from "@preact/signals";
-import { MAX_CHAT_LENGTH } from "../../../../../protocol/apps/world/nostr";
+import { MAX_CHAT_LENGTH } from "../../../../../protocol/nostr/nostr";
 import { t } from "../../../ui/language";
 
 export interface Line {

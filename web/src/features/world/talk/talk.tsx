@@ -1,5 +1,5 @@
 import { effect, signal, type ReadonlySignal } from "@preact/signals";
-import type { Pose } from "../../../../../protocol/apps/world/nostr";
+import type { Pose } from "../../../../../protocol/nostr/nostr";
 import { relayInfo, wornUri } from "../../../../../sdk/nostr/relayInfo";
 import type { Visitor } from "../../../../../sdk/nostr/sight";
 import { joinRelay, type Visit } from "../../../../../sdk/nostr/visit";

@@ -1,5 +1,5 @@
 import { Plane, Raycaster, Vector3, type Vector2 } from "three";
-import type { Pose } from "../../../../../protocol/apps/world/nostr";
+import type { Pose } from "../../../../../protocol/nostr/nostr";
 import { PITCH_METRES } from "../../../../../protocol/apps/world/scene";
 import { cellAt, isPlaza, keyOf, type Cell } from "../land/grid";
 import type { Content } from "../land/land";

@@ -1,5 +1,5 @@
 import { ZeroAddress, concat, solidityPacked } from "ethers";
-import { SAFE } from "../../abi/safe";
+import { SAFE } from "./abi/safe";
 
 /** Safe 1.4.1, which has these addresses on BSC and on its testnet. Source: the package `@safe-global/safe-deployments`. */
 export const SAFE_CONTRACTS = {

@@ -1,5 +1,5 @@
 import { id } from "ethers";
-import { tagOf, type NostrEvent } from "../world/nostr";
+import { tagOf, type NostrEvent } from "./nostr";
 
 /* The stored events of friends and chat, their limits, and what an account signs for its chat key. */
 
