@@ -1,15 +1,7 @@
 import { decrypt, encrypt, getConversationKey } from "nostr-tools/nip44";
 import { finalizeEvent, getPublicKey, verifyEvent } from "nostr-tools/pure";
 import * as z from "zod/mini";
-import {
-  CHAT_KINDS,
-  CHAT_LIMITS,
-  FRIENDS,
-  TEAM_SLOTS,
-  friendMark,
-  isTeam,
-  valuesOf,
-} from "../../protocol/nostr/chat";
+import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, TEAM_SLOTS, friendMark, isTeam, valuesOf } from "../../protocol/nostr/chat";
 import { hex32, parseJson, tagOf, type NostrEvent } from "../../protocol/nostr/nostr";
 import { ChatError } from "./chatError";
 

@@ -11,7 +11,7 @@ import { buildIndexerApi } from "./api/indexerServer";
 import { isDeployed } from "./app";
 import { APPS } from "./apps/apps";
 import { ChainFollower } from "./chains/chainFollower";
-import { ChainSource } from "./chains/chainSource";
+import { ChainSource } from "./chainSource";
 import { CONTRACTS } from "./chains/contracts";
 import { followLayer2 } from "./layer2/followLayer2";
 import { HomeState } from "./chains/homeState";

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { PARAMETER } from "./route";
+import { PARAMETER } from "../route";
 
 const { address, hash } = PARAMETER;
 const block = z.string().regex(/^(0x[0-9a-f]{1,14}|latest)$/, "expected a block number in hex, or latest");

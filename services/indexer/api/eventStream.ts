@@ -8,7 +8,7 @@ import { repeat } from "../../../runtime/async/loop";
 import { TimeSlices } from "../../../runtime/async/timeSlices";
 import { LAYER2 } from "../entities";
 import { newestEvent } from "./queries/events";
-import type { Indexer } from "./route";
+import type { Indexer } from "../route";
 
 const MAX_STREAMS = { all: 500, perIp: 4 } as const;
 const EVENTS_AT_ONCE = 200;

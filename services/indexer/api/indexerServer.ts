@@ -20,7 +20,7 @@ import { csvOf } from "./csv";
 import { addEventStream } from "./eventStream";
 import { isList, openApiOf } from "./openApi";
 import { addOrder } from "./queries/orders";
-import { PARAMETER, chainOf, type Indexer, type Route } from "./route";
+import { PARAMETER, chainOf, type Indexer, type Route } from "../route";
 import { ROUTES } from "./routes/routes";
 
 const BURST_SECONDS = 10;

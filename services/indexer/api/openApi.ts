@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { eventSchema } from "../../../protocol/api/indexerApi";
 import { chainReadSchema } from "./chainReads";
-import type { Route } from "./route";
+import type { Route } from "../route";
 
 const schemaOf = (schema: z.ZodType): object => ({ ...z.toJSONSchema(schema, { io: "input" }), $schema: undefined });
 const json = (schema: z.ZodType): object => ({ "application/json": { schema: schemaOf(schema) } });

@@ -7,7 +7,7 @@ import type { ChainLog, Clock, LogPage, VerifiedBlock } from "../../../runtime/p
 import { parseLogs, sortLogs } from "../../../runtime/chain/logs/logQuery";
 import { toQuantity } from "../../../runtime/chain/endpoints/quantity";
 import { SwapRouter } from "../../../sdk/chain/swapRouter";
-import { logsUpTo, type ChainSource } from "./chainSource";
+import { logsUpTo, type ChainSource } from "../chainSource";
 import { Changes } from "../changes";
 import { CONTRACTS, handlersOf, subjectsOf } from "./contracts";
 import { decodeLog, decodeAnyLog } from "./decodeLog";

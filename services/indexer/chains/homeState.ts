@@ -7,7 +7,7 @@ import type { IndexedEvent, IndexedValidator, Spread } from "../../../protocol/a
 import type { VerifiedBlock } from "../../../runtime/ports";
 import { OPERATOR_STATUS, operatorView } from "../../../relayer/cassini/operatorStatus";
 import { quantity } from "../../../runtime/chain/endpoints/quantity";
-import type { ChainSource } from "./chainSource";
+import type { ChainSource } from "../chainSource";
 import { Changes } from "../changes";
 import { MIN_SIGNERS, ONLY, countActive, type RollupState } from "../entities";
 import type { IndexerStore } from "../indexerStore";

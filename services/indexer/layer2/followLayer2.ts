@@ -9,7 +9,7 @@ import type { ReplicaStorage } from "../../../relayer/layer2/replica/replicaStor
 import { RollupRunner } from "../../../relayer/layer2/runFollower";
 import { Store } from "../../../relayer/store/store";
 import { recordBatch } from "./batchRecorder";
-import type { ChainSource } from "../chains/chainSource";
+import type { ChainSource } from "../chainSource";
 import type { IndexerConfig } from "../indexerConfig";
 import type { IndexerStore } from "../indexerStore";
 

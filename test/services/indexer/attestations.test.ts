@@ -2,7 +2,7 @@ import { expect } from "chai";
 import type { EASAbi } from "../../../protocol/abi/eas";
 import { createLog } from "../../../runtime/log/log";
 import { readAttestations } from "../../../services/indexer/apps/eas/attestations";
-import type { ChainSource } from "../../../services/indexer/chains/chainSource";
+import type { ChainSource } from "../../../services/indexer/chainSource";
 import { Changes } from "../../../services/indexer/changes";
 import type { OccurrenceOf } from "../../../services/indexer/handlers/handler";
 import { EAS_HANDLERS } from "../../../services/indexer/apps/eas/easHandlers";

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { ZeroAddress, ZeroHash } from "ethers";
 import { bridgedItemsSchema } from "../../../protocol/apps/items/itemBridgeApi";
 import { ITEM_BRIDGE_ROUTES } from "../../../services/indexer/apps/items/itemBridgeRoutes";
-import type { Indexer } from "../../../services/indexer/api/route";
+import type { Indexer } from "../../../services/indexer/route";
 import type { IndexedEvent } from "../../../protocol/api/indexerApi";
 import { Changes } from "../../../services/indexer/changes";
 import { type Occurrence, dispatch } from "../../../services/indexer/handlers/handler";

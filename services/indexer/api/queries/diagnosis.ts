@@ -25,7 +25,7 @@ import {
 import { toQuantity } from "../../../../runtime/chain/endpoints/quantity";
 import { laneId } from "../../entities";
 import { leavesOf, resultsOf } from "./messages";
-import { chainOf, type Indexer } from "../route";
+import { chainOf, type Indexer } from "../../route";
 import { openLeg, publishedHeader, signaturesOf, type Leg } from "./signatures";
 
 /** Messages in a delivery that a person sends. */

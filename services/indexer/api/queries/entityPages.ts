@@ -1,6 +1,6 @@
 import type { Page } from "../../../../protocol/api/indexerApi";
 import type { Entities } from "../../entities";
-import { paged, type Indexer, type Paging } from "../route";
+import { paged, type Indexer, type Paging } from "../../route";
 
 /** Returns a page of the facts under a prefix, descending by their ids. */
 export async function descending<Kind extends keyof Entities>(

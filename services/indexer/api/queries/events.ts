@@ -2,7 +2,7 @@ import type { KnownEventName } from "../../../../protocol/abi/all";
 import { type NamedEvent, isEvent } from "../../../../protocol/api/indexedEvents";
 import type { IndexedEvent, Page } from "../../../../protocol/api/indexerApi";
 import type { IndexerStore } from "../../indexerStore";
-import { paged, type Paging } from "../route";
+import { paged, type Paging } from "../../route";
 
 export interface EventFilter {
   readonly subject?: string | undefined;

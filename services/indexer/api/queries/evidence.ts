@@ -2,10 +2,10 @@ import type { Anchor, Evidence, IndexedMessage } from "../../../../protocol/api/
 import { CHECKPOINT_INTERVAL } from "../../../../protocol/api/indexedMessage";
 import { MAX_BATCH } from "../../../../protocol/crosschain/message";
 import { quorumOf } from "../../../../protocol/crosschain/quorum";
-import type { ChainSource } from "../../chains/chainSource";
+import type { ChainSource } from "../../chainSource";
 import { laneId } from "../../entities";
 import { leavesOf, resultsOf } from "./messages";
-import { chainOf, known, type Indexer } from "../route";
+import { chainOf, known, type Indexer } from "../../route";
 import { signaturesOf } from "./signatures";
 
 /** Blocks after its announcement by which a validator set votes. */

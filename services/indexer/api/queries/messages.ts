@@ -10,7 +10,7 @@ import type {
 import { hasFailed, partsOfId } from "../../../../protocol/api/indexedMessage";
 import { laneId, sortable, type LaneEnd } from "../../entities";
 import type { IndexerStore } from "../../indexerStore";
-import { paged, type Indexer, type Paging } from "../route";
+import { paged, type Indexer, type Paging } from "../../route";
 
 const HOURS = 24;
 

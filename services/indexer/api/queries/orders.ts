@@ -7,7 +7,7 @@ import { ContractRevert } from "../../../../runtime/errors";
 import { HttpError } from "../../../../runtime/http/httpError";
 import { Changes } from "../../changes";
 import type { Entities } from "../../entities";
-import { chainTime, known, type Indexer } from "../route";
+import { chainTime, known, type Indexer } from "../../route";
 
 /** Orders that are kept for one maker, and shown for one item. */
 export const MAX_ORDERS = { maker: 20, item: 10 } as const;

@@ -3,7 +3,7 @@ import { findBatch, leavesWhere } from "./batches";
 import { newestEvent, type EventFilter } from "./events";
 import { findMessage, messageAt } from "./messages";
 import { APPS } from "../../apps/apps";
-import type { Indexer } from "../route";
+import type { Indexer } from "../../route";
 
 const MAX_MATCHES = 25;
 const MAX_ADDRESSES = 5;

@@ -17,9 +17,9 @@ import { toJson } from "../../../../runtime/json";
 import { HttpPeer } from "../../../../relayer/cassini/attestor/httpPeer";
 import { peerRequest } from "../../../../relayer/role/peerRequest";
 import { bytes, fields } from "../../../../runtime/chain/endpoints/quantity";
-import type { ChainSource } from "../../chains/chainSource";
+import type { ChainSource } from "../../chainSource";
 import { ONLY } from "../../entities";
-import { chainOf, known, type Indexer } from "../route";
+import { chainOf, known, type Indexer } from "../../route";
 
 /** Time for relayers to answer; a silent one delays a diagnosis this long. */
 const PEER_MS = 2_000;

@@ -8,7 +8,7 @@ import { headerDigest, rotationDigest } from "../../../../protocol/crosschain/he
 import type { IndexedSlashing, Statements } from "../../../../protocol/api/indexerApi";
 import { jsonOf } from "../../../../relayer/layer2/sequencer/api/leafJson";
 import type { IndexerStore } from "../../indexerStore";
-import { known, type Indexer } from "../route";
+import { known, type Indexer } from "../../route";
 import { inputOf, ofMembers } from "./signatures";
 
 interface Statement {

@@ -3,7 +3,7 @@ import { replayId } from "../../entities";
 import { batchesOf, findBatch, leavesWhere } from "../queries/batches";
 import { eventsNamed } from "../queries/events";
 import { anchorOf } from "../queries/evidence";
-import { BY_NUMBER, PAGING, PARAMETER, known, paged, route, type Indexer, type Route } from "../route";
+import { BY_NUMBER, PAGING, PARAMETER, known, paged, route, type Indexer, type Route } from "../../route";
 import { certifiersOf } from "../queries/signatures";
 
 const { whole, address, batch } = PARAMETER;

@@ -3,7 +3,7 @@ import * as api from "../../../../protocol/api/indexerApi";
 import { deliveryCall, diagnose } from "../queries/diagnosis";
 import { evidenceOf } from "../queries/evidence";
 import { findMessage, lanesOf, messagesOf } from "../queries/messages";
-import { BY_NUMBER, PAGING, PARAMETER, known, paged, requireOne, route, type Indexer, type Route } from "../route";
+import { BY_NUMBER, PAGING, PARAMETER, known, paged, requireOne, route, type Indexer, type Route } from "../../route";
 
 const { hash, address, lane } = PARAMETER;
 

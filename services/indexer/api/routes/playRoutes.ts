@@ -4,7 +4,7 @@ import { sortable, type Entities } from "../../entities";
 import { MIN_OPPONENTS, withoutOpponents } from "../../layer2/results";
 import { descending, valuesOf } from "../queries/entityPages";
 import { MAX_ORDERS, ordersBy, ordersFor } from "../queries/orders";
-import { PAGING, PARAMETER, known, route, type Route } from "../route";
+import { PAGING, PARAMETER, known, route, type Route } from "../../route";
 
 const { whole, address } = PARAMETER;
 /** Ratings in a player's answer. Strangers cannot add one: it takes the player's seat. */

@@ -13,7 +13,7 @@ import { descending, valuesOf } from "../queries/entityPages";
 import { lanesOf } from "../queries/messages";
 import { rolesOf } from "../queries/roles";
 import { PLAY_ROUTES } from "./playRoutes";
-import { PAGING, PARAMETER, requireOne, route, type Indexer, type Route } from "../route";
+import { PAGING, PARAMETER, requireOne, route, type Indexer, type Route } from "../../route";
 import { search } from "../queries/search";
 import { rotationOf } from "../queries/signatures";
 import { suppliesOf } from "../queries/supplies";

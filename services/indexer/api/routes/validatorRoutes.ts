@@ -1,7 +1,7 @@
 import * as api from "../../../../protocol/api/indexerApi";
 import { ONLY } from "../../entities";
 import { eventsNamed } from "../queries/events";
-import { PAGING, PARAMETER, known, route, type Indexer, type Route } from "../route";
+import { PAGING, PARAMETER, known, route, type Indexer, type Route } from "../../route";
 import { findSlashing, slashingOf, statementsOf } from "../queries/slashings";
 
 const { key } = PARAMETER;

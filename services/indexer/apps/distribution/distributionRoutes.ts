@@ -1,5 +1,5 @@
 import { distributionSchema } from "../../../../protocol/apps/distribution/distributionApi";
-import { PARAMETER, route, type Route } from "../../api/route";
+import { PARAMETER, route, type Route } from "../../route";
 
 export const DISTRIBUTION_ROUTES: readonly Route[] = [
   route({

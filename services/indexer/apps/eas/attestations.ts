@@ -9,7 +9,7 @@ import {
 import type { Log } from "../../../../runtime/log/log";
 import type { Clock } from "../../../../runtime/ports";
 import type { IndexerStore } from "../../indexerStore";
-import type { ChainSource } from "../../chains/chainSource";
+import type { ChainSource } from "../../chainSource";
 
 const AT_ONCE = 16;
 /** The pause after a failed call doubles from one second to about an hour. */

@@ -5,7 +5,7 @@ import {
   type IndexedAttestation,
 } from "../../../../protocol/apps/eas/easApi";
 import { ATTESTATION_KINDS, ATTESTATION_LIMITS, tidyText } from "../../../../protocol/apps/eas/attestations";
-import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type Route } from "../../api/route";
+import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type Route } from "../../route";
 
 const MAX_WITHHELD = 5;
 /** Failed calls after which an attestation no longer counts as being read: it may never be. */

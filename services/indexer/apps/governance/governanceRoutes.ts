@@ -4,7 +4,7 @@ import { ACCESS_MANAGER } from "../../../../protocol/abi/accessManager";
 import * as api from "../../../../protocol/apps/governance/governanceApi";
 import { pageOf } from "../../../../protocol/api/indexerApi";
 import { ContractRevert } from "../../../../runtime/errors";
-import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type Route } from "../../api/route";
+import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type Route } from "../../route";
 
 const MAX_OPEN = 20;
 /** Gas of a simulated call; the heaviest governed one takes a third of it. */

@@ -1,5 +1,5 @@
 import { bridgedItemsSchema } from "../../../../protocol/apps/items/itemBridgeApi";
-import { PARAMETER, route, type Route } from "../../api/route";
+import { PARAMETER, route, type Route } from "../../route";
 
 const MAX_ROWS = 100;
 

@@ -2,7 +2,7 @@ import { pageOf } from "../../../../protocol/api/indexerApi";
 import { minPaymentSchema, paymentSchema } from "../../../../protocol/apps/mining/paymentsApi";
 import { paymentsTo } from "./paymentHandlers";
 import { eventsOf } from "../../api/queries/events";
-import { PAGING, PARAMETER, route, type Route } from "../../api/route";
+import { PAGING, PARAMETER, route, type Route } from "../../route";
 
 /** The GET routes of payments in shops. */
 export const PAYMENT_ROUTES: readonly Route[] = [

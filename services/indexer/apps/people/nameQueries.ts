@@ -1,6 +1,6 @@
 import type { IndexedName, ShownNames } from "../../../../protocol/apps/people/namesApi";
 import { ensName, nodeOf, outlineOf } from "../../../../protocol/apps/people/names";
-import type { Indexer } from "../../api/route";
+import type { Indexer } from "../../route";
 
 /** Returns the names that accounts have chosen and still hold. */
 export async function shownNames({ store }: Indexer, accounts: readonly string[]): Promise<ShownNames> {

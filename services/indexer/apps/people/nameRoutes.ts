@@ -2,7 +2,7 @@ import * as z from "zod";
 import { pageOf } from "../../../../protocol/api/indexerApi";
 import { indexedNameSchema, shownNamesSchema } from "../../../../protocol/apps/people/namesApi";
 import { findName, shownNames } from "./nameQueries";
-import { PAGING, PARAMETER, known, paged, route, type Route } from "../../api/route";
+import { PAGING, PARAMETER, known, paged, route, type Route } from "../../route";
 
 const accounts = z
   .string()

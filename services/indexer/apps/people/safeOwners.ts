@@ -1,6 +1,6 @@
 import { ownersOf, type SafeReader } from "../../../../sdk/chain/safeOwners";
 import type { IndexerStore } from "../../indexerStore";
-import type { ChainSource } from "../../chains/chainSource";
+import type { ChainSource } from "../../chainSource";
 
 const AT_ONCE = 16;
 

@@ -5,7 +5,7 @@ import {
   saverSchema,
   type IndexedScheduledTx,
 } from "../../../../protocol/apps/people/savingsApi";
-import { PAGING, PARAMETER, chainTime, paged, route, type Indexer, type Route } from "../../api/route";
+import { PAGING, PARAMETER, chainTime, paged, route, type Indexer, type Route } from "../../route";
 
 const MAX_SAFES = 8;
 const MAX_SCHEDULED_TXS = 20;

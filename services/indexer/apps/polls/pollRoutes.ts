@@ -1,6 +1,6 @@
 import { pageOf } from "../../../../protocol/api/indexerApi";
 import { listedPollSchema, pollListSchema } from "../../../../protocol/apps/polls/pollsApi";
-import { PAGING, PARAMETER, chainTime, paged, route, type Route } from "../../api/route";
+import { PAGING, PARAMETER, chainTime, paged, route, type Route } from "../../route";
 
 const IS_KNOWN = "exists (select 1 from indexer_voters where member = it.member and own = 1 and creator = it.creator)";
 const CONDITIONS = { own: "own = 1", known: `own = 0 and ${IS_KNOWN}`, strangers: `own = 0 and not ${IS_KNOWN}` };

@@ -3,7 +3,7 @@ import type { IndexedComplaint, IndexedParcel, IndexedCreation } from "../../../
 import { cidIn, digestOf } from "../../../../protocol/files/cid";
 import { creationId, type Entities } from "../../entities";
 import { chunksOf } from "../../indexerStore";
-import { chainTime, type Indexer } from "../../api/route";
+import { chainTime, type Indexer } from "../../route";
 
 /** Parcels whose orders one statement finds. */
 const PARCELS_AT_ONCE = 100;

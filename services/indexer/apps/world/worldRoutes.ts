@@ -5,17 +5,7 @@ import * as api from "../../../../protocol/apps/world/worldApi";
 import { ALL, complaintId, parcelId, creationId, type Entities } from "../../entities";
 import { ascending, valuesOf } from "../../api/queries/entityPages";
 import { shownComplaints, shownParcels, shownCreations } from "./worldQueries";
-import {
-  PAGING,
-  PARAMETER,
-  chainTime,
-  known,
-  paged,
-  route,
-  type Indexer,
-  type Paging,
-  type Route,
-} from "../../api/route";
+import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type Paging, type Route } from "../../route";
 
 const { whole, address, hash } = PARAMETER;
 const coordinate = z

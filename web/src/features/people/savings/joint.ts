@@ -2,13 +2,7 @@ import { Signature, TypedDataEncoder, getAddress, recoverAddress } from "ethers"
 import type { Args, FunctionName } from "../../../../../protocol/contractAbi";
 import { SAVINGS_MODULE, type SavingsModuleAbi } from "../../../../../protocol/abi/savingsModule";
 import { SAFE, type SafeAbi } from "../../../../../protocol/abi/safe";
-import {
-  SAFE_TX,
-  SENTINEL,
-  executionOf,
-  safeTransaction,
-  type SafeCall,
-} from "../../../../../protocol/safe";
+import { SAFE_TX, SENTINEL, executionOf, safeTransaction, type SafeCall } from "../../../../../protocol/safe";
 import { UserFacingError } from "../../../ui/userFacingError";
 import type { Site, Token } from "../../../chain/site";
 import { transact, type ConnectedAccount } from "../../../chain/transact";

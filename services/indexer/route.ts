@@ -1,12 +1,12 @@
 import * as z from "zod";
-import type { Page, WholeMessage } from "../../../protocol/api/indexerApi";
-import type { AnyAbi } from "../../../protocol/contractAbi";
-import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
-import { HttpError, notFound, parseRequest } from "../../../runtime/http/httpError";
-import type { Clock } from "../../../runtime/ports";
-import type { ChainSource } from "../chains/chainSource";
-import type { IndexerConfig } from "../indexerConfig";
-import type { IndexerStore } from "../indexerStore";
+import type { Page, WholeMessage } from "../../protocol/api/indexerApi";
+import type { AnyAbi } from "../../protocol/contractAbi";
+import type { LedgerCrypto } from "../../protocol/layer2/crypto";
+import { HttpError, notFound, parseRequest } from "../../runtime/http/httpError";
+import type { Clock } from "../../runtime/ports";
+import type { ChainSource } from "./chainSource";
+import type { IndexerConfig } from "./indexerConfig";
+import type { IndexerStore } from "./indexerStore";
 
 /** Everything that routes answer from. */
 export interface Indexer {

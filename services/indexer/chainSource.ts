@@ -1,12 +1,12 @@
-import type { AbiTypes, ContractAbi, Views } from "../../../protocol/contractAbi";
-import { linkAbort } from "../../../runtime/async/abort";
-import { RelayerError } from "../../../runtime/errors";
-import type { ChainLog, LogFilter, LogPage, VerifiedBlock } from "../../../runtime/ports";
-import { decodeCallResult } from "../../../runtime/chain/callResult";
-import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
-import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
-import type { PollingOptions } from "../../../runtime/chain/finality/headReader";
-import type { IndexerChainConfig } from "../indexerConfig";
+import type { AbiTypes, ContractAbi, Views } from "../../protocol/contractAbi";
+import { linkAbort } from "../../runtime/async/abort";
+import { RelayerError } from "../../runtime/errors";
+import type { ChainLog, LogFilter, LogPage, VerifiedBlock } from "../../runtime/ports";
+import { decodeCallResult } from "../../runtime/chain/callResult";
+import { EndpointPool } from "../../runtime/chain/endpoints/endpointPool";
+import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
+import type { PollingOptions } from "../../runtime/chain/finality/headReader";
+import type { IndexerChainConfig } from "./indexerConfig";
 
 /** Largest answer of a single endpoint. */
 const MAX_RESPONSE_BYTES = 2 * 1024 * 1024;
