@@ -110,6 +110,25 @@ export const SDK_ERRORS = {
     "see `code` and `message` in the context, or use another watchtower",
   ],
 
+  // The bridge and the marketplace
+  SIGNERS_EXPIRED: [
+    "the target chain accepts no messages, because its signer set has expired",
+    "try again after the signer set has been renewed",
+  ],
+  RECEIVER_NOT_DEPLOYED: [
+    "the receiver is a contract that does not exist on the target chain",
+    "choose an account that the receiver controls on the target chain",
+  ],
+  DELIVERY_WOULD_FAIL: [
+    "the target chain would reject the transfer",
+    "see `error`, `means` and `remedy` in the context",
+  ],
+  NO_TRANSFER: [
+    "the transaction did not send a transfer through this bridge",
+    "check the receipt and the bridge's address",
+  ],
+  INVALID_ORDER: ["nobody could fill this order", "see `field` and `message` in the context"],
+
   // Layer 2
   ROLLUP_MISMATCH: [
     "the sequencer serves a different rollup or chain",

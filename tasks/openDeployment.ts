@@ -5,7 +5,6 @@ import {
 } from "../deploy/deploymentFile/deployedContracts";
 import { connect, type ContractTypes } from "../deploy/contracts";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
-import type { ContractAddresses } from "../sdk/chain/boundContract";
 import { DeploymentFile as Addresses } from "../sdk/deploymentFile";
 import { TaskError } from "./taskError";
 import { type Session, withExplainedErrors } from "./session";
@@ -46,7 +45,7 @@ export async function openDeployment(session: Session): Promise<DeployedContract
 }
 
 /** Returns a deployment's addresses in the form that the SDK's clients take. */
-export const addressesOf = (deploymentFile: DeploymentFile): ContractAddresses => Addresses.read(deploymentFile);
+export const addressesOf = (deploymentFile: DeploymentFile): Addresses => Addresses.read(deploymentFile);
 
 /** COS and what gives it out, on the home chain. */
 export async function openCOS(session: Session): Promise<TokenContracts> {

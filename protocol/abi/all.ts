@@ -3,6 +3,7 @@ import type { ErrorName, EventName } from "../contractAbi";
 import type { AccessChecksAbi } from "./accessChecks";
 import type { AccessManagerAbi } from "./accessManager";
 import type { AccountEventsAbi } from "./accountEvents";
+import type { AllowedTokensAbi } from "./allowedTokens";
 import type { AttributesAbi } from "./attributes";
 import type { BlobSegmentsAbi } from "./blobSegments";
 import type { BridgedItemsAbi } from "./bridgedItems";

@@ -16,8 +16,12 @@ export const ASSET_ERRORS: ErrorCatalogue = {
     "the marketplace fee is higher than the fee in the signed order",
     "the order's maker must sign a new order",
   ],
+  FillsNothing: ["the quantity to fill is zero", "choose a quantity of at least 1"],
   NotTheMaker: ["only the order's maker can cancel it", "send from the account that signed it"],
+  NotTheTaker: ["the order is reserved for another account", "choose another order"],
   OrderExhausted: ["the order has already been filled", "choose another order"],
+  OrderExpired: ["the order has expired", "choose another order"],
+  OrderIsCancelled: ["the order's maker has cancelled it", "choose another order"],
   OrderNotSigned: [
     "the signature does not match the order's maker",
     "check that the order is unchanged and was signed for this marketplace",

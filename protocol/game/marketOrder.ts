@@ -1,29 +1,39 @@
 import { TypedDataEncoder, getAddress, isHexString, type TypedDataDomain } from "ethers";
 
-/** Order sides, numbered as in the contract's `Side`. */
+/** The values of `MarketOrder.side`. An ask sells an asset, and a bid buys one. */
 export const SIDE = { ask: 0, bid: 1 } as const;
 
-/** An order as its maker signs it, documented in `contracts/game/IMarketplace.sol`. */
+/** A marketplace order, in the form that its maker signs. */
 export interface MarketOrder {
+  /** `SIDE.ask` to sell the asset, or `SIDE.bid` to buy it. */
   readonly side: number;
+  /** The address that signs the order. */
   readonly maker: string;
-  /** Zero address: any account may take it. */
+  /** The only address that can fill the order, or the zero address if anyone can. */
   readonly taker: string;
+  /** The ID of the asset. */
   readonly id: bigint;
+  /** The quantity to trade. The order can be filled in parts. */
   readonly amount: bigint;
-  /** Zero address: BNB. */
+  /** The address of the ERC-20 payment token, or the zero address for BNB. */
   readonly token: string;
+  /** The price of one unit, in the payment token's smallest unit. */
   readonly unitPrice: bigint;
+  /** The highest marketplace fee that the maker accepts, in basis points. */
   readonly maxFeeBps: bigint;
-  /** Unix seconds; invalid from then on. */
+  /** The Unix time from which the order can no longer be filled. */
   readonly expiry: bigint;
+  /** A random number that distinguishes orders with the same terms. */
   readonly salt: bigint;
+  /** The maker's counter at the time of signing. Raising the counter cancels the order. */
   readonly counter: bigint;
 }
 
-/** The market that an order is for. */
+/** The marketplace that an order is signed for. */
 export interface MarketVenue {
+  /** The ID of the marketplace's chain. */
   readonly chainId: bigint;
+  /** The address of the `Marketplace` contract. */
   readonly market: string;
 }
 
@@ -52,9 +62,13 @@ export function orderHash(order: MarketOrder, venue: MarketVenue): string {
   return TypedDataEncoder.hash(marketDomain(venue), ORDER_TYPES, order);
 }
 
+/** An order with everything that a taker needs to fill it. */
 export interface SignedOrder {
+  /** The marketplace on which the signature is valid. */
   readonly venue: MarketVenue;
+  /** The terms that the maker signed. */
   readonly order: MarketOrder;
+  /** The maker's EIP-712 signature, as a hex string. */
   readonly signature: string;
 }
 
@@ -71,7 +85,7 @@ export function marketOrderOf(
   return { ...order, ...(numbers as Record<NumberField, bigint>) };
 }
 
-/** Writes an order file; the same order always gives the same bytes. Numbers are decimal. */
+/** Encodes a signed order as JSON, the format of order files. The same order always gives the same text. */
 export function writeOrderFile({ venue, order, signature }: SignedOrder): string {
   const numbers = Object.fromEntries(NUMBERS.map((name) => [name, order[name].toString()]));
   const { side, maker, taker, token } = order;
@@ -85,7 +99,7 @@ export function writeOrderFile({ venue, order, signature }: SignedOrder): string
   return `${JSON.stringify(file, undefined, 2)}\n`;
 }
 
-/** Parses an order file; undefined if malformed. The signature is not checked: the market does that. */
+/** Parses the text of an order file, without verifying the signature. Returns undefined if the text is malformed. */
 export function readOrderFile(text: string): SignedOrder | undefined {
   try {
     const file = JSON.parse(text) as Readonly<Record<string, unknown>>;

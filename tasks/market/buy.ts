@@ -8,7 +8,7 @@ import { openSession } from "../session";
 import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { approveAssets, leftOf, loadOrder, marketPayment, openMarket, formatOrder } from "./market";
+import { approveAssets, loadOrder, marketPayment, openMarket, formatOrder } from "./market";
 
 interface BuyArgs extends CommonArgs {
   readonly order: string;
@@ -30,7 +30,7 @@ withCommonParams(task("market:buy", "Fills a marketplace order: buys from a sell
     const session = await openSession(hre, args);
     const here = await openMarket(session);
     const { order, signature } = await loadOrder(args.order, here);
-    const left = await leftOf(here, order);
+    const left = await here.market.remaining(order);
     if (left === 0n) throw new TaskError(`The order in ${args.order} is already filled or cancelled.`);
     const amount = args.amount === undefined ? left : parseWhole("amount", args.amount);
     if (amount === 0n || amount > left)
@@ -41,10 +41,8 @@ withCommonParams(task("market:buy", "Fills a marketplace order: buys from a sell
     const total = order.unitPrice * amount;
     const asks = order.side === SIDE.ask;
 
-    const data = here.market.interface.encodeFunctionData("fill", [order, signature, amount]);
-    const value = asks && order.token === ZeroAddress ? total : 0n;
     const what = `${asks ? "Buy from" : "Sell to"} an order: ${formatOrder(order, amount, currency)}`;
-    const call = { to: here.venue.market, data, value };
+    const call = await here.market.fill({ order, signature }, amount);
     if (asks) await allowPayment(session, marketPayment(here, currency, total), call);
     else await approveAssets(session, here, call);
     await submit(session, what, call);

@@ -4,7 +4,7 @@ import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { leftOf, loadOrder, openMarket, formatOrder } from "./market";
+import { loadOrder, openMarket, formatOrder } from "./market";
 
 interface CancelArgs extends CommonArgs {
   readonly order?: string;
@@ -22,8 +22,7 @@ withCommonParams(task("market:cancel", "Cancels one of your marketplace orders, 
       throw new TaskError("Pass either --order with an order file or --all, but not both.");
     }
     if (args.order === undefined) {
-      const data = here.market.interface.encodeFunctionData("raiseCounter");
-      await submit(session, `Cancel all orders that ${address} has signed so far`, { to: here.venue.market, data });
+      await submit(session, `Cancel all orders that ${address} has signed so far`, here.market.cancelAll());
       return;
     }
     const { order } = await loadOrder(args.order, here);
@@ -32,13 +31,10 @@ withCommonParams(task("market:cancel", "Cancels one of your marketplace orders, 
         `Cannot cancel the order in ${args.order} because it was created by ${order.maker}, and you are sending from ` +
           `${address}.`,
       );
-    const left = await leftOf(here, order);
+    const left = await here.market.remaining(order);
     if (left === 0n)
       throw new TaskError(`Cannot cancel the order in ${args.order} because it is already filled or cancelled.`);
-    const data = here.market.interface.encodeFunctionData("cancel", [[order]]);
     const currency = await openCurrency(session, order.token);
-    await submit(session, `Cancel the remainder of an order: ${formatOrder(order, left, currency)}`, {
-      to: here.venue.market,
-      data,
-    });
+    const what = `Cancel the remainder of an order: ${formatOrder(order, left, currency)}`;
+    await submit(session, what, here.market.cancel(order));
   });

@@ -1,23 +1,16 @@
 import { writeFile } from "node:fs/promises";
-import { ZeroAddress, hexlify, randomBytes } from "ethers";
+import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
-import { readAssetId } from "../../protocol/game/assetId";
-import {
-  ORDER_TYPES,
-  SIDE,
-  marketDomain,
-  writeOrderFile,
-  type MarketOrder,
-  type SignedOrder,
-} from "../../protocol/game/marketOrder";
-import { openCurrency } from "../currency";
+import { SIDE, writeOrderFile, type MarketOrder, type SignedOrder } from "../../protocol/game/marketOrder";
+import { SdkError } from "../../sdk/errors";
+import type { OrderTerms } from "../../sdk/market/marketClient";
+import { openCurrency, type Currency } from "../currency";
 import { allowPayment } from "../transactions/allowance";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession, type Session } from "../session";
 import { parseTime, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { openRevenue } from "../revenue/splitter";
 import { submit } from "../transactions/submit";
 import { approveAssets, marketPayment, openMarket, formatOrder, type Market } from "./market";
 
@@ -33,7 +26,15 @@ interface ListArgs extends CommonArgs {
 }
 
 const WEEK_SECONDS = 604_800n;
-const SALT_BYTES = 32;
+/** The parameter that sets each term of an order. */
+const PARAMETERS = new Map<unknown, keyof ListArgs>([
+  ["id", "id"],
+  ["amount", "amount"],
+  ["unitPrice", "price"],
+  ["token", "token"],
+  ["taker", "taker"],
+  ["expiry", "expiry"],
+]);
 
 withCommonParams(task("market:list", "Signs a marketplace order to sell an asset, or to buy one with --bid"))
   .addParam("id", "ID of the asset")
@@ -50,57 +51,23 @@ withCommonParams(task("market:list", "Signs a marketplace order to sell an asset
     const signer = await session.signer();
     const currency = await openCurrency(session, args.token);
     const now = await session.time();
-    const order: MarketOrder = {
-      side: args.bid === true ? SIDE.bid : SIDE.ask,
+    const terms: OrderTerms = {
+      side: args.bid === true ? "bid" : "ask",
       maker: signer.address,
       taker: args.taker === undefined ? ZeroAddress : await session.account("taker", args.taker),
       id: parseWhole("id", args.id),
       amount: parseWhole("amount", args.amount),
       token: currency.address,
       unitPrice: currency.parse("price", args.price),
-      maxFeeBps: await here.market.feeBps(),
       expiry: args.expiry === undefined ? now + WEEK_SECONDS : parseTime("expiry", args.expiry),
-      salt: BigInt(hexlify(randomBytes(SALT_BYTES))),
-      counter: await here.market.counterOf(signer.address),
     };
-    if (order.amount === 0n) throw new TaskError("Invalid --amount 0. The quantity must be at least 1.");
-    if (order.unitPrice === 0n)
-      throw new TaskError(
-        "Invalid --price 0. The price must be above zero. To give an asset away, transfer it instead.",
-      );
-    if (order.expiry <= now)
-      throw new TaskError(`Invalid --expiry ${args.expiry ?? ""}. The expiry must be in the future.`);
-    if (order.taker === order.maker)
-      throw new TaskError(
-        "--taker cannot be the account that signs the order. Choose another account, or omit --taker.",
-      );
-    await withExplainedErrors(session, () => here.assets.itemOf(order.id));
-    await requireFillable(session, order, args.token);
-
-    const total = order.unitPrice * order.amount;
+    const order = await withExplainedErrors(session, () =>
+      here.market.createOrder(terms, now).catch((error: unknown) => rethrowForParameter(args, error)),
+    );
     session.say(formatOrder(order, order.amount, currency));
-    if (order.side === SIDE.ask) {
-      const movable = await here.assets.transferableOf(order.maker, order.id);
-      if (movable < order.amount) {
-        throw new TaskError(
-          `Cannot list a quantity of ${order.amount} because ${order.maker} can transfer only ${movable} of asset ` +
-            `${order.id} right now. Lower --amount.`,
-        );
-      }
-      const [, royalty] = await here.assets.royaltyInfo(order.id, total);
-      const fee = (total * order.maxFeeBps) / 10_000n;
-      session.say(
-        `  the fee is ${currency.show(fee)} and the royalty is ${currency.show(royalty)}; you receive the rest`,
-      );
-      await approveAssets(session, here);
-    } else if (order.token === ZeroAddress) {
-      await depositFor(session, here, total);
-    } else {
-      await allowPayment(session, marketPayment(here, currency, total));
-    }
+    await fund(session, here, order, currency);
 
-    const signature = await signer.signTypedData(marketDomain(here.venue), ORDER_TYPES, order);
-    const signed = { venue: here.venue, order, signature };
+    const signed = await here.market.sign(signer, order);
     const text = writeOrderFile(signed);
     if (args.out === undefined) session.say(text);
     else await writeFile(args.out, text);
@@ -110,34 +77,29 @@ withCommonParams(task("market:list", "Signs a marketplace order to sell an asset
     return signed;
   });
 
-/** Throws if nobody could ever fill the order. */
-async function requireFillable(session: Session, { id, side, token }: MarketOrder, name: string): Promise<void> {
-  const { splitter } = await openRevenue(session);
-  if (token !== ZeroAddress && !(await splitter.isTokenAllowed(token))) {
-    throw new TaskError(
-      `Invalid --token ${name}. The market accepts only BNB, COS and tokens that the revenue splitter allows.`,
-    );
-  }
-  if (side === SIDE.bid && readAssetId(id)?.bound === true) {
-    throw new TaskError(`Cannot bid on asset ${id} because it is not transferable, so nobody could sell it to you.`);
-  }
+/** Rethrows an error. If it is about a term of the order, the new message names the parameter that sets it. */
+function rethrowForParameter(args: ListArgs, error: unknown): never {
+  if (!(error instanceof SdkError)) throw error;
+  const key = PARAMETERS.get(error.context.field);
+  throw key === undefined ? error : new TaskError(`Invalid --${key} ${args[key]}. ${error.context.message}`, error);
 }
 
-/** Tops up the sender's BNB deposit in the market so that it covers the bid. */
-async function depositFor(session: Session, { market, venue }: Market, total: bigint): Promise<void> {
-  const { address } = await session.signer();
-  const deposited = await market.owed(address, ZeroAddress);
-  if (deposited >= total) return;
-  const currency = await openCurrency(session, "BNB");
-  const data = market.interface.encodeFunctionData("deposit");
+/** Sends the approval or the deposit that the maker must provide before the order can be filled. */
+async function fund(session: Session, here: Market, order: MarketOrder, currency: Currency): Promise<void> {
+  if (order.side === SIDE.ask) {
+    const { fee, royalty } = await here.market.proceeds(order);
+    session.say(
+      `  the fee is ${currency.show(fee)} and the royalty is ${currency.show(royalty)}; you receive the rest`,
+    );
+    return approveAssets(session, here);
+  }
+  if (order.token !== ZeroAddress)
+    return allowPayment(session, marketPayment(here, currency, order.unitPrice * order.amount));
+  const deposit = await here.market.fund(order);
+  if (deposit === undefined) return;
   await submit(
     session,
-    `Deposit ${currency.show(total - deposited)} in the market to fund the bid; it remains yours until the bid is ` +
-      "filled",
-    {
-      to: venue.market,
-      data,
-      value: total - deposited,
-    },
+    `Deposit ${currency.show(deposit.value)} in the market to fund the bid; it remains yours until the bid is filled`,
+    deposit,
   );
 }

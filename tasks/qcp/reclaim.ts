@@ -4,7 +4,7 @@ import { parseMessageId } from "../parseValues";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openExchange } from "../qsc/openExchange";
+import { openBridge } from "../qsc/openExchange";
 
 interface ReclaimArgs extends CommonArgs {
   readonly token: string;
@@ -17,11 +17,10 @@ withCommonParams(task("qcp:reclaim", "Refunds a bridge transfer that failed perm
   .setAction(async (args: ReclaimArgs, hre): Promise<{ readonly holder: string; readonly amount: bigint }> => {
     const session = await openSession(hre, args);
     const [, target] = parseMessageId(args.id);
-    const { token, exchange } = await openExchange(session, args.token, target);
+    const { token, bridge } = await openBridge(session, args.token, target);
     const unit = await unitOf(token);
-    const { holder, amount } = await exchange.exchangeOf(args.id);
-    const data = exchange.interface.encodeFunctionData("qcpReclaim", [args.id]);
-    await submit(session, `Reclaim ${unit.show(amount)} for ${holder}`, { to: await exchange.getAddress(), data });
+    const { holder, amount } = await bridge.refund(args.id);
+    await submit(session, `Reclaim ${unit.show(amount)} for ${holder}`, bridge.reclaim(args.id));
     session.say(`  ${holder} has ${unit.show(await token.balanceOf(holder))} now`);
     return { holder, amount };
   });

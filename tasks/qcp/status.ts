@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { messageId, messageIdSeq } from "../../protocol/crosschain/message";
+import { messageIdSeq } from "../../protocol/crosschain/message";
 import { fromWhenOn, formatTime } from "../explain";
 import { parseMessageId } from "../parseValues";
 import { TaskError } from "../taskError";
@@ -7,6 +7,7 @@ import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
+import { openGateway, sourceGatewayOf } from "../openGateway";
 
 interface StatusArgs extends CommonArgs {
   readonly id?: string;
@@ -29,27 +30,26 @@ export interface MessageStatus {
   readonly status: string;
 }
 
-/** By the contract's `Status`. */
-const SOURCE_STATUS = [
-  "unknown: this gateway never sent it",
-  "pending: sent, not acknowledged yet",
-  "succeeded",
-  "failed: anyone may retry it on the target (qcp:retry)",
-  "failed for good: its sender may reclaim (qcp:reclaim for a token)",
-] as const;
+const SOURCE_STATUS = {
+  unknown: "unknown: this gateway never sent it",
+  pending: "pending: sent, not acknowledged yet",
+  succeeded: "succeeded",
+  retriable: "failed: anyone may retry it on the target (qcp:retry)",
+  failed: "failed for good: its sender may reclaim (qcp:reclaim for a token)",
+} as const;
 
 withCommonParams(task("qcp:status", "Shows the status of a cross-chain message, or of all lanes"))
   .addOptionalParam("id", "ID of a message sent from or to this chain (default: show all lanes)")
   .setAction(async (args: StatusArgs, hre): Promise<MessageStatus | readonly LaneStatus[]> => {
     const session = await openSession(hre, args);
-    const deployment = await openDeployment(session);
-    return args.id === undefined ? lanes(session, deployment) : message(session, deployment, args.id);
+    return args.id === undefined ? lanes(session, await openDeployment(session)) : message(session, args.id);
   });
 
-async function message(session: Session, { gateway }: DeployedContracts, id: string): Promise<MessageStatus> {
+async function message(session: Session, id: string): Promise<MessageStatus> {
+  const gateway = await openGateway(session);
   const [[source, target], seq] = [parseMessageId(id), messageIdSeq(id)];
   if (source === session.chainId) {
-    const status = SOURCE_STATUS[Number(await gateway.statusOf(id))] ?? "unknown";
+    const status = SOURCE_STATUS[await gateway.status(id)];
     session.say(`message ${seq} from here to chain ${target}: ${status}`);
     return { id, side: "source", status };
   }
@@ -59,20 +59,12 @@ async function message(session: Session, { gateway }: DeployedContracts, id: str
         "--network to one of those two chains.",
     );
   }
-  if (!(await gateway.laneChainIds()).includes(source))
-    throw new TaskError(`There is no lane from chain ${source} to this chain. Check the message and --network.`);
-  const lane = await gateway.laneState(source);
-  const sourceGateway = lane.remoteGateway;
-  if (messageId({ sourceChainId: source, targetChainId: target, sourceGateway, seq }) !== id) {
-    throw new TaskError(
-      `Message ${id} was not sent by ${sourceGateway}, the gateway at the other end of this lane. Check --id.`,
-    );
-  }
-  const retriable = BigInt(await gateway.retriable(source, seq)) !== 0n;
+  await sourceGatewayOf(gateway, id);
+  const delivery = await gateway.deliveryStatus(id);
   const status =
-    seq > lane.inSeq
+    delivery === "pending"
       ? "not delivered yet"
-      : retriable
+      : delivery === "retriable"
         ? "failed: anyone may retry it (qcp:retry)"
         : "delivered: it succeeded, or failed for good (its source knows)";
   session.say(`message ${seq} from chain ${source} to here: ${status}`);

@@ -1,10 +1,10 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { openDeployment } from "../openDeployment";
 import { parseMessageId, parseAmount } from "../parseValues";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
+import { openGateway } from "../openGateway";
 
 interface TopUpArgs extends CommonArgs {
   readonly id: string;
@@ -20,11 +20,10 @@ withCommonParams(task("qcp:top-up", "Adds to the delivery fee of a pending messa
     const session = await openSession(hre, args);
     parseMessageId(args.id);
     const value = parseAmount("amount", args.amount, NATIVE_DECIMALS);
-    const { gateway } = await openDeployment(session);
-    const data = gateway.interface.encodeFunctionData("topUp", [args.id]);
+    const gateway = await openGateway(session);
     const what = `Pay ${formatEther(value)} more for the delivery of ${args.id}`;
-    await submit(session, what, { to: await gateway.getAddress(), data, value });
-    const fee = await gateway.feeOf(args.id);
+    await submit(session, what, gateway.topUp(args.id, value));
+    const fee = await gateway.deliveryFee(args.id);
     session.say(`  the delivery fee is now ${formatEther(fee)}`);
     return { fee };
   });

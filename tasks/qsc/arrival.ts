@@ -1,7 +1,6 @@
-import { isError } from "ethers";
-import { connect, type ContractTypes } from "../../deploy/contracts";
-import { gasSteps, receiveArguments } from "../../protocol/crosschain/exchange";
-import { interoperableAddress, parseInteroperableAddress } from "../../protocol/crosschain/message";
+import { availableFrom } from "../../sdk/bridge/inboundLimit";
+import { TokenBridge } from "../../sdk/bridge/tokenBridge";
+import { SdkError } from "../../sdk/errors";
 import type { Unit } from "../currency";
 import { explain, formatTime } from "../explain";
 import { networkOf, onOtherChain } from "../otherChain";
@@ -28,69 +27,50 @@ export interface Arrival {
  * reclaimed.
  * @returns The gas limit that the message needs.
  */
-export async function requireArrival(session: Session, token: ContractTypes["QSC"], arrival: Arrival): Promise<bigint> {
+export async function requireArrival(session: Session, bridge: TokenBridge, arrival: Arrival): Promise<bigint> {
   const { chainId, gasLimit, target } = arrival;
-  const [, linked] = await token.getLink(interoperableAddress(chainId, "0x"));
+  const counterpart = await bridge.counterpart(chainId);
   // The token itself reverts for a chain that it is not linked to.
-  if (linked === "0x") return gasLimit;
-  const { account: counterpart } = parseInteroperableAddress(linked);
+  if (counterpart === undefined) return gasLimit;
   const named = target ?? networkOf(session, chainId);
   if (named === undefined) {
-    const { from } = await token.inboundLimit(chainId);
-    if (from === 0n) return gasLimit;
+    const { next } = await bridge.inboundLimit(chainId);
+    if (next === undefined) return gasLimit;
     throw new TaskError(
       `The token was linked to chain ${chainId} recently. This chain accepts incoming transfers only from ` +
-        `${formatTime(from)} onward, and the other chain may have the same delay. A transfer that arrives earlier ` +
+        `${formatTime(next.from)} onward, and the other chain may have the same delay. A transfer that arrives earlier ` +
         "fails permanently. Pass --target to check the other chain, or --unchecked to send anyway.",
     );
   }
-  const gateway = await connect("Gateway", await token.GATEWAY(), session.provider, session.artifacts);
-  const steps = gasSteps(gasLimit, (await gateway.laneState(chainId)).maxGas);
-  const message = receiveArguments({ ...arrival, sourceChainId: session.chainId, source: await token.getAddress() });
+  const { maxGas } = await bridge.gateway.lane(chainId);
   return onOtherChain(session, { key: "target", named, chainId }, async (provider) => {
-    const there = await connect("QSC", counterpart, provider, session.artifacts);
+    const there = await TokenBridge.connect(counterpart, provider);
     await requireRoom(session, there, arrival);
-    const from = await there.GATEWAY();
-    let rejection: unknown;
-    for (const gas of steps) {
-      try {
-        await there.receiveMessage.staticCall(...message, { from, gasLimit: gas });
-        return gas;
-      } catch (error) {
-        if (!isError(error, "CALL_EXCEPTION")) throw error;
-        rejection = error;
-      }
-    }
-    const reason = (await explain(rejection, session.artifacts)) ?? `it fails even with ${steps.at(-1)} gas`;
-    throw new TaskError(`The transfer would fail on chain ${chainId}: ${reason}`, rejection);
+    return there.deliveryGas(bridge, arrival, maxGas).catch(async (error: unknown) => {
+      if (!(error instanceof SdkError)) throw error;
+      const reason =
+        (await explain(error.cause, session.artifacts)) ?? `it fails even with ${error.context.gasLimit} gas`;
+      throw new TaskError(`The transfer would fail on chain ${chainId}: ${reason}`, error);
+    });
   });
 }
 
 /** Throws if the amount exceeds the counterpart's inbound limit. The error says when the limit will allow it. */
-async function requireRoom(
-  session: Session,
-  there: ContractTypes["QSC"],
-  { chainId, amount, unit }: Arrival,
-): Promise<void> {
-  const { inbound, available, next, from } = await there.inboundLimit(session.chainId);
+async function requireRoom(session: Session, there: TokenBridge, { chainId, amount, unit }: Arrival): Promise<void> {
+  const limit = await there.inboundLimit(session.chainId);
+  const { available, capacity, next } = limit;
   if (amount <= available) return;
   const takes = `chain ${chainId} can release only ${unit.show(available)} right now, and you are sending ${unit.show(amount)}`;
-  if (amount <= inbound.capacity) {
-    const seconds = ((amount - available) * inbound.window) / inbound.capacity + 1n;
-    throw new TaskError(
-      `--amount exceeds the inbound limit: ${takes}. The limit will allow this amount from ` +
-        `${formatTime((await session.time()) + seconds)} onward.`,
-    );
-  }
-  if (from !== 0n && amount <= next.capacity) {
+  const from = availableFrom(limit, amount, await session.time());
+  if (from !== undefined) {
     throw new TaskError(
       `--amount exceeds the inbound limit: ${takes}. The limit will allow this amount from ${formatTime(from)} onward.`,
     );
   }
-  const max = inbound.capacity > next.capacity ? inbound.capacity : next.capacity;
+  const max = next !== undefined && next.capacity > capacity ? next.capacity : capacity;
   throw new TaskError(
     max === 0n
-      ? `The token ${await there.getAddress()} on chain ${chainId} is not linked to this token. Run qsc:link on ` +
+      ? `The token ${there.address} on chain ${chainId} is not linked to this token. Run qsc:link on ` +
           "that chain to link it there first."
       : `--amount exceeds the inbound limit: ${takes}. The limit never allows more than ${unit.show(max)} at once, ` +
           "so send it in parts.",

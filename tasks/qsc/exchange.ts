@@ -1,9 +1,7 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { QSC } from "../../protocol/abi/qsc";
-import { connect } from "../../deploy/contracts";
 import { EXCHANGE_GAS } from "../../protocol/crosschain/exchange";
-import { interoperableAddress, messageIdSeq } from "../../protocol/crosschain/message";
+import { messageIdSeq } from "../../protocol/crosschain/message";
 import { unitOf } from "../currency";
 import { permitPayment } from "../transactions/allowance";
 import { TaskError } from "../taskError";
@@ -11,9 +9,9 @@ import { withExplainedErrors, openSession } from "../session";
 import { parseChainId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { parseDeadline, requireArrived } from "../transactions/delivery";
-import { submit, eventIn, type Call } from "../transactions/submit";
+import { submit, type Call } from "../transactions/submit";
 import { requireArrival } from "./arrival";
-import { openExchange, type ExchangedToken } from "./openExchange";
+import { openBridge } from "./openExchange";
 
 interface ExchangeArgs extends CommonArgs {
   readonly token: string;
@@ -64,43 +62,32 @@ withCommonParams(
     const [wait, gas] = [parseWhole("wait", args.wait), parseWhole("gas", args.gas)];
     if (gas < EXCHANGE_GAS)
       throw new TaskError(`--gas ${gas} is too low. A bridge transfer needs at least ${EXCHANGE_GAS} gas.`);
-    const exchanged = await openExchange(session, args.token, chainId);
-    const { token, exchange } = exchanged;
+    const { token, bridge } = await openBridge(session, args.token, chainId);
     const unit = await unitOf(token);
     const amount = unit.parse("amount", args.amount);
     const sender = (await session.signer()).address;
-    const spendable = await spendableOf(exchanged, sender);
+    const spendable = await bridge.spendable(sender);
     if (amount > spendable) {
       throw new TaskError(
         `Insufficient balance: ${sender} can spend ${unit.show(spendable)}, but --amount is ${unit.show(amount)}.`,
       );
     }
     const arrival = { chainId, sender, receiver: recipient, amount, gasLimit: gas, unit, target: args.target };
-    const gasLimit = args.unchecked === true ? gas : await requireArrival(session, exchange, arrival);
-    const value = await withExplainedErrors(session, () => exchange.qcpFeeWith(chainId, gasLimit));
-    const to = interoperableAddress(chainId, recipient);
-    const deadline = await parseDeadline(session, args.deadline);
-    const data = exchange.interface.encodeFunctionData("qcpExchangeWith", [to, amount, deadline, gasLimit]);
-    let call: Call = { to: await exchange.getAddress(), data, value };
-    if (token !== exchange) {
-      const payment = { token: await token.getAddress(), amount, show: unit.show, payee: call.to, name: "the lockbox" };
-      const lockbox = await connect("Lockbox", call.to, session.provider, session.artifacts);
-      call = await permitPayment(session, payment, call, (permit) =>
-        lockbox.interface.encodeFunctionData("qcpExchangeWithPermit", [to, amount, deadline, gasLimit, permit]),
-      );
+    const gasLimit = args.unchecked === true ? gas : await requireArrival(session, bridge, arrival);
+    const price = await withExplainedErrors(session, () => bridge.price(chainId, gasLimit));
+    const transfer = { receiver: recipient, amount, deadline: await parseDeadline(session, args.deadline), ...price };
+    let call: Call = bridge.transfer(chainId, transfer);
+    if (bridge.isLockbox) {
+      const payment = { token: bridge.token, amount, show: unit.show, payee: bridge.address, name: "the lockbox" };
+      call = await permitPayment(session, payment, call, (permit) => bridge.transfer(chainId, transfer, permit).data);
     }
     if (gasLimit > EXCHANGE_GAS) session.say(`the fee pays for ${gasLimit} gas on chain ${chainId}`);
-    const what = `Move ${unit.show(amount)} to ${recipient} on chain ${chainId}, for a fee of ${formatEther(value)}`;
+    const what = `Move ${unit.show(amount)} to ${recipient} on chain ${chainId}, for a fee of ${formatEther(price.fee)}`;
     const receipt = await submit(session, what, call);
-    const id = eventIn(receipt, exchange, QSC, "Exchanged").sendId;
+    const id = bridge.transferId(receipt);
     session.say(`  message ${id}, sequence ${messageIdSeq(id)}`);
     session.say(`  follow it: npx hardhat qcp:status --network ${session.network} --id ${id}`);
     const reclaim = `npx hardhat qcp:reclaim --network ${session.network} --token ${args.token} --id ${id}`;
     if (wait > 0n) await requireArrived(session, reclaim, id, Number(wait));
-    return { id, seq: messageIdSeq(id), fee: value, transaction: receipt.hash };
+    return { id, seq: messageIdSeq(id), fee: price.fee, transaction: receipt.hash };
   });
-
-/** Only a QSC can be frozen. */
-function spendableOf({ token, exchange }: ExchangedToken, account: string): Promise<bigint> {
-  return token === exchange ? token.spendable(account) : token.balanceOf(account);
-}

@@ -1,5 +1,7 @@
 import type { ContractTypes } from "../../deploy/contracts";
 import { fileDeploymentStore, type LockboxDeployment } from "../../deploy/deploymentFile/deploymentFile";
+import { GatewayClient } from "../../sdk/bridge/gatewayClient";
+import { TokenBridge } from "../../sdk/bridge/tokenBridge";
 import { openToken } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
@@ -41,6 +43,17 @@ export async function openExchange(session: Session, named: string, chainId?: bi
     );
   }
   return { token, exchange: token };
+}
+
+/** Like `openExchange`, but returns the SDK's client for the contract that bridges the token. */
+export async function openBridge(
+  session: Session,
+  named: string,
+  chainId: bigint,
+): Promise<{ readonly token: ContractTypes["QSC"]; readonly bridge: TokenBridge }> {
+  const { token, exchange } = await openExchange(session, named, chainId);
+  const gateway = new GatewayClient(await exchange.GATEWAY(), session.chainId, session.provider);
+  return { token, bridge: new TokenBridge(await exchange.getAddress(), await token.getAddress(), gateway) };
 }
 
 async function lockboxesOf(session: Session, named: string): Promise<readonly LockboxDeployment[]> {

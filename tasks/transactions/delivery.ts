@@ -1,12 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { openDeployment } from "../openDeployment";
+import { openGateway } from "../openGateway";
 import { parseWhole } from "../parseValues";
 import type { Session } from "../session";
 import { TaskError } from "../taskError";
 
 const POLL_MS = 500;
-/** Values of `IOutbox.statusOf`. */
-const [PENDING, SUCCEEDED] = [1n, 2n];
 
 /** Reads `--deadline`: Unix seconds, or +seconds from now; 0 for none. */
 export async function parseDeadline(session: Session, deadline: string | undefined): Promise<bigint> {
@@ -20,12 +18,12 @@ export async function parseDeadline(session: Session, deadline: string | undefin
  * failed.
  */
 export async function requireArrived(session: Session, reclaim: string, id: string, seconds: number): Promise<void> {
-  const { gateway } = await openDeployment(session);
+  const gateway = await openGateway(session);
   session.say("  waiting for the transfer to arrive");
   for (const end = performance.now() + 1_000 * seconds; ;) {
-    const status = await gateway.statusOf(id);
-    if (status === SUCCEEDED) return session.say("  arrived");
-    if (status !== PENDING) {
+    const status = await gateway.status(id);
+    if (status === "succeeded") return session.say("  arrived");
+    if (status !== "pending") {
       throw new TaskError(`The transfer failed on the other chain. To get a refund, run: ${reclaim}`);
     }
     if (performance.now() >= end) {

@@ -14,6 +14,7 @@ declare const provider: import("ethers").Provider;
 declare const signal: AbortSignal;
 declare const show: (happened: unknown) => void;
 declare const gameId: bigint;
+declare const itemId: bigint;
 declare const terms: import("cos-gamenet/session").SessionSettings;
 declare const shown: import("cos-gamenet/session").SessionPrice;
 declare const alice: import("ethers").Signer;

@@ -81,6 +81,7 @@ export async function additionalAbis(): Promise<Readonly<Record<string, readonly
     ],
     // These excerpts keep the browser from loading a large ABI for a few of its members.
     AccessChecks: await excerpt("AccessManager", ["canCall(", "hasRole(", "AccessManagerAlreadyScheduled("]),
+    AllowedTokens: await excerpt("RevenueSplitter", ["isTokenAllowed("]),
     NameLookup: await excerpt("Names", ["addr(bytes32 node)", "primaryOf("]),
     TokenTransferErrors: await excerpt("COSToken", ["ERC20InsufficientBalance(", "ERC20InsufficientAllowance("]),
   };

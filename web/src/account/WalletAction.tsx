@@ -1,4 +1,5 @@
 import type { Call } from "../chain/chain";
+import type { Site } from "../chain/site";
 import { transact } from "../chain/transact";
 import { ActionForm } from "../chain/useAction";
 import { connectedAccount, requireAccount } from "./connectedAccount";
@@ -7,14 +8,14 @@ import { Unfinished } from "./wallets/Unfinished";
 interface WalletActionProps {
   readonly label: string;
   /** Makes the transaction for its sender. */
-  readonly call: (account: string) => Promise<Call>;
+  readonly call: (account: string, site: Site) => Promise<Call>;
 }
 
 /** A button that sends one transaction, for pages without a holder's frame. */
 export function WalletAction({ label, call }: WalletActionProps) {
   const action = async (): Promise<void> => {
     const user = await requireAccount();
-    await transact(user, { label, call: await call(user.address) });
+    await transact(user, { label, call: await call(user.address, user.site) });
   };
   return (
     <>

@@ -65,11 +65,12 @@ export async function isContract({ rpc }: Chain, account: string): Promise<boole
 /** Refuses a receiver that is a contract on `origin`, such as a multisig, and nothing on `target`: no key opens it there. */
 export async function requireOnBoth(origin: Chain, target: Chain, receiver: string): Promise<void> {
   if (origin === target || !(await isContract(origin, receiver)) || (await isContract(target, receiver))) return;
-  throw new UserFacingError(
-    "NOT_A_RECEIVER",
-    t("The receiver is a contract that {name} does not have.", { name: target.name }),
-  );
+  throw new UserFacingError("NOT_A_RECEIVER", receiverMissingText(target));
 }
+
+/** Says that the receiver of a transfer is a contract that does not exist on the target chain. */
+export const receiverMissingText = (target: Chain): string =>
+  t("The receiver is a contract that {name} does not have.", { name: target.name });
 
 /** Executes a call without sending it, and returns its result or its gas. Throws Reverted. */
 export async function simulate(

@@ -78,9 +78,12 @@ export class Site {
   }
 
   /** Returns one of the SDK's clients for the home chain. It is created once, so that it keeps the constants it has read. */
-  client<Client>(Class: new (reader: ChainReader, deployment: ContractAddresses) => Client): Client {
+  client<Client>(
+    Class: new (reader: ChainReader, deployment: ContractAddresses & { chainId: bigint }) => Client,
+  ): Client {
     const contract = (name: string) => ({ address: this.addressOf(name as AppContractName) });
-    if (!this.clients.has(Class)) this.clients.set(Class, new Class(readerOf(this.home), { contract }));
+    const deployment = { chainId: BigInt(this.home.chainId), contract };
+    if (!this.clients.has(Class)) this.clients.set(Class, new Class(readerOf(this.home), deployment));
     return this.clients.get(Class) as Client;
   }
 

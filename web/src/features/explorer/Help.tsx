@@ -1,16 +1,15 @@
 import { useSignal } from "@preact/signals";
 import { parseUnits } from "ethers";
-import type { Args, FunctionName } from "../../../../protocol/contractAbi";
-import { GATEWAY, type GatewayAbi } from "../../../../protocol/abi/gateway";
+import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { ITEM_LOCKBOX } from "../../../../protocol/abi/itemLockbox";
-import { LOCKBOX } from "../../../../protocol/abi/lockbox";
 import { decodeDelivery, encodeDelivery } from "../../../../protocol/crosschain/delivery";
 import type { DeliveryCall, WholeMessage } from "../../../../protocol/api/indexerApi";
 import { packMessage } from "../../../../protocol/api/indexedMessage";
-import type { Call } from "../../chain/chain";
+import { bridgeOf, gatewayOf } from "../../chain/bridge";
+import { callOn, type Call } from "../../chain/chain";
 import { server } from "../../chain/networkState";
 import { ServerError, ask } from "../../../../sdk/site/server";
-import { currentSite } from "../../chain/currentSite";
+import type { Site } from "../../chain/site";
 import { WalletAction } from "../../account/WalletAction";
 import { DecimalField } from "../../ui/fields";
 import { t } from "../../ui/language";
@@ -43,34 +42,30 @@ const MESSAGES: Readonly<Record<Remedy, readonly [button: string, explanation: s
 export function Help({ remedy, message }: { readonly remedy: Remedy; readonly message: WholeMessage }) {
   const amount = useSignal("0.0001");
   const { id, source, target, sender } = message;
-  const toGateway = <Name extends FunctionName<GatewayAbi>>(
-    chainId: number,
-    name: Name,
-    ...args: Args<GatewayAbi, Name>
-  ): Call => ({
-    chainId,
-    to: currentSite.value?.chain(chainId).gateway ?? "",
-    data: GATEWAY.encodeFunctionData(name, args),
-    errors: [GATEWAY],
-  });
-  const call = async (account: string): Promise<Call> => {
+  const call = async (account: string, site: Site): Promise<Call> => {
     const item = itemTransferOf(message);
     if (remedy === "reclaim" && item !== undefined) {
       const data = ITEM_LOCKBOX.encodeFunctionData("reclaim", [id, item.from, target, item.id, item.amount, item.from]);
       return { chainId: source, to: sender, data, errors: [ITEM_LOCKBOX] };
     }
-    // A token and a lockbox have the same function.
-    if (remedy === "reclaim")
-      return { chainId: source, to: sender, data: LOCKBOX.encodeFunctionData("qcpReclaim", [id]), errors: [LOCKBOX] };
-    if (remedy === "retry") return toGateway(target, "retry", source, packMessage(message));
+    if (remedy === "reclaim") {
+      const chain = site.chain(source);
+      return callOn(chain, bridgeOf({ chain, address: sender }).reclaim(id));
+    }
+    if (remedy === "retry") {
+      const chain = site.chain(target);
+      return callOn(chain, gatewayOf(chain).retry(BigInt(source), packMessage(message)));
+    }
     if (remedy === "topUp") {
       if (!AMOUNT.test(amount.value.trim())) throw new ServerError("NOT_A_FEE");
-      return { ...toGateway(source, "topUp", id), value: parseUnits(amount.value.trim(), 18) };
+      const chain = site.chain(source);
+      return callOn(chain, gatewayOf(chain).topUp(id, parseUnits(amount.value.trim(), 18)));
     }
     const { chainId, data } = await ask<DeliveryCall>(server, `/api/messages/${id}/delivery?payout=${account}`);
     // Encoded again, so that the index cannot have the wallet sign anything but a delivery that pays its sender.
     const delivery = decodeDelivery(GATEWAY.decodeFunctionData("deliver", data)[0]);
-    return toGateway(chainId, "deliver", encodeDelivery({ ...delivery, payout: account }));
+    const own = GATEWAY.encodeFunctionData("deliver", [encodeDelivery({ ...delivery, payout: account })]);
+    return { chainId, to: site.chain(chainId).gateway, data: own, errors: [GATEWAY] };
   };
   const [label, explanation] = MESSAGES[remedy];
   return (

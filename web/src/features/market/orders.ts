@@ -1,22 +1,20 @@
-import { ZeroAddress, randomBytes, toBigInt } from "ethers";
-import { GAME_ASSETS } from "../../../../protocol/abi/gameAssets";
-import { MARKETPLACE } from "../../../../protocol/abi/marketplace";
+import { ZeroAddress } from "ethers";
 import type { IndexedOrder } from "../../../../protocol/api/indexerApi";
-import { TOTAL_BPS } from "../../../../protocol/game/gameCall";
-import { ORDER_TYPES, SIDE, marketDomain, writeOrderFile, marketOrderOf } from "../../../../protocol/game/marketOrder";
+import { SIDE, writeOrderFile, marketOrderOf } from "../../../../protocol/game/marketOrder";
+import { MarketClient } from "../../../../sdk/market/marketClient";
 import { after } from "../../../../sdk/site/layer1";
 import { ask } from "../../../../sdk/site/server";
-import { isContract } from "../../chain/chain";
-import { UserFacingError } from "../../ui/userFacingError";
+import { callOn, isContract } from "../../chain/chain";
+import { UserFacingError, reworded } from "../../ui/userFacingError";
 import { nativeTokenOf } from "../../chain/site";
 import { transact, type ConnectedAccount } from "../../chain/transact";
 import { signTyped } from "../../chain/wallet";
 import { t } from "../../ui/language";
 import { exactText, momentText } from "../../ui/text";
 import type { CatalogueItem } from "./catalogue";
-import { OFFER_SECONDS, approveItems } from "./trade";
+import { OFFER_SECONDS } from "./trade";
 
-const marketOf = ({ site }: ConnectedAccount) => site.contract("Marketplace", MARKETPLACE);
+const marketOf = ({ site }: ConnectedAccount) => site.client(MarketClient);
 
 /** True if an order, which is the index's word, sells this item for coins. */
 export const sells = ({ order }: IndexedOrder, { id }: Pick<CatalogueItem, "id">): boolean =>
@@ -26,7 +24,7 @@ export const sells = ({ order }: IndexedOrder, { id }: Pick<CatalogueItem, "id">
 export async function fill(user: ConnectedAccount, { order, signature }: IndexedOrder, name: string): Promise<void> {
   await transact(user, {
     label: t("Buy {name}", { name }),
-    call: marketOf(user).call("fill", [marketOrderOf(order), signature, 1], BigInt(order.unitPrice)),
+    call: callOn(user.site.home, await marketOf(user).fill({ order: marketOrderOf(order), signature }, 1n)),
     terms: { arrives: `1 × ${name}` },
   });
 }
@@ -40,33 +38,36 @@ export async function list(
   const [{ site, address: maker, review }, market] = [user, marketOf(user)];
   if (await isContract(site.home, maker))
     throw new UserFacingError("NO_KEY", t("This site shows no signed offers of contract accounts, such as a Safe."));
-  await approveItems(user, market.address, t("Let the market deliver the items that you sell"));
-  const [maxFeeBps, counter, [, royalty], expiry] = await Promise.all([
-    market.read("feeBps", []),
-    market.read("counterOf", [maker]),
-    site.contract("GameAssets", GAME_ASSETS).read("royaltyInfo", [id, unitPrice]),
-    after(site.server, OFFER_SECONDS),
-  ]);
-  const [fee, nativeToken] = [royalty + (unitPrice * maxFeeBps) / BigInt(TOTAL_BPS), nativeTokenOf(site.home)];
+  const now = await after(site.server, 0);
+  const expiry = now + BigInt(OFFER_SECONDS);
+  const order = await market
+    .createOrder({ side: "ask", maker, id, amount: 1n, unitPrice, expiry }, now)
+    .catch(
+      reworded({
+        INVALID_ORDER: t("You cannot sell this item right now. Check that you own it and that it is not equipped."),
+      }),
+    );
+  const [approval, { proceeds }] = await Promise.all([market.fund(order), market.proceeds(order)]);
+  if (approval !== undefined)
+    await transact(user, {
+      label: t("Let the market deliver the items that you sell"),
+      call: callOn(site.home, approval),
+    });
+  const [fee, nativeToken] = [unitPrice - proceeds, nativeTokenOf(site.home)];
   await review({
     title: t("Sell {name} for {price}", { name, price: exactText(unitPrice, nativeToken) }),
-    ...{ leaves: `1 × ${name}`, arrives: exactText(unitPrice - fee, nativeToken), fee: exactText(fee, nativeToken) },
+    ...{ leaves: `1 × ${name}`, arrives: exactText(proceeds, nativeToken), fee: exactText(fee, nativeToken) },
     when: t("Once somebody buys it, until {time}. You collect the coins in your wallet.", { time: momentText(expiry) }),
   });
-  const venue = { chainId: BigInt(site.home.chainId), market: market.address };
-  const order = {
-    ...{ side: SIDE.ask, maker, taker: ZeroAddress, id, amount: 1n, token: ZeroAddress, unitPrice },
-    ...{ maxFeeBps, expiry, salt: toBigInt(randomBytes(8)), counter },
-  };
-  const signature = await signTyped(user, site.home, {
-    domain: marketDomain(venue),
-    types: ORDER_TYPES,
-    message: order,
-  });
-  await ask(site.server, "/api/orders", JSON.parse(writeOrderFile({ venue, order, signature })) as object);
+  const signature = await signTyped(user, site.home, market.typedData(order));
+  await ask(
+    site.server,
+    "/api/orders",
+    JSON.parse(writeOrderFile({ venue: market.venue, order, signature })) as object,
+  );
 }
 
 /** Voids an order on the chain: whoever has read it could fill it otherwise. */
 export async function cancel(user: ConnectedAccount, { order }: IndexedOrder, label: string): Promise<void> {
-  await transact(user, { label, call: marketOf(user).call("cancel", [[marketOrderOf(order)]]) });
+  await transact(user, { label, call: callOn(user.site.home, marketOf(user).cancel(marketOrderOf(order))) });
 }

@@ -105,7 +105,7 @@ export async function takeOut(user: ConnectedAccount, item: Item, name: string):
 }
 
 /** Lets a contract move the holder's items, unless it may. */
-export async function approveItems(user: ConnectedAccount, operator: string, label: string): Promise<void> {
+async function approveItems(user: ConnectedAccount, operator: string, label: string): Promise<void> {
   const assets = user.site.contract("GameAssets", GAME_ASSETS);
   if (await assets.read("isApprovedForAll", [user.address, operator])) return;
   await transact(user, { label, call: assets.call("setApprovalForAll", [operator, true]) });

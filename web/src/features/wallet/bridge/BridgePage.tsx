@@ -1,6 +1,7 @@
 import "../wallet.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
+import type { BridgePrice } from "../../../../../sdk/bridge/tokenBridge";
 import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
 import { bridgeSeconds } from "../../../chain/events";
 import { UserFacingError } from "../../../ui/userFacingError";
@@ -16,7 +17,7 @@ import { Icon } from "../../../ui/Icon";
 import { Age } from "../../../ui/parts";
 import { amountText, durationText, ifValid, parseAmount } from "../../../ui/text";
 import { ActionForm } from "../../../chain/useAction";
-import { checkBridgeTransfer, bridgeToken, quote, type BridgeTransfer, type Price } from "./bridgeTransfer";
+import { checkBridgeTransfer, bridgeToken, quote, type BridgeTransfer } from "./bridgeTransfer";
 import { routesOf, type Route } from "./progress";
 import { t } from "../../../ui/language";
 import { remoteItemsOn, type ItemRoute } from "../../../chain/webApps";
@@ -171,7 +172,7 @@ function BridgeForm({ user, route, name }: AccountProps & { readonly route: Rout
 async function simulateBridgeTransfer(
   sender: string,
   transfer: BridgeTransfer,
-): Promise<{ verdict: string; price?: Price }> {
+): Promise<{ verdict: string; price?: BridgePrice }> {
   try {
     const price = await checkBridgeTransfer(sender, transfer);
     const verdict =

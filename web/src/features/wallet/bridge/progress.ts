@@ -1,10 +1,9 @@
 import { dataSlice } from "ethers";
-import { GATEWAY } from "../../../../../protocol/abi/gateway";
 import { LOCKBOX } from "../../../../../protocol/abi/lockbox";
-import { QSC } from "../../../../../protocol/abi/qsc";
-import { messageIdSeq } from "../../../../../protocol/crosschain/message";
+import { BridgeRoute } from "../../../../../sdk/bridge/bridgeRoute";
+import { bridgeOf, gatewayOf } from "../../../chain/bridge";
 import { emittedIn } from "../../../chain/emitted";
-import { Contract, type Chain } from "../../../chain/chain";
+import { callOn, type Chain } from "../../../chain/chain";
 import { eventsOf, type Found } from "../../../chain/events";
 import type { Entry } from "../../../chain/journal";
 import { amountOf, gather, type Position } from "../../../chain/position";
@@ -13,8 +12,6 @@ import { amountText, isSameAddress } from "../../../ui/text";
 import type { ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";
 
-/** Values of `IOutbox.statusOf`. */
-const [UNKNOWN, PENDING, SUCCEEDED] = [0n, 1n, 2n];
 /** Pages of the index that are searched for exchanges. */
 const PAGES = 2;
 /** Newest exchanges that are listed even when they are finished. */
@@ -26,9 +23,8 @@ export interface Route {
   readonly to: Token;
 }
 
-export const gatewayOf = (chain: Chain) => new Contract(chain, chain.gateway, GATEWAY);
-/** A QSC has the same functions for exchanges as a lockbox, except the one with a permit. */
-export const exchangeOf = ({ chain, exchange = "" }: Token) => new Contract(chain, exchange, LOCKBOX, [QSC, GATEWAY]);
+/** Returns the SDK's client for a route. */
+export const clientOf = ({ from, to }: Route): BridgeRoute => new BridgeRoute(bridgeOf(from), bridgeOf(to));
 
 export function routesOf({ tokens }: Site): readonly Route[] {
   const linked = tokens.filter(({ exchange }) => exchange !== undefined);
@@ -101,18 +97,13 @@ type Progress = Pick<Position, "state" | "action" | "isMoving"> & {
 
 /** Reads a message's state from the chains; undefined if it has failed. */
 export async function messageProgress(from: Chain, to: Chain, id: string): Promise<Progress | undefined> {
-  const status = await gatewayOf(from).read("statusOf", [id]);
-  if (status === SUCCEEDED) return { state: t("Arrived."), isFinished: true };
-  if (status === UNKNOWN) return { state: t("{name} does not show it now.", { name: from.name }) };
-  if (status === PENDING) {
-    const { inSeq, paused } = await gatewayOf(to).read("laneState", [from.chainId]);
-    if (inSeq >= messageIdSeq(id))
-      return { state: t("Delivered. The result is on its way back."), isDelivered: true, isMoving: true };
-    return {
-      state: paused ? t("It waits: messages are paused.") : t("On its way: the validators sign and deliver it."),
-      isMoving: !paused,
-    };
-  }
+  const status = await gatewayOf(from).progress(id, gatewayOf(to));
+  if (status === "succeeded") return { state: t("Arrived."), isFinished: true };
+  if (status === "unknown") return { state: t("{name} does not show it now.", { name: from.name }) };
+  if (status === "delivered")
+    return { state: t("Delivered. The result is on its way back."), isDelivered: true, isMoving: true };
+  if (status === "paused") return { state: t("It waits: messages are paused."), isMoving: false };
+  if (status === "inTransit") return { state: t("On its way: the validators sign and deliver it."), isMoving: true };
   return undefined;
 }
 
@@ -120,11 +111,11 @@ export async function messageProgress(from: Chain, to: Chain, id: string): Promi
 export async function progressOf({ from, to }: Route, id: string): Promise<Progress> {
   const progress = await messageProgress(from.chain, to.chain, id);
   if (progress !== undefined) return progress;
-  const { amount } = await exchangeOf(from).read("exchangeOf", [id]);
+  const { amount } = await bridgeOf(from).refund(id);
   if (amount === 0n) return { state: t("It failed, and you have it back."), isFinished: true };
   const action = {
     label: t("Reclaim {amount}", { amount: amountText(amount, from) }),
-    call: exchangeOf(from).call("qcpReclaim", [id]),
+    call: callOn(from.chain, bridgeOf(from).reclaim(id)),
   };
   return {
     state: t("It failed on {name}. Reclaim your tokens: only the fee is spent.", { name: to.chain.name }),

@@ -1,0 +1,65 @@
+import { dataSlice, type Log, type Provider } from "ethers";
+import { ATTRIBUTES, type AttributesAbi } from "../../protocol/abi/attributes";
+import { GATEWAY } from "../../protocol/abi/gateway";
+import type { FunctionName } from "../../protocol/contractAbi";
+import {
+  DEFAULT_GAS_LIMIT,
+  encodeMessage,
+  messageIdSeq,
+  parseInteroperableAddress,
+} from "../../protocol/crosschain/message";
+
+/** The number of blocks that public RPC endpoints allow in one log query. */
+const LOG_WINDOW = 5_000;
+const MAX_LOG_WINDOWS = 200;
+
+/**
+ * Finds a cross-chain message in the logs of the chain that sent it, and encodes it for `GatewayClient.retry`.
+ *
+ * @param provider A provider for the source chain.
+ * @param gateway The address of the source chain's gateway.
+ * @param id The message ID.
+ * @param transaction The hash of the transaction that sent the message. Without it, the function searches the last
+ *   million blocks, which takes up to 200 log queries.
+ * @returns The encoded message as a hex string, or undefined if it was not found.
+ */
+export async function findMessage(
+  provider: Provider,
+  gateway: string,
+  id: string,
+  transaction?: string,
+): Promise<string | undefined> {
+  const topics = [GATEWAY.getEvent("MessageSent").topicHash, id.toLowerCase()];
+  if (transaction !== undefined) {
+    const found = (await provider.getTransactionReceipt(transaction))?.logs.find(
+      (log) => BigInt(log.address) === BigInt(gateway) && topics.every((topic, index) => log.topics[index] === topic),
+    );
+    return found && messageIn(found);
+  }
+  let toBlock = await provider.getBlockNumber();
+  for (let window = 0; window < MAX_LOG_WINDOWS && toBlock >= 0; ++window) {
+    const fromBlock = Math.max(0, toBlock - LOG_WINDOW + 1);
+    const [found] = await provider.getLogs({ address: gateway, topics, fromBlock, toBlock });
+    if (found !== undefined) return messageIn(found);
+    toBlock = fromBlock - 1;
+  }
+  return undefined;
+}
+
+/** Rebuilds the encoded message from its `MessageSent` event. */
+function messageIn(log: Log): string {
+  const { sendId, sender, recipient, payload, attributes } = GATEWAY.decodeEventLog("MessageSent", log);
+  const attribute = (name: FunctionName<AttributesAbi>): bigint | undefined => {
+    const found = attributes.find((each) => each.startsWith(ATTRIBUTES.getFunction(name).selector));
+    return found === undefined ? undefined : BigInt(dataSlice(found, 4, 36));
+  };
+  return encodeMessage({
+    seq: messageIdSeq(sendId),
+    sender: parseInteroperableAddress(sender).account,
+    recipient: parseInteroperableAddress(recipient).account,
+    gasLimit: attribute("gasLimit") ?? DEFAULT_GAS_LIMIT,
+    deadline: attribute("deadline") ?? 0n,
+    reclaimable: attribute("reclaimable") === 1n,
+    payload,
+  });
+}
