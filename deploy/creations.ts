@@ -1,14 +1,14 @@
 import { ZeroAddress, keccak256 } from "ethers";
 import type { ArtifactSource, ContractName } from "./contracts";
 import type { GameParameters } from "./parameters/games";
-import type { GovernorRules } from "./parameters/governance";
+import type { GovernorRules } from "./apps/governance";
 import type { RollupParameters } from "./parameters/layer2";
 import type { DeploymentParameters } from "./parameters";
-import type { PeopleParameters } from "./parameters/people";
+import type { PeopleParameters } from "./apps/people";
 import type { PledgeParameters, RevenueParameters } from "./parameters/staking";
 import { COS_SHARES, COS_SUPPLY, type TokenParameters } from "./parameters/token";
 import type { DelegationParameters, RegistryParameters } from "./parameters/validators";
-import { LAND_URI, type WorldParameters } from "./parameters/world";
+import { LAND_URI, type WorldParameters } from "./apps/world";
 
 /** Contracts that are created already, by their names. */
 export type Addresses = Readonly<Partial<Record<ContractName, string>>>;

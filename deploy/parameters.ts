@@ -12,7 +12,7 @@ import {
   type CommerceParameters,
 } from "./parameters/commerce";
 import { LOCAL_GAMES, readGames, type GameParameters } from "./parameters/games";
-import { LOCAL_GOVERNANCE, readGovernance, type GovernorRules } from "./parameters/governance";
+import { LOCAL_GOVERNANCE, readGovernance, type GovernorRules } from "./apps/governance";
 import { LANE_FEES, LANE_LIMITS, LOCAL_LANE_LIMITS, NO_FEES, readLanes, type LaneParameters } from "./parameters/lanes";
 import { localRollup, readRollup, type RollupParameters } from "./parameters/layer2";
 import {
@@ -35,8 +35,8 @@ import {
   type DelegationParameters,
   type RegistryParameters,
 } from "./parameters/validators";
-import { PEOPLE, readPeople, type PeopleParameters } from "./parameters/people";
-import { WORLD, readWorld, type WorldParameters } from "./parameters/world";
+import { PEOPLE, readPeople, type PeopleParameters } from "./apps/people";
+import { WORLD, readWorld, type WorldParameters } from "./apps/world";
 
 /** Default of `DEPLOYMENT_SALT`. */
 export const DEFAULT_SALT = "gamenet";

@@ -13,7 +13,7 @@ import { LIVE_GAMES } from "../deploy/parameters/games";
 import { LOCAL_LANE_LIMITS } from "../deploy/parameters/lanes";
 import { fileDeploymentStore } from "../deploy/deploymentFile/deploymentFile";
 import { createEas, createSwapRouter } from "./externalContracts";
-import { linkItems, withItemLockbox } from "./linkItems";
+import { linkItems, withItemLockbox } from "./apps/items/linkItems";
 import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";
 import { writeEnvironment } from "./environmentFile";

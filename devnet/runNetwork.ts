@@ -4,7 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
 import { presentArtifacts } from "../deploy/build/packedArtifacts";
 import { useFastKeccak } from "../runtime/fastKeccak";
-import { COMMERCE_SEEDS, type CommerceSeed } from "./commerce/seeds";
+import { COMMERCE_SEEDS, type CommerceSeed } from "./applications";
 import { compileContracts } from "./compileContracts";
 import { playOnLayer2, standOf } from "./traffic/layer2";
 import type { LocalNetwork } from "./network";

@@ -1,4 +1,4 @@
-import { networkSettings } from "../deploy/parameters/networkFile";
+import { networkSettings } from "../deploy/networkFile";
 import { parametersOf, type DeploymentParameters } from "../deploy/parameters";
 import { withExplainedErrors, type Session } from "./session";
 

@@ -2,7 +2,7 @@ import { mkdirSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { Wallet, getAddress, isAddress, parseEther, toQuantity } from "ethers";
-import { networkSettings } from "../../deploy/parameters/networkFile";
+import { networkSettings } from "../../deploy/networkFile";
 import { untilAborted } from "../../runtime/lifecycle";
 import { startBscNode } from "../bsc/bscNode";
 import { writeEnvironment } from "../environmentFile";

@@ -12,7 +12,7 @@ import { freePort } from "../nodes/nodes";
 import { startRelayerProcess } from "../relayerProcess";
 import type { LocalTokens } from "../tokens";
 import { NAME } from "./front";
-import { DOMAIN } from "./giveDomain";
+import { DOMAIN } from "../apps/people/giveDomain";
 import { until } from "./passTime";
 
 /** `npm run site -- run` on a local network. */

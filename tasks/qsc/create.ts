@@ -8,7 +8,7 @@ import { openSession, type Session } from "../session";
 import { parseChainId, parseWhole, parseAmount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { rehearse, submit } from "../transactions/submit";
-import { declareDistribution, readDistribution } from "./distribution";
+import { declareDistribution, readDistribution } from "../apps/distribution/allocations";
 
 interface CreateArgs extends CommonArgs {
   readonly name: string;

@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { Wallet, id } from "ethers";
 import type { Environment } from "../../deploy/parameters/environment";
 import { COMMERCE_PARTS } from "../../deploy/parameters/commerce";
-import { NETWORK_KEYS, networkSettings } from "../../deploy/parameters/networkFile";
+import { NETWORK_KEYS, networkSettings } from "../../deploy/networkFile";
 import { liveParameters } from "../../deploy/parameters";
 import { thrownBy } from "../support/expectError";
 import { temporaryFolder } from "../support/temporaryFolder";

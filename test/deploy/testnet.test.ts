@@ -3,7 +3,7 @@ import { parseEther, parseUnits } from "ethers";
 import { ethers } from "hardhat";
 import { deploy } from "../../deploy/deployment";
 import { liveParameters } from "../../deploy/parameters";
-import { networkSettings } from "../../deploy/parameters/networkFile";
+import { networkSettings } from "../../deploy/networkFile";
 import { homeParameters, optionsFor, parts, startValidators } from "../support/scenes/deployment";
 
 /** Ten times the least price of the testnet. */

@@ -4,7 +4,7 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, parseEther } from "ethers";
 import hre, { ethers } from "hardhat";
-import { readDistribution } from "../../tasks/qsc/distribution";
+import { readDistribution } from "../../tasks/apps/distribution/allocations";
 import { openSession } from "../../tasks/session";
 import { buyName } from "../support/scenes/buyName";
 import { temporaryFolder } from "../support/temporaryFolder";

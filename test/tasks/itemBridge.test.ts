@@ -7,7 +7,7 @@ import { readCommerce } from "../../deploy/parameters/commerce";
 import { EnvironmentReader } from "../../deploy/parameters/environment";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { verifyItemBridge } from "../../deploy/verify/verifyItemBridge";
-import { withItemLockbox } from "../../devnet/linkItems";
+import { withItemLockbox } from "../../devnet/apps/items/linkItems";
 import { LocalProvider } from "../../devnet/nodes/localProvider";
 import { startHardhatNode, type LocalNode } from "../../devnet/nodes/nodes";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";

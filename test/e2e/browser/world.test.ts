@@ -6,7 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import { startPrivateServer } from "../../../devnet/site/startPrivateServer";
-import { TREASURE } from "../../../devnet/town/townPlan";
+import { TREASURE } from "../../../devnet/apps/world/townPlan";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { WEB_APP_DIRECTORY } from "../../../services/web/webConfig";
 import { temporaryFolder } from "../../support/temporaryFolder";

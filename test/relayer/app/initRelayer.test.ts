@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { ZeroHash, computeAddress, concat, id, parseEther, toBeHex } from "ethers";
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { networkSettings } from "../../../deploy/parameters/networkFile";
+import { networkSettings } from "../../../deploy/networkFile";
 import { enrol } from "../../../relayer/app/init/enrol";
 import { initRelayer } from "../../../relayer/app/init/initRelayer";
 import { loadConfig } from "../../../relayer/app/loadConfig";

@@ -1,7 +1,7 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { MaxUint256, id as hashOf, type BaseContract, type Signer } from "ethers";
 import { ethers } from "hardhat";
-import { GOVERNANCE } from "../../../deploy/parameters/governance";
+import { GOVERNANCE } from "../../../deploy/apps/governance";
 import { GUARDIAN_ROLE, PARAMETERS_ROLE } from "../../../deploy/roles/roles";
 import { callArguments, proposalIdOf, voteParams, type ProposalCall } from "../../../protocol/apps/governance/proposal";
 import type { StakeGovernor } from "../../../typechain-types";

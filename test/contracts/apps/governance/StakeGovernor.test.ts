@@ -3,7 +3,7 @@ import { anyValue } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
 import { expect } from "chai";
 import { AbiCoder, ZeroAddress, toBeHex, type Result } from "ethers";
 import { ethers } from "hardhat";
-import { GOVERNANCE } from "../../../../deploy/parameters/governance";
+import { GOVERNANCE } from "../../../../deploy/apps/governance";
 import { PROPOSAL_STATES, voteParams, type ProposalCall } from "../../../../protocol/apps/governance/proposal";
 import { DAY, at, now, type Account } from "../../../support/contracts/delegation";
 import { callTo, deployGovernor, millions, propose } from "../../../support/contracts/governance";

@@ -1,14 +1,14 @@
 import { task } from "hardhat/config";
-import { connect } from "../../deploy/contracts";
-import { VESTING } from "../../protocol/abi/vesting";
-import { unitOf } from "../currency";
-import { formatTime } from "../explain";
-import { openToken } from "../openDeployment";
-import { openSession } from "../session";
-import { TaskError } from "../taskError";
-import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
-import { openDistributions } from "./distribution";
+import { connect } from "../../../deploy/contracts";
+import { VESTING } from "../../../protocol/abi/vesting";
+import { unitOf } from "../../currency";
+import { formatTime } from "../../explain";
+import { openToken } from "../../openDeployment";
+import { openSession } from "../../session";
+import { TaskError } from "../../taskError";
+import { withCommonParams, type CommonArgs } from "../../taskParams";
+import { submit } from "../../transactions/submit";
+import { openDistributions } from "./allocations";
 
 interface ReleaseArgs extends CommonArgs {
   readonly token: string;

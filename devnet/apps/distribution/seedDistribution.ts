@@ -2,12 +2,12 @@ import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { ZeroAddress } from "ethers";
 import { parse } from "yaml";
-import { declaredHoldings } from "../../protocol/apps/distribution/declaredHoldings";
-import { parseDistribution } from "../../protocol/apps/distribution/distributionFile";
-import { ACCOUNTS } from "../network";
-import type { Seeding } from "./seeding";
+import { declaredHoldings } from "../../../protocol/apps/distribution/declaredHoldings";
+import { parseDistribution } from "../../../protocol/apps/distribution/distributionFile";
+import { ACCOUNTS } from "../../network";
+import type { Seeding } from "../../seeding";
 
-const TABLE = resolve(__dirname, "../../examples/tokens/chaos.yaml");
+const TABLE = resolve(__dirname, "../../../examples/tokens/chaos.yaml");
 const TOKEN = { name: "Chaos", symbol: "CHAOS", decimals: 18 } as const;
 
 /** Creates CHAOS by its paper's table, as `qsc:create --allocations` does. The issuer has its certificate since GOLD. */

@@ -1,16 +1,16 @@
 import { readFile } from "node:fs/promises";
 import { ZeroAddress, formatUnits } from "ethers";
 import { parse } from "yaml";
-import type { ContractTypes } from "../../deploy/contracts";
-import { AccountRules } from "../../deploy/parameters/accounts";
-import type { Allocation } from "../../protocol/token/allocation";
-import { declaredHoldings, type Holding } from "../../protocol/apps/distribution/declaredHoldings";
-import { parseDistribution, type Distribution } from "../../protocol/apps/distribution/distributionFile";
-import { formatTime } from "../explain";
-import { openDeployment } from "../openDeployment";
-import type { Session } from "../session";
-import { TaskError } from "../taskError";
-import { submit } from "../transactions/submit";
+import type { ContractTypes } from "../../../deploy/contracts";
+import { AccountRules } from "../../../deploy/parameters/accounts";
+import type { Allocation } from "../../../protocol/token/allocation";
+import { declaredHoldings, type Holding } from "../../../protocol/apps/distribution/declaredHoldings";
+import { parseDistribution, type Distribution } from "../../../protocol/apps/distribution/distributionFile";
+import { formatTime } from "../../explain";
+import { openDeployment } from "../../openDeployment";
+import type { Session } from "../../session";
+import { TaskError } from "../../taskError";
+import { submit } from "../../transactions/submit";
 
 export async function openDistributions(session: Session): Promise<ContractTypes["Distributions"]> {
   const { distributions } = await openDeployment(session);

@@ -1,5 +1,5 @@
-import type { LocalNetwork } from "../network";
-import type { LocalTokens } from "../tokens";
+import type { LocalNetwork } from "./network";
+import type { LocalTokens } from "./tokens";
 
 /** A running local network, for a function that fills it with examples. These run one after the other. */
 export interface Seeding {

@@ -1,6 +1,6 @@
 import { Wallet, parseEther } from "ethers";
-import { AMPLE_GAS } from "../economy";
-import type { Seeding } from "./seeding";
+import { AMPLE_GAS } from "../../economy";
+import type { Seeding } from "../../seeding";
 
 const CAP = parseEther("100");
 

@@ -1,6 +1,6 @@
 import { DeploymentError } from "../deploymentError";
-import type { EnvironmentReader } from "./environment";
-import { COS } from "./token";
+import type { EnvironmentReader } from "../parameters/environment";
+import { COS } from "../parameters/token";
 
 /** Land and complaints, on the home chain. Both amounts are wei of COS, and never change. */
 export interface WorldParameters {

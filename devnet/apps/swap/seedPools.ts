@@ -1,6 +1,6 @@
 import { MaxUint256, Wallet, parseEther } from "ethers";
-import { SWAP_ROUTER } from "../../protocol/abi/swapRouter";
-import type { Seeding } from "./seeding";
+import { SWAP_ROUTER } from "../../../protocol/abi/swapRouter";
+import type { Seeding } from "../../seeding";
 
 /** Gifts of the faucet that fill the pools. */
 const GIFTS = 5;

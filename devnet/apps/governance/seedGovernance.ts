@@ -1,11 +1,11 @@
 import { parseEther } from "ethers";
-import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
-import { AdminTxReader, withAdminTx } from "../../deploy/roles/adminTxs";
-import { handoverCalls } from "../../deploy/roles/handovers";
-import { callArguments } from "../../protocol/apps/governance/proposal";
-import { AMPLE_GAS } from "../economy";
-import { ACCOUNTS, type LocalNetwork } from "../network";
-import { until } from "./passTime";
+import { fileDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
+import { AdminTxReader, withAdminTx } from "../../../deploy/roles/adminTxs";
+import { handoverCalls } from "../../../deploy/roles/handovers";
+import { callArguments } from "../../../protocol/apps/governance/proposal";
+import { AMPLE_GAS } from "../../economy";
+import { ACCOUNTS, type LocalNetwork } from "../../network";
+import { until } from "../../site/passTime";
 
 /** Four of these are more than three local quorums, and one gift of the faucet outvotes each. */
 const BOND = parseEther("8000");

@@ -1,16 +1,16 @@
 import { MaxUint256, Wallet, parseEther } from "ethers";
-import type { AbiTypes, Args, FunctionName } from "../../protocol/contractAbi";
-import { ContractClient } from "../../sdk/chain/contractClient";
-import { COS_TOKEN } from "../../protocol/abi/cosToken";
-import { WORLD } from "../../protocol/abi/world";
-import { requireContract } from "../../protocol/api/onchainConfig";
-import { fileIdOf } from "../../protocol/files/blocks";
-import { digestOf } from "../../protocol/files/cid";
-import { jsonFile, type UserCreation } from "../../protocol/apps/world/scene";
-import { waitFor, withStudio, type Studio } from "../../sdk/command/studio";
-import { uploadFiles } from "../../sdk/files/uploadFiles";
-import { lockFile } from "../../sdk/nostr/lock";
-import { relayInfo } from "../../sdk/nostr/relayInfo";
+import type { AbiTypes, Args, FunctionName } from "../../../protocol/contractAbi";
+import { ContractClient } from "../../../sdk/chain/contractClient";
+import { COS_TOKEN } from "../../../protocol/abi/cosToken";
+import { WORLD } from "../../../protocol/abi/world";
+import { requireContract } from "../../../protocol/api/onchainConfig";
+import { fileIdOf } from "../../../protocol/files/blocks";
+import { digestOf } from "../../../protocol/files/cid";
+import { jsonFile, type UserCreation } from "../../../protocol/apps/world/scene";
+import { waitFor, withStudio, type Studio } from "../../../sdk/command/studio";
+import { uploadFiles } from "../../../sdk/files/uploadFiles";
+import { lockFile } from "../../../sdk/nostr/lock";
+import { relayInfo } from "../../../sdk/nostr/relayInfo";
 import { CROWN, TOP_HAT, TREASURE, townPlan } from "./townPlan";
 
 /** Enough for each call. An estimate would fail while the call before it is not mined. */

@@ -1,9 +1,9 @@
-import { seedDistribution } from "./seedDistribution";
-import { seedClub } from "./seedClub";
-import { seedMining } from "./seedMining";
-import { seedItems } from "./seedItems";
-import { seedPools } from "./seedPools";
-import { seedAttestations } from "./seedAttestations";
+import { seedDistribution } from "./apps/distribution/seedDistribution";
+import { seedClub } from "./apps/cover/seedClub";
+import { seedMining } from "./apps/mining/seedMining";
+import { seedItems } from "./apps/items/seedItems";
+import { seedPools } from "./apps/swap/seedPools";
+import { seedAttestations } from "./apps/eas/seedAttestations";
 
 /** The examples that `npm start` makes in this order, once players can play. */
 export const COMMERCE_SEEDS = {

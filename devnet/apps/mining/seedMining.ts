@@ -1,7 +1,7 @@
 import { MaxUint256, Wallet, parseEther, toBeHex } from "ethers";
-import { AMPLE_GAS } from "../economy";
-import { ACCOUNTS } from "../network";
-import type { Seeding } from "./seeding";
+import { AMPLE_GAS } from "../../economy";
+import { ACCOUNTS } from "../../network";
+import type { Seeding } from "../../seeding";
 
 /** The ceiling is the price of GOLD in its pool. */
 const [DAILY_ISSUE, CEILING] = [parseEther("2"), parseEther("0.02")];

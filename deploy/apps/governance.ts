@@ -1,7 +1,7 @@
 import { throwInvalid } from "../deploymentError";
-import type { EnvironmentReader } from "./environment";
-import { DAY, MINUTE } from "./time";
-import { COS } from "./token";
+import type { EnvironmentReader } from "../parameters/environment";
+import { DAY, MINUTE } from "../parameters/time";
+import { COS } from "../parameters/token";
 
 /** `GovernorRules` of the contract, which never change. Amounts are wei of COS. */
 export interface GovernorRules {

@@ -1,8 +1,8 @@
-import { fileIdOf } from "../../protocol/files/blocks";
-import type { Model, Scene } from "../../protocol/apps/world/scene";
-import { GLOW, drawGlb } from "../../web/src/features/world/models/drawGlb";
-import { CREAM, GOLD, LAMP, RUST, TEAL, WOOD } from "../../web/src/features/world/models/fixtures";
-import { KIT, type KitName } from "../../web/src/features/world/models/kit";
+import { fileIdOf } from "../../../protocol/files/blocks";
+import type { Model, Scene } from "../../../protocol/apps/world/scene";
+import { GLOW, drawGlb } from "../../../web/src/features/world/models/drawGlb";
+import { CREAM, GOLD, LAMP, RUST, TEAL, WOOD } from "../../../web/src/features/world/models/fixtures";
+import { KIT, type KitName } from "../../../web/src/features/world/models/kit";
 
 /* The town of a local network. */
 

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parse } from "yaml";
-import { DeploymentError } from "../deploymentError";
-import type { Environment } from "./environment";
+import { DeploymentError } from "./deploymentError";
+import type { Environment } from "./parameters/environment";
 
 /** Settings that a network's file may contain. Private keys, RPC URLs and passwords are not allowed. */
 export const NETWORK_KEYS: readonly string[] = [
@@ -77,7 +77,7 @@ export interface NetworkSettings {
 export function networkSettings(
   network: string,
   environment: Environment,
-  folder = resolve(__dirname, "../networks"),
+  folder = resolve(__dirname, "./networks"),
 ): NetworkSettings {
   const file = resolve(folder, `${network}.yaml`);
   if (!existsSync(file)) return { settings: environment, file: undefined, overridden: [] };

@@ -1,7 +1,7 @@
 import { throwInvalid } from "../deploymentError";
-import type { EnvironmentReader } from "./environment";
-import { DAY, HOUR } from "./time";
-import { COS } from "./token";
+import type { EnvironmentReader } from "../parameters/environment";
+import { DAY, HOUR } from "../parameters/time";
+import { COS } from "../parameters/token";
 
 /** Names, savings and secret polls, on the home chain. */
 export interface PeopleParameters {

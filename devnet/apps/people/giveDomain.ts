@@ -1,10 +1,10 @@
 import { Wallet, hexlify, randomBytes } from "ethers";
-import { COS_TOKEN } from "../../protocol/abi/cosToken";
-import { NAMES } from "../../protocol/abi/names";
-import { requireContract } from "../../protocol/api/onchainConfig";
-import { nameCommitment } from "../../protocol/apps/people/nameClaims";
-import { ContractClient } from "../../sdk/chain/contractClient";
-import { waitFor, withStudio } from "../../sdk/command/studio";
+import { COS_TOKEN } from "../../../protocol/abi/cosToken";
+import { NAMES } from "../../../protocol/abi/names";
+import { requireContract } from "../../../protocol/api/onchainConfig";
+import { nameCommitment } from "../../../protocol/apps/people/nameClaims";
+import { ContractClient } from "../../../sdk/chain/contractClient";
+import { waitFor, withStudio } from "../../../sdk/command/studio";
 
 /** The domain of a local site's free names. */
 export const DOMAIN = "guest";

@@ -1,8 +1,8 @@
-import { buildArtifacts, connect } from "../deploy/contracts";
-import type { DeploymentOptions } from "../deploy/deploymentRun";
-import type { DeploymentParameters } from "../deploy/parameters";
-import type { DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
-import { AdminTxReader, withAdminTx } from "../deploy/roles/adminTxs";
+import { buildArtifacts, connect } from "../../../deploy/contracts";
+import type { DeploymentOptions } from "../../../deploy/deploymentRun";
+import type { DeploymentParameters } from "../../../deploy/parameters";
+import type { DeploymentFile } from "../../../deploy/deploymentFile/deploymentFile";
+import { AdminTxReader, withAdminTx } from "../../../deploy/roles/adminTxs";
 
 /** Returns another chain's parameters with `ITEM_LOCKBOX` of the home chain's record. */
 export function withItemLockbox(parameters: DeploymentParameters, home: DeploymentFile): DeploymentParameters {

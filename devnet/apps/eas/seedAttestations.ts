@@ -1,9 +1,9 @@
 import { NonceManager, Wallet, hexlify, randomBytes, sha256, toUtf8Bytes, type Signer } from "ethers";
-import { attestedIn } from "../../protocol/apps/eas/eas";
-import { ATTESTATION_KINDS, encodeAttest, type AttestationContent } from "../../protocol/apps/eas/attestations";
-import { EasReader } from "../../sdk/eas/easReader";
-import { ACCOUNTS } from "../network";
-import type { Seeding } from "./seeding";
+import { attestedIn } from "../../../protocol/apps/eas/eas";
+import { ATTESTATION_KINDS, encodeAttest, type AttestationContent } from "../../../protocol/apps/eas/attestations";
+import { EasReader } from "../../../sdk/eas/easReader";
+import { ACCOUNTS } from "../../network";
+import type { Seeding } from "../../seeding";
 
 /** The hash of the file that `echo "Organic tea"` writes. */
 const CERTIFICATE = sha256(toUtf8Bytes("Organic tea\n"));

@@ -1,7 +1,7 @@
 import { MaxUint256, Wallet } from "ethers";
-import { connect } from "../../deploy/contracts";
-import { AMPLE_GAS } from "../economy";
-import type { Seeding } from "./seeding";
+import { connect } from "../../../deploy/contracts";
+import { AMPLE_GAS } from "../../economy";
+import type { Seeding } from "../../seeding";
 
 /** Buys the town's newest work, and takes it to the other chain with its description. */
 export async function seedItems({ network: { home, remote, artifacts }, fund, seedTown }: Seeding): Promise<void> {
