@@ -1,179 +1,44 @@
 import { readFile } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import { Contract, Interface, type ContractRunner, type InterfaceAbi } from "ethers";
-import type {
-  AccessManager,
-  BlobSegments,
-  BridgedItems,
-  COSStaking,
-  COSToken,
-  CalldataSegments,
-  CertificateSlashing,
-  ConsumptionMining,
-  Delegation,
-  Distributions,
-  Files,
-  GameAssets,
-  GameEngine,
-  GameQuests,
-  GameRegistry,
-  GameRevenue,
-  Gateway,
-  ItemLockbox,
-  LiarsDice,
-  Liveness,
-  Lockbox,
-  Marketplace,
-  MerkleAirdrop,
-  Mutual,
-  Names,
-  NodeStaking,
-  Polls,
-  QSC,
-  QSCFactory,
-  ReleaseSchedule,
-  RevenueSplitter,
-  RockPaperScissors,
-  Rollup,
-  RollupVault,
-  RollupVerifier,
-  SavingsModule,
-  SessionExecutor,
-  Slashing,
-  StakeGovernor,
-  StateChannels,
-  TicTacToe,
-  ValidatorRegistry,
-  Vault,
-  Vesting,
-  VestingFactory,
-  World,
-} from "../typechain-types";
+import { APPLICATIONS, type ListedApplication } from "./applications";
+import type { ContractOf } from "./contractTable";
+import { CORE_CONTRACTS } from "./coreContracts";
 import { DeploymentError } from "./deploymentError";
 
-/**
- * Every contract that a deployment creates; `QSC`, which the factory creates; and `Lockbox`, of which each existing token
- * has its own. Other contracts that are created more than once have a name for each use.
- */
-export interface ContractTypes {
-  AccessManager: AccessManager;
-  Gateway: Gateway;
-  EcosystemVault: Vault;
-  AirdropVault: Vault;
-  ContributorsVesting: Vesting;
-  AdvisorsVesting: Vesting;
-  InvestorsVesting: Vesting;
-  COSToken: COSToken;
-  MerkleAirdrop: MerkleAirdrop;
-  ReleaseSchedule: ReleaseSchedule;
-  COSStaking: COSStaking;
-  NodeStaking: NodeStaking;
-  Delegation: Delegation;
-  RevenueSplitter: RevenueSplitter;
-  ValidatorRegistry: ValidatorRegistry;
-  Slashing: Slashing;
-  Liveness: Liveness;
-  GameRegistry: GameRegistry;
-  GameRevenue: GameRevenue;
-  GameEngine: GameEngine;
-  GameAssets: GameAssets;
-  GameQuests: GameQuests;
-  ItemLockbox: ItemLockbox;
-  BridgedItems: BridgedItems;
-  Marketplace: Marketplace;
-  StateChannels: StateChannels;
-  TicTacToe: TicTacToe;
-  RockPaperScissors: RockPaperScissors;
-  LiarsDice: LiarsDice;
-  SessionExecutor: SessionExecutor;
-  RollupVerifier: RollupVerifier;
-  CalldataSegments: CalldataSegments;
-  BlobSegments: BlobSegments;
-  Rollup: Rollup;
-  RollupVault: RollupVault;
-  CertificateSlashing: CertificateSlashing;
-  World: World;
-  Files: Files;
-  Mutual: Mutual;
-  ConsumptionMining: ConsumptionMining;
-  Names: Names;
-  SavingsModule: SavingsModule;
-  VestingFactory: VestingFactory;
-  StakeGovernor: StakeGovernor;
-  Polls: Polls;
-  QSCFactory: QSCFactory;
-  Distributions: Distributions;
-  QSC: QSC;
-  Lockbox: Lockbox;
-}
+type Intersection<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void
+  ? All
+  : never;
 
-export type ContractName = keyof ContractTypes;
+/** The rows of every contract: the core's, followed by those of the optional applications. */
+export type Contracts = typeof CORE_CONTRACTS & Intersection<ListedApplication["contracts"]>;
+export type ContractName = keyof Contracts;
 
-const SOURCES: Readonly<Record<ContractName, string>> = {
-  AccessManager: "@openzeppelin/contracts/access/manager/AccessManager.sol",
-  Gateway: "contracts/crosschain/Gateway.sol",
-  EcosystemVault: "contracts/token/Vault.sol",
-  AirdropVault: "contracts/token/Vault.sol",
-  ContributorsVesting: "contracts/token/Vesting.sol",
-  AdvisorsVesting: "contracts/token/Vesting.sol",
-  InvestorsVesting: "contracts/token/Vesting.sol",
-  COSToken: "contracts/token/COSToken.sol",
-  MerkleAirdrop: "contracts/token/MerkleAirdrop.sol",
-  ReleaseSchedule: "contracts/token/ReleaseSchedule.sol",
-  COSStaking: "contracts/staking/COSStaking.sol",
-  NodeStaking: "contracts/staking/NodeStaking.sol",
-  Delegation: "contracts/validators/Delegation.sol",
-  RevenueSplitter: "contracts/staking/RevenueSplitter.sol",
-  ValidatorRegistry: "contracts/validators/ValidatorRegistry.sol",
-  Slashing: "contracts/validators/Slashing.sol",
-  Liveness: "contracts/validators/Liveness.sol",
-  GameRegistry: "contracts/game/GameRegistry.sol",
-  GameRevenue: "contracts/game/GameRevenue.sol",
-  GameEngine: "contracts/game/GameEngine.sol",
-  GameAssets: "contracts/game/GameAssets.sol",
-  GameQuests: "contracts/game/GameQuests.sol",
-  ItemLockbox: "contracts/apps/items/ItemLockbox.sol",
-  BridgedItems: "contracts/apps/items/BridgedItems.sol",
-  Marketplace: "contracts/game/Marketplace.sol",
-  StateChannels: "contracts/game/StateChannels.sol",
-  TicTacToe: "contracts/game/samples/TicTacToe.sol",
-  RockPaperScissors: "contracts/game/samples/RockPaperScissors.sol",
-  LiarsDice: "contracts/game/samples/LiarsDice.sol",
-  SessionExecutor: "contracts/layer2/SessionExecutor.sol",
-  RollupVerifier: "contracts/layer2/RollupVerifier.sol",
-  CalldataSegments: "contracts/layer2/CalldataSegments.sol",
-  BlobSegments: "contracts/layer2/BlobSegments.sol",
-  Rollup: "contracts/layer2/Rollup.sol",
-  RollupVault: "contracts/layer2/RollupVault.sol",
-  CertificateSlashing: "contracts/layer2/CertificateSlashing.sol",
-  World: "contracts/apps/world/World.sol",
-  Files: "contracts/apps/world/Files.sol",
-  Mutual: "contracts/apps/cover/Mutual.sol",
-  ConsumptionMining: "contracts/apps/mining/ConsumptionMining.sol",
-  Names: "contracts/apps/people/Names.sol",
-  SavingsModule: "contracts/apps/people/SavingsModule.sol",
-  VestingFactory: "contracts/token/VestingFactory.sol",
-  StakeGovernor: "contracts/apps/governance/StakeGovernor.sol",
-  Polls: "contracts/apps/polls/Polls.sol",
-  QSCFactory: "contracts/qsc/QSCFactory.sol",
-  Distributions: "contracts/apps/distribution/Distributions.sol",
-  QSC: "contracts/qsc/QSC.sol",
-  Lockbox: "contracts/qsc/Lockbox.sol",
-};
+/** The TypeChain type of each contract. */
+export type ContractTypes = { [Name in ContractName]: ContractOf<Contracts[Name]> };
+
+export const CONTRACTS = Object.assign({}, CORE_CONTRACTS, ...APPLICATIONS.map((app) => app.contracts)) as Contracts;
 
 /** Any contract of the build, as `path:Name`. */
 export type QualifiedName = `${string}:${string}`;
 
-export const CONTRACT_NAMES = Object.keys(SOURCES) as readonly ContractName[];
+export const CONTRACT_NAMES = Object.keys(CONTRACTS) as readonly ContractName[];
+
+/** Returns the name under which a row is listed. */
+export function nameOf(row: object): ContractName {
+  const name = CONTRACT_NAMES.find((each) => CONTRACTS[each] === row);
+  if (name === undefined) throw new TypeError("This row is not in the contract table.");
+  return name;
+}
 
 /** The source file, as the compiler names it. */
 export function sourceOf(name: ContractName): string {
-  return SOURCES[name];
+  return CONTRACTS[name].source;
 }
 
 /** The name that the compiler knows: that of the source file. */
 export function compiledName(name: ContractName): string {
-  return basename(SOURCES[name], ".sol");
+  return basename(sourceOf(name), ".sol");
 }
 
 export interface ContractArtifact {
@@ -191,7 +56,7 @@ export type ArtifactSource = (name: ContractName) => Promise<ContractArtifact>;
 export function buildArtifacts(root = resolve(__dirname, "../artifacts")): ArtifactSource {
   const known = new Map<ContractName, Promise<ContractArtifact>>();
   const read = async (name: ContractName): Promise<ContractArtifact> => {
-    const file = join(root, SOURCES[name], `${compiledName(name)}.json`);
+    const file = join(root, sourceOf(name), `${compiledName(name)}.json`);
     try {
       return JSON.parse(await readFile(file, "utf8")) as ContractArtifact;
     } catch (cause) {

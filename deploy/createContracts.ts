@@ -12,12 +12,12 @@ import type { Run } from "./deploymentRun";
 export async function createContracts(run: Run): Promise<void> {
   const { parameters } = run.options;
   const creations = creationsOf(parameters, run.deployer, run.artifacts);
+  const samples: readonly ContractName[] = parameters.games?.samples ?? [];
+  const lastSample = creations.findLast(({ name }) => samples.includes(name))?.name;
 
   let hasProxy = false;
   const addresses: Partial<Record<ContractName, string>> = {};
   for (const { name, args } of creations) {
-    // `World` also takes a game ID, and the sample games of a local chain must get the first IDs.
-    if (name === "World") await registerSamples(run);
     const values = await args(addresses);
     const initCode = await initCodeOf(run, name, values);
     const address = create2Address(saltOf(parameters.salt, run.deployer, name), initCode);
@@ -32,13 +32,15 @@ export async function createContracts(run: Run): Promise<void> {
           "To start a separate deployment instead, set DEPLOYMENT_SALT and remove the deployment file.",
       );
     }
-    if (recorded !== undefined) {
+    if (recorded === undefined) {
+      if (!hasProxy) await ensureCreate2Proxy(run.options.signer, run.provider, parameters.live);
+      hasProxy = true;
+      await create(run, name, address, values, initCode);
+    } else {
       await run.observe({ step: `create ${name}`, phase: "done" });
-      continue;
     }
-    if (!hasProxy) await ensureCreate2Proxy(run.options.signer, run.provider, parameters.live);
-    hasProxy = true;
-    await create(run, name, address, values, initCode);
+    // The sample games of a local chain must get the first game IDs, before an application registers a game.
+    if (name === lastSample) await registerSamples(run);
   }
 }
 

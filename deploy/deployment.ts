@@ -51,7 +51,7 @@ async function deploymentOf(run: Run): Promise<Deployment> {
 
 async function recordExternal(run: Run): Promise<void> {
   const { external: before = {} } = run.deploymentFile;
-  const external = await checkExternal(run.provider, run.options.parameters.commerce, before);
+  const external = await checkExternal(run.provider, run.options.parameters.apps, before);
   if (JSON.stringify(external) !== JSON.stringify(before)) await run.save({ ...run.deploymentFile, external });
 }
 

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parse } from "yaml";
+import { APPLICATION_KEYS } from "./applications";
 import { DeploymentError } from "./deploymentError";
 import type { Environment } from "./parameters/environment";
 
@@ -33,16 +34,6 @@ export const NETWORK_KEYS: readonly string[] = [
   "NODE_SHARE_BPS",
   "GAME_SHARES",
   "MARKET_FEE_BPS",
-  "LAND_PRICE",
-  "COMPLAINT_FEE",
-  "NAME_PRICES",
-  "POLL_SECONDS",
-  "GOVERNOR_RULES",
-  "COMMERCE",
-  "ITEM_LOCKBOX",
-  "MINING_COMMISSION_BPS",
-  "SWAP_ROUTER",
-  "EAS",
   "REVENUE_TOKENS",
   "SEQUENCER",
   "SEQUENCER_BOND",
@@ -56,6 +47,7 @@ export const NETWORK_KEYS: readonly string[] = [
   "LANES",
   "LANE_FEES",
   "DEPLOYMENT_SALT",
+  ...APPLICATION_KEYS,
 ];
 
 /** A setting for which an environment variable overrides the network file. */

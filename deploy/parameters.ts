@@ -1,103 +1,33 @@
 import { id } from "ethers";
 import type { Rotation } from "../protocol/crosschain/header";
 import { sortSigners } from "../protocol/crosschain/quorum";
+import { readApplications, type AppParameters } from "./applications";
 import { EnvironmentReader, type Environment } from "./parameters/environment";
 import { isLocalChain } from "./parameters/localChain";
 import { readAccount } from "./parameters/accounts";
-import {
-  COMMERCE_PARTS,
-  readCommerce,
-  MINING_COMMISSION_BPS,
-  readMiningCommission,
-  type CommerceParameters,
-} from "./parameters/commerce";
-import { LOCAL_GAMES, readGames, type GameParameters } from "./parameters/games";
-import { LOCAL_GOVERNANCE, readGovernance, type GovernorRules } from "./apps/governance";
+import type { CoreParameters } from "./parameters/coreParameters";
+import { LOCAL_GAMES, readGames } from "./parameters/games";
 import { LANE_FEES, LANE_LIMITS, LOCAL_LANE_LIMITS, NO_FEES, readLanes, type LaneParameters } from "./parameters/lanes";
 import { localRollup, readRollup, type RollupParameters } from "./parameters/layer2";
-import {
-  LOCAL_PLEDGES,
-  MAX_YEARLY_BPS,
-  localRevenue,
-  readPledges,
-  readRevenue,
-  type PledgeParameters,
-  type RevenueParameters,
-} from "./parameters/staking";
+import { LOCAL_PLEDGES, MAX_YEARLY_BPS, localRevenue, readPledges, readRevenue } from "./parameters/staking";
 import { DAY, HOUR, MINUTE } from "./parameters/time";
-import { LOCAL_START, localToken, readToken, type TokenParameters } from "./parameters/token";
+import { LOCAL_START, localToken, readToken } from "./parameters/token";
 import {
   LOCAL_REGISTRY,
   LOCAL_REWARD_EPOCH,
   corePriceOf,
   readDelegation,
   readRegistry,
-  type DelegationParameters,
   type RegistryParameters,
 } from "./parameters/validators";
-import { PEOPLE, readPeople, type PeopleParameters } from "./apps/people";
-import { WORLD, readWorld, type WorldParameters } from "./apps/world";
 
 /** Default of `DEPLOYMENT_SALT`. */
 export const DEFAULT_SALT = "gamenet";
 
-/** Seconds between scheduling and executing, by what is decided. */
-export interface Delays {
-  readonly admin: bigint;
-  readonly lanes: bigint;
-  readonly timelock: bigint;
-}
-
-/** All that a deployment on one chain depends on, beside the compiled contracts and the deployer. */
-export interface DeploymentParameters {
-  readonly network: string;
-  readonly chainId: bigint;
-  /** False on this machine only: a live network refuses well-known keys and weak sets. */
-  readonly live: boolean;
-  /** Changes all addresses: a second, independent deployment by the same deployer needs another one. */
-  readonly salt: string;
-  /** Smallest signer set that the gateway ever accepts. */
-  readonly minSigners: bigint;
-  /** Seconds for each signed rotation; those that were missed within seven days may come at once. */
-  readonly rotationDelay: bigint;
-  /** Seconds for which the set before stays valid. */
-  readonly overlap: bigint;
-  /** On the home chain only, where the validators and their deposits are. */
-  readonly registry: RegistryParameters | undefined;
-  /** On the home chain only. */
-  readonly token: TokenParameters | undefined;
-  /** On the home chain only, where COS is. */
-  readonly pledges: PledgeParameters | undefined;
-  /** On the home chain only, where COS is. */
-  readonly delegation: DelegationParameters | undefined;
-  /** On the home chain only, where the stakers are. */
-  readonly revenue: RevenueParameters | undefined;
-  /** On the home chain only, where their revenue is divided. */
-  readonly games: GameParameters | undefined;
-  /** On the home chain only, where COS and the games are. */
-  readonly rollup: RollupParameters | undefined;
-  /** On the home chain only, where COS and the items are. */
-  readonly world: WorldParameters | undefined;
-  /** On the home chain only, where COS is. */
-  readonly people: PeopleParameters | undefined;
-  /** On the home chain only, where COS is locked. */
-  readonly governance: GovernorRules | undefined;
-  readonly commerce: CommerceParameters;
-  /** Commission of a payment that mines. It never changes. */
-  readonly miningCommissionBps: bigint;
-  /** First signer set; epoch 0 on the home chain, where the registry installs it. */
-  readonly genesis: Rotation;
-  readonly multisig: string;
-  /** Allows a multisig without code: one key then has all that it decides. */
-  readonly allowEoaMultisig: boolean;
-  readonly guardian: string;
-  readonly delays: Delays;
-  /** Lanes to open before the hand-over; later ones need the multisig. */
-  readonly lanes: readonly LaneParameters[];
-  /** Blocks that a transaction must be deep before the next one is sent. */
-  readonly confirmations: number;
-  /** Milliseconds between two polls for a receipt. */
-  readonly pollMs: number;
+/** Everything that a deployment on one chain depends on, apart from the compiled contracts and the deployer. */
+export interface DeploymentParameters extends CoreParameters {
+  /** The optional applications to deploy, each with its own parameters. */
+  readonly apps: AppParameters;
 }
 
 const NO_GENESIS: Rotation = { epoch: 0n, validUntil: 0n, signers: [] };
@@ -166,11 +96,7 @@ export function localParameters(choice: LocalChoice): DeploymentParameters {
     revenue: home ? localRevenue(multisig) : undefined,
     games: home ? LOCAL_GAMES : undefined,
     rollup: home ? localRollup(multisig, choice.sequencer) : undefined,
-    world: home ? WORLD : undefined,
-    people: home ? PEOPLE : undefined,
-    governance: home ? LOCAL_GOVERNANCE : undefined,
-    commerce: { parts: COMMERCE_PARTS },
-    miningCommissionBps: MINING_COMMISSION_BPS,
+    apps: readApplications(new EnvironmentReader({}), { isHome: home, isLive: false }),
     genesis: home ? NO_GENESIS : genesis,
     multisig,
     guardian: choice.guardian,
@@ -199,11 +125,7 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     revenue: home ? readRevenue(read, multisig) : undefined,
     games: home ? readGames(read) : undefined,
     rollup: registry && withUsualBond(readRollup(read, multisig), read, registry),
-    world: home ? readWorld(read) : undefined,
-    people: home ? readPeople(read) : undefined,
-    governance: home ? readGovernance(read) : undefined,
-    commerce: readCommerce(read, home),
-    miningCommissionBps: readMiningCommission(read),
+    apps: readApplications(read, { isHome: home, isLive: true }),
     genesis: home ? NO_GENESIS : readGenesis(read),
     multisig,
     allowEoaMultisig: read.flag("ALLOW_EOA_MULTISIG", false),
@@ -250,8 +172,9 @@ export function parametersOf(
     genesis: home ? { operators: accounts.operators } : readGenesis(read),
     lanes: readLanes(read, LOCAL_LANE_LIMITS, NO_FEES),
   };
+  const apps = readApplications(read, { isHome: home, isLive: false });
   read.requireAll();
-  return { ...localParameters(choice), commerce: { ...readCommerce(read, home), parts: COMMERCE_PARTS } };
+  return { ...localParameters(choice), apps };
 }
 
 function readGenesis(read: EnvironmentReader): Rotation {

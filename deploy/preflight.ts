@@ -72,7 +72,7 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
     );
   }
   await requireMultisig(provider, parameters);
-  await checkExternal(provider, parameters.commerce);
+  await checkExternal(provider, parameters.apps);
   const addresses: Partial<Record<ContractName, string>> = {};
   const [missing, present]: [ContractName[], ContractName[]] = [[], []];
   let [gas, expectedGas] = [0n, 0n];

@@ -1,3 +1,4 @@
+import { validateApplications } from "./applications";
 import { throwInvalid } from "./deploymentError";
 import { isLocalChain, type DeploymentParameters } from "./parameters";
 import { AccountRules } from "./parameters/accounts";
@@ -52,20 +53,13 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
     throwInvalid("HOME_CHAIN", "games and revenue sharing must be deployed together.");
   if ((rollup === undefined) !== (games === undefined))
     throwInvalid("HOME_CHAIN", "the rollup and games must be deployed together.");
-  if ((parameters.world === undefined) !== (games === undefined))
-    throwInvalid("HOME_CHAIN", "land and games must be deployed together.");
-  if (parameters.people !== undefined && token === undefined)
-    throwInvalid("HOME_CHAIN", "the name service cannot be deployed without COS.");
-  if (parameters.governance !== undefined && token === undefined)
-    throwInvalid("HOME_CHAIN", "the governor cannot be deployed without COS.");
+  validateApplications(Object.keys(parameters.apps), registry !== undefined);
   if (delegation !== undefined) validateDelegation(delegation, accounts);
   if (token !== undefined) validateToken(token, accounts);
   if (games !== undefined) validateGames(games, live);
   if (revenue !== undefined) validateRevenue(revenue);
   if (rollup !== undefined) validateRollup(rollup, accounts);
   if (rollup !== undefined && !isLocalChain(parameters.chainId)) requireFollowable(rollup.rates);
-  if (parameters.commerce.itemLockbox !== undefined && !parameters.commerce.parts.includes("items"))
-    throwInvalid("ITEM_LOCKBOX", "is set, but COMMERCE does not include items. Add items, or remove this value.");
   const reached = new Set<bigint>();
   for (const { chainId } of parameters.lanes) {
     if (chainId === parameters.chainId)

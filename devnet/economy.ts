@@ -5,7 +5,6 @@ import { airdropFile } from "../protocol/token/airdropList";
 const FUNDED_SECONDS = 10 * 365 * 86_400;
 /** 0.125 COS a second for each pool. */
 const POOL_FUNDS = parseEther("39420000");
-const GRANTS_BUDGET = parseEther("1000000");
 const FAUCET_FUNDS = parseEther("100000000");
 /** Fixed, because an estimate in the second of a token's last checkpoint is too low. */
 export const AMPLE_GAS = { gasLimit: 600_000n } as const;
@@ -18,18 +17,14 @@ export const LOCAL_AIRDROP = airdropFile(
   })),
 );
 
-/** Funds both pools, the grants and the faucet, and opens an airdrop. The deployer does it before the hand-over, without a delay. */
-export async function fundEconomy(
-  { token, nodeStaking, cosStaking, governor }: Deployment,
-  faucet: string,
-): Promise<void> {
-  if (!token || !nodeStaking || !cosStaking || !governor) throw new Error("not the home chain");
+/** Funds both pools and the faucet, and opens an airdrop. The deployer does it before the hand-over, without a delay. */
+export async function fundEconomy({ token, nodeStaking, cosStaking }: Deployment, faucet: string): Promise<void> {
+  if (!token || !nodeStaking || !cosStaking) throw new Error("not the home chain");
   const { cos, ecosystemVault, airdropVault, airdrop } = token;
   const end = Number(await cosStaking.clock()) + FUNDED_SECONDS;
   const sent = [
     await ecosystemVault.fund(cos, nodeStaking, POOL_FUNDS, end, AMPLE_GAS),
     await ecosystemVault.fund(cos, cosStaking, POOL_FUNDS, end, AMPLE_GAS),
-    await ecosystemVault.transfer(cos, governor, GRANTS_BUDGET, AMPLE_GAS),
     await airdropVault.transfer(cos, faucet, FAUCET_FUNDS, AMPLE_GAS),
     await airdropVault.approve(cos, airdrop, LOCAL_AIRDROP.total, AMPLE_GAS),
     await airdrop.openRound(LOCAL_AIRDROP.root, LOCAL_AIRDROP.total, 0, end, AMPLE_GAS),

@@ -4,6 +4,7 @@ import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { Wallet, type Signer } from "ethers";
 import { stringify } from "yaml";
+import type { AppParameters, ApplicationName } from "../deploy/applications";
 import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
 import { deployChain, handOver, openLane, type Deployment } from "../deploy/deployment";
 import type { DeploymentOptions } from "../deploy/deploymentRun";
@@ -11,9 +12,7 @@ import { genesisOf, publishEpoch, registerOperator } from "../deploy/operators";
 import { localParameters, type DeploymentParameters } from "../deploy/parameters";
 import { LIVE_GAMES } from "../deploy/parameters/games";
 import { LOCAL_LANE_LIMITS } from "../deploy/parameters/lanes";
-import { fileDeploymentStore } from "../deploy/deploymentFile/deploymentFile";
-import { createEas, createSwapRouter } from "./externalContracts";
-import { linkItems, withItemLockbox } from "./apps/items/linkItems";
+import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";
 import { writeEnvironment } from "./environmentFile";
@@ -86,8 +85,21 @@ export interface LocalNetworkOptions extends ChainOptions {
    * certify and challenge.
    */
   readonly sitePort?: number;
-  /** Set to fund pools, airdrop and faucet (`fundEconomy`), and to create an exchange and EAS. Default false. */
+  /** Set to fund pools, airdrop and faucet (`fundEconomy`). Default false. */
   readonly isFunded?: boolean;
+  /** The optional applications to deploy. Default: all those that need no setup. */
+  readonly apps?: readonly AppSetup[];
+}
+
+/** The steps that an optional application adds to the deployment of a local network. */
+export interface AppSetup {
+  readonly name: ApplicationName;
+  /** Creates the third-party contracts that the application needs, and returns its parameters for the home chain. */
+  homeParameters?(signer: Signer): Promise<AppParameters>;
+  /** Returns its parameters for the remote chain, if they depend on the home chain's deployment. */
+  remoteParameters?(home: DeploymentFile): AppParameters;
+  /** Runs on the home chain once the lane is open, while the deployer can still call restricted functions. */
+  beforeHandover?(options: DeploymentOptions, home: Deployment, remote: DeploymentFile): Promise<void>;
 }
 
 /** Endpoint of API-only processes, which never call a chain. */
@@ -207,7 +219,7 @@ async function startProcesses(
 }
 
 async function deployBoth(
-  { directory, layer2 = false, isFunded = false, challengeSeconds, sitePort, onProgress }: LocalNetworkOptions,
+  { directory, layer2 = false, isFunded = false, apps, challengeSeconds, sitePort, onProgress }: LocalNetworkOptions,
   home: ChainNode,
   remote: ChainNode,
   operators: readonly LocalOperator[],
@@ -230,12 +242,10 @@ async function deployBoth(
     genesis: { operators: await Promise.all(operators.map(({ index }) => address(index))) },
   });
   const window = challengeSeconds === undefined ? {} : { challengeSeconds: BigInt(challengeSeconds) };
-  const faucet = home.account(ACCOUNTS.faucet);
-  const external = isFunded && { SwapRouter: await createSwapRouter(faucet), EAS: await createEas(faucet) };
   const homeOptions = optionsOf(home, {
     ...{ ...atHome, ...(sitePort !== undefined && { games: LIVE_GAMES }) },
     rollup: atHome.rollup && { ...atHome.rollup, ...window },
-    commerce: { ...atHome.commerce, ...external },
+    apps: await chooseApps(atHome, apps, (app) => app.homeParameters?.(home.account(ACCOUNTS.faucet))),
   });
   const homeDeployment = await deployChain(homeOptions);
   const registry = homeDeployment.validatorRegistry;
@@ -251,7 +261,8 @@ async function deployBoth(
   onProgress(`home: contracts deployed, ${operators.length} operators registered, epoch ${genesis.epoch} published`);
 
   const atRemote = localParameters({ ...common, chainId: BigInt(remote.node.chainId), genesis });
-  const remoteOptions = optionsOf(remote, withItemLockbox(atRemote, homeDeployment.deploymentFile));
+  const remoteApps = await chooseApps(atRemote, apps, (app) => app.remoteParameters?.(homeDeployment.deploymentFile));
+  const remoteOptions = optionsOf(remote, { ...atRemote, apps: remoteApps });
   const remoteDeployment = await deployChain(remoteOptions);
   const laneTo = async (deployment: Deployment, chainId: number): Promise<Parameters<typeof openLane>[1]> => ({
     chainId: BigInt(chainId),
@@ -260,7 +271,9 @@ async function deployBoth(
   });
   await Promise.all([
     openLane(homeOptions, await laneTo(remoteDeployment, remote.node.chainId))
-      .then(({ deploymentFile }) => linkItems(homeOptions, deploymentFile, remoteDeployment.deploymentFile))
+      .then(async (opened) => {
+        for (const app of apps ?? []) await app.beforeHandover?.(homeOptions, opened, remoteDeployment.deploymentFile);
+      })
       .then(async () => isFunded && fundEconomy(homeDeployment, await address(ACCOUNTS.faucet)))
       .then(() => handOver(homeOptions))
       .then(() => (layer2 ? payBond(homeDeployment, home.account(ACCOUNTS.sequencer)) : undefined)),
@@ -268,6 +281,19 @@ async function deployBoth(
   ]);
   onProgress("remote: contracts deployed; lanes open both ways; the deployer has no roles left");
   return { home: { ...home, deployment: homeDeployment }, remote: { ...remote, deployment: remoteDeployment } };
+}
+
+/** Keeps the default parameters of the chosen applications, and adds those that their setup returns. */
+async function chooseApps(
+  { apps: defaults }: DeploymentParameters,
+  chosen: readonly AppSetup[] | undefined,
+  setUp: (app: AppSetup) => AppParameters | Promise<AppParameters> | undefined,
+): Promise<AppParameters> {
+  if (chosen === undefined) return defaults;
+  const kept = Object.entries(defaults).filter(([name]) => chosen.some((app) => app.name === name));
+  const apps: AppParameters = Object.fromEntries(kept);
+  for (const app of chosen) Object.assign(apps, await setUp(app));
+  return apps;
 }
 
 /** Pays the sequencer's bond, from the account admitted at the hand-over. */

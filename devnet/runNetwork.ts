@@ -4,7 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
 import { presentArtifacts } from "../deploy/build/packedArtifacts";
 import { useFastKeccak } from "../runtime/fastKeccak";
-import { COMMERCE_SEEDS, type CommerceSeed } from "./applications";
+import { LOCAL_APPLICATIONS } from "./applications";
 import { compileContracts } from "./compileContracts";
 import { playOnLayer2, standOf } from "./traffic/layer2";
 import type { LocalNetwork } from "./network";
@@ -48,26 +48,18 @@ export async function runNetwork({ once, name, front, onReady }: RunOptions, sig
       say(`${reason}: compiling the contracts`);
       await compileContracts();
     });
-  const { network, webApp, tokens, stockShop, seedTown, giveDomain, seedGovernance, seedCommerce, stop } =
-    await startPlayground({
-      directory: resolve(DATA, name),
-      artifacts,
-      front,
-      onProgress: say,
-    });
+  const { network, webApp, tokens, stockShop, seed, stop } = await startPlayground({
+    directory: resolve(DATA, name),
+    artifacts,
+    front,
+    onProgress: say,
+  });
   try {
     onReady();
     if (once) await runOnce(network, webApp, tokens, signal);
     else {
-      const commerce = (Object.keys(COMMERCE_SEEDS) as CommerceSeed[]).map(seedCommerce);
-      for (const work of [
-        seedTown(),
-        stockShop(),
-        giveDomain(),
-        seedGovernance(),
-        ...commerce,
-        runBots(webApp, signal),
-      ])
+      const seeds = LOCAL_APPLICATIONS.map(({ name }) => seed(name));
+      for (const work of [...seeds, stockShop(), runBots(webApp, signal)])
         work.catch(
           (error: unknown) => signal.aborted || say(`some examples or the programs have failed: ${String(error)}`),
         );

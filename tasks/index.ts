@@ -1,7 +1,7 @@
 import { join } from "node:path";
+import { APP_TASKS } from "./applications";
 
-/** Absolute paths of the modules that define tasks. `hardhat.config.ts` loads the ones that a command needs. */
-export const TASK_MODULES: readonly string[] = [
+const CORE_MODULES = [
   "deploy",
   "verify/verifyContract",
   "verify/verifyAll",
@@ -14,15 +14,6 @@ export const TASK_MODULES: readonly string[] = [
   "role/call",
   "role/importTx",
   "role/pending",
-  "apps/governance/propose",
-  "apps/governance/show",
-  "apps/governance/vote",
-  "apps/governance/finish",
-  "apps/governance/handOver",
-  "apps/cover/members",
-  "apps/cover/balance",
-  "apps/cover/claims",
-  "apps/cover/show",
   "qcp/addLane",
   "qcp/fees",
   "qcp/send",
@@ -40,7 +31,6 @@ export const TASK_MODULES: readonly string[] = [
   "qsc/issue",
   "qsc/freeze",
   "qsc/pause",
-  "qsc/release",
   "qsc/exchange",
   "airdrop/build",
   "airdrop/open",
@@ -73,30 +63,11 @@ export const TASK_MODULES: readonly string[] = [
   "game/claimQuest",
   "asset/define",
   "asset/mint",
-  "apps/items/link",
-  "apps/items/limit",
-  "apps/items/send",
-  "apps/items/reclaim",
-  "apps/items/describe",
   "market/list",
   "market/buy",
   "market/cancel",
   "revenue/closeEpoch",
   "revenue/withdraw",
-  "apps/world/land",
-  "apps/world/collect",
-  "apps/mining/campaign",
-  "apps/mining/pay",
-  "apps/mining/holdings",
-  "apps/people/register",
-  "apps/people/give",
-  "apps/people/primary",
-  "apps/people/show",
-  "apps/eas/publish",
-  "apps/eas/personal",
-  "apps/eas/show",
-  "apps/world/files/pin",
-  "apps/world/files/complaints",
   "layer2/deposit",
   "layer2/sale",
   "layer2/transfer",
@@ -111,8 +82,6 @@ export const TASK_MODULES: readonly string[] = [
   "layer2/retireGame",
   "layer2/fillExit",
   "layer2/force",
-  "apps/swap/swap",
-  "apps/swap/pool",
   "layer2/lend",
   "layer2/contract/status",
   "layer2/contract/bond",
@@ -121,4 +90,10 @@ export const TASK_MODULES: readonly string[] = [
   "layer2/contract/escape",
   "game/check",
   "game/new",
+];
+
+/** Absolute paths of the modules that define tasks. `hardhat.config.ts` loads the ones that a command needs. */
+export const TASK_MODULES: readonly string[] = [
+  ...CORE_MODULES,
+  ...Object.entries(APP_TASKS).flatMap(([name, { modules }]) => modules.map((module) => `apps/${name}/${module}`)),
 ].map((module) => join(__dirname, `${module}.ts`));

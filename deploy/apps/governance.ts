@@ -1,4 +1,8 @@
+import type { StakeGovernor, VestingFactory } from "../../typechain-types";
+import type { Application } from "../application";
+import { typechain, type ContractTable } from "../contractTable";
 import { throwInvalid } from "../deploymentError";
+import { finding } from "../finding";
 import type { EnvironmentReader } from "../parameters/environment";
 import { DAY, MINUTE } from "../parameters/time";
 import { COS } from "../parameters/token";
@@ -28,7 +32,7 @@ export const GOVERNANCE: GovernorRules = {
 };
 
 /** On a local network, a vote takes minutes, and the COS from one faucet request is enough for the quorum. */
-export const LOCAL_GOVERNANCE: GovernorRules = {
+const LOCAL_GOVERNANCE: GovernorRules = {
   threshold: GOVERNANCE.threshold / 1_000n,
   quorum: GOVERNANCE.quorum / 1_000n,
   votingDelaySeconds: 15n,
@@ -38,7 +42,7 @@ export const LOCAL_GOVERNANCE: GovernorRules = {
 };
 
 /** Reads `GOVERNOR_RULES`, which has the form `threshold:quorum:wait:vote:delay` in whole COS and days. */
-export function readGovernance(read: EnvironmentReader): GovernorRules {
+function readGovernance(read: EnvironmentReader): GovernorRules {
   const given = read.integers("GOVERNOR_RULES", "threshold", "quorum", "wait", "vote", "delay");
   if (given === undefined) return GOVERNANCE;
   const { threshold, quorum, wait, vote, delay } = given;
@@ -59,3 +63,41 @@ export function readGovernance(read: EnvironmentReader): GovernorRules {
     delaySeconds: delay * DAY,
   };
 }
+
+const CONTRACTS = {
+  VestingFactory: { source: "contracts/token/VestingFactory.sol", type: typechain<VestingFactory>(), args: () => [] },
+  StakeGovernor: {
+    source: "contracts/apps/governance/StakeGovernor.sol",
+    type: typechain<StakeGovernor>(),
+    property: "governor",
+    args: ({ AccessManager, COSStaking, Delegation, VestingFactory }, rules) => [
+      AccessManager,
+      COSStaking,
+      Delegation,
+      VestingFactory,
+      rules,
+    ],
+  },
+} as const satisfies ContractTable<GovernorRules>;
+
+/** Voting by stakers. The governor holds no role until the multisig hands one over. */
+export const GOVERNANCE_APP = {
+  name: "governance",
+  keys: ["GOVERNOR_RULES"],
+  read: readGovernance,
+  local: LOCAL_GOVERNANCE,
+  contracts: CONTRACTS,
+  async verify({ addresses, connect }, expected) {
+    const governor = await connect(CONTRACTS.StakeGovernor);
+    const rules = await governor.rules();
+    return [
+      finding("StakeGovernor accessManager", addresses.AccessManager, await governor.accessManager()),
+      finding("StakeGovernor PLEDGES", addresses.COSStaking, await governor.PLEDGES()),
+      finding("StakeGovernor BONDS", addresses.Delegation, await governor.BONDS()),
+      finding("StakeGovernor VESTINGS", addresses.VestingFactory, await governor.VESTINGS()),
+      ...Object.entries(expected).map(([rule, value]) =>
+        finding(`StakeGovernor ${rule}`, value, rules[rule as keyof GovernorRules]),
+      ),
+    ];
+  },
+} as const satisfies Application<GovernorRules>;

@@ -1,38 +1,55 @@
+import type { Names, SavingsModule } from "../../typechain-types";
+import type { Application } from "../application";
+import { typechain, type ContractTable } from "../contractTable";
 import { throwInvalid } from "../deploymentError";
+import { finding } from "../finding";
 import type { EnvironmentReader } from "../parameters/environment";
-import { DAY, HOUR } from "../parameters/time";
 import { COS } from "../parameters/token";
 
-/** Names, savings and secret polls, on the home chain. */
 export interface PeopleParameters {
-  /** Wei of COS for a name of three characters, of four, and of more. They never change. */
+  /** The prices of names with three, four, and five or more characters, in wei of COS. They cannot be changed later. */
   readonly namePrices: readonly bigint[];
-  /** Longest times of a poll's registration, and of its voting after that. They never change. */
-  readonly pollSeconds: readonly bigint[];
 }
 
-/** The white papers name no price and no time. */
-export const PEOPLE: PeopleParameters = {
-  namePrices: [5_000n * COS, 1_000n * COS, 50n * COS],
-  pollSeconds: [DAY, 6n * DAY],
-};
+/** The white papers do not specify these prices. */
+const DEFAULTS: PeopleParameters = { namePrices: [5_000n * COS, 1_000n * COS, 50n * COS] };
+const KEY = "NAME_PRICES";
 
-export const readPeople = (read: EnvironmentReader): PeopleParameters => ({
-  namePrices: readNamePrices(read),
-  pollSeconds: readPollSeconds(read),
-});
-
-/** Reads `NAME_PRICES=three:four:more`, in whole COS. */
-function readNamePrices(read: EnvironmentReader): readonly bigint[] {
-  const given = read.integers("NAME_PRICES", "three", "four", "more");
-  const prices = given === undefined ? PEOPLE.namePrices : Object.values(given).map((whole) => whole * COS);
-  return prices.includes(0n) ? throwInvalid("NAME_PRICES", "each price must be at least 1 COS.") : prices;
+function readPeople(read: EnvironmentReader): PeopleParameters {
+  const given = read.integers(KEY, "three", "four", "more");
+  const namePrices = given === undefined ? DEFAULTS.namePrices : Object.values(given).map((whole) => whole * COS);
+  if (namePrices.includes(0n)) throwInvalid(KEY, "each price must be at least 1 COS.");
+  return { namePrices };
 }
 
-/** Reads `POLL_SECONDS=registration:voting`. */
-function readPollSeconds(read: EnvironmentReader): readonly bigint[] {
-  const seconds = Object.values(read.integers("POLL_SECONDS", "registration", "voting") ?? PEOPLE.pollSeconds);
-  if (seconds.some((each) => each < HOUR || each > 30n * DAY))
-    throwInvalid("POLL_SECONDS", "each period must be from 3600 seconds (1 hour) to 2592000 seconds (30 days).");
-  return seconds;
-}
+const CONTRACTS = {
+  Names: {
+    source: "contracts/apps/people/Names.sol",
+    type: typechain<Names>(),
+    property: "names",
+    args: ({ COSToken, EcosystemVault }, { namePrices }) => [COSToken, EcosystemVault, namePrices],
+  },
+  SavingsModule: {
+    source: "contracts/apps/people/SavingsModule.sol",
+    type: typechain<SavingsModule>(),
+    args: () => [],
+  },
+} as const satisfies ContractTable<PeopleParameters>;
+
+/** Names and savings accounts. */
+export const PEOPLE_APP = {
+  name: "people",
+  keys: [KEY],
+  read: readPeople,
+  local: DEFAULTS,
+  contracts: CONTRACTS,
+  async verify({ addresses, connect }, { namePrices }) {
+    const names = await connect(CONTRACTS.Names);
+    const prices = await Promise.all(["abc", "abcd", "abcde"].map((label) => names.priceOf(label)));
+    return [
+      finding("Names COS", addresses.COSToken, await names.COS()),
+      finding("Names VAULT", addresses.EcosystemVault, await names.VAULT()),
+      finding("Names prices", namePrices, prices),
+    ];
+  },
+} as const satisfies Application<PeopleParameters>;

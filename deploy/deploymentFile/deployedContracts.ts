@@ -1,144 +1,119 @@
 import type { Provider, Signer } from "ethers";
-import { buildArtifacts, connect, type ArtifactSource, type ContractName, type ContractTypes } from "../contracts";
+import { APPLICATIONS } from "../applications";
+import {
+  buildArtifacts,
+  connect,
+  nameOf,
+  type ArtifactSource,
+  type ContractName,
+  type ContractTypes,
+  type Contracts,
+} from "../contracts";
 import { DeploymentError } from "../deploymentError";
-import type { VestingGroup } from "../parameters/token";
 import type { DeploymentFile } from "./deploymentFile";
 
-/** The contracts of a deployed chain. Those that may be undefined are on the home chain only, unless they say otherwise. */
-export interface DeployedContracts {
+/** Contract names by the property that holds the connected contract. */
+type Group = Readonly<Record<string, ContractName>>;
+type Connected<Names extends Group> = { readonly [Property in keyof Names]: ContractTypes[Names[Property]] };
+type IfDeployed<Properties> = { readonly [Property in keyof Properties]: Properties[Property] | undefined };
+
+const EVERY_CHAIN = { accessManager: "AccessManager", gateway: "Gateway", qscFactory: "QSCFactory" } as const;
+const STAKING = {
+  validatorRegistry: "ValidatorRegistry",
+  slashing: "Slashing",
+  liveness: "Liveness",
+  nodeStaking: "NodeStaking",
+  cosStaking: "COSStaking",
+  delegation: "Delegation",
+  revenueSplitter: "RevenueSplitter",
+} as const;
+const TOKEN = {
+  cos: "COSToken",
+  ecosystemVault: "EcosystemVault",
+  airdropVault: "AirdropVault",
+  airdrop: "MerkleAirdrop",
+  releaseSchedule: "ReleaseSchedule",
+} as const;
+const VESTING = {
+  contributors: "ContributorsVesting",
+  advisors: "AdvisorsVesting",
+  investors: "InvestorsVesting",
+} as const;
+const GAMES = {
+  registry: "GameRegistry",
+  revenue: "GameRevenue",
+  engine: "GameEngine",
+  assets: "GameAssets",
+  quests: "GameQuests",
+  marketplace: "Marketplace",
+  channels: "StateChannels",
+} as const;
+const ROLLUP = {
+  rollup: "Rollup",
+  vault: "RollupVault",
+  verifier: "RollupVerifier",
+  calldataSegments: "CalldataSegments",
+  blobSegments: "BlobSegments",
+  certificateSlashing: "CertificateSlashing",
+} as const;
+
+/** The applications' contracts, under the `property` that their rows declare. */
+type AppNames = {
+  readonly [
+    Name in ContractName as Contracts[Name] extends { readonly property: infer Property extends string }
+      ? Property
+      : never
+  ]: Name;
+};
+const APPS = Object.fromEntries(
+  APPLICATIONS.flatMap(({ contracts }) => Object.values(contracts)).flatMap((row) =>
+    row.property === undefined ? [] : [[row.property, nameOf(row)] as const],
+  ),
+) as AppNames;
+
+export type RollupContracts = Connected<typeof ROLLUP>;
+export type GameContracts = Connected<typeof GAMES>;
+export type TokenContracts = Connected<typeof TOKEN> & { readonly vesting: Connected<typeof VESTING> };
+
+/**
+ * The contracts of a deployed chain. Core contracts that can be undefined exist only on the home chain. An
+ * application's contracts are undefined if the deployment left that application out.
+ */
+export interface DeployedContracts
+  extends Connected<typeof EVERY_CHAIN>, IfDeployed<Connected<typeof STAKING>>, IfDeployed<Connected<AppNames>> {
   readonly deploymentFile: DeploymentFile;
-  readonly accessManager: ContractTypes["AccessManager"];
-  readonly gateway: ContractTypes["Gateway"];
-  readonly qscFactory: ContractTypes["QSCFactory"];
-  /** On any chain with the optional part `tokens`. */
-  readonly distributions: ContractTypes["Distributions"] | undefined;
-  readonly validatorRegistry: ContractTypes["ValidatorRegistry"] | undefined;
-  readonly slashing: ContractTypes["Slashing"] | undefined;
-  readonly liveness: ContractTypes["Liveness"] | undefined;
-  readonly nodeStaking: ContractTypes["NodeStaking"] | undefined;
   readonly token: TokenContracts | undefined;
-  readonly cosStaking: ContractTypes["COSStaking"] | undefined;
-  readonly delegation: ContractTypes["Delegation"] | undefined;
-  readonly revenueSplitter: ContractTypes["RevenueSplitter"] | undefined;
-  readonly world: ContractTypes["World"] | undefined;
-  readonly files: ContractTypes["Files"] | undefined;
-  readonly names: ContractTypes["Names"] | undefined;
-  /** On the home chain, if the deployment has this part. */
-  readonly mining: ContractTypes["ConsumptionMining"] | undefined;
-  readonly governor: ContractTypes["StakeGovernor"] | undefined;
-  readonly mutual: ContractTypes["Mutual"] | undefined;
-  readonly polls: ContractTypes["Polls"] | undefined;
   readonly games: GameContracts | undefined;
   readonly rollup: RollupContracts | undefined;
 }
 
-/** Layer 2. */
-export interface RollupContracts {
-  readonly rollup: ContractTypes["Rollup"];
-  readonly vault: ContractTypes["RollupVault"];
-  readonly verifier: ContractTypes["RollupVerifier"];
-  readonly calldataSegments: ContractTypes["CalldataSegments"];
-  readonly blobSegments: ContractTypes["BlobSegments"];
-  readonly certificateSlashing: ContractTypes["CertificateSlashing"];
-}
-
-/** Games, and what they earn. */
-export interface GameContracts {
-  readonly registry: ContractTypes["GameRegistry"];
-  readonly revenue: ContractTypes["GameRevenue"];
-  readonly engine: ContractTypes["GameEngine"];
-  readonly assets: ContractTypes["GameAssets"];
-  readonly quests: ContractTypes["GameQuests"];
-  readonly marketplace: ContractTypes["Marketplace"];
-  readonly channels: ContractTypes["StateChannels"];
-}
-
-/** COS and who holds it. */
-export interface TokenContracts {
-  readonly cos: ContractTypes["COSToken"];
-  readonly ecosystemVault: ContractTypes["EcosystemVault"];
-  readonly airdropVault: ContractTypes["AirdropVault"];
-  readonly vesting: Readonly<Record<VestingGroup, ContractTypes["ContributorsVesting"]>>;
-  readonly airdrop: ContractTypes["MerkleAirdrop"];
-  readonly releaseSchedule: ContractTypes["ReleaseSchedule"];
-}
-
-type Connect = <Name extends ContractName>(name: Name) => Promise<ContractTypes[Name]>;
-
-const gamesOf = async (contract: Connect): Promise<GameContracts> => ({
-  registry: await contract("GameRegistry"),
-  revenue: await contract("GameRevenue"),
-  engine: await contract("GameEngine"),
-  assets: await contract("GameAssets"),
-  quests: await contract("GameQuests"),
-  marketplace: await contract("Marketplace"),
-  channels: await contract("StateChannels"),
-});
-
-/** Connects to what a record names. */
+/** Connects to the contracts in a deployment file. Throws a `DeploymentError` if the core is incomplete. */
 export async function connectContracts(
   deploymentFile: DeploymentFile,
   runner: Signer | Provider,
   artifacts: ArtifactSource = buildArtifacts(),
 ): Promise<DeployedContracts> {
-  const address = (name: ContractName): string => {
-    const found = deploymentFile.contracts[name]?.address;
-    if (found === undefined) {
-      throw new DeploymentError(
-        `${name} is not deployed on ${deploymentFile.network}. Run \`npx hardhat deploy\` first.`,
-      );
-    }
-    return found;
+  const { contracts, network } = deploymentFile;
+  const ifDeployed = async <Names extends Group>(names: Names): Promise<IfDeployed<Connected<Names>>> => {
+    const entries = Object.entries(names).map(async ([property, name]) => {
+      const address = contracts[name]?.address;
+      return [property, address === undefined ? undefined : await connect(name, address, runner, artifacts)] as const;
+    });
+    return Object.fromEntries(await Promise.all(entries)) as IfDeployed<Connected<Names>>;
   };
-  const contract: Connect = (name) => connect(name, address(name), runner, artifacts);
-  const ifDeployed = async <Name extends ContractName>(name: Name): Promise<ContractTypes[Name] | undefined> =>
-    deploymentFile.contracts[name] === undefined ? undefined : contract(name);
+  const all = async <Names extends Group>(names: Names): Promise<Connected<Names>> => {
+    const missing = Object.values(names).find((name) => contracts[name] === undefined);
+    if (missing !== undefined)
+      throw new DeploymentError(`${missing} is not deployed on ${network}. Run \`npx hardhat deploy\` first.`);
+    return (await ifDeployed(names)) as Connected<Names>;
+  };
   return {
     deploymentFile,
-    accessManager: await contract("AccessManager"),
-    gateway: await contract("Gateway"),
-    qscFactory: await contract("QSCFactory"),
-    distributions: await ifDeployed("Distributions"),
-    validatorRegistry: await ifDeployed("ValidatorRegistry"),
-    slashing: await ifDeployed("Slashing"),
-    liveness: await ifDeployed("Liveness"),
-    nodeStaking: await ifDeployed("NodeStaking"),
-    delegation: await ifDeployed("Delegation"),
-    revenueSplitter: await ifDeployed("RevenueSplitter"),
-    cosStaking: await ifDeployed("COSStaking"),
-    world: await ifDeployed("World"),
-    files: await ifDeployed("Files"),
-    names: await ifDeployed("Names"),
-    mining: await ifDeployed("ConsumptionMining"),
-    governor: await ifDeployed("StakeGovernor"),
-    games: deploymentFile.contracts.GameRegistry === undefined ? undefined : await gamesOf(contract),
-    mutual: await ifDeployed("Mutual"),
-    polls: await ifDeployed("Polls"),
-    rollup:
-      deploymentFile.contracts.Rollup === undefined
-        ? undefined
-        : {
-            rollup: await contract("Rollup"),
-            vault: await contract("RollupVault"),
-            verifier: await contract("RollupVerifier"),
-            calldataSegments: await contract("CalldataSegments"),
-            blobSegments: await contract("BlobSegments"),
-            certificateSlashing: await contract("CertificateSlashing"),
-          },
-    token:
-      deploymentFile.contracts.COSToken === undefined
-        ? undefined
-        : {
-            cos: await contract("COSToken"),
-            ecosystemVault: await contract("EcosystemVault"),
-            airdropVault: await contract("AirdropVault"),
-            vesting: {
-              contributors: await contract("ContributorsVesting"),
-              advisors: await contract("AdvisorsVesting"),
-              investors: await contract("InvestorsVesting"),
-            },
-            airdrop: await contract("MerkleAirdrop"),
-            releaseSchedule: await contract("ReleaseSchedule"),
-          },
+    ...(await all(EVERY_CHAIN)),
+    ...(await ifDeployed(STAKING)),
+    ...(await ifDeployed(APPS)),
+    games: contracts.GameRegistry && (await all(GAMES)),
+    rollup: contracts.Rollup && (await all(ROLLUP)),
+    token: contracts.COSToken && { ...(await all(TOKEN)), vesting: await all(VESTING) },
   };
 }

@@ -2,7 +2,7 @@ import { mkdir, open, readFile, rename } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import type { ContractName } from "../contracts";
 import { DeploymentError } from "../deploymentError";
-import type { ExternalName } from "../parameters/commerce";
+import type { ExternalName } from "../applications";
 
 /** One created contract. */
 export interface ContractDeployment {

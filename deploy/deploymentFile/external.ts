@@ -1,23 +1,22 @@
 import { dataLength, dataSlice, isError, type Provider } from "ethers";
-import { EAS } from "../../protocol/abi/eas";
-import { SWAP_ROUTER } from "../../protocol/abi/swapRouter";
+import type { ExternalContract, ExternalParameters } from "../application";
+import { APPLICATIONS, type AppParameters, type ExternalName } from "../applications";
 import { DeploymentError } from "../deploymentError";
 import { finding, type Finding } from "../finding";
-import { EXTERNAL_KEYS, EXTERNAL_NAMES, type CommerceParameters, type ExternalName } from "../parameters/commerce";
 import type { DeploymentFile } from "./deploymentFile";
 
-/** Each external contract in words, with calls of its views that return the address of another contract. */
-const KINDS: Readonly<Record<ExternalName, { readonly description: string; readonly views: readonly string[] }>> = {
-  SwapRouter: {
-    description: "PancakeSwap v2 or Uniswap v2 router",
-    views: [SWAP_ROUTER.encodeFunctionData("factory"), SWAP_ROUTER.encodeFunctionData("WETH")],
-  },
-  EAS: { description: "attestation service (EAS or BAS)", views: [EAS.encodeFunctionData("getSchemaRegistry")] },
-};
+/** Lists the applications' external contracts. The address is undefined if the application is left out. */
+function externalsOf(apps: AppParameters) {
+  return APPLICATIONS.flatMap(({ name, external }) => {
+    if (external === undefined) return [];
+    const address = (apps[name] as ExternalParameters | undefined)?.address;
+    return [{ ...external, name: external.name as ExternalName, address }];
+  });
+}
 
 /** Finds a mistaken address, such as one of another chain. An imitation passes. */
-async function isOfKind(provider: Provider, name: ExternalName, to: string): Promise<boolean> {
-  for (const data of KINDS[name].views) {
+async function isOfKind(provider: Provider, { views }: ExternalContract, to: string): Promise<boolean> {
+  for (const data of views()) {
     const word = await provider.call({ to, data }).catch((error: unknown) => {
       if (isError(error, "CALL_EXCEPTION") || /revert/i.test(String(error))) return "0x";
       throw error;
@@ -33,16 +32,16 @@ async function isOfKind(provider: Provider, name: ExternalName, to: string): Pro
  */
 export async function checkExternal(
   provider: Provider,
-  commerce: CommerceParameters,
+  apps: AppParameters,
   recorded: DeploymentFile["external"] = {},
 ): Promise<NonNullable<DeploymentFile["external"]>> {
   const entries = [];
-  for (const name of EXTERNAL_NAMES) {
-    const address = commerce[name];
+  for (const external of externalsOf(apps)) {
+    const { name, key, address } = external;
     if (address === undefined) continue;
-    if (!(await isOfKind(provider, name, address))) {
-      const description = `${address} is not a valid ${KINDS[name].description} on this chain. Correct the address, or leave it empty.`;
-      throw new DeploymentError(description, { key: EXTERNAL_KEYS[name] });
+    if (!(await isOfKind(provider, external, address))) {
+      const description = `${address} is not a valid ${external.description} on this chain. Correct the address, or leave it empty.`;
+      throw new DeploymentError(description, { key });
     }
     const known = recorded[name];
     entries.push([
@@ -54,9 +53,8 @@ export async function checkExternal(
 }
 
 /** Compares the external contracts of a record, which a site uses, with the parameters. */
-export const verifyExternal = ({ external }: DeploymentFile, commerce: CommerceParameters): readonly Finding[] =>
-  EXTERNAL_NAMES.flatMap((name) => {
-    const named = commerce[name];
+export const verifyExternal = ({ external }: DeploymentFile, apps: AppParameters): readonly Finding[] =>
+  externalsOf(apps).flatMap(({ name, address: named }) => {
     const recorded = external?.[name]?.address;
     return (named ?? recorded) ? [finding(`${name} in the record`, named ?? "none", recorded ?? "none")] : [];
   });

@@ -85,6 +85,11 @@ MARKET_FEE_BPS: 250
 # Tokens that are accepted as revenue in addition to BNB and COS.
 REVENUE_TOKENS: []
 
+# --- Optional applications (deploy/README.md) ---
+# Optional applications to deploy: all, none, or a list of their names, which are the file names in deploy/apps. With
+# all, an application that needs an address is deployed only if that address is set.
+APPS: all
+
 # --- The world ---
 # Price of a land parcel, in whole COS. Cannot be changed later.
 LAND_PRICE: 100
@@ -103,8 +108,6 @@ POLL_SECONDS: "86400:518400"
 GOVERNOR_RULES: "1000000:10000000:1:5:2"
 
 # --- Commerce (docs/commerce.md) ---
-# Optional contracts to deploy: any of mining (payment rewards), cover, items and tokens.
-COMMERCE: [mining, cover, items, tokens]
 # Commission on payments that earn rewards (ConsumptionMining), in basis points. Cannot be changed later.
 MINING_COMMISSION_BPS: 100
 # Address of the PancakeSwap v2 router. Leave it empty to disable the web app's /swap page. On this chain, the router

@@ -1,7 +1,8 @@
 import { Interface, type Provider, type Result, type TransactionReceipt } from "ethers";
 import type { AccessManagerAbi } from "../../protocol/abi/accessManager";
 import type { EventFields, EventName } from "../../protocol/contractAbi";
-import type { DeployedAbis } from "../../protocol/deployedAbis";
+import type { ExpectedStateByEvent } from "../application";
+import { APPLICATIONS } from "../applications";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
 import { eventsSince } from "../eventLogs";
 import type { Finding } from "../finding";
@@ -23,22 +24,10 @@ type Args = Readonly<Record<string, unknown>>;
 type Contracts = ReadonlyMap<string, { readonly name: ContractName; readonly abi: Interface }>;
 type ExpectedStateOf = (args: Args, contracts: Contracts) => Expected;
 
-/** The recorded fields of a contract's event. */
-type RecordedArgs<Name extends ContractName, Event> = Readonly<
-  Record<keyof EventFields<DeployedAbis[Name], Event>, unknown>
->;
-
 export const RELEASE_APPROVAL = "ReleaseSchedule released or approved";
 
 /** Values that `verify:state` expects after an event, by contract and event. */
-const EXPECTED_STATE_BY_EVENT: {
-  readonly [Name in ContractName]?: {
-    readonly [Event in EventName<DeployedAbis[Name]>]?: (
-      args: RecordedArgs<Name, Event>,
-      contracts: Contracts,
-    ) => Expected;
-  };
-} = {
+const EXPECTED_STATE_BY_EVENT: ExpectedStateByEvent<Contracts> = {
   Gateway: {
     LaneAdded: ({ chainId, gateway }) => ({
       [`lane ${chainId}`]: gateway,
@@ -69,10 +58,6 @@ const EXPECTED_STATE_BY_EVENT: {
     }),
   },
   Marketplace: { FeeSet: ({ bps }) => ({ "Marketplace fee": bps }) },
-  // `verify:state` does not compare the limits of items.
-  ItemLockbox: {
-    ItemChainLinked: ({ chainId, counterpart }) => ({ [`ItemLockbox counterpart on chain ${chainId}`]: counterpart }),
-  },
   Rollup: {
     SequencerSet: ({ sequencer, admitted }) => ({ [`sequencer ${sequencer}`]: admitted }),
     L1QueueGasPriceSet: ({ weiPerGas }) => ({ "Rollup entry price": weiPerGas }),
@@ -100,10 +85,12 @@ const EXPECTED_STATE_BY_EVENT: {
   },
 };
 
-/** The same table, for the names and fields that a record or a log has at run time. */
-const EXPECTED_STATE = EXPECTED_STATE_BY_EVENT as Readonly<
-  Partial<Record<ContractName, Readonly<Record<string, ExpectedStateOf>>>>
->;
+/** The same table with the applications' entries, for the names and fields that a record or a log has at run time. */
+const EXPECTED_STATE = Object.assign(
+  {},
+  EXPECTED_STATE_BY_EVENT,
+  ...APPLICATIONS.map((app) => app.expectedState),
+) as Readonly<Partial<Record<ContractName, Readonly<Record<string, ExpectedStateOf>>>>>;
 
 /** `Gateway.addLane` */
 function abilityOf({ target, selector }: Args, contracts: Contracts): string {

@@ -1,7 +1,7 @@
+import { ARBITER_ROLE } from "../apps/world";
 import { DeploymentError } from "../deploymentError";
-import { finding, type Finding } from "../finding";
 import type { DeployedContracts } from "../deploymentFile/deployedContracts";
-import { ARBITER_ROLE, MANAGER_FUNCTIONS, PARAMETERS_ROLE, roleName } from "./roles";
+import { PARAMETERS_ROLE, roleName } from "./roles";
 
 /** The roles that the multisig can hand over to the governor. */
 export const HANDOVERS = { parameters: PARAMETERS_ROLE, arbitration: ARBITER_ROLE } as const;
@@ -40,15 +40,6 @@ export async function handoverCalls(
       isDone: !(await manager.hasRole(role, from)).isMember,
     },
   ];
-}
-
-/** Reads the manager's settings for itself. With other ones the guardian could cancel ADMIN's calls. */
-export async function managerFindings({ accessManager: manager }: DeployedContracts): Promise<readonly Finding[]> {
-  const roles = MANAGER_FUNCTIONS.map(async (name) => {
-    const role = await manager.getTargetFunctionRole(manager, manager.interface.getFunction(name).selector);
-    return finding(`AccessManager.${name} role`, "ADMIN", roleName(role));
-  });
-  return Promise.all([...roles, finding("AccessManager closed", false, await manager.isTargetClosed(manager))]);
 }
 
 /** Returns the wei of COS that could vote now: pledges that earn, and the bonds of all operators. */

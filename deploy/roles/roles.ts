@@ -1,6 +1,7 @@
 import type { AccessManagerAbi } from "../../protocol/abi/accessManager";
 import type { FunctionName } from "../../protocol/contractAbi";
 import type { DeployedAbis } from "../../protocol/deployedAbis";
+import { APPLICATIONS } from "../applications";
 import type { ContractName } from "../contracts";
 
 /** Holder of a role: an account of the parameters, or a contract of the home chain. */
@@ -42,10 +43,9 @@ export const LANE_ADMIN_ROLE = 1n;
 export const GUARDIAN_ROLE = 2n;
 export const PARAMETERS_ROLE = 4n;
 export const TREASURER_ROLE = 8n;
-export const ARBITER_ROLE = 13n;
 
 /** The table of roles: the deployment applies it, `verify:state` checks it, DESIGN.md prints it. */
-export const ROLES: readonly RoleDefinition[] = [
+const CORE_ROLES: readonly RoleDefinition[] = [
   {
     id: ADMIN_ROLE,
     name: "ADMIN",
@@ -62,12 +62,8 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: LANE_ADMIN_ROLE,
     name: "LANE_ADMIN",
-    purpose: "opens lanes, sets their limits and fees, links chains to the item bridge and raises its limits",
-    functions: {
-      Gateway: ["addLane", "setLimits", "setFees"],
-      ItemLockbox: ["link", "raiseLimit"],
-      BridgedItems: ["raiseLimit"],
-    },
+    purpose: "opens lanes, sets their limits and fees, and links and configures the applications' bridges",
+    functions: { Gateway: ["addLane", "setLimits", "setFees"] },
     members: [{ member: "multisig", delay: "lanes" }],
     cancelledBy: GUARDIAN_ROLE,
   },
@@ -163,15 +159,22 @@ export const ROLES: readonly RoleDefinition[] = [
     members: [{ member: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
   },
-  {
-    id: ARBITER_ROLE,
-    name: "ARBITER",
-    purpose: "rules on complaints about files, parcels and creations",
-    functions: { Files: ["rule"] },
-    // The contract itself waits seven days for answers.
+];
+
+/** Every role: the core's, with the functions that applications add to them, followed by the applications' own. */
+export const ROLES: readonly RoleDefinition[] = [
+  ...CORE_ROLES.map((role) => ({
+    ...role,
+    functions: APPLICATIONS.reduce<RoleDefinition["functions"]>(
+      (functions, app) => ({ ...functions, ...app.coreRoleFunctions?.[role.name] }),
+      role.functions,
+    ),
+  })),
+  ...APPLICATIONS.flatMap(({ roles = [] }) => roles).map((role): RoleDefinition => ({
+    ...role,
     members: [{ member: "multisig", delay: "none" }],
     cancelledBy: GUARDIAN_ROLE,
-  },
+  })),
 ];
 
 /** Functions of AccessManager itself that ADMIN may call. */

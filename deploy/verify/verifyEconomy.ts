@@ -110,12 +110,3 @@ export async function verifyRevenue(deployment: Deployment): Promise<readonly Fi
     ...(await Promise.all(allowed)),
   ];
 }
-
-/** Compares `ConsumptionMining` with the parameters. */
-export async function verifyMining({ mining, parameters, deploymentFile }: Deployment): Promise<readonly Finding[]> {
-  if (mining === undefined) return [];
-  return [
-    finding("ConsumptionMining token", deploymentFile.contracts.COSToken?.address ?? "none", await mining.COS()),
-    finding("ConsumptionMining commission", parameters.miningCommissionBps, await mining.COMMISSION_BPS()),
-  ];
-}

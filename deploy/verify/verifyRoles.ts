@@ -1,11 +1,12 @@
 import type { Provider } from "ethers";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
 import type { Deployment } from "../deployment";
+import type { DeployedContracts } from "../deploymentFile/deployedContracts";
 import { finding, withoutLogs, type Finding } from "../finding";
 import { memberChanges } from "../roles/adminTxs";
 import { grantsOf } from "../roles/grants";
 import { expectedMembers } from "../roles/members";
-import { ROLES, roleName, ADMIN_ROLE } from "../roles/roles";
+import { MANAGER_FUNCTIONS, ROLES, roleName, ADMIN_ROLE } from "../roles/roles";
 
 const NO_MEMBER = "no member";
 
@@ -37,6 +38,15 @@ export async function verifyFunctions(deployment: Deployment, artifacts: Artifac
     findings.push(finding(`${name} closed`, false, await accessManager.isTargetClosed(contract.address)));
   }
   return findings;
+}
+
+/** Reads the manager's settings for itself. With other ones the guardian could cancel ADMIN's calls. */
+export async function managerFindings({ accessManager: manager }: DeployedContracts): Promise<readonly Finding[]> {
+  const roles = MANAGER_FUNCTIONS.map(async (name) => {
+    const role = await manager.getTargetFunctionRole(manager, manager.interface.getFunction(name).selector);
+    return finding(`AccessManager.${name} role`, "ADMIN", roleName(role));
+  });
+  return Promise.all([...roles, finding("AccessManager closed", false, await manager.isTargetClosed(manager))]);
 }
 
 /** Compares the holders of roles with the parameters, and searches the logs for others. */

@@ -5,20 +5,16 @@ import { connectContracts } from "../deploymentFile/deployedContracts";
 import type { Deployment } from "../deployment";
 import { AdminTxReader } from "../roles/adminTxs";
 import { finding, type Finding } from "../finding";
-import { managerFindings } from "../roles/handovers";
 import type { DeploymentParameters } from "../parameters";
 import { corePriceOf, floorWeightOf, type RegistryParameters } from "../parameters/validators";
 import { verifyExternal } from "../deploymentFile/external";
 import type { DeploymentFile } from "../deploymentFile/deploymentFile";
+import { verifyApplications } from "./verifyApplications";
 import { verifyCode } from "./verifyCode";
-import { verifyToken, verifyRevenue, verifyDelegation, verifyPledges, verifyMining } from "./verifyEconomy";
+import { verifyToken, verifyRevenue, verifyDelegation, verifyPledges } from "./verifyEconomy";
 import { verifyGames } from "./verifyGames";
-import { verifyGovernor } from "./verifyGovernor";
-import { verifyItemBridge } from "./verifyItemBridge";
 import { verifyLanes } from "./verifyLanes";
-import { verifyNames, verifyPolls } from "./verifyPeople";
-import { verifyFunctions, verifyMembers } from "./verifyRoles";
-import { verifyWorld } from "./verifyWorld";
+import { managerFindings, verifyFunctions, verifyMembers } from "./verifyRoles";
 import { verifyLockboxes } from "./verifyLockboxes";
 import { verifyLayer2 } from "./verifyLayer2";
 import { readWiring } from "../wiring";
@@ -48,12 +44,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyToken(deployment, decided),
     verifyRevenue(deployment),
     verifyGames(deployment),
-    verifyItemBridge(deployment, provider, artifacts),
-    verifyWorld(deployment),
-    verifyNames(deployment),
-    verifyMining(deployment),
-    verifyGovernor(deployment),
-    verifyPolls(deployment),
+    verifyApplications(deployment, provider, artifacts),
     verifyLayer2(deployment, provider),
     verifyDelegation(deployment),
     verifyPledges(deployment),
@@ -62,7 +53,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyMembers(deployment, provider),
     verifyLanes(deployment, decided),
     verifyLockboxes(deploymentFile, provider, artifacts),
-    verifyExternal(deploymentFile, parameters.commerce),
+    verifyExternal(deploymentFile, parameters.apps),
   ]);
   const findings = groups.flat().map((each) => {
     const expected = decided.get(each.subject);
@@ -72,7 +63,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
 }
 
 async function verifyValues(deployment: Deployment): Promise<readonly Finding[]> {
-  const { gateway, qscFactory, distributions, validatorRegistry, slashing, parameters, deploymentFile } = deployment;
+  const { gateway, qscFactory, validatorRegistry, slashing, parameters, deploymentFile } = deployment;
   const manager = await deployment.accessManager.getAddress();
   const gatewayAddress = await gateway.getAddress();
   const findings = [
@@ -82,7 +73,6 @@ async function verifyValues(deployment: Deployment): Promise<readonly Finding[]>
     finding("Gateway OVERLAP", parameters.overlap, await gateway.OVERLAP()),
     finding("QSCFactory authority", manager, await qscFactory.authority()),
     finding("QSCFactory GATEWAY", gatewayAddress, await qscFactory.GATEWAY()),
-    ...(distributions ? [finding("Distributions FACTORY", qscFactory.target, await distributions.FACTORY())] : []),
     finding("handed over", true, deploymentFile.handedOver),
   ];
   if (validatorRegistry === undefined || parameters.registry === undefined) return findings;

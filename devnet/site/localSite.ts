@@ -10,9 +10,9 @@ import { LOCAL_AIRDROP } from "../economy";
 import { ACCOUNTS, chainFile, type LocalChain, type LocalChains, type LocalNetworkOptions } from "../network";
 import { freePort } from "../nodes/nodes";
 import { startRelayerProcess } from "../relayerProcess";
+import type { LocalApplication } from "../seeding";
 import type { LocalTokens } from "../tokens";
 import { NAME } from "./front";
-import { DOMAIN } from "../apps/people/giveDomain";
 import { until } from "./passTime";
 
 /** `npm run site -- run` on a local network. */
@@ -32,7 +32,12 @@ export interface LocalSite {
 export async function startLocalSite(
   chains: LocalChains,
   tokens: LocalTokens,
-  options: LocalNetworkOptions & { readonly sitePort: number; readonly shopkeeper: string; readonly identity: object },
+  options: Omit<LocalNetworkOptions, "apps"> & {
+    readonly sitePort: number;
+    readonly shopkeeper: string;
+    readonly identity: object;
+    readonly apps?: readonly LocalApplication[];
+  },
 ): Promise<LocalSite> {
   const { home, remote } = chains;
   const directory = join(options.directory, "site");
@@ -47,6 +52,7 @@ export async function startLocalSite(
     ...names,
     walletRpc: chain.node.url,
   });
+  const appSettings = options.apps?.reduce((all, app) => ({ ...all, ...app.sponsorSettings }), {});
   const file = {
     ...{ name: NAME, stake: LOCAL.stake, tokens: listed(chains, tokens), monitor: { port: monitor } },
     shopkeeper: options.shopkeeper,
@@ -62,7 +68,7 @@ export async function startLocalSite(
     identity: { ...options.identity, port: identity },
     sequencer: { ...LOCAL.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
     keeper: { port: await freePort(), sender: senderOf(ACCOUNTS.keeper) },
-    sponsor: { ...LOCAL.sponsor, domain: DOMAIN, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
+    sponsor: { ...LOCAL.sponsor, ...appSettings, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
   };
   const url = `http://127.0.0.1:${monitor}`;
   const supervisor = await startRelayerProcess(stringify(file), { name: "site", url, directory }, "site");

@@ -1,24 +1,23 @@
 import { resolve } from "node:path";
 import { Wallet } from "ethers";
+import type { ApplicationName } from "../../deploy/applications";
 import type { ArtifactSource } from "../../deploy/contracts";
 import type { ProviderName } from "../../protocol/api/identity";
 import { readGameFile } from "../../sdk/command/packGame";
 import { stockShop } from "../../sdk/command/stockShop";
 import { withStudio } from "../../sdk/command/studio";
 import { Mutex } from "../../sdk/mutex";
-import { COMMERCE_SEEDS, type CommerceSeed } from "../applications";
+import { LOCAL_APPLICATIONS } from "../applications";
 import { LOCAL } from "../differences";
-import { ACCOUNTS, deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
+import { deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
 import { freePort } from "../nodes/nodes";
 import { placeSafeContracts } from "../safeContracts";
+import type { LocalApplication, Seeding } from "../seeding";
 import { createLocalTokens, type LocalTokens } from "../tokens";
-import { seedTown } from "../apps/world/seedTown";
 import { fillFaucet, giveTestFunds } from "./faucet";
 import { startFront, type Front } from "./front";
-import { giveDomain } from "../apps/people/giveDomain";
 import { startLocalSite, type LocalSite } from "./localSite";
-import { passTime } from "./passTime";
-import { seedGovernance } from "../apps/governance/seedGovernance";
+import { passTime, until } from "./passTime";
 import { startStandIn } from "./standInProvider";
 
 const OPERATORS = 4;
@@ -31,6 +30,8 @@ export interface PlaygroundOptions extends Pick<
   readonly artifacts: () => Promise<ArtifactSource>;
   /** A front that is already listening, which the playground then owns. By default, one is started on a free port. */
   readonly front?: Front;
+  /** The optional applications to deploy. Default: all of them. */
+  readonly apps?: readonly LocalApplication[];
 }
 
 /** A local network with a site. */
@@ -41,20 +42,18 @@ export interface Playground {
   readonly tokens: LocalTokens;
   /** Offers the samples' items, once, as `cos-gamenet items` does. */
   stockShop(): Promise<void>;
-  /** Builds the town, once. */
-  seedTown(): Promise<void>;
-  /** Buys the domain of the site's free names, once. */
-  giveDomain(): Promise<void>;
-  /** Hands the parameters over to the votes, and passes a grant. @param pass Moves the clock; default: it waits. */
-  seedGovernance(pass?: (seconds: bigint) => Promise<void>): Promise<void>;
-  /** Fills one place of commerce with examples, once. */
-  seedCommerce(name: CommerceSeed): Promise<void>;
+  /**
+   * Fills an application with examples, once.
+   *
+   * @param pass Moves the chain's clock forward. By default, a seed waits for the time to pass.
+   */
+  seed(name: ApplicationName, pass?: Seeding["pass"]): Promise<void>;
   stop(): Promise<void>;
 }
 
 /** Serves the pages, then starts the network and its site behind them; the pages show the progress. */
 export async function startPlayground({ artifacts, front, ...given }: PlaygroundOptions): Promise<Playground> {
-  const { onProgress } = given;
+  const { onProgress, apps = LOCAL_APPLICATIONS } = given;
   const webApp = front ?? (await startFront(0));
   const stops = [() => webApp.stop()];
   const stop = async (): Promise<void> => {
@@ -64,7 +63,7 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
   try {
     const options = {
       ...{ ...given, artifacts: await artifacts(), sitePort: await freePort(), shopkeeper: shopkeeper.address },
-      ...{ operators: OPERATORS, blockTime: LOCAL.chains.blockSeconds, isFunded: true },
+      ...{ operators: OPERATORS, blockTime: LOCAL.chains.blockSeconds, isFunded: true, apps },
     };
     const deployed = await deployLocalNetwork(options);
     stops.push(() => deployed.stop());
@@ -86,17 +85,15 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
     // Once its services are running, the site mostly waits for blocks. The relayers start during that wait.
     await site.listening();
     const [network] = await Promise.all([deployed.start(), site.ready()]);
-    const [gifts, seeding] = [new Mutex(), new Mutex()];
+    const gifts = new Mutex();
     const fund = (address: string): Promise<void> => gifts.runExclusive(() => giveTestFunds(network, tokens, address));
     await webApp.open(site.url, {
       giveTestFunds: fund,
       passDays: (days) => passTime(network, days * 86_400, webApp.moved),
     });
     onProgress(`${webApp.url}: ready for players`);
-    const sponsor = await network.home.account(ACCOUNTS.sponsor).getAddress();
-    let [stocked, seeded, bought]: (Promise<void> | undefined)[] = [];
-    const seeds: Partial<Record<CommerceSeed, Promise<void>>> = {};
-    const town = (): Promise<void> => (seeded ??= seedTown(webApp.url));
+    const deploymentPath = resolve(given.directory, "home.json");
+    let stocked: Promise<void> | undefined;
     return {
       network,
       webApp,
@@ -104,16 +101,31 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
       tokens,
       stop,
       stockShop: () => (stocked ??= stockHeist(webApp.url, shopkeeper.privateKey)),
-      seedTown: town,
-      seedGovernance: (pass) => seedGovernance(network, resolve(given.directory, "home.json"), fund, pass),
-      seedCommerce: (name) =>
-        (seeds[name] ??= seeding.runExclusive(() => COMMERCE_SEEDS[name]({ network, tokens, fund, seedTown: town }))),
-      giveDomain: () => (bought ??= giveDomain(webApp.url, sponsor)),
+      seed: seederOf(apps, { network, tokens, fund, site: webApp.url, deploymentPath }),
     };
   } catch (error) {
     await stop();
     throw error;
   }
+}
+
+function seederOf(apps: readonly LocalApplication[], context: Omit<Seeding, "pass" | "seed">): Playground["seed"] {
+  const [started, mutex] = [new Map<ApplicationName, Promise<void>>(), new Mutex()];
+  const seed: Playground["seed"] = (name, pass = (seconds) => waitOut(context.network, seconds)) => {
+    const app = apps.find((each) => each.name === name);
+    if (app === undefined) return Promise.reject(new Error(`This network does not have the ${name} application.`));
+    const run = async (): Promise<void> => app.seed?.({ ...context, pass, seed });
+    const seeded = started.get(name) ?? (app.isConcurrent === true ? run() : mutex.runExclusive(run));
+    started.set(name, seeded);
+    return seeded;
+  };
+  return seed;
+}
+
+async function waitOut({ home }: LocalNetwork, seconds: bigint): Promise<void> {
+  const now = async (): Promise<number> => (await home.provider.getBlock("latest"))?.timestamp ?? 0;
+  const end = (await now()) + Number(seconds);
+  await until("the end of a delay", async () => (await now()) >= end);
 }
 
 function stockHeist(site: string, key: string): Promise<void> {

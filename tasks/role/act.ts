@@ -5,6 +5,7 @@ import { importedExecution } from "../../deploy/roles/adminTxs";
 import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { ADMIN_ROLE, roleName } from "../../deploy/roles/roles";
+import { APP_TASKS } from "../applications";
 import { formatTime } from "../explain";
 import { requireFuture } from "../transactions/future";
 import { TaskError } from "../taskError";
@@ -83,18 +84,21 @@ export function actForRole(context: RoleContext, what: string, call: Call): Prom
   });
 }
 
-/** Throws if the governor has the required role. The error includes the command that proposes the call. */
+/** Throws if an application's governor has the required role. The error includes the command that proposes the call. */
 async function rejectForGovernor(
   { session, deploymentFile }: RoleContext,
   { what, call, role, member }: Wanted,
 ): Promise<void> {
-  if (deploymentFile.contracts.StakeGovernor?.address !== member.account) return;
+  const governor = Object.values(APP_TASKS)
+    .flatMap(({ roleMember }) => roleMember ?? [])
+    .find(({ contract }) => deploymentFile.contracts[contract]?.address === member.account);
+  if (governor === undefined) return;
   const known = (await restrictedFunctions(deploymentFile, session.artifacts)).find(
     ({ address, fragment }) => address === call.to && call.data.startsWith(fragment.selector),
   );
   const calls = known === undefined ? "…" : `${known.contract}.${known.fragment.name}(${argsOf(known, call)})`;
   throw new TaskError(
-    `${what}: the governor holds ${roleName(role)}, so this needs a vote: npx hardhat govern:propose ` +
+    `${what}: the governor holds ${roleName(role)}, so this needs a vote: npx hardhat ${governor.proposeTask} ` +
       `--network ${session.network} --calls '${calls}' --description '…'`,
   );
 }

@@ -13,7 +13,7 @@ import {
 } from "ethers";
 import { ensureCreate2Proxy } from "../../deploy/transactions/create2";
 import { CREATE2_PROXY } from "../../protocol/chains";
-import type { ContractName } from "../../deploy/contracts";
+import { CONTRACT_NAMES, type ContractName } from "../../deploy/contracts";
 import { deploy, deployChain, handOver, openLane } from "../../deploy/deployment";
 import type { DeploymentEvent } from "../../deploy/deploymentRun";
 import { memoryDeploymentStore, type DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
@@ -83,54 +83,9 @@ describe("deployment", () => {
       const receipt = await ethers.provider.getTransactionReceipt(transaction ?? "");
       expect(receipt?.blockNumber).to.equal(block);
     }
-    expect(Object.keys(deploymentFile.contracts)).to.have.members([
-      "RevenueSplitter",
-      "AccessManager",
-      "Gateway",
-      "EcosystemVault",
-      "AirdropVault",
-      "ContributorsVesting",
-      "AdvisorsVesting",
-      "InvestorsVesting",
-      "COSToken",
-      "MerkleAirdrop",
-      "ReleaseSchedule",
-      "COSStaking",
-      "Delegation",
-      "NodeStaking",
-      "ValidatorRegistry",
-      "Slashing",
-      "Liveness",
-      "GameRegistry",
-      "GameRevenue",
-      "GameEngine",
-      "GameAssets",
-      "Marketplace",
-      "StateChannels",
-      "TicTacToe",
-      "RockPaperScissors",
-      "LiarsDice",
-      "SessionExecutor",
-      "RollupVerifier",
-      "CalldataSegments",
-      "BlobSegments",
-      "Rollup",
-      "RollupVault",
-      "CertificateSlashing",
-      "GameQuests",
-      "ItemLockbox",
-      "World",
-      "Files",
-      "Mutual",
-      "Names",
-      "SavingsModule",
-      "Polls",
-      "VestingFactory",
-      "StakeGovernor",
-      "ConsumptionMining",
-      "QSCFactory",
-      "Distributions",
-    ]);
+    const createdElsewhere: readonly ContractName[] = ["QSC", "Lockbox", "BridgedItems"];
+    const expected = CONTRACT_NAMES.filter((name) => !createdElsewhere.includes(name));
+    expect(Object.keys(deploymentFile.contracts)).to.deep.equal(expected);
     expect(deploymentFile.handedOver).to.equal(true);
     expect(deploymentFile.lanes).to.deep.equal([{ chainId: "56", gateway: REMOTE_GATEWAY }]);
     expect(await gateway.authority()).to.equal(await accessManager.getAddress());

@@ -148,24 +148,24 @@ describe("deployment parameters of a live network", () => {
 
   it("price land and complaints at 100 COS, or as the environment says", () => {
     const cos = 10n ** 18n;
-    expect(parameters({}).world).to.deep.equal({ landPrice: 100n * cos, complaintFee: 100n * cos });
+    expect(parameters({}).apps.world).to.deep.equal({ landPrice: 100n * cos, complaintFee: 100n * cos });
     const given = { LAND_PRICE: "7", COMPLAINT_FEE: "9" };
-    expect(parameters(given).world).to.deep.equal({ landPrice: 7n * cos, complaintFee: 9n * cos });
-    expect(parameters({}, "custom").world).to.equal(undefined);
+    expect(parameters(given).apps.world).to.deep.equal({ landPrice: 7n * cos, complaintFee: 9n * cos });
+    expect(parameters({}, "custom").apps.world).to.equal(undefined);
   });
 
   it("price names by their length, or as the environment says", () => {
     const inCos = (given: Record<string, string>) =>
-      parameters(given).people?.namePrices.map((wei) => wei / 10n ** 18n);
+      parameters(given).apps.people?.namePrices.map((wei) => wei / 10n ** 18n);
     expect(inCos({})).to.deep.equal([5_000n, 1_000n, 50n]);
     expect(inCos({ NAME_PRICES: "9:8:7" })).to.deep.equal([9n, 8n, 7n]);
   });
 
   it("give the governor its default rules, or those of the environment", () => {
-    const rules = parameters({ GOVERNOR_RULES: "1:2:3:4:5" }).governance!;
+    const rules = parameters({ GOVERNOR_RULES: "1:2:3:4:5" }).apps.governance!;
     const days = { votingDelaySeconds: 3n * 86_400n, votingPeriodSeconds: 4n * 86_400n, delaySeconds: 5n * 86_400n };
     expect(rules).to.include({ threshold: 10n ** 18n, quorum: 2n * 10n ** 18n, ...days });
-    expect(parameters({}).governance).to.include({ quorum: 10n ** 25n });
+    expect(parameters({}).apps.governance).to.include({ quorum: 10n ** 25n });
   });
 
   it("put 100 BNB behind whoever posts batches, which are final after a week, or what the environment says", () => {

@@ -3,7 +3,6 @@ import { join, resolve } from "node:path";
 import { expect } from "chai";
 import { Wallet, id } from "ethers";
 import type { Environment } from "../../deploy/parameters/environment";
-import { COMMERCE_PARTS } from "../../deploy/parameters/commerce";
 import { NETWORK_KEYS, networkSettings } from "../../deploy/networkFile";
 import { liveParameters } from "../../deploy/parameters";
 import { thrownBy } from "../support/expectError";
@@ -69,15 +68,14 @@ describe("settings", () => {
   });
 
   for (const network of FILES) {
-    it(`of ${network} stand in its file with a comment for each value, and are the defaults but for the optional parts and a testnet's price`, async () => {
+    it(`of ${network} stand in its file with a comment for each value, and are the defaults but for a testnet's price`, async () => {
       const lines = (await readFile(join(ROOT, "deploy/networks", `${network}.yaml`), "utf8")).split("\n");
       for (const [index, line] of lines.entries()) {
         if (/^[A-Z]/.test(line)) expect(lines[index - 1], line).to.match(/^# \w/);
       }
       const { settings, overridden } = networkSettings(network, ACCOUNTS);
       expect(overridden.map(({ key }) => key)).to.have.members(Object.keys(ACCOUNTS));
-      const chosen = { ...ACCOUNTS, COMMERCE: COMMERCE_PARTS.join() };
-      const usual = network === "bsc" ? chosen : { ...chosen, CELLULAR_PRICE: settings.CELLULAR_PRICE };
+      const usual = network === "bsc" ? ACCOUNTS : { ...ACCOUNTS, CELLULAR_PRICE: settings.CELLULAR_PRICE };
       expect(liveParameters(network, 56n, settings)).to.deep.equal(liveParameters(network, 56n, usual));
     });
   }

@@ -50,6 +50,8 @@ describe("The tasks of mutual cover", () => {
       Object.entries(deployment.deploymentFile.contracts).filter(([name]) => name !== "Mutual"),
     );
     await fileDeploymentStore(file).save({ ...deployment.deploymentFile, contracts });
-    expect(await errorMessageOf(run(file, "cover:show", { club: "1" }))).to.contain("COMMERCE");
+    expect(await errorMessageOf(run(file, "cover:show", { club: "1" }))).to.contain(
+      "The cover application is not deployed",
+    );
   });
 });

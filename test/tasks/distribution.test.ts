@@ -132,7 +132,9 @@ describe("A token with its distribution", () => {
       ...deployment.deploymentFile,
       contracts: { ...deployment.deploymentFile.contracts, Distributions: undefined },
     };
-    expect(await errorMessageOf(create(CHAOS, { deployment: write(JSON.stringify(without)) }))).to.contain("COMMERCE");
+    expect(await errorMessageOf(create(CHAOS, { deployment: write(JSON.stringify(without)) }))).to.contain(
+      "The distribution application is not deployed",
+    );
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
   });
 

@@ -3,11 +3,11 @@ import { expect } from "chai";
 import { id as hashOf } from "ethers";
 import { deployChain, type Deployment } from "../../deploy/deployment";
 import { DEFAULT_SALT } from "../../deploy/parameters";
-import { readCommerce } from "../../deploy/parameters/commerce";
+import { readApplications } from "../../deploy/applications";
 import { EnvironmentReader } from "../../deploy/parameters/environment";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
-import { verifyItemBridge } from "../../deploy/verify/verifyItemBridge";
-import { withItemLockbox } from "../../devnet/apps/items/linkItems";
+import { verifyApplications } from "../../deploy/verify/verifyApplications";
+import { remoteItemParameters } from "../../devnet/apps/items/linkItems";
 import { LocalProvider } from "../../devnet/nodes/localProvider";
 import { startHardhatNode, type LocalNode } from "../../devnet/nodes/nodes";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
@@ -50,10 +50,8 @@ describe("tasks for items on other chains", () => {
     node = await startHardhatNode({ chainId: Number(REMOTE_CHAIN_ID) });
     provider = new LocalProvider(node);
     await node.rpc("evm_mine", [await time.latest()]);
-    const parameters = withItemLockbox(
-      await businessParameters({ chainId: REMOTE_CHAIN_ID, salt: hashOf(DEFAULT_SALT) }),
-      home.deployment.deploymentFile,
-    );
+    const apps = remoteItemParameters(home.deployment.deploymentFile);
+    const parameters = await businessParameters({ chainId: REMOTE_CHAIN_ID, salt: hashOf(DEFAULT_SALT), apps });
     const [signer, deploymentStore] = [await provider.getSigner(0), fileDeploymentStore(otherDeployment)];
     remoteDeployment = await deployChain({ signer, parameters, deploymentStore, artifacts: testArtifacts });
     const { assets } = home.deployment.games!;
@@ -68,11 +66,12 @@ describe("tasks for items on other chains", () => {
   });
 
   it("deploy a counterpart only with its lockbox", async () => {
-    const read = (values: object) => readCommerce(new EnvironmentReader({ COMMERCE: "items", ...values }), false);
-    const { itemLockbox } = remoteDeployment.parameters.commerce;
-    expect(read({ ITEM_LOCKBOX: `31337:${itemLockbox?.address}` })).to.deep.include({ itemLockbox });
+    const read = (values: object) =>
+      readApplications(new EnvironmentReader({ APPS: "items", ...values }), { isHome: false, isLive: true });
+    const { items } = remoteDeployment.parameters.apps;
+    expect(read({ ITEM_LOCKBOX: `31337:${items?.lockbox?.address}` })).to.deep.equal({ items });
     expect(() => read({})).to.throw("ITEM_LOCKBOX");
-    const findings = await verifyItemBridge(remoteDeployment, provider, testArtifacts);
+    const findings = await verifyApplications(remoteDeployment, provider, testArtifacts);
     expect(findings.map(({ verdict }) => verdict)).to.deep.equal(["same", "same"]);
   });
 

@@ -50,6 +50,8 @@ describe("The tasks of consumption mining", () => {
     } = await afresh(running);
     const others = Object.entries(deploymentFile.contracts).filter(([name]) => name !== "ConsumptionMining");
     await fileDeploymentStore(file).save({ ...deploymentFile, contracts: Object.fromEntries(others) });
-    expect(await errorMessageOf(run(file, "mining:show", { token: "GOLD" }))).to.contain("COMMERCE");
+    expect(await errorMessageOf(run(file, "mining:show", { token: "GOLD" }))).to.contain(
+      "The mining application is not deployed",
+    );
   });
 });

@@ -5,7 +5,7 @@ import { artifacts, ethers } from "hardhat";
 import { deploy } from "../../deploy/deployment";
 import { preflight } from "../../deploy/preflight";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
-import { createSwapRouter } from "../../devnet/externalContracts";
+import { createSwapRouter } from "../../devnet/apps/swap/createSwapRouter";
 import { SWAP_SECONDS, SwapRouter } from "../../sdk/chain/swapRouter";
 import { decodeLog } from "../../services/indexer/chains/decodeLog";
 import { SWAPPED } from "../../protocol/abi/swapped";
@@ -26,11 +26,11 @@ async function withPools() {
     await writeDeploymentFile(),
     await parts(),
   ];
-  const commerce = { ...before.parameters.commerce, SwapRouter: await createSwapRouter(trader) };
+  const apps = { ...before.parameters.apps, swap: { address: await createSwapRouter(trader) } };
   const deploymentStore = fileDeploymentStore(file);
   await deploymentStore.save(before.deploymentFile);
   const { deploymentFile, parameters } = await deploy({
-    ...(await optionsFor({ ...before.parameters, commerce, lanes: [] })),
+    ...(await optionsFor({ ...before.parameters, apps, lanes: [] })),
     deploymentStore,
   });
   const holdings = [trader, accountScene(before).user.address].map((account) => ({ account, amount: PLENTY }));
@@ -58,7 +58,7 @@ async function withPools() {
     file,
     gold,
     hostile,
-    router: commerce.SwapRouter,
+    router: apps.swap.address,
   };
 }
 
@@ -172,16 +172,16 @@ describe("A swap", () => {
   it("needs a router, which a deployment checks and compares", async () => {
     const { before, deployment, file, user, COS, router } = await setup();
     expect(accountScene(before).site.home.optional).to.not.have.property("SwapRouter");
-    const other = { ...before.parameters, commerce: { ...before.parameters.commerce, SwapRouter: COS.address } };
+    const other = { ...before.parameters, apps: { ...before.parameters.apps, swap: { address: COS.address } } };
     const different = await differences({ deployment: { ...deployment, parameters: other }, file });
     expect(different.find(({ expected }) => expected === COS.address)?.found).to.equal(router);
     const mistakes = [
-      ["SWAP_ROUTER", { SwapRouter: COS.address }],
-      ["SWAP_ROUTER", { SwapRouter: user.address }],
-      ["EAS", { EAS: router }],
+      ["SWAP_ROUTER", { swap: { address: COS.address } }],
+      ["SWAP_ROUTER", { swap: { address: user.address } }],
+      ["EAS", { eas: { address: router } }],
     ] as const;
     for (const [key, named] of mistakes) {
-      const parameters = { ...other, commerce: { parts: [], ...named } };
+      const parameters = { ...other, apps: named };
       const checked = preflight({ deployer: before.deploymentFile.deployer, provider: ethers.provider, parameters });
       expect(await checked.catch((error: unknown) => error)).to.include({ key });
     }

@@ -11,7 +11,7 @@ const CERTIFICATE = sha256(toUtf8Bytes("Organic tea\n"));
 /** Registers the schemas, and writes a trace, a forked one, a notice, and a credit record with its consent. */
 export async function seedAttestations({ network: { home }, fund }: Seeding): Promise<void> {
   const { provider, deployment } = home;
-  const eas = deployment.parameters.commerce.EAS as string;
+  const eas = deployment.parameters.apps.eas?.address as string;
   const firm = async (): Promise<Signer> => {
     const wallet = Wallet.createRandom(provider);
     await fund(wallet.address);

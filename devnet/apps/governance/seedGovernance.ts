@@ -4,8 +4,8 @@ import { AdminTxReader, withAdminTx } from "../../../deploy/roles/adminTxs";
 import { handoverCalls } from "../../../deploy/roles/handovers";
 import { callArguments } from "../../../protocol/apps/governance/proposal";
 import { AMPLE_GAS } from "../../economy";
-import { ACCOUNTS, type LocalNetwork } from "../../network";
-import { until } from "../../site/passTime";
+import { ACCOUNTS } from "../../network";
+import type { Seeding } from "../../seeding";
 
 /** Four of these are more than three local quorums, and one gift of the faucet outvotes each. */
 const BOND = parseEther("8000");
@@ -14,15 +14,9 @@ const GRANT = { amount: parseEther("2000"), vestingSeconds: 365 * 86_400, purpos
 /**
  * Makes governance live: the validators bond COS, the multisig hands the parameters over, and two validators pass a grant,
  * which the keeper then executes.
- * @param fund Sends an account test coins.
- * @param pass Resolves once some seconds have passed on the chain.
  */
-export async function seedGovernance(
-  { home, artifacts, relayers }: LocalNetwork,
-  deploymentPath: string,
-  fund: (address: string) => Promise<void>,
-  pass = (seconds: bigint) => waitOut(home.provider, seconds),
-): Promise<void> {
+export async function seedGovernance({ network, deploymentPath, fund, pass }: Seeding): Promise<void> {
+  const { home, artifacts, relayers } = network;
   const { deployment } = home;
   const { accessManager, token, delegation, governor, parameters } = deployment;
   if (!token || !delegation || !governor) throw new Error("not the home chain");
@@ -76,10 +70,4 @@ export async function seedGovernance(
   ];
   const [deploymentFile, adminTx] = [await deploymentStore.load(), receipt && reader.adminTxOf(receipt)];
   if (deploymentFile && adminTx) await deploymentStore.save(withAdminTx(deploymentFile, adminTx));
-}
-
-async function waitOut(provider: LocalNetwork["home"]["provider"], seconds: bigint): Promise<void> {
-  const now = async (): Promise<number> => (await provider.getBlock("latest"))?.timestamp ?? 0;
-  const end = (await now()) + Number(seconds);
-  await until("the end of a delay", async () => (await now()) >= end);
 }

@@ -1,19 +1,19 @@
+import type { AppParameters } from "../../../deploy/applications";
 import { buildArtifacts, connect } from "../../../deploy/contracts";
 import type { DeploymentOptions } from "../../../deploy/deploymentRun";
-import type { DeploymentParameters } from "../../../deploy/parameters";
+import type { Deployment } from "../../../deploy/deployment";
 import type { DeploymentFile } from "../../../deploy/deploymentFile/deploymentFile";
 import { AdminTxReader, withAdminTx } from "../../../deploy/roles/adminTxs";
 
-/** Returns another chain's parameters with `ITEM_LOCKBOX` of the home chain's record. */
-export function withItemLockbox(parameters: DeploymentParameters, home: DeploymentFile): DeploymentParameters {
-  const itemLockbox = { chainId: BigInt(home.chainId), address: home.contracts.ItemLockbox?.address ?? "" };
-  return { ...parameters, commerce: { ...parameters.commerce, itemLockbox } };
+/** Returns the item bridge's parameters for a remote chain, which name the home chain's `ItemLockbox`. */
+export function remoteItemParameters(home: DeploymentFile): AppParameters {
+  return { items: { lockbox: { chainId: BigInt(home.chainId), address: home.contracts.ItemLockbox?.address ?? "" } } };
 }
 
 /** Links another chain and records that, like `asset:link`, but before the hand-over, when no delay applies. */
 export async function linkItems(
   { signer, deploymentStore, artifacts = buildArtifacts() }: DeploymentOptions,
-  home: DeploymentFile,
+  { deploymentFile: home }: Deployment,
   remote: DeploymentFile,
 ): Promise<void> {
   const lockbox = await connect("ItemLockbox", home.contracts.ItemLockbox?.address ?? "", signer, artifacts);

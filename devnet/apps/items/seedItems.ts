@@ -4,11 +4,11 @@ import { AMPLE_GAS } from "../../economy";
 import type { Seeding } from "../../seeding";
 
 /** Buys the town's newest work, and takes it to the other chain with its description. */
-export async function seedItems({ network: { home, remote, artifacts }, fund, seedTown }: Seeding): Promise<void> {
+export async function seedItems({ network: { home, remote, artifacts }, fund, seed }: Seeding): Promise<void> {
   const { world, games, token, deploymentFile } = home.deployment;
   if (!world || !games || !token) throw new Error("not the home chain");
   const wallet = Wallet.createRandom(home.provider);
-  await Promise.all([fund(wallet.address), seedTown()]);
+  await Promise.all([fund(wallet.address), seed("world")]);
   const id = (await world.queryFilter(world.filters.CreationPriced())).at(-1)?.args.itemId ?? 0n;
   const lockbox = await connect("ItemLockbox", deploymentFile.contracts.ItemLockbox?.address ?? "", wallet, artifacts);
   const { chainId } = remote.node;

@@ -5,17 +5,20 @@ import { requireContract } from "../../../protocol/api/onchainConfig";
 import { nameCommitment } from "../../../protocol/apps/people/nameClaims";
 import { ContractClient } from "../../../sdk/chain/contractClient";
 import { waitFor, withStudio } from "../../../sdk/command/studio";
+import { ACCOUNTS } from "../../network";
+import type { Seeding } from "../../seeding";
 
 /** The domain of a local site's free names. */
 export const DOMAIN = "guest";
 
 /** Buys the site's domain for its sponsor as an operator would, with a new key and the faucet's coins. */
-export const giveDomain = (site: string, sponsor: string): Promise<void> =>
+export const giveDomain = ({ site, network }: Seeding): Promise<void> =>
   withStudio({ site, key: Wallet.createRandom().privateKey, say: () => undefined }, async (studio) => {
     const { wallet, provider, contracts } = studio;
     const address = requireContract(contracts, "Names");
     const names = new ContractClient(address, NAMES, provider);
     const cos = new ContractClient(contracts.COSToken, COS_TOKEN, provider);
+    const sponsor = await network.home.account(ACCOUNTS.sponsor).getAddress();
     const secret = hexlify(randomBytes(32));
     const commitment = nameCommitment(DOMAIN, sponsor, secret);
     await names.write(wallet, "commit", [commitment]);

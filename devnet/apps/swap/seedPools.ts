@@ -11,7 +11,7 @@ const [COS, BNB, GOLD] = [parseEther("25000"), parseEther("250"), parseEther("50
 export async function seedPools({ network: { home }, tokens, fund }: Seeding): Promise<void> {
   const wallet = Wallet.createRandom(home.provider);
   for (let gift = 0; gift < GIFTS; gift++) await fund(wallet.address);
-  const to = home.deployment.parameters.commerce.SwapRouter as string;
+  const to = home.deployment.parameters.apps.swap?.address as string;
   const [cos, gold] = [tokens.cos.home.connect(wallet), tokens.gold.home.connect(wallet)];
   for (const token of [cos, gold]) await (await token.approve(to, MaxUint256)).wait();
   const limits = [0, 0, wallet.address, MaxUint256] as const;

@@ -7,6 +7,7 @@ import { unitOf } from "../../currency";
 import { openDeployment, openToken } from "../../openDeployment";
 import { parseWhole } from "../../parseValues";
 import type { Session } from "../../session";
+import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import type { Call } from "../../transactions/submit";
@@ -20,11 +21,7 @@ export const clubTask = (name: string, description: string) =>
 /** Opens `Mutual`; `call` encodes a call of it. */
 export async function openMutual(session: Session) {
   const mutual: ContractTypes["Mutual"] | undefined = (await openDeployment(session)).mutual;
-  if (mutual === undefined)
-    throw new TaskError(
-      `Mutual cover is not deployed on ${session.network}. It requires a home chain that was deployed with ` +
-        `"cover" in COMMERCE.`,
-    );
+  if (mutual === undefined) throw missingApplication(session, "cover");
   const to = await mutual.getAddress();
   const call = <Name extends FunctionName<MutualAbi>>(method: Name, ...args: Args<MutualAbi, Name>): Call => ({
     to,

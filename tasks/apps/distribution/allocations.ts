@@ -9,16 +9,14 @@ import { parseDistribution, type Distribution } from "../../../protocol/apps/dis
 import { formatTime } from "../../explain";
 import { openDeployment } from "../../openDeployment";
 import type { Session } from "../../session";
+import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
 import { submit } from "../../transactions/submit";
 
 export async function openDistributions(session: Session): Promise<ContractTypes["Distributions"]> {
   const { distributions } = await openDeployment(session);
   if (distributions !== undefined) return distributions;
-  throw new TaskError(
-    `The Distributions contract is not deployed on ${session.network}. To deploy it, add tokens to the COMMERCE ` +
-      "deployment parameter.",
-  );
+  throw missingApplication(session, "distribution");
 }
 
 /** Reads a file of allocations, and resolves its beneficiaries. */

@@ -14,6 +14,7 @@ import { ask } from "../../../sdk/site/server";
 import { loadDeployed } from "../../openDeployment";
 import { parseUrl } from "../../parseValues";
 import type { Session } from "../../session";
+import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
 import { submit } from "../../transactions/submit";
 
@@ -25,11 +26,7 @@ const FAULTS: Readonly<Record<string, string>> = {
 /** Opens the records of a chain. @param site URL of a site, whose index lists them. */
 export async function openEas(session: Session, site?: string): Promise<EasReader> {
   const { external, contracts } = await loadDeployed(session);
-  if (!external?.EAS || !contracts.QSCFactory)
-    throw new TaskError(
-      `Attestations are not available on ${session.network}. They require a home chain that was deployed ` +
-        "with the EAS setting.",
-    );
+  if (!external?.EAS || !contracts.QSCFactory) throw missingApplication(session, "eas");
   const origin = site && new URL(parseUrl("site", site)).origin;
   return new EasReader({
     ...{ eas: external.EAS.address, factory: contracts.QSCFactory.address, now: Number(await session.time()) },

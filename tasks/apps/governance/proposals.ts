@@ -13,6 +13,7 @@ import {
 import { openDeployment } from "../../openDeployment";
 import { formatCall } from "../../role/functions";
 import { withExplainedErrors, type Session } from "../../session";
+import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
 
 export type Governor = ContractTypes["StakeGovernor"];
@@ -30,10 +31,7 @@ export interface Proposal {
 
 export async function openGovernor(session: Session): Promise<Governed> {
   const { governor, ...others } = await openDeployment(session);
-  if (governor === undefined)
-    throw new TaskError(
-      `The governor is on the home chain, not on ${session.network}. Set --network to the home chain.`,
-    );
+  if (governor === undefined) throw missingApplication(session, "governance");
   return { ...others, governor };
 }
 

@@ -39,7 +39,7 @@ withRoleParams(task("asset:link", "Permanently links the home chain's item bridg
       ? fileDeploymentStore(args.otherDeployment).load()
       : loadOtherDeployment(session, chainId));
     const { BridgedItems: counterpart, AccessManager: manager } = other?.contracts ?? {};
-    const values = `COMMERCE=items ITEM_LOCKBOX=${session.chainId}:${address}`;
+    const values = `APPS=items ITEM_LOCKBOX=${session.chainId}:${address}`;
     if (other === undefined || counterpart === undefined || manager === undefined) {
       throw new TaskError(
         `No deployment file with BridgedItems was found for chain ${chainId}. Deploy that chain with ` +

@@ -7,6 +7,7 @@ import { loadDeployed } from "../../openDeployment";
 import { networkOf, onOtherChain } from "../../otherChain";
 import { parseWhole } from "../../parseValues";
 import type { Session } from "../../session";
+import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
 
 export const TARGET_HELP =
@@ -18,7 +19,7 @@ export async function openBridge(session: Session, only?: "at home") {
   const { ItemLockbox, BridgedItems } = deploymentFile.contracts;
   const address = (ItemLockbox ?? BridgedItems)?.address;
   if (address === undefined) {
-    throw new TaskError(`${session.network} has no item bridge, because it was deployed without "items" in COMMERCE.`);
+    throw missingApplication(session, "items");
   }
   if (only && ItemLockbox === undefined)
     throw new TaskError(`Run this command on the home chain, not on ${session.network}.`);

@@ -4,7 +4,7 @@ import type { ContractTypes } from "../../../deploy/contracts";
 import { unitOf } from "../../currency";
 import { openDeployment, openToken } from "../../openDeployment";
 import { withExplainedErrors, openSession, type Session } from "../../session";
-import { TaskError } from "../../taskError";
+import { missingApplication } from "../../missingApplication";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { allowPayment } from "../../transactions/allowance";
 import { submit } from "../../transactions/submit";
@@ -22,10 +22,7 @@ export const campaignTask = (name: string, description: string): ConfigurableTas
 export async function openMining(session: Session): Promise<ContractTypes["ConsumptionMining"]> {
   const { mining } = await openDeployment(session);
   if (mining !== undefined) return mining;
-  throw new TaskError(
-    `ConsumptionMining is not deployed on ${session.network}. It exists only on the home chain, and only if the ` +
-      "COMMERCE deployment parameter includes mining.",
-  );
+  throw missingApplication(session, "mining");
 }
 
 /** Connects to the rewards contract and the token of one campaign. */

@@ -3,6 +3,7 @@ import type { Currency } from "../../currency";
 import { loadDeployed } from "../../openDeployment";
 import { parseBps } from "../../parseValues";
 import type { Session } from "../../session";
+import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
 import { allowPayment } from "../../transactions/allowance";
 
@@ -15,10 +16,7 @@ export const parseSlippage = (percent: string): bigint => parseBps("slippage", p
 export async function openRouter(session: Session) {
   const { external, contracts } = await loadDeployed(session);
   const [router, cos] = [external?.SwapRouter?.address, contracts.COSToken?.address];
-  if (router === undefined || cos === undefined)
-    throw new TaskError(
-      `No swap router is configured on ${session.network}. Set SWAP_ROUTER on the home chain, and run deploy again.`,
-    );
+  if (router === undefined || cos === undefined) throw missingApplication(session, "swap");
   return {
     router: new SwapRouter(router, cos, (to, data) => session.provider.call({ to, data })),
     allow: ({ address: token, show }: Currency, amount: bigint) =>

@@ -2,6 +2,7 @@ import { readFile, stat } from "node:fs/promises";
 import type { ContractTypes } from "../../../deploy/contracts";
 import { openDeployment } from "../../openDeployment";
 import type { Session } from "../../session";
+import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
 
 export async function openWorld(
@@ -9,7 +10,7 @@ export async function openWorld(
 ): Promise<{ readonly world: ContractTypes["World"]; readonly files: ContractTypes["Files"]; readonly cos: string }> {
   const { world, files, token } = await openDeployment(session);
   if (world === undefined || files === undefined || token === undefined) {
-    throw new TaskError(`The world is not deployed on ${session.network}. Set --network to the home chain.`);
+    throw missingApplication(session, "world");
   }
   return { world, files, cos: await token.cos.getAddress() };
 }

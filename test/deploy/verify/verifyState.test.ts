@@ -4,6 +4,7 @@ import hre, { ethers } from "hardhat";
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { buildCompilations, type CompilationSource } from "../../../deploy/build/compilation";
 import type { ContractName } from "../../../deploy/contracts";
+import { CORE_CONTRACTS } from "../../../deploy/coreContracts";
 import { AdminTxReader } from "../../../deploy/roles/adminTxs";
 import { deploy, type Deployment } from "../../../deploy/deployment";
 import type { DeploymentParameters } from "../../../deploy/parameters";
@@ -62,6 +63,15 @@ async function asMultisig(deployment: Deployment, target: string, data: string):
 }
 
 describe("verifyState", () => {
+  it("passes on a deployment without optional applications, and reports one that the parameters add", async () => {
+    const deployment = await deploy(await optionsFor(await homeParameters({ apps: {} })));
+    expect(Object.keys(CORE_CONTRACTS)).to.include.members(Object.keys(deployment.deploymentFile.contracts));
+    expect(await differences(deployment)).to.deep.equal([]);
+    const [missing, ...others] = await differences(deployment, { parameters: { apps: { distribution: {} } } });
+    expect(missing).to.include({ subject: "Distributions arguments", found: "no such contract" });
+    expect(others).to.deep.equal([]);
+  });
+
   it("finds no difference after a deployment", async () => {
     expect(await differences(await loadFixture(deployHome))).to.deep.equal([]);
   });

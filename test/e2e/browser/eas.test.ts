@@ -63,7 +63,7 @@ describe("Three firms", () => {
     await farm.getByLabel("Document").setInputFiles(fileOf("report.txt", REPORT));
     await audit(farm, "records-new");
     await mill.goto(await step(farm, "Harvested", millAddress, REGISTERS));
-    const seeded = (await playground()).seedCommerce("attestations");
+    const seeded = (await playground()).seed("eas");
     await shop.goto(await step(mill, "Milled", shopAddress));
     await step(shop, "On the shelf", "");
 

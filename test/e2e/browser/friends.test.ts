@@ -61,11 +61,11 @@ describe("A guest and the owner of a wallet", () => {
   it("befriend each other by name, chat, play, share a private file, and ask their team", async () => {
     const {
       webApp: { url },
-      giveDomain,
+      seed,
     } = await playground();
     const people = [await newPerson(browser, url), await newPerson(browser, url, "phone")] as const;
     const [{ page: ada }, { page: bob }] = people;
-    await Promise.all([giveDomain(), useWallet(ada)]);
+    await Promise.all([seed("people"), useWallet(ada)]);
     await bob.goto("/market/names");
     await bob.getByLabel("The name that you want").fill("bobby");
     await pressAsPlayer(bob, "Take it for free", false);

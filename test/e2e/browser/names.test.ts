@@ -15,9 +15,9 @@ describe("Names", () => {
 
   before(async () => {
     browser = await startBrowser();
-    const { webApp, giveDomain } = await playground();
+    const { webApp, seed } = await playground();
     [guest, holder] = [await newPerson(browser, webApp.url, "phone"), await newPerson(browser, webApp.url, "phone")];
-    await Promise.all([giveDomain(), useWallet(holder.page)]);
+    await Promise.all([seed("people"), useWallet(holder.page)]);
   });
   after(() => Promise.all([guest.leave(), holder.leave()]).finally(() => browser.close()));
 

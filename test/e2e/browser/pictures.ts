@@ -22,7 +22,7 @@ const WITH_GPU = `{
 /** Entry point of `npm run pictures`: takes the documents' pictures of players and holders. */
 async function main(): Promise<void> {
   mkdirSync(FOLDER, { recursive: true });
-  const [browser, { webApp, seedTown, stop }] = await Promise.all([startBrowser(WEBGL), playground()]);
+  const [browser, { webApp, seed, stop }] = await Promise.all([startBrowser(WEBGL), playground()]);
   const person = (device: keyof typeof DEVICES, colorScheme: "light" | "dark") =>
     newPerson(browser, webApp.url, device, "prf", colorScheme);
   const [desktop, phone] = [await person("desktop", "light"), await person("phone", "dark")];
@@ -68,7 +68,7 @@ async function main(): Promise<void> {
   await see(mobile.page, "Tried on both chains");
   await take(mobile, "bridge-phone-dark");
 
-  await seedTown();
+  await seed("world");
   for (const { page } of [evening, holder]) {
     await page.addInitScript(WITH_GPU);
     await page.setViewportSize({ width: 1280, height: 720 });

@@ -8,11 +8,11 @@ import { playground } from "./playground";
 
 describe("A holder of BNB", () => {
   it("swaps it for GOLD and bridges that; a site without a router says that it has no swaps", async () => {
-    const [browser, { webApp, tokens, seedCommerce }] = [await startBrowser(), await playground()];
+    const [browser, { webApp, tokens, seed }] = [await startBrowser(), await playground()];
     try {
       const person = await newPerson(browser, webApp.url, "phone");
       const { page } = person;
-      const [account] = await Promise.all([useWallet(page), seedCommerce("pools")]);
+      const [account] = await Promise.all([useWallet(page), seed("swap")]);
       const choose = (name: string, label: string) =>
         page.getByRole("combobox", { name, exact: true }).selectOption({ label });
       await open(page, "Wallet", "Swap");

@@ -33,7 +33,7 @@ describe("The world", () => {
 
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(WEBGL), playground()]);
-    await local.seedTown();
+    await local.seed("world");
     // The grid follows the chain a moment later. A page that finds no building near loads the relay's code at once.
     const grid = async () => (await fetch(`${local.webApp.url}/grid?x=0&y=0&radius=2`)).text();
     await until("the town's buildings", async () => (await grid()).includes('"scene"'));

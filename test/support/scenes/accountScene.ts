@@ -3,6 +3,7 @@ import { Wallet, id, parseEther, type Addressable, type Signer } from "ethers";
 import { ethers, network } from "hardhat";
 import { deployChain, handOver } from "../../../deploy/deployment";
 import { appContracts, optionalContracts } from "../../../services/supervisor/describeNetwork";
+import { fundGrants } from "../../../devnet/apps/governance/fundGrants";
 import { LOCAL_AIRDROP, fundEconomy } from "../../../devnet/economy";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import type { Fetch } from "../../../sdk/transport/fetch";
@@ -24,7 +25,9 @@ export async function deployForWebApp() {
     nodes: { ...parameters.registry.nodes, cellularCap: 200n },
   };
   const options = await optionsFor({ ...parameters, registry });
-  await fundEconomy(await deployChain(options), KEY.address);
+  const unfinished = await deployChain(options);
+  await fundEconomy(unfinished, KEY.address);
+  await fundGrants(unfinished);
   const deployment = await handOver(options);
   await startValidators(deployment);
   await setBalance(KEY.address, parseEther("200"));

@@ -1,10 +1,12 @@
 import { artifacts, ethers } from "hardhat";
 import { type Wallet, getAddress, id, type Signer } from "ethers";
+import { readApplications } from "../../../deploy/applications";
 import { compiledName, type ArtifactSource, type ContractArtifact } from "../../../deploy/contracts";
 import { deploy, deployChain, type Deployment } from "../../../deploy/deployment";
 import type { DeploymentOptions } from "../../../deploy/deploymentRun";
 import { publishEpoch, registerOperator } from "../../../deploy/operators";
 import { localParameters, type DeploymentParameters } from "../../../deploy/parameters";
+import { EnvironmentReader } from "../../../deploy/parameters/environment";
 import { LOCAL_LANE_LIMITS, type LaneParameters } from "../../../deploy/parameters/lanes";
 import { memoryDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
@@ -77,9 +79,7 @@ export async function businessParameters(change: Partial<DeploymentParameters> =
     revenue: undefined,
     games: undefined,
     rollup: undefined,
-    world: undefined,
-    people: undefined,
-    governance: undefined,
+    apps: readApplications(new EnvironmentReader({}), { isHome: false, isLive: false }),
     genesis,
     ...change,
   });

@@ -1,7 +1,7 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
-import { createEas } from "../../../devnet/externalContracts";
+import { createEas } from "../../../devnet/apps/eas/createEas";
 import { attestedIn } from "../../../protocol/apps/eas/eas";
 import {
   ATTESTATION_KINDS,

@@ -59,7 +59,7 @@ describe("Five friends with mutual cover", () => {
 
   it("pay a claim, and one leaves", async () => {
     const [{ page: ada }, { page: bob }] = people;
-    const [adas, bobs] = await Promise.all([useWallet(ada), useWallet(bob), local.seedCommerce("club")]);
+    const [adas, bobs] = await Promise.all([useWallet(ada), useWallet(bob), local.seed("cover")]);
     const [cy, di, eve] = [await friendWithKey(), await friendWithKey(), await friendWithKey()];
     await Promise.all([ada, bob].map((page) => open(page, "Earn", "Cover")));
     await link(ada, "Found a club").click();

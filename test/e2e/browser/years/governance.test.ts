@@ -21,7 +21,7 @@ describe("A holder who governs", () => {
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel()]);
     ({ page } = person = await newPerson(browser, local.webApp.url, "phone"));
-    await Promise.all([local.seedGovernance(passSeconds), useWallet(page)]);
+    await Promise.all([local.seed("governance", passSeconds), useWallet(page)]);
   });
   after(() => person.leave().finally(() => browser.close()));
 
@@ -30,7 +30,7 @@ describe("A holder who governs", () => {
     const { governor, games, token, delegation, parameters } = home.deployment;
     // An earlier journey may have slashed one validator: the first to register, which differs from run to run.
     const { closed } = await delegation!.poolOf(home.account(ACCOUNTS.operators + 3));
-    const [validator, rules] = [home.account(ACCOUNTS.operators + (closed ? 2 : 3)), parameters.governance!];
+    const [validator, rules] = [home.account(ACCOUNTS.operators + (closed ? 2 : 3)), parameters.apps.governance!];
     await delegate(page, "9000", await validator.getAddress());
     await link(page.getByRole("main"), "Pledge COS").click();
     await page.getByLabel("COS to lock").fill("1000");

@@ -11,10 +11,7 @@ const DAY_SECONDS = 86_400;
 /** It moves the clocks by a day without a batch, which freezes layer 2. */
 describe("A customer", () => {
   it("pays a shop by its link, and claims the next day; the shop sees a changed amount", async () => {
-    const [browser, { webApp, network, tokens, seedCommerce }] = [
-      await startBrowser(),
-      await playgroundForTimeTravel(),
-    ];
+    const [browser, { webApp, network, tokens, seed }] = [await startBrowser(), await playgroundForTimeTravel()];
     try {
       const people = [
         await newPerson(browser, webApp.url, "phone"),
@@ -25,7 +22,7 @@ describe("A customer", () => {
       network.home.account(ACCOUNTS.issuer).reset();
       const [customer] = await Promise.all([
         useWallet(payer),
-        seedCommerce("mining"),
+        seed("mining"),
         shop.goto("/wallet").then(() => pressAsPlayer(shop, "Sign in, or begin", false)),
       ]);
       const payee = await accountOf(shop);

@@ -61,8 +61,7 @@ describe("npx hardhat on a chain with BSC's rules", () => {
       GUARDIAN: account("guardian"),
       // A business chain, for the sake of time: it has three contracts.
       HOME_CHAIN: "false",
-      // In the place of the file's parts, one that only a home chain creates.
-      COMMERCE: "cover",
+      APPS: "none",
       GENESIS_EPOCH: "1",
       GENESIS_VALID_UNTIL: `${Number(timestamp) + 500_000}`,
       GENESIS_SIGNERS: ["a", "b", "c", "d"].map(account).join(","),

@@ -1,0 +1,92 @@
+import type { Application } from "./application";
+import { COVER_APP } from "./apps/cover";
+import { DISTRIBUTION_APP } from "./apps/distribution";
+import { EAS_APP } from "./apps/eas";
+import { GOVERNANCE_APP } from "./apps/governance";
+import { ITEMS_APP } from "./apps/items";
+import { MINING_APP } from "./apps/mining";
+import { PEOPLE_APP } from "./apps/people";
+import { POLLS_APP } from "./apps/polls";
+import { SWAP_APP } from "./apps/swap";
+import { WORLD_APP } from "./apps/world";
+import { throwInvalid } from "./deploymentError";
+import type { EnvironmentReader } from "./parameters/environment";
+
+/** The optional applications, in creation order. Their contracts are created after the core's. */
+const LIST = [
+  ITEMS_APP,
+  WORLD_APP,
+  COVER_APP,
+  PEOPLE_APP,
+  POLLS_APP,
+  GOVERNANCE_APP,
+  MINING_APP,
+  DISTRIBUTION_APP,
+  SWAP_APP,
+  EAS_APP,
+] as const;
+
+/** The exact type of any application in the list. */
+export type ListedApplication = (typeof LIST)[number];
+export type ApplicationName = ListedApplication["name"];
+export type ExternalName = Extract<ListedApplication, { readonly external: object }>["external"]["name"];
+
+/** The applications that a deployment includes, each with its parameters. */
+export type AppParameters = { readonly [App in ListedApplication as App["name"]]?: ReturnType<App["read"]> };
+
+export const APPLICATIONS: readonly (Application & { readonly name: ApplicationName })[] = LIST;
+
+const KEY = "APPS";
+
+/** The settings that choose and configure the applications. */
+export const APPLICATION_KEYS: readonly string[] = [KEY, ...APPLICATIONS.flatMap(({ keys }) => keys)];
+
+interface ChainKind {
+  readonly isHome: boolean;
+  readonly isLive: boolean;
+}
+
+/**
+ * Reads `APPS` and the settings of the applications that it names. `APPS` is a comma-separated list of names, `none`,
+ * or `all`, which means every application that can run on this chain with the given settings. The default is `none` on
+ * a live remote chain, and `all` elsewhere.
+ *
+ * @throws DeploymentError if a name is unknown, or if an application lacks the home chain or a required setting.
+ */
+export function readApplications(read: EnvironmentReader, { isHome, isLive }: ChainKind): AppParameters {
+  const choice = read.optional(KEY) ?? (isLive && !isHome ? "none" : "all");
+  const named = choice === "all" ? undefined : parseNames(choice);
+  validateApplications(named ?? [], isHome);
+  const entries = APPLICATIONS.filter((app) => canRun(app, isHome)).flatMap((app) => {
+    const key = app.requiredKey?.(isHome);
+    const isConfigured = key === undefined || read.optional(key) !== undefined;
+    const isChosen = named?.includes(app.name) ?? isConfigured;
+    if (key !== undefined && isChosen && !isConfigured)
+      throwInvalid(key, `is required by the ${app.name} application. Set it, or remove ${app.name} from ${KEY}.`);
+    if (key !== undefined && !isChosen && isConfigured)
+      throwInvalid(key, `is set, but ${KEY} does not include ${app.name}. Add ${app.name}, or remove this value.`);
+    return isChosen ? [[app.name, (isLive ? undefined : app.local) ?? app.read(read, isHome)] as const] : [];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Throws a `DeploymentError` if one of the named applications cannot run on this chain. */
+export function validateApplications(names: readonly string[], isHome: boolean): void {
+  for (const app of APPLICATIONS) {
+    if (names.includes(app.name) && !canRun(app, isHome))
+      throwInvalid(KEY, `${app.name} needs the home chain's contracts, but this is a remote chain. Remove it.`);
+  }
+}
+
+function canRun(app: Application, isHome: boolean): boolean {
+  return isHome || app.supportsRemoteChains === true;
+}
+
+function parseNames(list: string): readonly string[] {
+  const known: readonly string[] = APPLICATIONS.map(({ name }) => name);
+  const names = list === "none" ? [] : list.split(",").map((name) => name.trim());
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    throwInvalid(KEY, `"${unknown}" is not an application. Use all, none, or a list of: ${known.join(", ")}.`);
+  return names;
+}

@@ -1,0 +1,82 @@
+import { expect } from "chai";
+import { ethers } from "hardhat";
+import { APPLICATIONS, readApplications, type AppParameters } from "../../deploy/applications";
+import { interfaceOf } from "../../deploy/contracts";
+import { CORE_CONTRACTS } from "../../deploy/coreContracts";
+import { creationsOf } from "../../deploy/creations";
+import type { DeploymentParameters } from "../../deploy/parameters";
+import { EnvironmentReader, type Environment } from "../../deploy/parameters/environment";
+import { validateParameters } from "../../deploy/validateParameters";
+import { thrownBy } from "../support/expectError";
+import { businessParameters, homeParameters, testArtifacts } from "../support/scenes/deployment";
+
+const addressOf = (name: string): string => ethers.getAddress(ethers.dataSlice(ethers.id(name), 12));
+const DEPLOYER = addressOf("deployer");
+const NAMES = APPLICATIONS.map(({ name }) => name);
+const EXTERNAL = { SWAP_ROUTER: addressOf("router"), EAS: addressOf("eas") };
+
+const read = (settings: Environment, isHome = true): AppParameters =>
+  readApplications(new EnvironmentReader(settings), { isHome, isLive: true });
+
+/** Returns the names in a plan. Throws if a constructor needs a contract that the plan does not create before it. */
+async function plan(parameters: DeploymentParameters): Promise<readonly string[]> {
+  validateParameters(parameters, DEPLOYER);
+  const addresses: Record<string, string> = {};
+  for (const { name, args } of creationsOf(parameters, DEPLOYER, testArtifacts)) {
+    interfaceOf((await testArtifacts(name)).abi).encodeDeploy(await args(addresses));
+    addresses[name] = addressOf(name);
+  }
+  return Object.keys(addresses);
+}
+
+describe("optional applications", () => {
+  it("are chosen by name, or with all or none", () => {
+    expect(read({ APPS: "polls, world" })).to.have.keys("polls", "world");
+    expect(read({ APPS: "all", ...EXTERNAL })).to.have.keys(NAMES);
+    expect(read({ APPS: "none" })).to.deep.equal({});
+  });
+
+  it("default to all on the home chain, and to none on a live remote chain", () => {
+    expect(read(EXTERNAL)).to.have.keys(NAMES);
+    expect(read({}, false)).to.deep.equal({});
+  });
+
+  it("are skipped by all if they lack the home chain or a required address", () => {
+    expect(read({ APPS: "all" })).to.not.have.any.keys("swap", "eas");
+    expect(read({ APPS: "all" }, false)).to.have.keys("distribution");
+  });
+
+  const mistakes: readonly (readonly [string, string, Environment, boolean])[] = [
+    ["an unknown name", "APPS", { APPS: "world,chess" }, true],
+    ["none inside a list", "APPS", { APPS: "none,world" }, true],
+    ["a home chain's application on a remote chain", "APPS", { APPS: "world" }, false],
+    ["an application without its address", "SWAP_ROUTER", { APPS: "swap" }, true],
+    ["an address without its application", "EAS", { APPS: "world", EAS: EXTERNAL.EAS }, true],
+    ["a lockbox without the item bridge", "ITEM_LOCKBOX", { ITEM_LOCKBOX: `56:${DEPLOYER}` }, false],
+  ];
+  for (const [mistake, key, settings, isHome] of mistakes) {
+    it(`reject ${mistake}`, () => {
+      expect(thrownBy(() => read(settings, isHome)).key).to.equal(key);
+    });
+  }
+
+  it("are checked against the chain even if the parameters were not read from settings", async () => {
+    const parameters = await businessParameters({ apps: read({ APPS: "world" }) });
+    expect(thrownBy(() => validateParameters(parameters, DEPLOYER)).key).to.equal("APPS");
+  });
+
+  it("declare no contract name twice", () => {
+    const names = [CORE_CONTRACTS, ...APPLICATIONS.map(({ contracts }) => contracts)].flatMap(Object.keys);
+    expect(names).to.deep.equal([...new Set(names)]);
+  });
+
+  for (const { name, contracts, external } of APPLICATIONS) {
+    it(`leave a valid plan without ${name}`, async () => {
+      const full = await homeParameters({ apps: read(EXTERNAL) });
+      const unset = external === undefined ? {} : { [external.key]: "" };
+      const apps = read({ ...EXTERNAL, ...unset, APPS: NAMES.filter((other) => other !== name).join() });
+      const others = creationsOf(full, DEPLOYER, testArtifacts).filter((creation) => !(creation.name in contracts));
+      expect(await plan({ ...full, apps })).to.deep.equal(others.map((creation) => creation.name));
+    });
+  }
+});
