@@ -1,5 +1,4 @@
 import { parseEther } from "ethers";
-import type { ContractName } from "../contracts";
 import { throwInvalid } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 import type { AccountRules } from "./accounts";
@@ -40,13 +39,13 @@ export const COS = parseEther("1");
 export const COS_SUPPLY = parseEther("1000000000");
 
 /** First holders of COS: the white paper's table, in the order of the token's constructor. */
-export const COS_SHARES: readonly { readonly holder: ContractName; readonly bps: bigint }[] = [
+export const COS_SHARES = [
   { holder: "EcosystemVault", bps: 5_000n },
   { holder: "ContributorsVesting", bps: 1_500n },
   { holder: "AdvisorsVesting", bps: 500n },
   { holder: "InvestorsVesting", bps: 1_000n },
   { holder: "AirdropVault", bps: 2_000n },
-];
+] as const;
 
 export const VESTING_GROUPS: readonly VestingGroup[] = ["contributors", "advisors", "investors"];
 

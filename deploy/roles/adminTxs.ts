@@ -1,6 +1,7 @@
 import { Interface, type Provider, type Result, type TransactionReceipt } from "ethers";
 import type { AccessManagerAbi } from "../../protocol/abi/accessManager";
 import type { EventFields, EventName } from "../../protocol/contractAbi";
+import type { DeployedAbis } from "../../protocol/deployedAbis";
 import type { ExpectedStateByEvent } from "../application";
 import { APPLICATIONS } from "../applications";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
@@ -241,7 +242,9 @@ function managerEvents<Event extends EventName<AccessManagerAbi>>(
 }
 
 /** The fields that any of these events has. */
-type AnyField<Name extends ContractName, Event> = Event extends unknown ? keyof RecordedArgs<Name, Event> : never;
+type AnyField<Name extends ContractName, Event> = Event extends unknown
+  ? keyof EventFields<DeployedAbis[Name], Event>
+  : never;
 
 function isAdminEvent<Name extends ContractName, Event extends EventName<DeployedAbis[Name]>>(
   decided: Pick<AdminEvent, "contract" | "event">,
