@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { Wallet, id, parseEther } from "ethers";
 import { ethers } from "hardhat";
 import { interfaceOf } from "../../deploy/contracts";
-import { HANDOVERS, handoverCalls } from "../../deploy/roles/handovers";
+import { HANDOVERS, handoverCalls } from "../../tasks/apps/governance/handovers";
 import { ROLES } from "../../deploy/roles/roles";
 import type { DueVotes, OpenProposals, Simulation } from "../../protocol/apps/governance/governanceApi";
 import { callArguments, type ProposalCall } from "../../protocol/apps/governance/proposal";

@@ -1,7 +1,7 @@
 import { parseEther } from "ethers";
 import { fileDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import { AdminTxReader, withAdminTx } from "../../../deploy/roles/adminTxs";
-import { handoverCalls } from "../../../deploy/roles/handovers";
+import { handoverCalls } from "../../../tasks/apps/governance/handovers";
 import { callArguments } from "../../../protocol/apps/governance/proposal";
 import { AMPLE_GAS } from "../../economy";
 import { ACCOUNTS } from "../../network";

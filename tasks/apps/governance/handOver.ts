@@ -1,6 +1,6 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { HANDOVERS, LOCKED_QUORUMS, handoverCalls, lockedVotes, type Handover } from "../../../deploy/roles/handovers";
+import { HANDOVERS, LOCKED_QUORUMS, handoverCalls, lockedVotes, type Handover } from "./handovers";
 import { managerFindings } from "../../../deploy/verify/verifyRoles";
 import { importedExecution } from "../../../deploy/roles/adminTxs";
 import { formatTime } from "../../explain";

@@ -1,7 +1,7 @@
-import { ARBITER_ROLE } from "../apps/world";
-import { DeploymentError } from "../deploymentError";
-import type { DeployedContracts } from "../deploymentFile/deployedContracts";
-import { PARAMETERS_ROLE, roleName } from "./roles";
+import { ARBITER_ROLE } from "../../../deploy/apps/world";
+import { DeploymentError } from "../../../deploy/deploymentError";
+import type { DeployedContracts } from "../../../deploy/deploymentFile/deployedContracts";
+import { PARAMETERS_ROLE, roleName } from "../../../deploy/roles/roles";
 
 /** The roles that the multisig can hand over to the governor. */
 export const HANDOVERS = { parameters: PARAMETERS_ROLE, arbitration: ARBITER_ROLE } as const;
