@@ -126,7 +126,7 @@ describe("Savings, by the pages' code and the index", () => {
     await act(ada, "schedule", [safe, 0, takeover, 0], 0, 0, 1);
     const warned = warningsOf(await read(), [2]) ?? [];
     expect(warned.map(({ txId }) => txId)).to.deep.equal([3, 1]);
-    expect(scheduledTxText(scene.site, safe, warned[0]!)).to.contain("the key alone can take everything");
+    expect(scheduledTxText(scene.site, safe, warned[0]!)).to.contain("the main key alone can take all funds");
   });
 
   it("count a link's signatures only for what it shows, and only once", async () => {
@@ -135,7 +135,7 @@ describe("Savings, by the pages' code and the index", () => {
     const changed = await joint(query.replace(FRIEND, eve.address));
     expect([changed.missing.length, changed.steps.at(-1)?.text]).to.deep.equal([
       3,
-      `5 BNB goes to ${eve.address} at once.`,
+      `5 BNB is sent to ${eve.address} immediately.`,
     ]);
     for (const bad of [`key=${bob.address}`, `pay=${FRIEND}-1-${FRIEND}`, "delay=1e3", "data=0x00"])
       expect(await codeOf(joint(`nonce=1&${bad}`)), bad).to.equal("BAD_LINK");

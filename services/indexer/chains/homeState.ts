@@ -162,11 +162,11 @@ async function spreadsOf(store: IndexerStore, validators: readonly IndexedValida
     [...(await store.entitiesUnder("nodes", `${kind}:`)).values()].map(BigInt);
   return [
     spreadOf(
-      "Seats of signers, by operator",
+      "Signers, by operator",
       active.map(() => 1n),
     ),
     spreadOf(
-      "Seats of signers, by host",
+      "Signers, by host",
       [...new Set(hosts)].map((host) => BigInt(hosts.filter((each) => each === host).length)),
     ),
     spreadOf(

@@ -49,6 +49,7 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
     const owner = ownerOf(replay, leaf);
     subjects.push(`leaf:${index}`, ...(owner === undefined ? [] : [owner]));
     if ("id" in leaf) subjects.push(`item:${leaf.id}`);
+    if ("id" in leaf && action.kind.startsWith("Item")) args.id = `${leaf.id}`;
     if ("gameId" in leaf && !action.kind.startsWith("Session")) subjects.push(`game:${leaf.gameId}`);
     if (leaf.kind.endsWith("Exit")) args.exit = index;
     if ("receiver" in leaf) subjects.push(bytesToHex(leaf.receiver));

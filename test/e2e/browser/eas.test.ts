@@ -7,7 +7,7 @@ import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 
 const REPORT = "No residue was found.";
-const REGISTERS = "This registers its format";
+const REGISTERS = "its schema must be registered first";
 const fileOf = (name: string, content: string | Buffer) => ({
   name,
   mimeType: "text/plain",
@@ -54,12 +54,12 @@ describe("Three firms", () => {
 
   it("trace a lot, and a buyer checks a file and sees a fork", async () => {
     const step = async (page: Page, text: string, next: string, warning?: string): Promise<string> => {
-      await page.getByLabel("What was done").fill(text);
-      await page.getByLabel("Next writer: ").fill(next);
-      return write(page, "Write the step", warning);
+      await page.getByLabel("Step description").fill(text);
+      await page.getByLabel("Next attester (name").fill(next);
+      return write(page, "Add step", warning);
     };
     await farm.goto("/attestations/new");
-    await farm.getByLabel("Name of the lot").fill("RICE-12");
+    await farm.getByLabel("Lot name").fill("RICE-12");
     await farm.getByLabel("Document").setInputFiles(fileOf("report.txt", REPORT));
     await audit(farm, "records-new");
     await mill.goto(await step(farm, "Harvested", millAddress, REGISTERS));
@@ -78,11 +78,11 @@ describe("Three firms", () => {
     await shows(buyer, "report.txt is unchanged");
     await audit(buyer, "trace");
     await drop(buyer, "report.txt", `${REPORT}.`);
-    await shows(buyer, "report.txt is not recorded here");
+    await shows(buyer, "report.txt does not match this attestation");
 
     await link(mill, "Harvested").click();
     await buyer.evaluate('localStorage.language = "zh-Hans"');
-    await buyer.goto(await step(mill, "Sold abroad", "", "shows as a fork"));
+    await buyer.goto(await step(mill, "Sold abroad", "", "creates a permanent fork"));
     await shows(buyer, "此溯源出现分叉");
     expect(await buyer.locator(".branch").count()).to.equal(2);
     await audit(buyer, "fork-zh");
@@ -90,10 +90,10 @@ describe("Three firms", () => {
 
   it("share a credit record while its subject consents", async () => {
     await farm.goto("/attestations/new");
-    await farm.getByLabel("Kind of record").selectOption("credit");
-    await farm.getByLabel("About whom").fill(shopAddress);
-    await farm.getByLabel("Its document").setInputFiles(fileOf("credit.txt", "Pays on time."));
-    const [download, url] = await Promise.all([farm.waitForEvent("download", SLOW), write(farm, "Write the record")]);
+    await farm.getByLabel("Attestation type").selectOption("credit");
+    await farm.getByLabel("Subject (name").fill(shopAddress);
+    await farm.getByLabel("Document").setInputFiles(fileOf("credit.txt", "Pays on time."));
+    const [download, url] = await Promise.all([farm.waitForEvent("download", SLOW), write(farm, "Create attestation")]);
     const copy = fileOf(download.suggestedFilename(), await readFile(await download.path()));
     const check = async (page: Page, at: string): Promise<void> => {
       await page.goto(at);
@@ -102,8 +102,8 @@ describe("Three firms", () => {
     };
     await check(shop, url);
     await audit(shop, "credit");
-    await check(mill, await write(shop, "Consent to show it"));
-    await pay(button(shop, "Withdraw your consent"));
+    await check(mill, await write(shop, "Give consent"));
+    await pay(button(shop, "Revoke consent"));
     await shows(shop, "None found");
     await mill.reload();
     await shows(mill, "found no consent");
@@ -111,16 +111,16 @@ describe("Three firms", () => {
 
   it("publish a notice, and find a certified writer's lot by its name", async () => {
     await farm.goto("/attestations/new");
-    await farm.getByLabel("Kind of record").selectOption("notice");
-    await farm.getByLabel("Title of the notice").fill("New prices");
-    await farm.getByLabel("Its document").setInputFiles(fileOf("prices.txt", "Rice: 2"));
-    await farm.getByLabel("First day").fill("2999-01-31");
-    await write(farm, "Publish the notice");
+    await farm.getByLabel("Attestation type").selectOption("notice");
+    await farm.getByLabel("Notice title").fill("New prices");
+    await farm.getByLabel("Document").setInputFiles(fileOf("prices.txt", "Rice: 2"));
+    await farm.getByLabel("Effective date").fill("2999-01-31");
+    await write(farm, "Publish notice");
     await shows(farm, "31 January 2999");
 
     await mill.goto("/attestations?lot=TEA-7");
     await shows(mill, "TEA-7: Picked");
     await link(mill, /^TEA-7/).click();
-    await mill.locator(".trace").getByText("certified writer").waitFor(SLOW);
+    await mill.locator(".trace").getByText("certified attester").waitFor(SLOW);
   });
 });

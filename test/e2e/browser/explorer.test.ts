@@ -172,18 +172,18 @@ describe("The explorer", () => {
 
   it("proves a message within its weight, remembers the validators, and finds a lie", async () => {
     await page.goto(`/explorer/messages/${arrived}`);
-    await see(page, "its carrier earned");
-    const { text, kB } = await prove("Prove it");
-    expect(text).to.match(/^Consistent with the server’s word/);
-    await see(page, "that the server names");
+    await see(page, "the deliverer earned");
+    const { text, kB } = await prove("Verify");
+    expect(text).to.match(/^Partly verified/);
+    await see(page, "that the server reports");
     await picture(page, "proof-desktop");
     await expectAccessible(page);
     await page.route(`**/api/messages/${arrived}`, async (route) =>
       route.fulfill({ json: { ...(await (await route.fetch()).json()), gasLimit: 1 } }),
     );
     await page.reload();
-    expect((await prove("Prove it")).text).to.match(/^Do not believe/);
-    await see(page, "that the server named before");
+    expect((await prove("Verify")).text).to.match(/^Verification failed/);
+    await see(page, "that the server reported earlier");
     await page.unrouteAll({ behavior: "ignoreErrors" });
     expect(kB).to.be.at.most(80);
   });
@@ -196,7 +196,7 @@ describe("The explorer", () => {
       const json: unknown = await (await page.request.get(`/api/${kind}/${other}`)).json();
       await page.route(`**/api/${kind}/${ZeroHash}`, (route) => route.fulfill({ json }));
       await page.goto(`/explorer/${kind}/${ZeroHash}`);
-      expect(await page.getByRole("heading", { level: 1 }).innerText()).to.match(/^No such/);
+      expect(await page.getByRole("heading", { level: 1 }).innerText()).to.match(/^No (message|batch) found/);
     }
   });
 
@@ -216,16 +216,16 @@ describe("The explorer", () => {
       .first()
       .click();
     const { text, kB } = await prove("Re-execute this batch");
-    expect(text).to.match(/^Consistent with the server’s word/);
-    await button(page, "Both have this hash").click();
-    await see(page, "This browser got the same state");
+    expect(text).to.match(/^Partly verified/);
+    await button(page, "Both hashes match").click();
+    await see(page, "Verified: your browser computed the same state");
     expect(kB).to.be.at.most(160);
     await page.route("**/api/batches/*/replay", async (route) => {
       const json = (await (await route.fetch()).json()) as Replay;
       await route.fulfill({ json: { ...json, leaves: json.leaves.slice(1) } });
     });
     await page.reload();
-    expect((await prove("Re-execute this batch")).text).to.match(/^Do not believe/);
+    expect((await prove("Re-execute this batch")).text).to.match(/^Verification failed/);
   });
 
   for (const device of ["desktop", "phone"] as const) {
@@ -242,7 +242,7 @@ describe("The explorer", () => {
         [`/items/${item}`]: MARKUP,
         "/tokens": MARKUP,
         "/validators": "100 BNB",
-        "/roles": "after a notice of",
+        "/roles": "with a delay of",
         "/api": "/api/lanes",
         "/operations": "has paused FROST on remote",
       };
@@ -271,24 +271,24 @@ describe("The explorer", () => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.setViewportSize({ width: 640, height: 450 });
     await page.goto(`/explorer/messages/${arrived}`);
-    await button(page, "Prove it").waitFor();
-    const isFocused = () => page.evaluate(() => document.activeElement?.textContent === "Prove it");
+    await button(page, "Verify").waitFor();
+    const isFocused = () => page.evaluate(() => document.activeElement?.textContent === "Verify");
     for (let presses = 0; presses < 40 && !(await isFocused()); presses++) await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
-    await see(page, "What remains trusted");
+    await see(page, "Trust assumptions");
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).to.be.at.most(640);
   });
 
   it("finds each kind of thing by keyboard, and says if it knows none", async () => {
     const [player] = settled.args.seats as [string];
     await page.goto("/explorer");
-    await see(page, "Messages between chains");
+    await see(page, "Cross-chain messages");
     const cases = {
       [arrived]: /^Message \d+ from Home/,
       [settled.transaction]: /^Transaction on/,
-      [String(settled.args.sessionId)]: /^A game on/,
+      [String(settled.args.sessionId)]: /^Game on/,
       [item]: /^Item 1 of/,
-      [ZeroHash]: /^No such thing/,
+      [ZeroHash]: /^No result found/,
       rollupvault: /^RollupVault on Home/,
       [player]: /^Address/,
     };
@@ -305,7 +305,7 @@ describe("The explorer", () => {
     await page.goto(`/explorer/tables/${settled.args.session}`);
     await see(page, /^Table \d+ was opened/);
     await page.goto(`/explorer/messages/${ZeroHash}`);
-    await see(page, "No such message is known");
+    await see(page, "No message found");
     expect((await page.goto("/explorer/nothing"))?.status()).to.equal(404);
     expect(await (await page.request.get("/openapi.json")).json()).to.have.property("openapi");
   });
@@ -373,13 +373,13 @@ describe("The explorer", () => {
     await page.waitForTimeout(600);
     await page.route("**/api/**", (route) => route.fulfill({ status: 429, json: { error: "RATE_LIMITED" } }));
     await page.evaluate("dispatchEvent(new Event('visibilitychange'))");
-    await see(page, /The index is overrun. This is what it said \d+ seconds? ago/);
+    await see(page, /The indexer is busy. Last updated \d+ seconds? ago/);
     await site.site.without("indexer", async () => {
       await page.unrouteAll();
-      await see(page, /The index does not answer. This is what it said/);
+      await see(page, /The indexer is unavailable. Last updated/);
       expect(new Set(await page.locator(".card .badge").allInnerTexts())).to.deep.equal(new Set(["balanced"]));
     });
-    await page.getByText("The index does not answer").waitFor({ state: "hidden" });
+    await page.getByText("The indexer is unavailable. Last updated").waitFor({ state: "hidden" });
   });
 
   it("lets a person retry a message that failed", async () => {
@@ -390,13 +390,13 @@ describe("The explorer", () => {
     await useWallet(page);
     await page.goto(`/explorer/messages/${logs.at(-1)?.topics[1]}`);
     await status("failed");
-    await see(page, "not a contract that takes messages");
+    await see(page, "not a contract that accepts messages");
     // Code that returns the selector, as a recipient must.
     await remote.node.rpc("hardhat_setCode", [
       RECIPIENT,
       `0x63${QSC.getFunction("receiveMessage").selector.slice(2)}60e01b5f5260205ff3`,
     ]);
-    await help("Retry it", "Retry");
+    await help("Retry message", "Retry");
     await status("retried");
   });
 
@@ -431,10 +431,10 @@ describe("The explorer", () => {
       await see(page, "The lane is paused on Remote");
       await whileWatching(
         page,
-        see(page.getByRole("complementary", { name: "Halted" }), "The lane between home and away is paused"),
+        see(page.getByRole("complementary", { name: "Halted" }), "The lane between home and remote is paused"),
       );
       await picture(page, "paused-desktop");
-      await help("Top up its fee", "Top up");
+      await help("Increase fee", "Top up");
       await see(region(page, "Content"), "0.0001 BNB");
       await expectAccessible(page);
       // Relayers go on signing, and cannot deliver.
@@ -445,12 +445,12 @@ describe("The explorer", () => {
       await mined(manager().execute(gateway, unpause()));
     }
     try {
-      await help("Deliver it yourself", "Deliver");
+      await help("Deliver manually", "Deliver");
       await status("failed");
     } finally {
       await fundRelayers("100");
     }
-    await help("Reclaim the tokens", "Reclaim");
+    await help("Reclaim tokens", "Reclaim");
     await status("reclaimed");
     expect(await site.tokens.frost.home.balanceOf(alice)).to.equal(held);
     expect(await home.deployment.gateway.owed(account, ZeroAddress)).to.equal(parseEther("0.0001"));

@@ -17,7 +17,7 @@ describe("The page Files", () => {
       await page.getByLabel("COS to lock").fill("100");
       await act(button(page, /^(Lock|Pledge) \d/));
       await page.goto("/files");
-      await see(page, "You use 0 B of the 100 MiB");
+      await see(page, "Storage used: 0 B of 100 MiB");
       await page.getByLabel("File, up to").setInputFiles({ name: "a.js", mimeType: "text/javascript", buffer });
       await act(button(page, "Upload"));
       await see(page, fileIdOf(buffer).cid);
@@ -26,8 +26,8 @@ describe("The page Files", () => {
       expect(await link(page, "Magnet link").getAttribute("href")).to.include(encodeURIComponent(webApp.url));
       await audit(page, "files");
       await page.reload();
-      await act(button(page, "Drop the file"));
-      await see(page, "You use 0 B");
+      await act(button(page, "Remove file"));
+      await see(page, "Storage used: 0 B");
       await leave();
     } finally {
       await browser.close();

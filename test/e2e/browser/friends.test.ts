@@ -47,10 +47,10 @@ async function askTeam(creator: Page, friend: Page): Promise<void> {
   await creator.getByLabel("Choices").fill("Yes\nNo");
   const others = ["1", "2", "3"].map((digit) => `0x${digit.repeat(40)}`).join();
   await creator.getByLabel("Members").fill((await creator.getByLabel("Members").inputValue()) + others);
-  await pay(button(creator, "Start the poll"));
+  await pay(button(creator, "Create poll"));
   await friend.goto(team);
   await link(friend, "Take part in my secret poll").click(SLOW);
-  await button(friend, "Take part").waitFor();
+  await button(friend, "Join poll").waitFor();
 }
 
 describe("A guest and the owner of a wallet", () => {
@@ -67,8 +67,8 @@ describe("A guest and the owner of a wallet", () => {
     const [{ page: ada }, { page: bob }] = people;
     await Promise.all([seed("people"), useWallet(ada)]);
     await bob.goto("/market/names");
-    await bob.getByLabel("The name that you want").fill("bobby");
-    await pressAsPlayer(bob, "Take it for free", false);
+    await bob.getByLabel("Search for a name").fill("bobby");
+    await pressAsPlayer(bob, "Claim for free", false);
     await link(bob.getByRole("region", { name: "Your names" }), "bobby@guest").waitFor(SLOW);
     for (const page of [ada, bob]) {
       await page.goto("/friends");

@@ -7,7 +7,7 @@ import { SLOW, accountOf, act, button, confirm, link, pay, region, see, useWalle
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 
-const typeName = (page: Page, name: string): Promise<void> => page.getByLabel("The name that you want").fill(name);
+const typeName = (page: Page, name: string): Promise<void> => page.getByLabel("Search for a name").fill(name);
 
 describe("Names", () => {
   let browser: Browser;
@@ -28,9 +28,9 @@ describe("Names", () => {
     await see(page.getByRole("alert"), "U+0430");
     await typeName(page, "Ada");
     await button(page, /^Buy for/).waitFor();
-    await button(page, "Take it for free").waitFor();
+    await button(page, "Claim for free").waitFor();
     await audit(page, "names-offers");
-    await button(page, "Take it for free").click();
+    await button(page, "Claim for free").click();
     await button(page, "I am new here").click();
     await link(region(page, "Your names"), "ada@guest").click(SLOW);
     const shown = `/api/names?accounts=${await accountOf(page)}`;
@@ -48,12 +48,12 @@ describe("Names", () => {
     await typeName(page, "grace");
     await pay(button(page, "Buy for 50 COS"));
     await page
-      .getByText("Wait ten seconds")
+      .getByText("Waiting ten seconds")
       .or(page.getByRole("heading", { name: "Buy @grace" }))
       .first()
       .waitFor(SLOW);
     await page.reload();
-    await see(page, "You have begun to buy it.");
+    await see(page, "You have started buying this name.");
     await act(button(page, "Buy for 50 COS"));
     await see(region(page, "Your names"), "@grace");
     await audit(page, "names-own");

@@ -52,14 +52,14 @@ describe("Five people", () => {
       await creator.getByLabel("Choices").fill("Ada\nBob\nNobody");
       await creator.getByLabel("Members").fill(members.join("\n"));
       await audit(creator, "polls-new");
-      await pay(button(creator, "Start the poll"));
+      await pay(button(creator, "Create poll"));
       await creator.waitForURL(/polls\/0x/, SLOW);
       const poll = (await readPoll(site, creator.url().slice(-66))) as Poll;
-      await link(guest, /^A poll by/).waitFor(SLOW);
+      await link(guest, /^Poll by/).waitFor(SLOW);
       await audit(guest, "polls");
-      await link(guest, /^A poll by/).click();
+      await link(guest, /^Poll by/).click();
       await Promise.all([
-        ...[creator, guest].map((page) => act(button(page, "Take part"))),
+        ...[creator, guest].map((page) => act(button(page, "Join poll"))),
         ...others.map((voter) => takePart(voter, poll)),
       ]);
 
@@ -67,12 +67,12 @@ describe("Five people", () => {
       await audit(guest, "poll");
       await Promise.all([
         ...[creator, guest].map(async (page) => {
-          await button(page, "Vote in secret").click();
-          await region(page, "Result of the poll").waitFor(SLOW);
+          await button(page, "Vote anonymously").click();
+          await region(page, "Poll results").waitFor(SLOW);
         }),
         ...others.map((voter, choice) => vote(voter, poll, choice)),
       ]);
-      await guest.getByText("5 of 5 have voted.", { exact: true }).waitFor(SLOW);
+      await guest.getByText("5 of 5 members voted.", { exact: true }).waitFor(SLOW);
       expect(await guest.locator(".counts strong").allInnerTexts()).to.deep.equal(["1", "3", "1"]);
       expect(await site.home.rpc("eth_getTransactionCount", members[1], "latest")).to.equal("0x0");
       await guest.evaluate('localStorage.language = "zh-Hans"');

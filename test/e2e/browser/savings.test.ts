@@ -18,24 +18,24 @@ describe("Savings", () => {
       await useWallet(holder);
       const partnerAddress = await useWallet(partner);
       await open(holder, "Wallet", "Savings");
-      await holder.getByLabel("Partner 1").fill(partnerAddress);
+      await holder.getByLabel("Recovery partner 1").fill(partnerAddress);
       await audit(holder, "savings-set-up");
       await pay(button(holder, "Set up savings"));
       await holder.waitForURL(/savings\/0x/, SLOW);
-      await unfold(holder, "Put in");
-      await holder.getByLabel("Amount to put in").fill("50");
-      await act(button(holder, "Put it in"));
+      await unfold(holder, "Deposit to savings");
+      await holder.getByLabel("Amount to deposit").fill("50");
+      await act(button(holder, "Deposit"));
 
       await partner.goto(holder.url());
-      await button(partner, "Accept these savings").click();
-      await partner.locator("summary", { hasText: "Warnings" }).waitFor();
+      await button(partner, "Accept savings account").click();
+      await partner.locator("summary", { hasText: "Savings alerts" }).waitFor();
       await link(partner.getByRole("navigation", { name: "Main" }), "Play").click();
 
       // The thief has the holder's key.
-      await unfold(holder, "Pay or take out");
-      await holder.getByLabel("Receiver").fill(thief);
+      await unfold(holder, "Pay or withdraw");
+      await holder.getByLabel("Recipient").fill(thief);
       await holder.getByLabel("Amount to pay").fill("50");
-      await act(button(holder, "Pay from the savings"));
+      await act(button(holder, "Pay from savings"));
       const banner = partner.locator(".savings-banner");
       await banner.getByText(`Pay 50 BNB to ${thief.slice(0, 8)}`).waitFor(SLOW);
       await audit(partner, "savings-banner");
@@ -45,19 +45,22 @@ describe("Savings", () => {
         `for (const key of Object.keys(localStorage)) if (key.startsWith("savings ")) delete localStorage[key]`,
       );
       await holder.reload();
-      for (const each of [holder.locator(".savings-banner"), button(holder, "Accept these savings")])
+      for (const each of [holder.locator(".savings-banner"), button(holder, "Accept savings account")])
         await each.waitFor(SLOW);
-      expect(await holder.locator("summary", { hasText: "Put in" }).count()).to.equal(0);
+      expect(await holder.locator("summary", { hasText: "Deposit to savings" }).count()).to.equal(0);
 
-      await unfold(holder, "The key is stolen");
+      await unfold(holder, "Replace a stolen key");
       await holder.getByLabel("New key").fill(newKey);
-      await button(holder, "Replace the key").click();
-      await act(button(holder, "Sign, without gas"));
+      await button(holder, "Replace key").click();
+      await act(button(holder, "Sign (no gas)"));
       await expectAccessible(holder);
       await partner.goto(holder.url());
-      await see(region(partner, "All owners together"), `${newKey} becomes the key`);
+      await see(
+        region(partner, "Transaction for all owners to sign"),
+        new RegExp(`^${newKey} replaces 0x\\w{40} as the main key`),
+      );
       await picture(partner, "savings-link");
-      await act(button(partner, "Carry it out"));
+      await act(button(partner, "Execute"));
       await see(region(partner, "Owners"), newKey.slice(0, 8));
       await banner.waitFor({ state: "detached" });
       expect(await region(partner, "Waiting").count()).to.equal(0);

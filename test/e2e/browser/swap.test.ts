@@ -18,7 +18,7 @@ describe("A holder of BNB", () => {
       await open(page, "Wallet", "Swap");
       await choose("You buy", "GOLD");
       await page.getByLabel("Amount").fill("50");
-      await see(page, "The pools are small for this amount");
+      await see(page, "High price impact");
       await audit(page, "swap");
       await page.getByLabel("Amount").fill("1");
       await choose("After the swap", "Bridge to Remote");
@@ -31,7 +31,7 @@ describe("A holder of BNB", () => {
       await position(page, "GOLD to Remote").getByText("Arrived.").waitFor(SLOW);
       expect(await tokens.gold.remote.balanceOf(account)).to.equal(bought);
       await region(page, "Activity")
-        .getByText(/^1 BNB were swapped for 1\.9\d+ GOLD/)
+        .getByText(/^1 BNB was swapped for 1\.9\d+ GOLD/)
         .waitFor(SLOW);
       await picture(page, "swapped");
 

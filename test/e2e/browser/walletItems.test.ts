@@ -99,8 +99,8 @@ describe("An item", () => {
       await whileWatching(page, button(page, /^Reclaim 1 item/).waitFor(SLOW));
       await audit(page, "items-wallet");
       await link(page.locator(".positions"), /^1 item/).click();
-      await link(page, "1 pieces of an item").waitFor(SLOW);
-      await whileWatching(page, button(page, "Reclaim the tokens").waitFor(SLOW));
+      await link(page, /^1 × item #?2\b.* \(?game \d+\)?$/i).waitFor(SLOW);
+      await whileWatching(page, button(page, "Reclaim tokens").waitFor(SLOW));
       await picture(page, "items-message");
       await page.goto("/wallet");
       await act(button(page, /^Reclaim 1 item/));

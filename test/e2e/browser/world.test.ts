@@ -61,7 +61,7 @@ describe("The world", () => {
     release();
     await bob.unrouteAll({ behavior: "wait" });
     expect(kB).to.be.at.most(200);
-    await bob.getByPlaceholder("Nobody is near").waitFor();
+    await bob.getByPlaceholder("No one is nearby").waitFor();
     await audit(bob, "world-plaza");
   });
 
@@ -74,18 +74,18 @@ describe("The world", () => {
       await ada.goto("/world/publish");
       await ada.getByLabel("Kind").selectOption(kind);
       if (kind === "model") await ada.getByLabel("GLB file").setInputFiles(glb(TREASURE));
-      if (kind === "model") await ada.getByAltText("Picture of the model").waitFor();
+      if (kind === "model") await ada.getByAltText("Model preview").waitFor();
       await ada.getByLabel("Name").fill(name);
       await ada.getByLabel("Price in COS").fill("7");
       await audit(ada, "world-publish");
       await pay(button(ada, "Publish"));
-      await see(region(ada, "Your works"), name);
+      await see(region(ada, "Your creations"), name);
     }
     expect((await fetch(`${local.webApp.url}/files/${fileIdOf(TREASURE).cid}`)).status).to.equal(404);
     for (const name of ["Ada’s gold", "Top hat"]) {
       await bob.goto("/world/creations");
       await act(button(region(bob, "For sale").locator("li", { hasText: name }), /^Buy for/));
-      await see(region(bob, "Your works"), name);
+      await see(region(bob, "Your creations"), name);
     }
     await audit(bob, "world-creations");
   });
@@ -114,12 +114,12 @@ describe("The world", () => {
   it("shows one visitor's new building to the other, who buys its ticket and enters", async () => {
     await act(button(ada, "Claim this parcel"));
     await button(ada, "Build").click();
-    await ada.getByLabel("Own GLB").setInputFiles(glb(stack({ count: 10_000, size: 4 })));
+    await ada.getByLabel("Import GLB").setInputFiles(glb(stack({ count: 10_000, size: 4 })));
     await see(ada, "more than 8,000 m² of surface");
-    const piece = ada.getByRole("combobox", { name: "Piece" });
+    const piece = ada.getByRole("combobox", { name: "Selected object" });
     for (const [name, option] of [
-      ["Pavilion", "Piece 1"],
-      ["Cherry", "Piece 2"],
+      ["Pavilion", "Object 1"],
+      ["Cherry", "Object 2"],
       ["Table: Tic-tac-toe", "Tic-tac-toe"],
     ] as const) {
       await button(ada, name).click();
@@ -130,7 +130,7 @@ describe("The world", () => {
     await piece.selectOption("1");
     await button(ada, "Lock with Ada’s ticket").click();
     await piece.getByText("🔒").waitFor({ state: "attached" });
-    await ada.getByLabel("Name of the place").fill("Ada’s garden");
+    await ada.getByLabel("Place name").fill("Ada’s garden");
     await audit(ada, "world-builder");
     await act(button(ada, "Publish"));
 
@@ -169,7 +169,10 @@ describe("The world", () => {
     await button(bob, "Build").click();
     await button(ada, "Build").waitFor({ state: "detached" });
     await button(bob, "Ada’s gold").click();
-    await bob.getByRole("combobox", { name: "Piece" }).getByText("Piece 3 🔒").waitFor({ state: "attached" });
+    await bob
+      .getByRole("combobox", { name: "Selected object" })
+      .getByText("Object 3 🔒")
+      .waitFor({ state: "attached" });
     await picture(bob, "world-builder-phone");
     await button(bob, "Discard").click();
     await ada.goto("/");

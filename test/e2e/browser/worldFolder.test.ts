@@ -107,7 +107,7 @@ describe("world.html in a folder, on a stranger's host", () => {
     await page.evaluate("loss.restoreContext()");
     const hidden = await atRest(page);
     await expectAccessible(page);
-    await button(page, "Show it anyway").click();
+    await button(page, "Show anyway").click();
     await until("the parcel", async () => (await drawingOf(page)).frames > hidden.frames);
     expect(await page.getByText("could not draw it").count()).to.equal(0);
   });

@@ -207,7 +207,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await expectAccessible(page);
     await region(page, "Slashings").scrollIntoViewIfNeeded();
     await picture(page, "slashings-phone");
-    await page.getByRole("link", { name: "What it signed" }).click();
+    await page.getByRole("link", { name: "View evidence" }).click();
     await page.reload();
     await page.getByRole("heading", { name: "A validator signed two different sequences of messages" }).waitFor();
     await see(page, id("other"));
@@ -232,13 +232,13 @@ describe("A complaint", () => {
       await useWallet(page);
       await page.goto(`/complaints?subject=${cid}`);
       await page.getByLabel("Your reason").fill("<b>It is mine.</b>");
-      await act(button(page, "Complain for 100 COS"));
+      await act(button(page, "File complaint for 100 COS"));
       await link(page, "Complaint 1").waitFor(SLOW);
       await expectAccessible(page);
       await link(page, "Complaint 1").click();
       await see(page, "<b>It is mine.</b>");
-      await page.getByLabel("Your answer").fill("Here is the proof.");
-      await act(button(page, "Publish the answer"));
+      await page.getByLabel("Your response").fill("Here is the proof.");
+      await act(button(page, "Post response"));
       await page.locator(".statement").getByText("Here is the proof.").waitFor(SLOW);
       await expectAccessible(page);
 
@@ -251,11 +251,11 @@ describe("A complaint", () => {
       await arbiter.page.goto("/complaints/1");
       await button(arbiter.page, "Sign in").click();
       await button(arbiter.page, "Own").click();
-      await arbiter.page.getByLabel("Your ruling").selectOption("Uphold: block it for ever");
+      await arbiter.page.getByLabel("Your ruling").selectOption("Uphold: block permanently");
       await expectAccessible(arbiter.page);
-      await act(button(arbiter.page, "Rule on this complaint"));
+      await act(button(arbiter.page, "Submit ruling"));
 
-      await page.getByText("It is blocked for ever.").waitFor(SLOW);
+      await page.getByText("It is blocked permanently.").waitFor(SLOW);
       await until("the host's refusal", async () => (await page.request.get(`/files/${cid}`)).status() === 410);
       await link(page, "Appeal").click();
       await button(page, "Appeal for 100 COS").waitFor();

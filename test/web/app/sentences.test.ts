@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { TRANSACTIONS } from "../../../protocol/layer2/transactions/transactions";
 import { CONTRACTS } from "../../../services/indexer/chains/contracts";
-import { SENTENCES } from "../../../web/src/features/explorer/sentences";
+import { SENTENCES, ZERO_ADDRESS, findSentence } from "../../../web/src/features/explorer/sentences";
 import { APPS } from "../../../web/src/app/apps";
 
 describe("The sentences of events", () => {
@@ -24,5 +24,20 @@ describe("The sentences of events", () => {
       );
     });
     expect(wrong).to.deep.equal([]);
+  });
+
+  it("describe mints, burns and single messages with sentences of their own", () => {
+    const account = `0x${"11".repeat(20)}`;
+    for (const [name, args, key] of [
+      ["TransferSingle", { from: ZERO_ADDRESS, to: account }, "TransferSingle:mint"],
+      ["Transfer", { from: account, to: ZERO_ADDRESS }, "Transfer:burn"],
+      ["Transfer", { from: account, to: account }, "Transfer"],
+      ["BatchDelivered", { first: "7", last: "7" }, "BatchDelivered:single"],
+      ["BatchDelivered", { first: "7", last: "8" }, "BatchDelivered"],
+      ["Refunded", { to: ZERO_ADDRESS }, "Refunded"],
+    ] as const)
+      expect(findSentence([SENTENCES], { contract: "Any", name, args }), key)
+        .to.be.a("string")
+        .and.equal(SENTENCES[key]);
   });
 });

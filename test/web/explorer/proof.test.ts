@@ -360,7 +360,8 @@ describe("Proofs in the browser", () => {
     );
     expect(await prove(id, {}, trust)).to.deep.equal(CONSISTENT);
     expect(checked()).to.include("Signer epochs");
-    const unlinked = () => findings.filter((each) => each.kind === "trusted" && each.text.includes("not linked"));
+    const unlinked = () =>
+      findings.filter((each) => each.kind === "trusted" && each.text.includes("not checked against"));
     expect(unlinked()).to.have.length(0);
     expect(
       await prove(first, {}, { ...trust, signers: { 31_338: { ...trust.signers[31_338]!, epoch: 2 } } }),

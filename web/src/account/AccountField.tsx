@@ -59,7 +59,7 @@ interface FieldProps {
 }
 
 /** A field for an address or a name, with the name's holder below it. */
-export function AccountField({ label, of, placeholder = t("A name, or 0x…") }: FieldProps) {
+export function AccountField({ label, of, placeholder = t("Name or 0x…") }: FieldProps) {
   const { text, account, problem } = of;
   // An address is wrong until its last digit, and its form says so when it is sent.
   const note = text.value.trim().startsWith("0x") ? undefined : (problem ?? (account?.name && account.address));

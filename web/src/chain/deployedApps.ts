@@ -2,7 +2,8 @@ import type { ListedChain } from "../../../protocol/api/onchainConfig";
 import { readyNetwork } from "./networkState";
 import { appsOn, installedApps, menuLinks, nameServiceOn, type Links, type Menu, type WebApp } from "./webApps";
 
-function homeChain(): Pick<ListedChain, "optional"> {
+/** Returns the optional contracts of the current network's home chain. */
+export function homeChain(): Pick<ListedChain, "optional"> {
   const network = readyNetwork();
   return network?.onchain?.chains.find(({ chainId }) => chainId === network.chainId) ?? {};
 }

@@ -117,6 +117,8 @@ export interface ExplorerExtension {
   readonly sentences: Readonly<Record<string, string>>;
   /** Returns the page that an event created or changed, as the kind and id of a search result. */
   readonly subjectOf?: (event: IndexedEvent) => { readonly kind: Match["kind"]; readonly id: unknown } | undefined;
+  /** Returns the name of an item that the application issued, or undefined for any other item. */
+  readonly itemName?: (server: Server, id: bigint) => Promise<string | undefined>;
   /** Returns the links for the page of an address. */
   readonly addressLinks?: (address: string) => Links;
   /** A section for the page of a token. */
@@ -140,7 +142,7 @@ export function installApps(apps: readonly WebApp[]): void {
 export const installedApps = (): readonly WebApp[] => installed;
 
 /** A network's home chain, as far as it tells which applications are deployed. */
-type Home = Pick<ListedChain, "optional">;
+export type Home = Pick<ListedChain, "optional">;
 
 /** Returns the applications whose contracts are deployed on a home chain. */
 export const appsOn = ({ optional }: Home): readonly WebApp[] =>

@@ -18,46 +18,61 @@ const LEVELS = ["halted", "late", "low", "notice"];
 
 /** Level of each condition, and its consequence for people's money. */
 export const CONDITIONS = {
-  INDEXER_BEHIND: ["late", "These pages show the last that was read. The chain and your money may be further on."],
-  CHAIN_BEHIND: ["late", "The chain has stopped, or this index is catching up. Messages leave only from final blocks."],
+  INDEXER_BEHIND: [
+    "late",
+    "This site shows the last indexed data. The chain and your balances may have changed since.",
+  ],
+  CHAIN_BEHIND: [
+    "late",
+    "The chain has stopped, or the indexer is catching up. Messages are only sent from finalized blocks.",
+  ],
   EPOCH_OVER: [
     "halted",
-    "Nothing arrives there until the multisig restores a signer set. Tokens on their way are kept.",
+    "No messages arrive there until the multisig restores a signer set. Tokens in transit are not lost.",
   ],
-  EPOCH_ENDING: ["low", "If no new set comes in time, tokens on their way there wait. None are lost."],
+  EPOCH_ENDING: ["low", "If no new set arrives in time, tokens in transit to that chain are delayed, but not lost."],
   LANE_PAUSED: [
     "halted",
-    "Tokens on their way wait until it is resumed. Everything else that you hold is yours to use.",
+    "Tokens in transit are delayed until the lane is unpaused. You can still use your other funds.",
   ],
-  LANE_LATE: ["late", "Tokens on their way are kept. A message’s page says why it waits, and lets you deliver it."],
-  LANE_FILLING: ["low", "A full lane refuses new messages before it takes anything from you."],
+  LANE_LATE: [
+    "late",
+    "Tokens in transit are not lost. Open a message to see why it is pending, or to deliver it yourself.",
+  ],
+  LANE_FILLING: ["low", "A full lane rejects new messages without taking any of your tokens."],
   SUPPLY_UNBALANCED: [
     "halted",
-    "More of it exists than was issued or locked. Do not accept it until this is explained.",
+    "More of this token exists than was issued or locked. Do not accept it until the cause is known.",
   ],
-  TOKEN_PAUSED: ["notice", "It cannot be moved there. What is sent there fails, and can be reclaimed."],
-  LAYER2_FROZEN: ["halted", "It takes no more batches. You can claim on layer 1 what you had in its last final state."],
+  TOKEN_PAUSED: [
+    "notice",
+    "The token cannot be moved on that chain. Transfers to that chain fail and can be reclaimed.",
+  ],
+  LAYER2_FROZEN: ["halted", "No more batches are accepted. You can claim your last finalized balance on layer 1."],
   BATCH_INVALID: [
     "halted",
-    "Anybody can prove it false until it is final. Pay nothing into layer 2 until it is dropped.",
+    "Anyone can challenge the batch until it is final. Do not deposit to layer 2 until it is dropped.",
   ],
   MOVES_HALTED: [
     "halted",
-    "Games and their clocks stand still, so nobody loses by time. Payments and withdrawals go on.",
+    "Games and their clocks are paused, so nobody loses on time. Payments and withdrawals still work.",
   ],
   QUEUE_LATE: [
     "late",
-    "Deposits wait in the vault. If no batch takes them, layer 2 can be frozen and they are refunded.",
+    "Deposits are held in the vault. If no batch includes them, layer 2 can be frozen and they are refunded.",
   ],
-  BATCHES_BEHIND: ["late", "Balances of layer 2 on these pages are older than the chain’s."],
-  CERTIFICATE_LATE: ["late", "Validators have not vouched for it. Withdrawals do not depend on that."],
-  SEQUENCER_BALANCE_LOW: ["low", "If it cannot post, withdrawals start later. You can force yours on layer 1."],
-  SIGNERS_FEW: ["low", "The signer set cannot be renewed with so few. When it ends, tokens on their way wait."],
+  BATCHES_BEHIND: ["late", "The layer 2 balances on this site may be out of date."],
+  CERTIFICATE_LATE: ["late", "Validators have not approved this batch yet. Withdrawals are not affected."],
+  SEQUENCER_BALANCE_LOW: [
+    "low",
+    "If it cannot post batches, withdrawals are delayed. You can force yours through layer 1.",
+  ],
+  SIGNERS_FEW: ["low", "That is too few to renew the signer set. When it expires, tokens in transit are delayed."],
   REWARDS_ENDING: [
     "low",
-    "No more rewards accrue after that unless they are funded again. What you pledged and earned stays yours.",
+    "Rewards stop after that unless they are funded again. You keep your stake and what you have earned.",
   ],
-  CALL_SCHEDULED: ["notice", "The delay is your time to leave if you disagree."],
+  CALL_SCHEDULED: ["notice", "The delay gives you time to withdraw if you disagree with the change."],
 } as const;
 
 /** All that conditions are judged by. */
@@ -73,7 +88,7 @@ export interface Overview {
       | Entities[Kind]
       | undefined;
   };
-  /** The first batch that this index has not found true. */
+  /** The first batch that the indexer has not verified. */
   readonly nextBatch?: IndexedBatch | undefined;
   readonly latestBatch?: IndexedBatch | undefined;
 }
@@ -93,21 +108,21 @@ export function conditionsOf(overview: Overview): Condition[] {
 function* ofChains({ now, chains, roles, supplies }: Overview): Found {
   for (const { chainId, name, read, epoch } of chains) {
     if (read === undefined || now - read.at > LATE.indexer)
-      yield ["INDEXER_BEHIND", `This index cannot read ${name}`, read?.at];
+      yield ["INDEXER_BEHIND", `The indexer cannot read ${name}`, read?.at];
     else if (now - read.time > LATE.chain)
-      yield ["CHAIN_BEHIND", `No newer final block of ${name} is known`, read.time];
+      yield ["CHAIN_BEHIND", `No recent finalized block was found on ${name}`, read.time];
     if (read !== undefined && epoch !== undefined) {
       const { validUntil } = epoch;
-      if (validUntil < read.time) yield ["EPOCH_OVER", `The signer set of ${name} has ended`, validUntil];
+      if (validUntil < read.time) yield ["EPOCH_OVER", `The signer set on ${name} has expired`, validUntil];
       else if (validUntil - DAY < read.time)
-        yield ["EPOCH_ENDING", `The signer set of ${name} ends ${dateOf(validUntil)}`, validUntil - DAY];
+        yield ["EPOCH_ENDING", `The signer set on ${name} expires at ${dateOf(validUntil)}`, validUntil - DAY];
     }
     for (const { call, from } of roles.find((each) => each.chainId === chainId)?.scheduled ?? []) {
       yield ["CALL_SCHEDULED", `${call} on ${name} is scheduled for ${dateOf(from)}`];
     }
     for (const { symbol, contracts } of supplies) {
       const since = contracts.find((each) => each.chainId === chainId)?.pausedSince;
-      if (since !== undefined) yield ["TOKEN_PAUSED", `Its issuer has paused ${symbol} on ${name}`, since];
+      if (since !== undefined) yield ["TOKEN_PAUSED", `The issuer has paused ${symbol} on ${name}`, since];
     }
   }
   for (const { symbol, verdict, unbalancedSince } of supplies)
@@ -124,7 +139,7 @@ function* ofLanes({ chains, lanes }: Overview): Found {
       const isNamed = source > target && lanes.some((other) => other.source === target && other.target === source);
       if (!isNamed) yield ["LANE_PAUSED", `The lane between ${from} and ${to} is paused`, pausedSince];
     } else if (waitingSince !== undefined && (chainOf(source)?.read?.time ?? 0) - waitingSince > LATE.message) {
-      yield ["LANE_LATE", `Messages from ${from} to ${to} wait`, waitingSince];
+      yield ["LANE_LATE", `Messages from ${from} to ${to} are delayed`, waitingSince];
     }
     if (sent - acknowledged >= NEARLY_FULL)
       yield ["LANE_FILLING", `The lane from ${from} to ${to} is nearly full`, waitingSince];
@@ -136,28 +151,28 @@ function* ofLayer2({ entities: { rollup, frozen, halt, shortSince }, nextBatch, 
   const { time, queuedSince, lowBalanceSequencers } = rollup;
   const isLate = ({ posted }: IndexedBatch): boolean => time - posted.time > LATE.batch;
   if (nextBatch?.status === "invalid")
-    yield ["BATCH_INVALID", `Batch ${nextBatch.number} of layer 2 claims a false state`, nextBatch.posted.time];
+    yield ["BATCH_INVALID", `Layer 2 batch ${nextBatch.number} is invalid`, nextBatch.posted.time];
   else if (nextBatch && nextBatch.status !== "dropped" && isLate(nextBatch)) {
-    yield ["BATCHES_BEHIND", `This index has not executed batch ${nextBatch.number}`, nextBatch.posted.time];
+    yield ["BATCHES_BEHIND", `The indexer has not executed batch ${nextBatch.number}`, nextBatch.posted.time];
   }
   if (frozen !== undefined) return yield ["LAYER2_FROZEN", "Layer 2 is frozen", frozen];
   if (halt !== undefined && halt.from <= time && time < halt.to)
     yield ["MOVES_HALTED", "Moves on layer 2 are halted", halt.from];
   if (queuedSince !== undefined && time - queuedSince > LATE.queue)
-    yield ["QUEUE_LATE", "Deposits and forced transactions wait for a batch", queuedSince];
+    yield ["QUEUE_LATE", "Deposits and forced transactions are waiting for a batch", queuedSince];
   if (latestBatch?.status === "posted" && latestBatch.number > 0 && isLate(latestBatch)) {
     yield ["CERTIFICATE_LATE", `Batch ${latestBatch.number} is not certified`, latestBatch.posted.time];
   }
   for (const sequencer of lowBalanceSequencers)
-    yield ["SEQUENCER_BALANCE_LOW", `The sequencer ${sequencer} has few coins for gas`, shortSince?.[sequencer]];
+    yield ["SEQUENCER_BALANCE_LOW", `The sequencer ${sequencer} is low on gas funds`, shortSince?.[sequencer]];
 }
 
 function* ofStakes({ entities: { validators, rewards = {}, shortSince } }: Overview): Found {
   if (validators === undefined) return;
   const active = countActive(validators.validators);
-  if (active < MIN_SIGNERS) yield ["SIGNERS_FEW", `Only ${active} validators are active`, shortSince?.signers];
+  if (active < MIN_SIGNERS) yield ["SIGNERS_FEW", `Too few validators are active (${active})`, shortSince?.signers];
   for (const [contract, end] of Object.entries(rewards)) {
     if (end === 0 || end - 14 * DAY > validators.time) continue;
-    yield ["REWARDS_ENDING", `Rewards of ${contract} are funded until ${dateOf(end)}`, end - 14 * DAY];
+    yield ["REWARDS_ENDING", `${contract} rewards are funded until ${dateOf(end)}`, end - 14 * DAY];
   }
 }

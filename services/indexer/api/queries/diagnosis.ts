@@ -104,10 +104,10 @@ async function simulate(
     const response = await chain.ask("eth_call", [{ from: chain.gateway, to: recipient, data, gas }, "latest"], signal);
     return String(response).startsWith(data.slice(0, 10).padEnd(66, "0"))
       ? undefined
-      : "it is not a contract that takes messages";
+      : "it is not a contract that accepts messages";
   } catch (error) {
     if (error instanceof ContractRevert) return reasonOf(error.data);
-    return /out ?of ?gas/i.test(String(error)) ? "it needs more gas than the message gives it" : undefined;
+    return /out ?of ?gas/i.test(String(error)) ? "it needs more gas than the message's gas limit" : undefined;
   }
 }
 

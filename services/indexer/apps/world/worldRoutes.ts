@@ -71,7 +71,7 @@ export const WORLD_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/creations/:id",
-    summary: "A work",
+    summary: "Get a creation",
     cost: "stored",
     input: { id: PARAMETER.item },
     output: api.indexedCreationSchema,

@@ -17,7 +17,7 @@ const watch = (page: Page, text: string | RegExp) => whileWatching(page, page.ge
 async function reloadFor(wanted: Locator): Promise<Locator> {
   await until(`${wanted}`, async () => {
     await wanted.page().reload();
-    await region(wanted.page(), "The most that you can lose").waitFor(SLOW);
+    await region(wanted.page(), "Your maximum loss").waitFor(SLOW);
     return wanted.waitFor({ timeout: 1_000 }).then(
       () => true,
       () => false,
@@ -62,66 +62,69 @@ describe("Five friends with mutual cover", () => {
     const [adas, bobs] = await Promise.all([useWallet(ada), useWallet(bob), local.seed("cover")]);
     const [cy, di, eve] = [await friendWithKey(), await friendWithKey(), await friendWithKey()];
     await Promise.all([ada, bob].map((page) => open(page, "Earn", "Cover")));
-    await link(ada, "Found a club").click();
-    await ada.getByLabel("The club’s name").fill("Stolen bikes");
+    await link(ada, "Create a club").click();
+    await ada.getByLabel("Club name").fill("Stolen bikes");
     await ada.getByLabel("Cap:").fill("20");
     await ada.getByLabel("Friends:").fill([bobs, cy.address, di.address].join("\n"));
     await audit(ada, "cover-new");
-    await pay(button(ada, "Found the club"));
+    await pay(button(ada, "Create club"));
     await ada.waitForURL(/cover\/\d+$/, SLOW);
     const clubId = ada.url().split("/").at(-1) as string;
 
-    await link(region(bob, "Invitations to clubs"), `Club ${clubId}`).waitFor(SLOW);
+    await link(region(bob, "Club invitations"), `Club ${clubId}`).waitFor(SLOW);
     await audit(bob, "cover-list");
-    await link(region(bob, "Invitations to clubs"), `Club ${clubId}`).click();
+    await link(region(bob, "Club invitations"), `Club ${clubId}`).click();
     await watch(bob, "After you give notice, they can take at most 20 COS more.");
-    await Promise.all([act(button(bob, "Join the club")), cy.enter(clubId), di.enter(clubId)]);
+    await Promise.all([act(button(bob, "Join club")), cy.enter(clubId), di.enter(clubId)]);
     await Promise.all([
       ...[cy, di].map(({ send }) => send("admit", clubId, eve.address)),
       ...[ada, bob].map((page) =>
         page
-          .getByLabel("Amount to pay in")
+          .getByLabel("Amount to deposit")
           .fill("40")
-          .then(() => act(button(page, "Pay in"))),
+          .then(() => act(button(page, "Deposit"))),
       ),
     ]);
-    await watch(ada, "2 of 3 needed votes");
+    await watch(ada, "Votes: 2 of 3 needed");
     await act(button(ada, "Vote to admit"));
     await eve.enter(clubId);
 
     await passDays(31);
-    await (await reloadFor(ada.getByText("Claim for a loss"))).click();
-    await ada.getByLabel("File that shows the loss").setInputFiles(fileOf("A bike: 40 COS"));
-    await ada.getByLabel("Amount to ask of each").fill("10");
+    await (await reloadFor(ada.getByText("File a claim"))).click();
+    await ada.getByLabel("Evidence of the loss").setInputFiles(fileOf("A bike: 40 COS"));
+    await ada.getByLabel("Amount to request per member").fill("10");
     await audit(ada, "cover-claim");
-    await act(button(ada, "Open the claim"));
+    await act(button(ada, "Submit claim"));
     const { claimId } = await local.network.home.deployment.mutual!.memberOf(clubId, adas);
     await Promise.all([
       reloadFor(button(bob, "Vote")),
       ...[cy, di, eve].map(({ send }, at) => send("vote", claimId, parseEther(`${[5, 8, 10][at]}`))),
     ]);
-    await bob.getByText("The document and the votes").click();
-    for (const [text, verdict] of Object.entries({ "A bike: 400 COS": "is not", "A bike: 40 COS": "is" })) {
+    await bob.getByText("Evidence and votes").click();
+    for (const [text, verdict] of Object.entries({
+      "A bike: 400 COS": "does not match",
+      "A bike: 40 COS": "matches",
+    })) {
       await bob.getByLabel("Check the file").setInputFiles(fileOf(text));
-      await watch(bob, `This ${verdict} the claim’s document.`);
+      await watch(bob, `This file ${verdict} the claim’s evidence.`);
     }
-    await bob.getByLabel("Each shall pay").fill("0");
+    await bob.getByLabel("Amount per member").fill("0");
     await act(button(bob, "Vote"));
-    await watch(bob, "You have named");
+    await watch(bob, "Your vote per member");
     await audit(bob, "cover-vote");
-    await act(button(bob, "Leave the club"));
+    await act(button(bob, "Leave club"));
 
     await passDays(8);
-    await act(await reloadFor(button(ada, "Settle the claim")));
+    await act(await reloadFor(button(ada, "Settle claim")));
     await passDays(7);
     await reloadFor(bob.getByText("You are not a member."));
     await button(bob, "Max").click();
-    await act(button(bob, "Take it out"));
+    await act(button(bob, "Withdraw"));
     expect(await local.tokens.cos.home.balanceOf(bobs)).to.equal(parseEther("9995"));
     await watch(ada, "withdrew 35 COS");
-    const books = await region(ada, "The club’s books").getByRole("link").allInnerTexts();
+    const books = await region(ada, "Club activity").getByRole("link").allInnerTexts();
     expect(books.map((line) => /\w+ \d+(?= COS)/.exec(line)?.[0])).to.deep.equal([
-      ...["withdrew 35", "got 20", ...Array(4).fill("paid 5"), ...Array(5).fill("paid 40")],
+      ...["withdrew 35", "received 20", ...Array(4).fill("paid 5"), ...Array(5).fill("deposited 40")],
     ]);
     await ada.evaluate('localStorage.language = "zh-Hans"');
     await ada.reload();

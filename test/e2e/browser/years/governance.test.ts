@@ -38,44 +38,44 @@ describe("A holder who governs", () => {
     await passSeconds(2n);
 
     await open(page, "Earn", "Vote");
-    await see(region(page, "Your weight"), "10,000 COS");
+    await see(region(page, "Your voting power"), "10,000 COS");
     await audit(page, "govern-overview");
     await link(page, "Parameters").click();
-    await see(region(page, "The market’s fee"), "2.5 %");
+    await see(region(page, "Marketplace fee"), "2.5 %");
     await audit(page, "govern-parameters");
-    await link(region(page, "The market’s fee"), "Propose").click();
+    await link(region(page, "Marketplace fee"), "Propose").click();
     await page.getByLabel("Fee in %").fill("1.5");
-    await button(page, "Add this call").click();
-    await page.getByText("Add another call").click();
-    await page.getByLabel("What shall be done").selectOption("StakeGovernor.grant");
+    await button(page, "Add action").click();
+    await page.getByText("Add another action").click();
+    await page.getByRole("combobox", { name: "Action", exact: true }).selectOption("StakeGovernor.grant");
     for (const [label, value] of Object.entries({
-      "Account or name": STUDIO,
+      "Address or name": STUDIO,
       "Amount of COS": "700",
       Purpose: "<b>A game</b>",
     }))
       await page.getByLabel(label, { exact: true }).fill(value);
-    await button(page, "Add this call").click();
-    await page.getByText("it works").nth(1).waitFor(SLOW);
+    await button(page, "Add action").click();
+    await page.getByText("Simulation passed").nth(1).waitFor(SLOW);
     await page.getByLabel("Title").fill("A lower fee, and a grant");
     await audit(page, "govern-propose");
     await pay(button(page, "Propose"));
-    await region(page, "What it does").getByText("Set the market’s fee to 1.5 %").waitFor(SLOW);
+    await region(page, "Proposed actions").getByText("Set the marketplace fee to 1.5 %").waitFor(SLOW);
 
     const id = page.url().split("/").at(-1) ?? "";
     await passSeconds(rules.votingDelaySeconds + 1n);
     validator.reset();
     await (await governor!.connect(validator).castVote(id, 0, AMPLE_GAS)).wait();
-    await region(page, "Your vote").getByText("It has voted “Against”").waitFor(SLOW);
+    await region(page, "Your vote").getByText("The validator voted “Against”").waitFor(SLOW);
     await page.locator("header .count").waitFor(SLOW);
     await audit(page, "govern-ballot");
     await act(button(page, "For"));
-    await see(page, "You have voted “For”.");
+    await see(page, "You voted “For”.");
     expect([...(await governor!.proposalVotes(id))]).to.deep.equal([parseEther("8000"), parseEther("10000"), 0n]);
 
     await passSeconds(rules.votingPeriodSeconds + rules.extensionSeconds);
     await until("the keeper's queueing", async () => (await governor!.proposalEta(id)) !== 0n);
     await passSeconds(rules.delaySeconds + 1n);
-    await page.getByText("Its calls were made.").waitFor(SLOW);
+    await page.getByText("This proposal was executed.").waitFor(SLOW);
     await audit(page, "govern-executed");
     expect([await games!.marketplace.feeBps(), await token!.cos.balanceOf(STUDIO)]).to.deep.equal([
       150n,

@@ -28,19 +28,19 @@ describe("A customer", () => {
       const payee = await accountOf(shop);
       await open(shop, "Wallet", "Pay");
       await shop.getByLabel("Amount in COS").fill("500");
-      await shop.getByLabel("Token that you both mine").selectOption("GOLD");
-      await button(shop, "Show the code").click();
-      await see(shop, "Nothing has arrived yet.");
-      const url = (await link(shop, "The payment link as a QR code").getAttribute("href")) ?? "";
+      await shop.getByLabel("Reward token").selectOption("GOLD");
+      await button(shop, "Show QR code").click();
+      await see(shop, "No payment received yet.");
+      const url = (await link(shop, "Payment link as a QR code").getAttribute("href")) ?? "";
 
       await payer.goto(`${url.replace("amount=500", "amount=100")}&name=bakery`);
-      await see(payer, "An account without a name");
+      await see(payer, "Unnamed account");
       expect(await payer.getByRole("main").innerText())
         .to.contain(payee)
         .and.not.contain("bakery");
       await audit(payer, "pay-link");
       await act(button(payer, "Pay 101 COS"));
-      await shop.getByText("Not paid: only 100 COS arrived. 400 COS are missing.").waitFor(SLOW);
+      await shop.getByText("Underpaid: received 100 COS, with 400 COS still due.").waitFor(SLOW);
       await audit(shop, "pay-bill");
       await payer.goto(url);
       await act(button(payer, "Pay 404 COS"));
@@ -48,12 +48,12 @@ describe("A customer", () => {
       await shop.getByText("Paid in full.").waitFor(SLOW);
       expect(await tokens.cos.home.balanceOf(payee)).to.equal(parseEther("500"));
       await link(shop, "Back").click();
-      await link(region(shop, "Payments to you"), "400 COS").waitFor(SLOW);
+      await link(region(shop, "Payments received"), "400 COS").waitFor(SLOW);
       await audit(shop, "pay-shop");
       await shop.goto(`/pay/bill${new URL(url).search.replace("amount=500", "amount=499")}`);
-      await see(shop, "A link from a payer proves no payment.");
+      await see(shop, "A link from a payer is not proof of payment.");
 
-      await link(payer, "See what you have mined").click();
+      await link(payer, "View your rewards").click();
       const before = await tokens.gold.home.balanceOf(customer);
       await payer.getByLabel("GOLD to lock").fill("10");
       await act(button(payer, "Lock GOLD"));

@@ -11,12 +11,12 @@ const SAVING_MS = 60_000;
 
 /** Downloads a file from this site, and checks it. Throws UserFacingError. */
 export async function download(file: FileId): Promise<Uint8Array> {
-  const missing = t("This site does not have the file. Its owner may have dropped it.");
+  const missing = t("This site does not have the file. Its owner may have removed it.");
   if (file.size > MAX_FILE_BYTES) throw new UserFacingError("FILE_MISSING", missing);
   return fetchFile({ origins: [location.origin] }, file).catch((cause: ServerError): never => {
     throw new UserFacingError(
       dynamicCode(cause.code),
-      cause.code === "BLOCKED" ? t("This file is blocked here.") : missing,
+      cause.code === "BLOCKED" ? t("This file is blocked on this site.") : missing,
       { cause },
     );
   });
@@ -27,7 +27,7 @@ export async function opened(key: string, bytes: Uint8Array): Promise<NamedFile>
   if (file !== undefined) return file;
   throw new UserFacingError(
     "FILE_KEY_MISMATCH",
-    t("This key does not open the file. Only the passkey or wallet that encrypted it has the right one."),
+    t("The file could not be decrypted. Use the passkey or wallet that encrypted it."),
   );
 }
 

@@ -25,10 +25,10 @@ export function ClaimCard(props: ClaimProps) {
       <h2>{title}</h2>
       <Terms
         of={{
-          [t("Asked of each")]: amountText(asked, club.token),
-          [t("The majority has reached")]: amountText(award, club.token),
-          ...(own?.vote !== undefined && { [t("You have named")]: amountText(own.vote, club.token) }),
-          [isVoting ? t("Votes until") : t("Settle before")]: momentText(isVoting ? claim.endsAt : claim.expiresAt),
+          [t("Requested per member")]: amountText(asked, club.token),
+          [t("Approved by the majority")]: amountText(award, club.token),
+          ...(own?.vote !== undefined && { [t("Your vote per member")]: amountText(own.vote, club.token) }),
+          [isVoting ? t("Voting ends") : t("Settle before")]: momentText(isVoting ? claim.endsAt : claim.expiresAt),
         }}
       />
       {isCut && <p>{shortRoomText(club)}</p>}
@@ -40,7 +40,7 @@ export function ClaimCard(props: ClaimProps) {
           action={() => vote(me.user, club, claim, amount.value)}
         >
           <AmountField
-            label={t("Each shall pay (0 refuses)")}
+            label={t("Amount per member (0 to reject)")}
             value={amount}
             unit={club.token}
             held={undefined}
@@ -49,15 +49,15 @@ export function ClaimCard(props: ClaimProps) {
         </ActionForm>
       )}
       {me && !isVoting && (!isCut || me.claimId === id) && (
-        <ActionForm look="primary" label={t("Settle the claim")} action={() => settle(me.user, club, claim)} />
+        <ActionForm look="primary" label={t("Settle claim")} action={() => settle(me.user, club, claim)} />
       )}
       {isVoting && (own || me?.claimId === id) && (
         <CalendarButton
           name="club"
           id={`club-${club.id}-${claim.endsAt}`}
-          text={t("Settle the claim")}
+          text={t("Settle claim")}
           times={{ from: club.now, until: claim.endsAt }}
-          label={t("Remind me: {text}", { text: t("Settle the claim") })}
+          label={t("Remind me: {text}", { text: t("Settle claim") })}
         />
       )}
       <Evidence {...props} />
@@ -80,18 +80,18 @@ function Evidence({ club, claim }: ClaimProps) {
   const isSame = hash.value === claim.document;
   return (
     <details>
-      <summary>{t("The document and the votes")}</summary>
+      <summary>{t("Evidence and votes")}</summary>
       <FileField label={t("Check the file that the claimant sent you")} value={file} />
       <Failure problem={problem.value} />
       {hash.value && (
         <p key={hash.value} role="status" class={isSame ? undefined : "problem"}>
-          {isSame ? t("This is the claim’s document.") : t("This is not the claim’s document.")}
+          {isSame ? t("This file matches the claim’s evidence.") : t("This file does not match the claim’s evidence.")}
         </p>
       )}
       <ul class="rows">
         {claim.payers.map(({ address, vote: named }) => (
           <Row key={`${address} ${named}`} title={<AccountName address={address} />}>
-            {named === undefined ? <small>{t("Silent: counts as 0")}</small> : amountText(named, club.token)}
+            {named === undefined ? <small>{t("No vote (counts as 0)")}</small> : amountText(named, club.token)}
           </Row>
         ))}
       </ul>

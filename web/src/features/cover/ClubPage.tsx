@@ -42,7 +42,7 @@ function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
   // No event tells that a time is over.
   const result = useCachedQuery(key, read, { topics: ["indexer", user?.address], everyMs: () => MINUTE_MS });
   if (result.value === undefined) return <Pending of={result} />;
-  if (result.value === null) return <p>{t("There is no such club on this network.")}</p>;
+  if (result.value === null) return <p>{t("This club does not exist on this network.")}</p>;
   const { club, claims, person } = result.value;
   const [me, { warning }] = [user && person && { ...person, user }, tokenWarning(site, club)];
   const props = { site, club, me };
@@ -71,17 +71,17 @@ function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
 }
 
 const Risk = ({ club, me }: ClubProps) => (
-  <Section title={t("The most that you can lose")}>
+  <Section title={t("Your maximum loss")}>
     <p>{riskOf(club)}</p>
     <Terms
       of={{
         ...(me && { [t("At risk if you leave now")]: exactText(lockedOf(club, me), club.token) }),
-        [t("Left of the cap, per head")]: amountText(club.room, club.token),
+        [t("Remaining cap per member")]: amountText(club.room, club.token),
       }}
     />
     <p class="muted">
       {t(
-        "Look here every week: while you stay, a dishonest majority can take your whole balance over time. It can also refuse a true claim. The cap is no protection from the token’s issuer.",
+        "Check this page every week. While you are a member, a dishonest majority can take your whole balance over time, or reject a valid claim. The cap does not protect you from the token’s issuer.",
       )}
     </p>
   </Section>
@@ -97,13 +97,13 @@ function History({ site, club, me }: ClubProps) {
   });
   const who = (address: string): string => (isSameAddress(me?.address, address) ? t("you") : accountText(address));
   return (
-    <Section title={t("The club’s books")}>
+    <Section title={t("Club activity")}>
       <SelectField
-        label={t("Entries to show")}
+        label={t("Activity type")}
         value={kind}
         options={[
-          ["clubmoney", t("Every flow of money")],
-          ["club", t("Also claims, votes and members")],
+          ["clubmoney", t("Payments only")],
+          ["club", t("Payments, claims, votes and members")],
         ]}
       />
       <ListState of={result} />

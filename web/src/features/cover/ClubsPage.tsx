@@ -18,19 +18,17 @@ export function ClubsPage() {
       <div class="column cover" key={account}>
         <p>
           {t(
-            "Friends share each other’s losses. Each keeps a balance of their own, all vote on a claim, and nobody pays more than the club’s cap in 30 days.",
+            "Share losses with friends. Each member keeps their own balance and votes on claims. No member pays more than the club’s cap in any 30 days.",
           )}
         </p>
         <p>
           <a class="button primary" href="/cover/new">
-            {t("Found a club")}
+            {t("Create a club")}
           </a>
         </p>
         {/* Anybody can invite anybody, so only an account's own joining puts a club among its own. */}
         {site && account && <List site={site} account={account} event="MemberJoined" title={t("Your clubs")} />}
-        {site && account && (
-          <List site={site} account={account} event="MemberInvited" title={t("Invitations to clubs")} />
-        )}
+        {site && account && <List site={site} account={account} event="MemberInvited" title={t("Club invitations")} />}
         {site && <List site={site} event="ClubCreated" title={t("Newest clubs")} />}
       </div>
     </SiteFrame>

@@ -20,7 +20,7 @@ export function Members({ site, club, me }: ClubProps) {
   const people = [...club.members, ...(query.value ?? []).filter(isNew)];
   const [voter, typed] = [me && isStaying(me) ? me.user : undefined, useTypedAccount(site)];
   return (
-    <Section title={t("The club’s members")}>
+    <Section title={t("Club members")}>
       <ul class="rows">
         {people.map((person) => (
           <Row
@@ -42,7 +42,7 @@ export function Members({ site, club, me }: ClubProps) {
       ))}
       {voter && (
         <details>
-          <summary>{t("Admit somebody")}</summary>
+          <summary>{t("Add a member")}</summary>
           <ActionForm
             label={t("Vote to admit")}
             action={async () => admit(voter, club, (await typed.resolve()).address)}
@@ -74,8 +74,16 @@ function Motion({ club, me, person }: ClubProps & { readonly person: Person }) {
   if (tally.votes === 0 || person.standing === "leaving") return null;
   const values = { ...tally, account: accountText(person.address), time: momentText(person.motionEndsAt) };
   const [act, label, text] = isStaying(person)
-    ? [expel, t("Vote to expel"), t("Expel {account}? {votes} of {needed} needed votes, until {time}.", values)]
-    : [admit, t("Vote to admit"), t("Admit {account}? {votes} of {needed} needed votes, until {time}.", values)];
+    ? [
+        expel,
+        t("Vote to expel"),
+        t("Expel {account}? Votes: {votes} of {needed} needed. Voting ends on {time}.", values),
+      ]
+    : [
+        admit,
+        t("Vote to admit"),
+        t("Admit {account}? Votes: {votes} of {needed} needed. Voting ends on {time}.", values),
+      ];
   // A backer votes again only to have the motion counted anew, after others have left.
   const mayVote = me && isStaying(me) && (tallyOf(person, [me], club.now).votes === 0 || tally.votes >= tally.needed);
   return (

@@ -9,7 +9,7 @@ import { ActionForm } from "../../chain/useAction";
 import { createClub } from "./acts";
 
 export const NewClubPage = () => (
-  <AccountFrame title={t("Found a club")} back="/cover" needs="Mutual" Content={NewClub} />
+  <AccountFrame title={t("Create a club")} back="/cover" needs="Mutual" Content={NewClub} />
 );
 
 function NewClub({ user }: AccountProps) {
@@ -23,17 +23,17 @@ function NewClub({ user }: AccountProps) {
   };
   return (
     <div class="column cover">
-      <ActionForm look="primary" label={t("Found the club")} action={action}>
-        <TextField label={t("The club’s name")} value={name} />
+      <ActionForm look="primary" label={t("Create club")} action={action}>
+        <TextField label={t("Club name")} value={name} />
         <SelectField
           label={t("Token")}
           value={chosen}
           options={tokens.map(({ address, symbol }) => [address, symbol])}
         />
-        <TextField label={t("Cap: the most that one pays in 30 days")} value={cap} />
+        <TextField label={t("Cap: maximum payment per member in 30 days")} value={cap} />
         <TextArea label={t("Friends: 2 to 63 names or addresses")} value={friends} />
       </ActionForm>
-      <p class="muted">{t("The token and the cap never change. Members, balances and votes are public.")}</p>
+      <p class="muted">{t("The token and the cap cannot be changed later. Members, balances and votes are public.")}</p>
     </div>
   );
 }

@@ -23,21 +23,19 @@ export function OwnPart({ club, me, hasClaim }: OwnProps & { readonly hasClaim: 
   return (
     <>
       <p key={text}>{text}</p>
-      {balance > 0n && <Terms of={{ [t("Your balance in the club")]: amountText(balance, token) }} />}
-      {standing === "invited" && (
-        <ActionForm look="primary" label={t("Join the club")} action={() => join(user, club)} />
-      )}
+      {balance > 0n && <Terms of={{ [t("Your club balance")]: amountText(balance, token) }} />}
+      {standing === "invited" && <ActionForm look="primary" label={t("Join club")} action={() => join(user, club)} />}
       {isStaying(me) && <Deposit club={club} me={me} />}
       {standing === "covered" && !hasClaim && <NewClaim club={club} me={me} />}
       {free > 0n && (
         <details open={free === balance}>
-          <summary>{t("Take out what is free")}</summary>
-          <ActionForm label={t("Take it out")} clears={amount} action={() => withdraw(user, club, amount.value)}>
-            <AmountField label={t("Amount to take out")} value={amount} unit={token} held={free} />
+          <summary>{t("Withdraw unlocked funds")}</summary>
+          <ActionForm label={t("Withdraw")} clears={amount} action={() => withdraw(user, club, amount.value)}>
+            <AmountField label={t("Amount to withdraw")} value={amount} unit={token} held={free} />
           </ActionForm>
         </details>
       )}
-      {isStaying(me) && <ActionForm label={t("Leave the club")} action={() => giveNotice(user, club)} />}
+      {isStaying(me) && <ActionForm label={t("Leave club")} action={() => giveNotice(user, club)} />}
     </>
   );
 }
@@ -45,20 +43,20 @@ export function OwnPart({ club, me, hasClaim }: OwnProps & { readonly hasClaim: 
 function standingText({ club: { cap, token, now }, me }: OwnProps): string {
   switch (me.standing) {
     case "outside":
-      return t("You are not a member. More than half of the members can admit you.");
+      return t("You are not a member. You can join if a majority of the members vote to admit you.");
     case "invited":
-      return t("You are invited until {time}. Anybody can invite you: join only people whom you trust.", {
+      return t("Your invitation expires on {time}. Anyone can invite you, so join only people you trust.", {
         time: momentText(me.invitedUntil),
       });
     case "short": {
       const amount = exactText(cap - me.balance, token);
       return now < refillsUntil(me)
-        ? t("Your cover is paused. Pay in {amount} before {time}, or you wait 30 days again.", {
+        ? t("Your cover is paused. Deposit {amount} before {time}, or the 30-day waiting period starts again.", {
             amount,
             time: momentText(refillsUntil(me)),
           })
         : t(
-            "Pay in at least {amount}, and your cover starts 30 days later. With twice the cap you stay covered after paying for a claim.",
+            "Deposit at least {amount} to start your cover in 30 days. With a balance of twice the cap, you stay covered after paying for a claim.",
             { amount },
           );
     }
@@ -67,7 +65,9 @@ function standingText({ club: { cap, token, now }, me }: OwnProps): string {
     case "covered":
       return t("You are covered.");
     case "leaving":
-      return t("Your cover has ended. Your whole balance is free on {time}.", { time: momentText(me.leavesAt) });
+      return t("Your cover has ended. You can withdraw your full balance on {time}.", {
+        time: momentText(me.leavesAt),
+      });
   }
 }
 
@@ -79,8 +79,8 @@ function Deposit({ club, me: { user, address, standing } }: OwnProps) {
   return (
     <details open={standing === "short"}>
       <summary>{t("Add to your balance")}</summary>
-      <ActionForm look="primary" label={t("Pay in")} clears={amount} action={() => deposit(user, club, amount.value)}>
-        <AmountField label={t("Amount to pay in")} value={amount} unit={club.token} held={held.value} />
+      <ActionForm look="primary" label={t("Deposit")} clears={amount} action={() => deposit(user, club, amount.value)}>
+        <AmountField label={t("Amount to deposit")} value={amount} unit={club.token} held={held.value} />
       </ActionForm>
     </details>
   );
@@ -91,20 +91,20 @@ function NewClaim({ club, me }: OwnProps) {
   const count = club.members.filter(({ standing }) => standing === "covered").length - 1;
   return (
     <details>
-      <summary>{t("Claim for a loss")}</summary>
+      <summary>{t("File a claim")}</summary>
       <p class="muted">
-        {t("Members who would pay: {count}. Only the file’s hash is published, so send them the file yourself.", {
+        {t("Members who would pay: {count}. Only the file’s hash is published, so send the file to them yourself.", {
           count,
         })}
       </p>
       <ActionForm
         look="primary"
-        label={t("Open the claim")}
+        label={t("Submit claim")}
         action={async () => openClaim(me.user, club, amount.value, file.value ? (await hashFile(file.value)).hash : "")}
       >
-        <FileField label={t("File that shows the loss")} value={file} />
+        <FileField label={t("Evidence of the loss")} value={file} />
         <AmountField
-          label={t("Amount to ask of each")}
+          label={t("Amount to request per member")}
           value={amount}
           unit={club.token}
           held={undefined}

@@ -26,13 +26,13 @@ async function send<Name extends FunctionName<MutualAbi>>(
 function upTo(max: bigint, text: string, token: Token): bigint {
   const amount = parseAmount(text, token);
   if (amount <= max) return amount;
-  throw new UserFacingError("BAD_AMOUNT", t("The most here is {amount}.", { amount: exactText(max, token) }));
+  throw new UserFacingError("BAD_AMOUNT", t("The maximum is {amount}.", { amount: exactText(max, token) }));
 }
 
 /** Says the most that a member can lose. */
 export const riskOf = ({ cap, token }: Pick<Club, "cap" | "token">): string =>
   t(
-    "Claims can take up to {cap} from you in any 30 days, whatever you vote. After you give notice, they can take at most {cap} more.",
+    "Claims can take up to {cap} from you in any 30 days, however you vote. After you give notice, they can take at most {cap} more.",
     { cap: exactText(cap, token) },
   );
 
@@ -41,7 +41,7 @@ export const tokenWarning = (site: Site, { token }: Club): { readonly warning?: 
     ? {}
     : {
         warning: t(
-          "This site does not list the token {address}. It may be false, and you may lose all that you deposit.",
+          "The token {address} is not listed on this site. It may be fake, and you could lose everything you deposit.",
           { address: token.address },
         ),
       };
@@ -56,38 +56,40 @@ export async function createClub(
   const addresses = await resolveAddresses(site, typed.friends.split(/[\s,，]+/).filter(Boolean));
   const friends = addresses.filter((each) => !isSameAddress(each, user.address));
   const call = mutualOf(site).call("createClub", [token.address, cap, typed.name.trim(), friends]);
-  const effect = `${t("Invites {count} friends for 14 days.", { count: friends.length })} ${riskOf({ cap, token })}`;
-  const entry = await transact(user, { label: t("Found the club"), call, terms: { effect } });
+  const effect = `${t("Invites {count} friends. The invitations expire in 14 days.", { count: friends.length })} ${riskOf({ cap, token })}`;
+  const entry = await transact(user, { label: t("Create club"), call, terms: { effect } });
   return emittedIn(entry, [call.to], MUTUAL, "ClubCreated")[0]?.args.clubId;
 }
 
 export const join = (user: ConnectedAccount, club: Club) =>
-  send(user, t("Join the club"), "join", [club.id], { effect: riskOf(club), ...tokenWarning(user.site, club) });
+  send(user, t("Join club"), "join", [club.id], { effect: riskOf(club), ...tokenWarning(user.site, club) });
 
 export const admit = (user: ConnectedAccount, club: Club, account: string) =>
   send(user, t("Vote to admit"), "admit", [club.id, account], {
-    effect: t("If more than half of the members agree within 7 days, {account} may join.", { account }),
+    effect: t("If a majority of the members agree within 7 days, {account} can join.", { account }),
   });
 
 export const expel = (user: ConnectedAccount, club: Club, account: string) =>
   send(user, t("Vote to expel"), "expel", [club.id, account], {
     effect: t(
-      "If more than half of the members agree within 7 days, {account} loses the cover, and leaves with their balance.",
+      "If a majority of the members agree within 7 days, {account} loses their cover and leaves with their balance.",
       { account },
     ),
   });
 
 export const giveNotice = (user: ConnectedAccount, { id, cap, token }: Club) =>
-  send(user, t("Leave the club"), "giveNotice", [id], {
+  send(user, t("Leave club"), "giveNotice", [id], {
     effect: t(
-      "You give notice, and cannot take it back. Your cover ends now. Open claims can still take up to {cap}. In 14 days you can withdraw the rest.",
+      "Giving notice cannot be undone, and your cover ends immediately. Open claims can still take up to {cap}. You can withdraw the rest in 14 days.",
       { cap: exactText(cap, token) },
     ),
   });
 
 export async function deposit(user: ConnectedAccount, club: Club, text: string): Promise<string> {
-  const [{ token }, label, amount] = [club, t("Pay in"), parseAmount(text, club.token)];
-  const locked = t("Up to {cap} stay locked until 14 days after your notice.", { cap: exactText(club.cap, token) });
+  const [{ token }, label, amount] = [club, t("Deposit"), parseAmount(text, club.token)];
+  const locked = t("Up to {cap} stays locked until 14 days after you give notice.", {
+    cap: exactText(club.cap, token),
+  });
   const terms = { effect: `${riskOf(club)} ${locked}`, ...tokenWarning(user.site, club) };
   await spend(user, {
     label,
@@ -101,7 +103,7 @@ export async function deposit(user: ConnectedAccount, club: Club, text: string):
 
 export async function withdraw(user: ConnectedAccount, { id, token }: Club, text: string): Promise<string> {
   const amount = parseAmount(text, token);
-  return send(user, t("Take it out"), "withdraw", [id, amount, user.address], {
+  return send(user, t("Withdraw"), "withdraw", [id, amount, user.address], {
     arrives: exactText(amount, token),
   });
 }
@@ -113,10 +115,10 @@ export async function openClaim(
   document: string,
 ): Promise<string> {
   const asked = upTo(cap, text, token);
-  if (document === "") throw new UserFacingError("NO_FILE", t("Choose the file that shows your loss."));
-  return send(user, t("Open the claim"), "openClaim", [id, asked, document], {
+  if (document === "") throw new UserFacingError("NO_FILE", t("Choose a file as evidence of your loss."));
+  return send(user, t("Submit claim"), "openClaim", [id, asked, document], {
     effect: t(
-      "Asks each covered member for {amount}. They vote for 7 days. Come back to settle in the 7 days after that, or the claim lapses.",
+      "Requests {amount} from each covered member. Voting lasts 7 days. You then have 7 days to settle the claim before it expires.",
       { amount: exactText(asked, token) },
     ),
   });
@@ -125,17 +127,20 @@ export async function openClaim(
 export async function vote(user: ConnectedAccount, { token }: Club, claim: OpenClaim, text: string): Promise<string> {
   const amount = parseAmountOrZero(text, token) === 0n ? 0n : upTo(claim.asked, text, token);
   return send(user, t("Vote"), "vote", [claim.id, amount], {
-    effect: t("You vote that each pays {amount} to {claimant}. You pay what the majority reaches: at most {asked}.", {
-      amount: exactText(amount, token),
-      claimant: claim.claimant,
-      asked: exactText(claim.asked, token),
-    }),
+    effect: t(
+      "You vote for each member to pay {amount} to {claimant}. You pay the amount that the majority approves, up to {asked}.",
+      {
+        amount: exactText(amount, token),
+        claimant: claim.claimant,
+        asked: exactText(claim.asked, token),
+      },
+    ),
   });
 }
 
 export const shortRoomText = ({ room, token }: Club): string =>
   t(
-    "The cap leaves only {room} per head now. The claimant can accept that, or wait until earlier payments are 30 days old.",
+    "Only {room} per member is left under the cap. The claimant can accept that, or wait until earlier payments are 30 days old.",
     { room: exactText(room, token) },
   );
 
@@ -145,8 +150,8 @@ export function settle(
   { id, award, payers, claimant }: OpenClaim,
 ): Promise<string> {
   const amount = exactText(lesser(award, club.room), club.token);
-  return send(user, t("Settle the claim"), "settle", [id], {
-    effect: t("Moves {amount} from each of {count} balances to that of {claimant}.", {
+  return send(user, t("Settle claim"), "settle", [id], {
+    effect: t("Transfers {amount} from each paying member ({count} in total) to the balance of {claimant}.", {
       amount,
       count: payers.length,
       claimant,

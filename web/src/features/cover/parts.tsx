@@ -19,11 +19,11 @@ export interface ClubProps {
 
 const BADGES: Readonly<Record<Standing, { readonly word: string; readonly text: string }>> = {
   outside: { word: "ended", text: t("Not a member") },
-  invited: { word: "sent", text: t("Invited to join") },
+  invited: { word: "sent", text: t("Invited") },
   short: { word: "low", text: t("Below the cap") },
   waiting: { word: "sent", text: t("Not covered yet") },
   covered: { word: "active", text: t("Covered") },
-  leaving: { word: "ended", text: t("On notice") },
+  leaving: { word: "ended", text: t("Leaving") },
 };
 
 export const StandingBadge = ({ of }: { readonly of: Person }) => <Badge {...BADGES[of.standing]} />;

@@ -20,7 +20,7 @@ export function Distribution({ token }: { readonly token: Supply }) {
               <Allocations rows={allocations} unit={token} issued={BigInt(token.backing)} />
             ) : (
               <p class="problem">
-                {t("The issuer declared a distribution, but created the token with other holdings.")}
+                {t("The issuer declared a distribution, but created the token with different allocations.")}
               </p>
             )}
           </Section>
@@ -43,7 +43,9 @@ function Allocations({ rows, unit, issued }: AllocationsProps) {
     <>
       {issued > total && (
         <p class="problem">
-          {t("{amount} more were issued outside this table.", { amount: amountText(issued - total, unit) })}
+          {t("An additional {amount} was issued outside this distribution.", {
+            amount: amountText(issued - total, unit),
+          })}
         </p>
       )}
       <Table
@@ -70,7 +72,7 @@ function Allocations({ rows, unit, issued }: AllocationsProps) {
       />
       <p class="muted">
         {t(
-          "Nobody can shorten these locks. While the issuer keeps its roles, it can freeze and pause the token, issue up to its cap, and link a chain that mints more.",
+          "These locks cannot be shortened. While the issuer keeps its roles, it can freeze and pause the token, issue up to the cap, and link another chain that mints more.",
         )}
       </p>
     </>
@@ -81,6 +83,6 @@ function termsText({ start, duration, cliff }: IndexedAllocation): string {
   const days = { start: dayText(start), end: dayText(start + duration), cliff: dayText(start + cliff) };
   if (cliff === duration) return days.end;
   return cliff === 0
-    ? t("evenly from {start} to {end}", days)
-    : t("evenly from {start} to {end}, nothing before {cliff}", days);
+    ? t("linearly from {start} to {end}", days)
+    : t("linearly from {start} to {end}, with a cliff on {cliff}", days);
 }

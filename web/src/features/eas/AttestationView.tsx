@@ -29,15 +29,17 @@ interface Props {
 /** An index can leave steps out, so even its whole list is only its word. */
 const OTHER_STEPS = {
   whole: t(
-    "This site’s index finds later steps and forks. Before you rely on there being no more, ask another site too.",
+    "Later steps and forks are reported by this site’s indexer. To be sure that none are missing, check another site too.",
   ),
   cut: t("This lot has more than 100 steps. Later ones are shown only if they lead to this one."),
-  behind: t("This site’s index has not read all steps yet: later ones and forks may be missing."),
+  behind: t("This site’s indexer is still syncing, so later steps and forks may be missing."),
 };
 
 const NOT_SHOWN = {
-  unknown: t("The chain has no well-formed record with this id. Check the link."),
-  stray: t("Do not rely on this record: its writer was not named, or it does not fit the record before it."),
+  unknown: t("No valid attestation with this ID exists on-chain. Check the link."),
+  stray: t(
+    "Do not rely on this attestation. Its attester was not authorized by the previous step, or it does not match that step.",
+  ),
 };
 
 /** One record as the chain has it, with its trace or its consent. */
@@ -47,7 +49,7 @@ export function AttestationView({ site, uid }: { readonly site: Site; readonly u
     everyMs: (found) => (typeof found === "object" && found.listing === "behind" ? SOON_MS : MINUTE_MS),
   });
   const found = query.value;
-  const title = typeof found === "object" && maySee(found) ? KINDS[found.attestation.kind] : t("A record");
+  const title = typeof found === "object" && maySee(found) ? KINDS[found.attestation.kind] : t("Attestation");
   return (
     <SiteFrame title={title} back="/attestations">
       <div class="column">
@@ -59,7 +61,11 @@ export function AttestationView({ site, uid }: { readonly site: Site; readonly u
         ) : maySee(found) ? (
           <Shown found={found} />
         ) : (
-          <p>{t("This site has found no consent to show this record. If it is by you or about you, sign in.")}</p>
+          <p>
+            {t(
+              "This attestation is hidden because this site found no consent to show it. If you are its attester or subject, sign in.",
+            )}
+          </p>
         )}
       </div>
     </SiteFrame>
@@ -81,12 +87,12 @@ function Shown({ found }: Props) {
       <div role="status">{dropped.value && <Verdict found={found} file={dropped.value} />}</div>
       {user && needsConsent(attestation.kind) && <PersonalActions user={user} found={found} />}
       {user && trace && attestation.subject === ownAddress() && found.depth < ATTESTATION_LIMITS.stepsInLine && (
-        <Section title={t("You are named as the next writer")}>
+        <Section title={t("You are the next attester")}>
           <StepForm user={user} previous={attestation} />
         </Section>
       )}
-      <Section title={t("Link to this record")}>
-        <QrCode text={link} label={t("Link to this record")} />
+      <Section title={t("Link to this attestation")}>
+        <QrCode text={link} label={t("Link to this attestation")} />
         <p>
           <code>{link}</code>
         </p>
@@ -100,8 +106,8 @@ function Fields({ found: { attestation, marks, consents, isWithheld, listing } }
   const { kind, text, subject, expires, document } = attestation;
   const until = Math.max(...consents.map((consent) => consent.expires ?? Infinity));
   const given = Number.isFinite(until)
-    ? t("Given until {time}", { time: momentText(until) })
-    : t("Given until it is withdrawn");
+    ? t("Granted until {time}", { time: momentText(until) })
+    : t("Granted until revoked");
   return (
     <>
       {text && (
@@ -112,9 +118,9 @@ function Fields({ found: { attestation, marks, consents, isWithheld, listing } }
       <Byline attestation={attestation} marks={marks} />
       <Details
         of={{
-          [t("Writer")]: <code>{attestation.writer}</code>,
-          [t("About whom")]: subject && <code>{subject}</code>,
-          [t("Applies from")]: kind === "notice" && momentText(appliesFrom(attestation)),
+          [t("Attester")]: <code>{attestation.writer}</code>,
+          [t("Subject")]: subject && <code>{subject}</code>,
+          [t("Effective from")]: kind === "notice" && momentText(appliesFrom(attestation)),
           [t("Valid until")]: expires && momentText(expires),
           [KINDS.consent]: needsConsent(kind) && (isWithheld ? noConsentText(listing) : given),
           "SHA-256": <code>{document}</code>,
@@ -131,11 +137,11 @@ function Trace({ found, trace }: Props & { readonly trace: Branch }) {
       <h2>
         <bdi>{attestation.lot}</bdi>
       </h2>
-      <p class="muted">{rich("Begun by {writer}", { writer: <code>{attestations[0]?.writer}</code> })}</p>
+      <p class="muted">{rich("Started by {writer}", { writer: <code>{attestations[0]?.writer}</code> })}</p>
       {trace.forks.length > 0 && (
         <p class="problem">
           {t(
-            "This trace forks: one writer has recorded several ways for the same lot. It may have been split, or sold twice. Ask that writer.",
+            "This trace has a fork: one attester recorded more than one next step for the same lot. The lot may have been split or sold twice. Ask that attester.",
           )}
         </p>
       )}
@@ -164,10 +170,10 @@ function Steps({ found, branch: { steps, forks } }: Props & { readonly branch: B
       {forks.length === 0 && (
         <p>
           {last?.subject
-            ? rich("Handed to {writer}, who has not confirmed it.", { writer: <Address id={last.subject} /> })
+            ? rich("Handed to {writer}, who has not confirmed it yet.", { writer: <Address id={last.subject} /> })
             : t("The trace ends here.")}{" "}
           {last?.subject === ownAddress() && last.uid !== found.attestation.uid && (
-            <a href={`/attestations/${last.uid}`}>{t("Write the step")}</a>
+            <a href={`/attestations/${last.uid}`}>{t("Add step")}</a>
           )}
         </p>
       )}
@@ -188,19 +194,21 @@ function Verdict({
   const [match, original] = [attestations.find(({ document }) => document === hash), unsalted(content)];
   if (match === undefined)
     return (
-      <p class="card problem">{t("{name} is not recorded here. It is another file, or it was changed.", { name })}</p>
+      <p class="card problem">
+        {t("{name} does not match this attestation. It is a different file, or it was modified.", { name })}
+      </p>
     );
   return (
     <div class="card">
       {isInForce(match, marks.now) ? (
-        <p class="same">{t("{name} is unchanged since this writer recorded it:", { name })}</p>
+        <p class="same">{t("{name} is unchanged since this attestation:", { name })}</p>
       ) : (
-        <p class="problem">{t("{name} was recorded, but its record no longer holds:", { name })}</p>
+        <p class="problem">{t("{name} matches an attestation that is no longer valid:", { name })}</p>
       )}
       <Byline attestation={match} marks={marks} />
       {original && (
         <button onClick={() => save({ name: name.replace(SALTED_ENDING, ""), content: original })}>
-          {t("Save the document inside it")}
+          {t("Save original document")}
         </button>
       )}
     </div>

@@ -44,12 +44,12 @@ export function AttestationsPage({ id }: WithId) {
 function listsOf({ lot, account = "", document = "" }: Readonly<Record<string, string>>): Record<string, string> {
   if (lot) return { [`lot=${encodeURIComponent(lot)}&depth=1&order=oldest`]: t("Lots with this name, oldest first") };
   if (/^0x[0-9a-f]{64}$/.test(document))
-    return { [`document=${document}&order=oldest`]: t("All records of this file") };
+    return { [`document=${document}&order=oldest`]: t("All attestations for this file") };
   if (!/^0x[0-9a-f]{40}$/.test(account))
     return { "kind=trace&depth=1": t("New lots"), "kind=notice": t("Public notices") };
   return {
     [`subject=${account}`]: t("Handed to or about {account}", { account: accountText(account) }),
-    [`writer=${account}`]: t("Written by {account}", { account: accountText(account) }),
+    [`writer=${account}`]: t("Attested by {account}", { account: accountText(account) }),
   };
 }
 
@@ -60,24 +60,24 @@ function Overview({ site }: { readonly site: Site }) {
   const writers = query.writers ?? (query.lot || query.account || query.document ? "all" : "certified");
   const others = new URLSearchParams({ ...query, writers: writers === "all" ? "certified" : "all" });
   return (
-    <SiteFrame title={t("Records")}>
+    <SiteFrame title={t("Attestations")}>
       <div class="column">
         <FileDrop />
         <div role="status">{dropped.value && <Matches site={site} file={dropped.value} />}</div>
         <ActionForm
-          label={t("Find the lot")}
+          label={t("Find lot")}
           action={async () => route(`/attestations?lot=${encodeURIComponent(lot.value.trim())}`)}
         >
-          <TextField label={t("Name of the lot")} value={lot} />
+          <TextField label={t("Lot name")} value={lot} />
         </ActionForm>
       </div>
       <p class="row">
         <a class="button primary" href="/attestations/new">
-          {t("Write a record")}
+          {t("New attestation")}
         </a>
-        {own && <a href={`/attestations?account=${own}`}>{t("Your records")}</a>}
+        {own && <a href={`/attestations?account=${own}`}>{t("Your attestations")}</a>}
         <a href={`/attestations?${others}`}>
-          {writers === "all" ? t("Show certified writers only") : t("Show writers without a certificate too")}
+          {writers === "all" ? t("Show certified attesters only") : t("Show all attesters")}
         </a>
       </p>
       {Object.entries(listsOf(query)).map(([filter, title]) => (
@@ -92,7 +92,7 @@ function Overview({ site }: { readonly site: Site }) {
                 <AttestationLink attestation={attestation} /> <Ended attestation={attestation} now={now} />
               </>
             ),
-            [t("Writer")]: (attestation) => <Writer {...attestation} />,
+            [t("Attester")]: (attestation) => <Writer {...attestation} />,
             [t("When")]: ({ time }) => <Ago time={time} />,
           }}
         />
@@ -116,17 +116,17 @@ function Matches({ site, file: { name, hash } }: { readonly site: Site; readonly
       ) : found.matches.length === 0 ? (
         <p class="problem">
           {t(
-            "This site has found no record of {name}. One changed byte makes another file; a new record takes a moment to appear.",
+            "No attestation was found for {name}. The file must match byte for byte, and a new attestation takes a moment to appear.",
             { name },
           )}
         </p>
       ) : (
-        <p>{t("{name} is the file of these records:", { name })}</p>
+        <p>{t("{name} matches these attestations:", { name })}</p>
       )}
       {found?.matches.map(({ attestation, isWithheld }) => (
         <div class="match" key={attestation.uid}>
           {isWithheld ? (
-            <a href={`/attestations/${attestation.uid}`}>{t("A record that needs its subject’s consent")}</a>
+            <a href={`/attestations/${attestation.uid}`}>{t("Attestation hidden until its subject consents")}</a>
           ) : (
             <>
               <AttestationLink attestation={attestation} />
@@ -135,7 +135,7 @@ function Matches({ site, file: { name, hash } }: { readonly site: Site; readonly
           )}
         </div>
       ))}
-      {found?.hasMore && <a href={`/attestations?document=${hash}`}>{t("All records of this file")}</a>}
+      {found?.hasMore && <a href={`/attestations?document=${hash}`}>{t("All attestations for this file")}</a>}
     </div>
   );
 }

@@ -35,7 +35,7 @@ export function FileDrop() {
     <>
       <label ref={field} class="drop">
         <strong>{t("Check a file")}</strong>
-        {t("Drop it on this page, or choose it here. It stays on your device.")}
+        {t("Drop a file on this page, or choose one here. It stays on your device.")}
         <input
           type="file"
           onChange={({ currentTarget }) => {

@@ -12,9 +12,9 @@ import { t } from "../../ui/language";
 import { momentText } from "../../ui/text";
 
 const FAULTS: Readonly<Record<string, string>> = {
-  lot: t("Name the lot in at most 64 letters, or 21 Chinese characters, without invisible ones."),
-  text: t("Write a text of at most 200 letters, or 66 Chinese characters, without invisible ones."),
-  document: t("Choose the record’s file."),
+  lot: t("Enter a lot name of up to 64 letters or 21 Chinese characters, with no invisible characters."),
+  text: t("Enter up to 200 letters or 66 Chinese characters, with no invisible characters."),
+  document: t("Choose a file to attest."),
 };
 
 /** A record to be written, with the words of its review. */
@@ -69,8 +69,8 @@ export type AttestationDetails = Exclude<Awaited<ReturnType<typeof readAttestati
 /** Says why a record has no consent: there may be one that the index has not listed. */
 export const noConsentText = (listing: AttestationDetails["listing"]): string =>
   listing === "whole"
-    ? t("None found: this site shows it only to its writer and its subject.")
-    : t("Not known: the index does not answer in full.");
+    ? t("None found. This site shows the attestation only to its attester and its subject.")
+    : t("Unknown, because the indexer’s response is incomplete.");
 
 /**
  * Finds the records of a file, as the chain has them. Anybody can copy a hash, so these are the first ones of certified
@@ -105,9 +105,10 @@ export async function forkWarning(
   const place = refersTo ? `refersTo=${refersTo}` : `origin=${address}&lot=${encodeURIComponent(lot)}`;
   const found = await listAttestations(site, `${place}&limit=1`).catch(() => undefined);
   if (found === undefined)
-    return t("The index does not answer. If you have written this step before, this one is a fork.");
+    return t("The indexer is unavailable. If you have already added this step, adding it again creates a fork.");
   return (
-    found.rows.length > 0 && t("You have written this step of the lot before. Another one shows as a fork, for good.")
+    found.rows.length > 0 &&
+    t("You have already added this step for this lot. Adding another creates a permanent fork.")
   );
 }
 
@@ -117,17 +118,19 @@ export async function writeAttestation(user: ConnectedAccount, draft: Draft): Pr
   const [content, { chainId }] = [{ ...draft.content, subject: subject?.address }, site.home];
   const [fault, reader] = [format.faultOf(content), await readerOf(site)];
   if (fault !== undefined || (content.expires ?? Infinity) <= reader.source.now)
-    throw new UserFacingError("BAD_ATTESTATION", FAULTS[fault ?? ""] ?? t("Choose a day in the future, or none."));
+    throw new UserFacingError("BAD_ATTESTATION", FAULTS[fault ?? ""] ?? t("Choose a future date, or leave it empty."));
   await reader.register(content.kind, (call) => {
     const terms = {
-      effect: t("You are the first to write this kind of record. This registers its format, once for everybody."),
+      effect: t(
+        "This is the first attestation of its type, so its schema must be registered first. This happens only once per network.",
+      ),
     };
-    return transact(user, { label: t("Register the format"), call: { ...call, chainId }, terms });
+    return transact(user, { label: t("Register schema"), call: { ...call, chainId }, terms });
   });
   const { review } = subject ? payingTo(user, subject) : user;
   const call = { chainId, to: easOf(site), data: format.encodeAttest(content) };
   const { validFrom, expires } = content;
-  const [time, words] = validFrom ? [validFrom, t("Applies from")] : [expires, t("Valid until")];
+  const [time, words] = validFrom ? [validFrom, t("Effective from")] : [expires, t("Valid until")];
   const when = time === undefined ? undefined : `${words} ${momentText(Math.max(time, reader.source.now))}`;
   const { logs = [] } = await transact(
     { ...user, review: (terms) => review(terms).then(draft.onConfirmed) },

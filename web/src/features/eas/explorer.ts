@@ -4,9 +4,9 @@ import type { EventSentences } from "../explorer/sentences";
 
 export const EXPLORER: ExplorerExtension = {
   sentences: untranslated({
-    "EAS.Attested": "{attester} wrote a record",
-    "EAS.Revoked": "{attester} revoked a record",
+    "EAS.Attested": "{attester} created an attestation",
+    "EAS.Revoked": "{attester} revoked an attestation",
   } satisfies EventSentences),
   subjectOf: ({ contract, args }) => (contract === "EAS" ? { kind: "attestations", id: args.uid } : undefined),
-  addressLinks: (address) => ({ [`/attestations?account=${address}`]: t("Records by and for this account") }),
+  addressLinks: (address) => ({ [`/attestations?account=${address}`]: t("Attestations by and about this account") }),
 };

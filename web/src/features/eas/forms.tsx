@@ -35,14 +35,14 @@ function useWriting() {
     route(`/attestations/${await writeAttestation(...given)}`, true);
 }
 
-export const NewAttestation = () => <AccountFrame title={t("Write a record")} back="/attestations" Content={Choice} />;
+export const NewAttestation = () => <AccountFrame title={t("New attestation")} back="/attestations" Content={Choice} />;
 
 function Choice({ user }: AccountProps) {
   const kind = useSignal<AttestationKind>("trace");
   return (
     <div class="column">
       <SelectField
-        label={t("Kind of record")}
+        label={t("Attestation type")}
         value={kind}
         options={Object.entries(KINDS).filter(([each]) => each !== "consent")}
       />
@@ -54,7 +54,7 @@ function Choice({ user }: AccountProps) {
         <PersonalForm user={user} kind={kind.value} />
       )}
       <p class="muted">
-        {t("Only the hash of a file is written. Keep the file, and give it to those who should read it.")}
+        {t("Only the file’s hash is published. Keep the file, and share it with anyone who needs to read it.")}
       </p>
     </div>
   );
@@ -63,38 +63,36 @@ function Choice({ user }: AccountProps) {
 /** The form for the first step of a lot, or for the one after `previous`. */
 export function StepForm({ user, previous }: AccountProps & { readonly previous?: EasAttestation }) {
   const [name, words, next] = [useSignal(previous?.lot ?? ""), useSignal(""), useSignal("")];
-  const [file, write, label] = [useFile(), useWriting(), t("Write the step")];
+  const [file, write, label] = [useFile(), useWriting(), t("Add step")];
   const action = async (): Promise<void> => {
     const [lot, text] = [tidyText(name.value), tidyText(words.value)];
     const subject = next.value.trim() === "" ? undefined : await resolveAccount(user.site, next.value);
     const content = { kind: "trace", lot, text, refersTo: previous?.uid, document: await documentOf(file) } as const;
     const effect = subject
-      ? t("Publishes “{text}” for the lot {lot}, for good. Only the account below can write the next step.", {
+      ? t("Publishes “{text}” permanently for lot {lot}. Only the account below can add the next step.", {
           text,
           lot,
         })
-      : t("Publishes “{text}” for the lot {lot}, for good. Nobody can write a step after it.", { text, lot });
+      : t("Publishes “{text}” permanently for lot {lot}. No further step can be added.", { text, lot });
     const warning = await forkWarning(user, content);
     await write(user, { label, effect, warning, content, subject });
   };
   return (
     <ActionForm look="primary" label={label} action={action}>
-      {previous === undefined && <TextField label={t("Name of the lot")} value={name} />}
-      <TextField label={t("What was done")} value={words} />
-      <TextField label={t("Next writer: a name or an address")} value={next} placeholder={t("Empty: the trace ends")} />
-      <FileField label={t("Document, if there is one")} value={file} />
+      {previous === undefined && <TextField label={t("Lot name")} value={name} />}
+      <TextField label={t("Step description")} value={words} />
+      <TextField
+        label={t("Next attester (name or address)")}
+        value={next}
+        placeholder={t("Leave empty to end the trace")}
+      />
+      <FileField label={t("Document (optional)")} value={file} />
     </ActionForm>
   );
 }
 
 function NoticeForm({ user }: AccountProps) {
-  const [title, day, file, write, label] = [
-    useSignal(""),
-    useSignal(""),
-    useFile(),
-    useWriting(),
-    t("Publish the notice"),
-  ];
+  const [title, day, file, write, label] = [useSignal(""), useSignal(""), useFile(), useWriting(), t("Publish notice")];
   const action = async (): Promise<void> => {
     const text = tidyText(title.value);
     const content = {
@@ -103,13 +101,13 @@ function NoticeForm({ user }: AccountProps) {
       document: await documentOf(file),
       validFrom: secondsOf(day, "00:00"),
     } as const;
-    await write(user, { label, content, effect: t("Publishes “{text}” with the file’s hash, for good.", { text }) });
+    await write(user, { label, content, effect: t("Publishes “{text}” and the file’s hash permanently.", { text }) });
   };
   return (
     <ActionForm look="primary" label={label} action={action}>
-      <TextField label={t("Title of the notice")} value={title} />
-      <FileField label={t("Its document")} value={file} />
-      <DayField label={t("First day, if not today")} value={day} />
+      <TextField label={t("Notice title")} value={title} />
+      <FileField label={t("Document")} value={file} />
+      <DayField label={t("Effective date (default: today)")} value={day} />
     </ActionForm>
   );
 }
@@ -128,18 +126,20 @@ function PersonalForm({ user, kind }: AccountProps & { readonly kind: Attestatio
     await write(user, {
       ...{ label: KINDS[kind], subject, content: { kind, document: copy?.hash, expires: secondsOf(day, "23:59:59") } },
       effect: t(
-        "Saves {name} on this device, and writes its hash. Give that copy to the account below: no other file fits the record.",
+        "Saves {name} to this device and publishes its hash. Send that copy to the account below, because no other file will match the attestation.",
         { name: copy?.name },
       ),
-      warning: t("Even without consent, the chain shows both accounts, the time and the kind of record, for good."),
+      warning: t(
+        "Even without consent, both accounts, the time and the attestation type are permanently visible on-chain.",
+      ),
       onConfirmed: () => copy && save(copy),
     });
   };
   return (
-    <ActionForm look="primary" label={t("Write the record")} action={action}>
-      <TextField label={t("About whom: a name or an address")} value={about} />
-      <FileField label={t("Its document")} value={file} />
-      <DayField label={t("Last day, if there is one")} value={day} />
+    <ActionForm look="primary" label={t("Create attestation")} action={action}>
+      <TextField label={t("Subject (name or address)")} value={about} />
+      <FileField label={t("Document")} value={file} />
+      <DayField label={t("Expiry date (optional)")} value={day} />
     </ActionForm>
   );
 }
@@ -149,7 +149,7 @@ export function PersonalActions({
   user,
   found: { attestation, consents, isWithheld, marks },
 }: AccountProps & { readonly found: AttestationDetails }) {
-  const [day, write, label] = [useSignal(""), useWriting(), t("Consent to show it")];
+  const [day, write, label] = [useSignal(""), useWriting(), t("Give consent")];
   const [isSubject, isWriter] = [attestation.subject, attestation.writer].map((each) =>
     isSameAddress(each, user.address),
   );
@@ -158,9 +158,11 @@ export function PersonalActions({
     if (dropped.value?.hash !== document)
       throw new UserFacingError(
         "FILE_NOT_CHECKED",
-        t("Check the record’s file first, and read it. Its writer gives it to you."),
+        t("Check and read the attested file first. You can get it from the attester."),
       );
-    const effect = t("Shows everybody that you accept this record. Only those who have its file can read it.");
+    const effect = t(
+      "Shows publicly that you accept this attestation. Only people who have its file can read the content.",
+    );
     await write(user, {
       label,
       effect,
@@ -174,19 +176,19 @@ export function PersonalActions({
     <>
       {isSubject && isWithheld && isInForce(attestation, marks.now) && (
         <ActionForm look="primary" label={label} action={consent}>
-          <DayField label={t("Last day, if there is one")} value={day} />
+          <DayField label={t("Expiry date (optional)")} value={day} />
         </ActionForm>
       )}
       {isSubject &&
         !isWithheld &&
         revocation(
-          t("Withdraw your consent"),
-          t("Sites stop showing the record. Those who have its file keep it."),
+          t("Revoke consent"),
+          t("Sites stop showing the attestation. Anyone who already has its file keeps it."),
           consents,
         )}
       {isWriter &&
         isInForce(attestation, marks.now) &&
-        revocation(t("Revoke the record"), t("Marks the record as revoked, for good."), [attestation])}
+        revocation(t("Revoke attestation"), t("Permanently marks the attestation as revoked."), [attestation])}
     </>
   );
 }

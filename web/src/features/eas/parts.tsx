@@ -6,7 +6,7 @@ import { momentText } from "../../ui/text";
 import type { Marks } from "./attestations";
 
 export const KINDS: Readonly<Record<AttestationKind, string>> = {
-  trace: t("Trace of a lot"),
+  trace: t("Supply chain trace"),
   notice: t("Public notice"),
   credit: t("Credit record"),
   identity: t("Identity check"),
@@ -16,14 +16,17 @@ export const KINDS: Readonly<Record<AttestationKind, string>> = {
 export const Writer = ({ writer, isCertified }: { readonly writer: string; readonly isCertified: boolean }) => (
   <>
     <Address id={writer} />{" "}
-    <Badge word={isCertified ? "active" : "unknown"} text={isCertified ? t("certified writer") : t("no certificate")} />
+    <Badge
+      word={isCertified ? "active" : "unknown"}
+      text={isCertified ? t("certified attester") : t("not certified")}
+    />
   </>
 );
 
 /** Marks a record that is no longer in force. */
 export const Ended = ({ attestation, now }: { readonly attestation: EasAttestation; readonly now: number }) =>
   !isInForce(attestation, now) && (
-    <Badge word="failed" text={attestation.revoked ? t("revoked by its writer") : t("no longer valid")} />
+    <Badge word="failed" text={attestation.revoked ? t("revoked by attester") : t("no longer valid")} />
   );
 
 export const AttestationLink = ({
@@ -47,7 +50,7 @@ export const Byline = ({ attestation, marks }: { readonly attestation: EasAttest
 export const Caution = () => (
   <p class="muted">
     {t(
-      "A record proves who wrote it and when, not that it is true. Anybody can write one, under any lot’s name: look at the writer. A certified writer is one whom this network now permits to issue tokens.",
+      "An attestation proves who published it and when, but not that it is true. Anyone can publish one under any lot name, so check the attester. Certified attesters are the accounts that this network currently allows to issue tokens.",
     )}
   </p>
 );

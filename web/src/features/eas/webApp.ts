@@ -12,6 +12,6 @@ export const EAS_APP: WebApp = {
     "/attestations/:id": attestations,
   },
   parentTab: "/explorer",
-  links: () => ({ explorer: { "/attestations": t("Records") } }),
+  links: () => ({ explorer: { "/attestations": t("Attestations") } }),
   explorer: async () => (await import("./explorer")).EXPLORER,
 };

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { IndexedEvent, Match } from "../../../../protocol/api/indexerApi";
-import { amountOf, assetOf, humanize } from "./format";
+import { amountOf, assetUnit, humanize } from "./format";
 import { useKnown } from "./known";
 import { explorerExtensions, sentenceOf } from "./sentence";
 import { List } from "./List";
@@ -52,7 +52,7 @@ export function Values({ of, chainId, isWhole = false }: ValuesProps) {
     if (typeof value === "object" && value !== null) return <Values of={value} chainId={chainId} isWhole={isWhole} />;
     const text = String(value);
     if (/^0x[0-9a-f]{40}$/.test(text)) return <Address id={text} chainId={chainId} />;
-    if (chainId === 0 && AMOUNTS.includes(name) && "asset" in of) return assetOf(value, of.asset);
+    if (chainId === 0 && AMOUNTS.includes(name) && "asset" in of) return amountOf(text, assetUnit(of.asset));
     const isLeaf = typeof value === "number" && value > 0 && LEAVES.includes(name);
     const to = isLeaf ? "leaves" : name === "id" && text.length >= ITEM_DIGITS ? "items" : LINKS[name];
     if (to !== undefined) return <Link to={to} id={text} />;
@@ -121,12 +121,12 @@ export function Events({ title, filter, isWhole = false }: EventsProps) {
                 ))}
             </div>
             <details open={isWhole}>
-              <summary>{t("Raw fields")}</summary>
+              <summary>{t("Raw data")}</summary>
               {event.name} <Values of={argsOf(event)} chainId={event.chainId} isWhole={isWhole} />
             </details>
           </>
         ),
-        [t("Where")]: ({ chainId, block, emitter, contract }) =>
+        [t("Source")]: ({ chainId, block, emitter, contract }) =>
           chainId === 0 ? (
             <Link to="batches" id={block}>
               {t("layer 2, batch {block}", { block })}

@@ -77,7 +77,7 @@ function Freshness() {
         ) : (
           <span class="problem">
             {nameOf(chainId)}:{" "}
-            {read ? t("all that is shown is {time} old", { time: durationText(now - read.time) }) : t("not read yet")}
+            {read ? t("data is {time} old", { time: durationText(now - read.time) }) : t("not indexed yet")}
           </span>
         ),
       )}

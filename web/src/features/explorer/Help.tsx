@@ -24,18 +24,18 @@ const MESSAGES: Readonly<Record<Remedy, readonly [button: string, explanation: s
   deliver: [
     t("Deliver"),
     t(
-      "You send it with the published signatures, after those that wait before it. You pay the gas and earn their fees: your wallet page shows them once the result is home.",
+      "Deliver this message, and any queued before it, using the published signatures. You pay the gas and earn their fees, which appear in your wallet after the acknowledgment is relayed.",
     ),
   ],
   acknowledge: [
-    t("Send the result"),
+    t("Send acknowledgment"),
     t(
-      "You send the signed result to the source. That credits the carrier’s fee, and allows a reclaim after a failure.",
+      "Send the signed acknowledgment to the source chain. This credits the deliverer’s fee and lets a failed transfer be reclaimed.",
     ),
   ],
-  topUp: [t("Top up"), t("Its carrier earns this too. You do not get it back, and it does not lift a pause.")],
-  retry: [t("Retry"), t("The gateway calls its recipient again, with your gas.")],
-  reclaim: [t("Reclaim"), t("The tokens go back to the holder who sent them, whoever pays for this transaction.")],
+  topUp: [t("Top up"), t("The extra fee goes to the deliverer. It is not refundable and does not unpause a lane.")],
+  retry: [t("Retry"), t("The gateway calls the recipient again. You pay the gas.")],
+  reclaim: [t("Reclaim"), t("The tokens return to their original sender, no matter who pays for this transaction.")],
 };
 
 /** Lets anybody with a wallet do for a message what it waits for. */
@@ -71,7 +71,7 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
   return (
     <>
       <p>{explanation}</p>
-      {remedy === "topUp" && <DecimalField label={t("Coins to add")} value={amount} />}
+      {remedy === "topUp" && <DecimalField label={t("Additional fee")} value={amount} />}
       <WalletAction label={label} call={call} />
     </>
   );

@@ -82,7 +82,7 @@ function Rows<Row>({ title, path, columns, keyOf, page, linkTo, isFirst }: RowsP
         {shown.current.next !== undefined && <a href={linkTo(shown.current.next)}>{t("Older")}</a>}
         {rows.length > 0 && (
           <a href={`/api${withParameter(path, "format=csv")}`} download={`${title}.csv`}>
-            {page.next === undefined ? "CSV" : t("CSV of up to 1,000")}
+            {page.next === undefined ? "CSV" : t("CSV (up to 1,000 rows)")}
           </a>
         )}
       </p>

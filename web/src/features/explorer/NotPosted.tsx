@@ -22,7 +22,7 @@ export function NotPosted({ what, path }: NotPostedProps) {
       <Title text={t("Not posted yet")} />
       <p>
         {rich(
-          "{badge} The game server has this, and no batch on the blockchain has it yet. So far it is only the game server’s word. This page goes on by itself.",
+          "{badge} The game server reports this, but it is not in an on-chain batch yet, so it is unverified. This page updates automatically.",
           { badge: <Badge word="sent" text={t("not posted")} /> },
         )}
       </p>

@@ -85,7 +85,7 @@ export function Search() {
         autocomplete="off"
         aria-label={t("Search")}
         aria-keyshortcuts="/"
-        placeholder={t("Address, hash, name")}
+        placeholder={t("Address, hash or name")}
         onInput={({ currentTarget }) => suggest(currentTarget.value.trim(), TYPING_MS)}
       />
       <button>{t("Search")}</button>

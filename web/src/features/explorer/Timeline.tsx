@@ -22,7 +22,7 @@ export function Timeline({ steps }: { readonly steps: readonly Step[] }) {
           return (
             <li key={name} class={isDone ? "done" : ""}>
               <strong>{name}</strong>{" "}
-              <span class="muted">{isDone ? time && before && `+${durationText(time - before)}` : t("not yet")}</span>
+              <span class="muted">{isDone ? time && before && `+${durationText(time - before)}` : t("pending")}</span>
               <div class="muted">{text}</div>
             </li>
           );

@@ -1,12 +1,18 @@
 import { readyNetwork } from "../../chain/networkState";
 import { t } from "../../ui/language";
-import { exactAmount, isSameAddress, type Unit } from "../../ui/text";
+import { amountText, exactAmount, isSameAddress, type Unit } from "../../ui/text";
 
-/** Formats an amount exactly: the figures of an equation must add up. */
-export function amountOf(amount: string, unit: Unit = { decimals: 0, symbol: t("units") }): string {
+const rawUnits = (): Unit => ({ decimals: 0, symbol: t("units") });
+
+/** Formats an amount with all its digits, for detail views and for totals that must add up. */
+export function amountOf(amount: string, unit = rawUnits()): string {
   const [whole = "", fraction] = exactAmount(BigInt(amount.replace("-", "")), unit).split(".");
   return `${amount.startsWith("-") ? "−" : ""}${BigInt(whole).toLocaleString("en")}${fraction ? `.${fraction}` : ""} ${unit.symbol}`.trim();
 }
+
+/** Formats an amount, which can be negative, rounded for sentences and lists. */
+export const roundedAmountOf = (amount: string, unit = rawUnits()): string =>
+  `${amount.startsWith("-") ? "−" : ""}${amountText(BigInt(amount.replace("-", "")), unit)}`;
 
 export const COS = { decimals: 18, symbol: "COS" } as const;
 
@@ -19,7 +25,7 @@ export const chainName = (id: number, otherwise = t("chain {id}", { id })): stri
 /** Returns the coin in which a chain's gas is paid. Default: the home chain's. */
 export const nativeTokenOn = (id = readyNetwork()?.chainId ?? 0): Unit => ({
   decimals: 18,
-  symbol: listedChain(id)?.nativeSymbol ?? t("coins"),
+  symbol: listedChain(id)?.nativeSymbol ?? t("native tokens"),
 });
 
 /** Finds a token of the site by its own address on a chain, or by that of its lockbox. */
@@ -31,10 +37,10 @@ export const listedToken = (id: number, wanted: string): Unit | undefined =>
     ),
   );
 
-/** Formats an amount of layer 2, whose asset 0 is the home chain's coin. */
-export function assetOf(amount: unknown, asset: unknown): string {
+/** Returns the unit of a layer 2 asset. Asset 0 is the home chain's native token. */
+export function assetUnit(asset: unknown): Unit {
   const unit = asset === 0 ? nativeTokenOn() : readyNetwork()?.onchain?.tokens.find((token) => token.asset === asset);
-  return amountOf(String(amount), unit ?? { decimals: 0, symbol: t("units of asset {asset}", { asset }) });
+  return unit ?? { decimals: 0, symbol: t("units of asset {asset}", { asset }) };
 }
 
 /** Turns a name such as `SessionOpen` into words. */

@@ -34,7 +34,7 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
   const eventsOf = (query: string) => ask<Page<IndexedEvent>>(server, `/api/events?${query}`);
   const events: IndexedEvent[] = [];
   for (let asked = 0, before: string | undefined = ""; before !== undefined; asked += 100) {
-    if (asked >= MAX_EVENTS) throw new RangeError(t("It has too many moves for this page."));
+    if (asked >= MAX_EVENTS) throw new RangeError(t("It has too many moves to show."));
     const { rows, next }: Page<IndexedEvent> = await eventsOf(
       `subject=session:${id}&limit=100${before && `&before=${before}`}`,
     );
@@ -42,7 +42,7 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
     before = next;
   }
   if (events[0]?.contract === "Layer2" && events[0].name !== "SessionOpen") {
-    throw new RangeError(t("Its beginning is no longer kept."));
+    throw new RangeError(t("Its first moves are no longer stored."));
   }
   const gameId = Number(events[0]?.args.gameId);
   const seats = (events.map(({ args }) => args.seats ?? args.accounts).findLast(Boolean) ?? []) as string[];
@@ -68,7 +68,7 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
     } else if (seat !== undefined || isMissed) {
       const state = await (seat === undefined ? rules.expire(before) : rules.play(before, BigInt(seat), move));
       if (state === undefined || `${state}` !== `${told ?? state}`)
-        throw new RangeError(t("Move {frames} is not by the game’s rules.", { frames: frames.length }));
+        throw new RangeError(t("Move {frames} breaks the game’s rules.", { frames: frames.length }));
       frames.push({ state, event, seat, shares: await sharesOf(rules, bytesToHex(state), seats.length) });
     }
   }

@@ -55,10 +55,10 @@ export function At({ place: { time, block, transaction } }: { readonly place: Pl
 
 /** Words of the API's states. */
 const STATES: Readonly<Record<string, string>> = untranslated({
-  ...{ open: "open", closed: "closed", paused: "paused", paid: "paid", signed: "signed", absent: "not among them" },
-  ...{ posted: "posted", certified: "certified", final: "final", invalid: "false", dropped: "dropped" },
+  ...{ open: "open", closed: "closed", paused: "paused", paid: "paid", signed: "signed", absent: "not included" },
+  ...{ posted: "posted", certified: "certified", final: "final", invalid: "invalid", dropped: "dropped" },
   ...{ balanced: "balanced", unbalanced: "unbalanced", unknown: "unknown", active: "active", slashed: "slashed" },
-  ...{ halted: "halted", late: "late", low: "low", notice: "notice", jailed: "jailed" },
+  ...{ halted: "halted", late: "delayed", low: "low", notice: "notice", jailed: "jailed" },
 });
 
 export const Status = ({ word, text = t(STATES[word] ?? word) }: { readonly word: string; readonly text?: string }) => (
@@ -83,10 +83,10 @@ export function Details({ of }: { readonly of: Readonly<Record<string, Component
 export function NotKnown({ what }: { readonly what: string }) {
   return (
     <>
-      <Title text={t("No such {what} is known", { what })} />
+      <Title text={t("No {what} found", { what })} />
       <p>
         {t(
-          "If it is new, it appears here by itself: within seconds from a chain, and from layer 2 once its batch is posted. Old games and transactions of layer 2 are not kept, and blocks have no pages here.",
+          "New data appears here automatically: within seconds for layer 1, and once its batch is posted for layer 2. Old layer 2 games and transactions are not stored, and there are no pages for blocks.",
         )}
       </p>
     </>
@@ -94,11 +94,11 @@ export function NotKnown({ what }: { readonly what: string }) {
 }
 
 const FAILURES: Readonly<Record<string, string>> = {
-  RATE_LIMITED: t("The index is overrun."),
-  BUSY: t("The index is overrun."),
-  RPC_UNAVAILABLE: t("The chain’s endpoints do not answer."),
-  NOT_FOUND: t("This site has no index."),
-  UNKNOWN: t("The index does not have this."),
+  RATE_LIMITED: t("The indexer is busy."),
+  BUSY: t("The indexer is busy."),
+  RPC_UNAVAILABLE: t("The chain’s RPC is unavailable."),
+  NOT_FOUND: t("This site has no indexer."),
+  UNKNOWN: t("The indexer has no data for this."),
   BAD_REQUEST: t("This link is not valid."),
 };
 
@@ -107,10 +107,10 @@ export function Staleness({ of: { failure, at } }: { readonly of: QueryResult<un
   if (failure === undefined) return null;
   return (
     <p class="problem">
-      {FAILURES[failure] ?? t("The index does not answer.")}{" "}
+      {FAILURES[failure] ?? t("The indexer is unavailable.")}{" "}
       {at === undefined
-        ? t("This page keeps asking.")
-        : t("This is what it said {duration} ago.", { duration: durationText(Date.now() / 1_000 - at) })}
+        ? t("Retrying automatically.")
+        : t("Last updated {duration} ago.", { duration: durationText(Date.now() / 1_000 - at) })}
     </p>
   );
 }

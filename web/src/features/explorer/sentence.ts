@@ -2,15 +2,14 @@ import type { IndexedEvent } from "../../../../protocol/api/indexerApi";
 import { readyNetwork } from "../../chain/networkState";
 import { rich, t } from "../../ui/language";
 import { isSameAddress, momentText, percentText, shortHex } from "../../ui/text";
-import { COS, amountOf, assetOf, chainName, nativeTokenOn, listedToken, humanize } from "./format";
-import { SENTENCES } from "./sentences";
+import { COS, assetUnit, chainName, humanize, listedToken, nativeTokenOn, roundedAmountOf } from "./format";
+import { itemsText } from "./itemsText";
+import { SENTENCES, ZERO_ADDRESS, findSentence } from "./sentences";
 import { formatName } from "../../chain/deployedApps";
 import { loadExtensions } from "./extensions";
 
 /** Lists what the network's applications add to the explorer. */
 export const explorerExtensions = loadExtensions((app) => app.explorer?.());
-
-const NOBODY = `0x${"0".repeat(40)}`;
 
 /** Change of a balance by a transaction of layer 2. */
 interface Gain {
@@ -25,11 +24,11 @@ const gainsIn = ({ args }: IndexedEvent): readonly Gain[] => (Array.isArray(args
 export const gainsOf = (event: IndexedEvent, owner: string): string =>
   gainsIn(event)
     .filter((gain) => isSameAddress(gain.owner, owner))
-    .map(({ amount, asset }) => `${amount.startsWith("-") ? "" : "+"}${assetOf(amount, asset)}`)
+    .map(({ amount, asset }) => `${amount.startsWith("-") ? "" : "+"}${roundedAmountOf(amount, assetUnit(asset))}`)
     .join(" ");
 
 /**
- * Tells an event in one sentence.
+ * Describes an event in one sentence.
  * @param who Shows an address, with its name if it is one of the site's contracts.
  * @param tokenOf Finds tokens that the site does not list.
  */
@@ -38,27 +37,24 @@ export function sentenceOf<Part>(
   who: (address: string, contract?: string) => Part,
   tokenOf: typeof listedToken = listedToken,
 ): readonly (Part | string | undefined)[] {
-  const { chainId, contract, name, emitter } = event;
-  const tables = [SENTENCES, ...explorerExtensions().map(({ sentences }) => sentences)];
-  const [sentence] = [`${contract}.${name}`, name].flatMap((key) =>
-    tables.flatMap((table) => (Object.hasOwn(table, key) ? [table[key]] : [])),
-  );
+  const { chainId, name, emitter } = event;
+  const sentence = findSentence([SENTENCES, ...explorerExtensions().map(({ sentences }) => sentences)], event);
   const { result = "Applied" } = event.args;
-  if (result !== "Applied")
-    return [t("A transaction had no effect: {name}, {result}", { name: humanize(name), result })];
+  if (result !== "Applied") return [t("Transaction failed: {name} ({result})", { name: humanize(name), result })];
   if (sentence === undefined) return [humanize(name)];
   const gains = gainsIn(event);
   const receiver = gains.find(({ amount }) => !amount.startsWith("-"))?.owner ?? event.args.signer;
   const args: Readonly<Record<string, unknown>> = { asset: gains[0]?.asset, receiver, ...event.args };
   const inToken = (token: unknown) => (value: string) =>
-    amountOf(value, token === NOBODY ? nativeTokenOn(chainId) : tokenOf(chainId, `${token}`));
+    roundedAmountOf(value, token === ZERO_ADDRESS ? nativeTokenOn(chainId) : tokenOf(chainId, `${token}`));
   const units: Readonly<Record<string, (value: string) => string>> = {
-    cos: (value) => amountOf(value, COS),
-    coin: (value) => amountOf(value, nativeTokenOn(chainId)),
+    cos: (value) => roundedAmountOf(value, COS),
+    coin: (value) => roundedAmountOf(value, nativeTokenOn(chainId)),
     token: inToken(args.token ?? emitter),
     tokenIn: inToken(args.tokenIn),
     tokenOut: inToken(args.tokenOut),
-    asset: (value) => assetOf(value, Number(args.asset)),
+    asset: (value) => roundedAmountOf(value, assetUnit(Number(args.asset))),
+    items: (value) => itemsText(BigInt(value), args.id ?? args.itemId),
     time: (value) => momentText(Number(value)),
     chain: (value) => chainName(Number(value)),
     percent: (value) => percentText(Number(value)),
@@ -68,7 +64,7 @@ export function sentenceOf<Part>(
     const value = `${args[arg] ?? "?"}`;
     if (unit === "name") return [placeholder, formatName(value)] as const;
     if (/^\d+$/.test(value) && unit !== "") return [placeholder, units[unit]?.(value)] as const;
-    if (value === NOBODY) return [placeholder, t("nobody")] as const;
+    if (value === ZERO_ADDRESS) return [placeholder, t("the zero address")] as const;
     if (!/^0x[0-9a-f]{40}$/.test(value)) return [placeholder, shortHex(value)] as const;
     return [placeholder, who(value, contracts.find(([, address]) => isSameAddress(address, value))?.[0])] as const;
   });

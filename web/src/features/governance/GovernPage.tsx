@@ -49,12 +49,14 @@ function Overview({ site }: SiteProps) {
   const { rows, more = 0, next } = lists.value ?? {};
   return (
     <>
-      <p>{t("Those who have pledged or bonded COS decide. COS in a wallet does not vote.")}</p>
+      <p>{t("Staked and delegated COS gives you voting power. COS in your wallet does not.")}</p>
       <Section title={t("Proposals")}>
         <ListState of={lists} />
         {more > 0 && (
           <p class="problem">
-            {t("{more} more proposals are open, on the next pages. A flood can hide a harmful one.", { more })}
+            {t("Open proposals on later pages: {more}. Check them too, because spam can hide a harmful proposal.", {
+              more,
+            })}
           </p>
         )}
         <ul class="rows">
@@ -63,7 +65,7 @@ function Overview({ site }: SiteProps) {
               key={pathOf(row)}
               title={
                 <a class="statement" dir="auto" href={pathOf(row)}>
-                  {row.title.trim() || t("Without a title")}
+                  {row.title.trim() || t("Untitled")}
                 </a>
               }
               detail={`${accountText(row.proposer)} · ${dayText(row.created)}`}
@@ -75,7 +77,7 @@ function Overview({ site }: SiteProps) {
         <NextPage next={next} />
         <p>
           <a class="button" href="/govern/propose">
-            {t("Make a proposal")}
+            {t("Create proposal")}
           </a>
         </p>
       </Section>
@@ -90,25 +92,25 @@ function OwnWeight({ user }: { readonly user: ConnectedAccount }) {
   const [pledges, typed] = [site.contract("COSStaking", COS_STAKING), useTypedAccount(site, address)];
   const read = () => Promise.all([weightOf(site, address), pledges.read("delegates", [address])]);
   const [weight, delegate = "0"] = useCachedQuery(`weight ${address}`, read, { topics: [address] }).value ?? [];
-  const label = t("Let this account vote");
+  const label = t("Delegate votes");
   const change = async (): Promise<string> => {
     const account = await typed.resolve();
     const call = pledges.call("delegate", [account.address]);
     return (await transact(payingTo(user, account), { label, call, terms: { to: account.address } })).label;
   };
   return (
-    <Section title={t("Your weight")}>
+    <Section title={t("Your voting power")}>
       {weight === undefined ? <Skeleton /> : <WeightRows site={site} weight={weight} />}
-      {weight?.total === 0n && <a href="/earn">{t("Pledge or delegate COS to vote")}</a>}
+      {weight?.total === 0n && <a href="/earn">{t("Stake or delegate COS to vote")}</a>}
       {BigInt(delegate) !== 0n && (
         <details>
           <summary>
             {isSameAddress(delegate, address)
-              ? t("You vote with your pledges yourself")
-              : t("{delegate} votes with your pledges", { delegate: accountText(delegate) })}
+              ? t("You vote with your own stake")
+              : t("{delegate} votes with your stake", { delegate: accountText(delegate) })}
           </summary>
           <ActionForm label={label} action={change}>
-            <AccountField label={t("Who votes with them in later votes")} of={typed} placeholder={t("Yourself")} />
+            <AccountField label={t("Delegate for future proposals")} of={typed} placeholder={t("Yourself")} />
           </ActionForm>
         </details>
       )}
@@ -129,19 +131,19 @@ function VotingRules({ site }: SiteProps) {
   if (rules === undefined) return null;
   return (
     <Section title={t("Voting rules")}>
-      {roles?.length === 0 && <p>{t("The multisig has not handed any role over to governance yet.")}</p>}
+      {roles?.length === 0 && <p>{t("The multisig has not transferred any roles to governance yet.")}</p>}
       {roles?.map(({ name }) => (
         <p key={name}>{Object.hasOwn(ROLE_DESCRIPTIONS, name) ? ROLE_DESCRIPTIONS[name] : name}</p>
       ))}
-      <p>{t("Votes can pay grants from the governance budget. The guardian can cancel any proposal.")}</p>
+      <p>{t("Proposals can pay grants from the governance budget. The guardian can cancel any proposal.")}</p>
       <Terms
         of={{
-          [t("To propose")]: amountText(rules.threshold, site.cos),
+          [t("Proposal threshold")]: amountText(rules.threshold, site.cos),
           [t("Quorum")]: amountText(rules.quorum, site.cos),
           [t("Majority")]: t("More votes for than against"),
-          [t("Before the vote")]: durationText(rules.votingDelaySeconds),
-          [t("The vote")]: durationText(rules.votingPeriodSeconds),
-          [t("Before the execution")]: durationText(rules.delaySeconds),
+          [t("Voting delay")]: durationText(rules.votingDelaySeconds),
+          [t("Voting period")]: durationText(rules.votingPeriodSeconds),
+          [t("Execution delay")]: durationText(rules.delaySeconds),
         }}
       />
     </Section>

@@ -40,10 +40,12 @@ function Grants({ site }: SiteProps) {
   return (
     <>
       <Age of={result} />
-      <Section title={t("The budget")}>
+      <Section title={t("Grant budget")}>
         {budget === undefined ? <Skeleton /> : <p class="price">{cos(budget)}</p>}
         <p>
-          {t("A vote pays a grant from it, at once or over time. The treasurer refills it from the ecosystem’s vault.")}
+          {t(
+            "Proposals pay grants from this budget, immediately or with vesting. The treasurer refills it from the ecosystem vault.",
+          )}
         </p>
         <a class="button primary" href="/govern/propose">
           {t("Propose a grant")}

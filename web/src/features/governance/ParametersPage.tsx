@@ -31,7 +31,7 @@ function Card({ site, parameter }: Props) {
         <Skeleton />
       ) : (
         <p class="muted">
-          {!canPropose && `${t("The multisig still decides this. No vote can.")} `}
+          {!canPropose && `${t("The multisig still controls this, so a proposal cannot change it.")} `}
           {values.bounds}
         </p>
       )}

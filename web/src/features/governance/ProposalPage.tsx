@@ -67,18 +67,22 @@ function nextChange({ state, snapshot, deadline, eta, now }: Proposal): bigint |
 function meaningOf(proposal: Proposal): string {
   const [{ state, now, eta, rules }, time] = [proposal, momentText(nextChange(proposal) ?? 0)];
   const meanings: Readonly<Record<ProposalState, string>> = {
-    pending: t("The vote begins on {time}. What is pledged or bonded then counts.", { time }),
-    active: t("The vote ends on {time}. After a late change of the outcome there is {answer} to answer.", {
+    pending: t("Voting starts on {time}. Your voting power is the COS you have staked or delegated at that time.", {
+      time,
+    }),
+    active: t("Voting ends on {time}. If the outcome changes late, voting stays open for {answer} after the change.", {
       time,
       answer: durationText(rules.extensionSeconds),
     }),
-    succeeded: t("Anybody can queue it until {time}.", { time }),
+    succeeded: t("Anyone can queue this proposal until {time}.", { time }),
     queued:
-      now < eta ? t("It can be executed from {time}.", { time }) : t("Anybody can execute it until {time}.", { time }),
-    executed: t("Its calls were made."),
-    defeated: t("It missed the quorum or the majority."),
-    cancelled: t("Its proposer, the guardian or the admin has cancelled it."),
-    expired: t("It was not executed in time."),
+      now < eta
+        ? t("This proposal can be executed from {time}.", { time })
+        : t("Anyone can execute this proposal until {time}.", { time }),
+    executed: t("This proposal was executed."),
+    defeated: t("This proposal did not reach the quorum or a majority."),
+    cancelled: t("This proposal was cancelled by its proposer, the guardian or the admin."),
+    expired: t("This proposal was not executed in time."),
   };
   return meanings[state];
 }
@@ -97,7 +101,7 @@ function Details({ site, id }: SiteProps & Pick<Proposal, "id">) {
     },
   );
   if (query.failure === "UNKNOWN")
-    return <Empty text={t("There is no such proposal. A new one appears here by itself.")} />;
+    return <Empty text={t("Proposal not found. A new proposal appears here automatically.")} />;
   if (query.value === undefined) return <Pending of={query} />;
   const { proposal, weight, steps } = query.value;
   const { state, content, proposer } = proposal;
@@ -107,7 +111,7 @@ function Details({ site, id }: SiteProps & Pick<Proposal, "id">) {
       <p key={meaningOf(proposal)}>
         <StateBadge state={state} /> {meaningOf(proposal)}
       </p>
-      <Section title={t("What it does")}>
+      <Section title={t("Proposed actions")}>
         {content === undefined ? (
           <p class="problem">{UNREADABLE}</p>
         ) : (
@@ -119,10 +123,10 @@ function Details({ site, id }: SiteProps & Pick<Proposal, "id">) {
           ))}
         </div>
       </Section>
-      <Section title={t("What its proposer says")}>
+      <Section title={t("Proposer’s description")}>
         <small class="muted">
           <a href={`/explorer/addresses/${proposer}`}>{accountText(proposer)}</a> ·{" "}
-          {t("Nobody has checked these words. Only the calls above count.")}
+          {t("This description is not verified. Only the actions above are executed.")}
         </small>
         <p class="statement" dir="auto" translate={false}>
           {descriptionText(content?.description ?? "")}
@@ -138,20 +142,20 @@ function Ballot({ site, proposal, weight }: Props & { readonly weight: Weight | 
   const reason = useSignal("");
   const cast = (choice: Support) => async (): Promise<string> => {
     await vote(await requireAccount(), proposal, choice, reason.value);
-    return t("Your vote is counted.");
+    return t("Your vote was recorded.");
   };
   const canVote = proposal.state === "active" && weight?.choice === undefined && weight?.total !== 0n;
   return (
     <Section title={t("Your vote")}>
       {weight && <WeightRows site={site} weight={weight} />}
-      {weight?.choice && <p class="note">{t("You have voted “{choice}”.", { choice: CHOICE_NAMES[weight.choice] })}</p>}
+      {weight?.choice && <p class="note">{t("You voted “{choice}”.", { choice: CHOICE_NAMES[weight.choice] })}</p>}
       {weight?.total === 0n && proposal.state === "active" && (
-        <p>{t("You had no COS pledged or bonded when this vote began.")}</p>
+        <p>{t("You had no staked or delegated COS when voting started.")}</p>
       )}
-      {proposal.state === "pending" && <a href="/earn">{t("Pledge or delegate COS to vote")}</a>}
+      {proposal.state === "pending" && <a href="/earn">{t("Stake or delegate COS to vote")}</a>}
       {canVote && (
         <>
-          <TextField label={t("Your reason, if you like. It is public for ever.")} value={reason} />
+          <TextField label={t("Reason (optional, permanently public)")} value={reason} />
           <div class="row">
             {CHOICES.map((choice) => (
               <ActionForm key={choice} label={CHOICE_NAMES[choice]} action={cast(choice)} />
@@ -168,18 +172,18 @@ function Tally({ site, proposal: { id, votes, rules } }: Props) {
   const events = useGoverned(site, path, () => ask<Page<IndexedEvent>>(site.server, path)).value;
   const cos = (amount: unknown): string => amountText(BigInt(`${amount}`), site.cos);
   const [, inFavour = 0n, abstain = 0n] = votes;
-  const quorum = t("{amount} of the quorum of {quorum} have voted for it or abstained.", {
+  const quorum = t("Quorum: {amount} of {quorum}, counting For and Abstain votes.", {
     amount: cos(inFavour + abstain),
     quorum: cos(rules.quorum),
   });
   return (
-    <Section title={t("The votes")}>
+    <Section title={t("Votes")}>
       <Terms
         of={Object.fromEntries(CHOICES.map((choice) => [CHOICE_NAMES[choice], cos(votes[SUPPORTS.indexOf(choice)])]))}
       />
       <meter aria-label={t("Quorum")} max={Number(rules.quorum)} value={Number(inFavour + abstain)} />
       <p key={quorum} class="muted">
-        {quorum} {t("Below, each vote has the weight with which it was cast.")}
+        {quorum} {t("Each vote below shows its voting power when it was cast.")}
       </p>
       <ul class="rows">
         {events?.rows

@@ -24,7 +24,7 @@ const MAX_CHARACTERS = 4_000;
 /** Puts a proposal together. `?action=Contract.function` chooses its first call, and further parameters fill it in. */
 const GRANT: ActionName = "StakeGovernor.grant";
 
-export const ProposePage = () => <GovernFrame title={t("Make a proposal")} back="/govern" Content={Composer} />;
+export const ProposePage = () => <GovernFrame title={t("Create proposal")} back="/govern" Content={Composer} />;
 
 /** Adds a call. Throws UserFacingError if the governor cannot make it, or if the proposal already has it. */
 async function withCall(
@@ -35,11 +35,11 @@ async function withCall(
 ): Promise<readonly ProposalCall[]> {
   if (action.name === GRANT) parseReceiver(site, `${values[0]}`);
   const call = ifValid(() => callOf(site, action, values));
-  if (call === undefined) throw new UserFacingError("BAD_VALUE", t("A value is too large, or has the wrong length."));
+  if (call === undefined) throw new UserFacingError("BAD_VALUE", t("A value is too large or has the wrong length."));
   if (!(await isGoverned(site, call)))
-    throw new UserFacingError("NOT_GOVERNED", t("The multisig still decides this. No vote can."));
+    throw new UserFacingError("NOT_GOVERNED", t("The multisig still controls this, so a proposal cannot change it."));
   if (calls.some(({ to, data }) => to + data === call.to + call.data))
-    throw new UserFacingError("DUPLICATE_CALL", t("The proposal already contains this call."));
+    throw new UserFacingError("DUPLICATE_CALL", t("The proposal already contains this action."));
   return [...calls, call];
 }
 
@@ -68,7 +68,9 @@ function Composer({ site }: SiteProps) {
     if (title.value.trim() === "" || text.length > MAX_CHARACTERS)
       throw new UserFacingError(
         "BAD_TEXT",
-        t("Give a title, and reasons of at most {most} characters.", { most: MAX_CHARACTERS }),
+        t("Enter a title. The title and description can have up to {most} characters together.", {
+          most: MAX_CHARACTERS,
+        }),
       );
     // The day makes it another proposal than an equal one that was defeated.
     const day = new Date(1_000 * Number(await timeOf(site.home))).toISOString().slice(0, 10);
@@ -76,9 +78,9 @@ function Composer({ site }: SiteProps) {
   };
   const calls = draft.value;
   const form = (
-    <ActionForm look={calls.length > 0 ? undefined : "primary"} label={t("Add this call")} action={add}>
+    <ActionForm look={calls.length > 0 ? undefined : "primary"} label={t("Add action")} action={add}>
       <SelectField
-        label={t("What shall be done")}
+        label={t("Action")}
         value={chosen}
         options={ACTIONS.map((each) => [each.name, sentenceOf(site, each)])}
       />
@@ -92,15 +94,15 @@ function Composer({ site }: SiteProps) {
     <Section title={t("Proposal")}>
       <Calls site={site} calls={calls} isSimulated />
       <button class="plain" onClick={() => (draft.value = [])}>
-        {t("Begin anew")}
+        {t("Start over")}
       </button>
       <details key={calls.length}>
-        <summary>{t("Add another call")}</summary>
+        <summary>{t("Add another action")}</summary>
         {form}
       </details>
       <ActionForm look="primary" label={t("Propose")} action={send}>
         <TextField label={t("Title")} value={title} />
-        <StatementField label={t("Your reasons")} value={reasons} />
+        <StatementField label={t("Proposal description")} value={reasons} />
       </ActionForm>
     </Section>
   );

@@ -28,12 +28,13 @@ export interface Action {
 const SENTENCES = untranslated({
   "StakeGovernor.grant(address to, uint256 cos, uint64 vesting, string purpose)":
     "Grant {cos} from the budget to {to}, {vesting}, for: {purpose}",
-  "Marketplace.setFee(uint16 fee)": "Set the market’s fee to {fee}",
+  "Marketplace.setFee(uint16 fee)": "Set the marketplace fee to {fee}",
   "GameRegistry.setShares(uint16 developers, uint16 stakers, uint16 treasury)":
-    "Divide new games’ revenue: {developers} to the developer, {stakers} to nodes and pledges, {treasury} to the treasury",
-  "RevenueSplitter.setNodeShare(uint16 nodes)": "Give nodes {nodes} of the stakers’ revenue, and pledges the rest",
+    "Split new games’ revenue: {developers} to the developer, {stakers} to stakers, {treasury} to the treasury",
+  "RevenueSplitter.setNodeShare(uint16 nodes)":
+    "Give node stakes {nodes} of the stakers’ revenue, and COS stakes the rest",
   "RevenueSplitter.setTokenAllowed(address token, bool allowed)": "Accept revenue in {token}: {allowed}",
-  "ReleaseSchedule.setPhase(uint256 phase, uint128 cos)": "Release {cos} in phase {phase} of the issuance",
+  "ReleaseSchedule.setPhase(uint256 phase, uint128 cos)": "Release {cos} in issuance phase {phase}",
   "Files.rule(uint256 complaint, bool upheld, uint64 until)":
     "Uphold complaint {complaint}: {upheld}. If so, block its subject until {until}",
 } satisfies Record<`${ActionName}(${string})`, string>);

@@ -35,7 +35,7 @@ function matching(typed: string, pattern: RegExp, remedy: string): string {
 /** Like `parseAmount`, and takes 0. */
 const units = (typed: string, decimals: number): bigint =>
   (typed === "" ? parseAmount : parseAmountOrZero)(typed, { symbol: "", decimals });
-const whole: Kind = { text: String, parse: (typed) => matching(typed, /^\d{1,9}$/, t("Give a whole number.")) };
+const whole: Kind = { text: String, parse: (typed) => matching(typed, /^\d{1,9}$/, t("Enter a whole number.")) };
 const percent: Kind = {
   text: (value) => percentText(BigInt(value)),
   parse: (typed) => units(typed.replace(/ *%$/, ""), 2),
@@ -48,16 +48,16 @@ const flag: Kind = {
 };
 const vesting: Kind = {
   text: (value) =>
-    value === "0" ? t("paid at once") : t("vesting over {time}", { time: durationText(BigInt(value)) }),
+    value === "0" ? t("paid immediately") : t("vesting over {time}", { time: durationText(BigInt(value)) }),
   parse: (typed, site) => BigInt(`${whole.parse(typed || "0", site)}`) * DAY_SECONDS,
 };
 const time: Kind = {
-  text: (value) => (value === "0" ? "–" : BigInt(value) >= NEVER ? t("for ever") : momentText(BigInt(value))),
+  text: (value) => (value === "0" ? "–" : BigInt(value) >= NEVER ? t("forever") : momentText(BigInt(value))),
   parse: (typed) =>
     typed === ""
       ? 0
       : Date.parse(
-          matching(typed, /^2\d{3}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/, t("Give a day such as 2030-01-31.")),
+          matching(typed, /^2\d{3}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/, t("Enter a date such as 2030-01-31.")),
         ) / 1_000,
 };
 /** Always whole, because names and short forms can be imitated. */
@@ -72,26 +72,26 @@ const account: Kind = {
 const token: Kind = { ...account, text: (value, site) => site.listedAt(value)?.symbol ?? getAddress(value) };
 const text: Kind = {
   text: (value) => `“${value.replace(/\p{C}/gu, " ")}”`,
-  parse: (typed) => matching(typed, /^.{1,200}$/, t("Say what it is for, in at most 200 characters.")),
+  parse: (typed) => matching(typed, /^.{1,200}$/, t("Enter a purpose of up to 200 characters.")),
 };
 
 /** Label and kind of each argument of `ACTIONS`, by its name. */
 export const FIELDS: Readonly<Record<string, readonly [label: string, kind: Kind]>> = {
-  to: [t("Account or name"), account],
-  token: [t("Token’s address"), token],
+  to: [t("Address or name"), account],
+  token: [t("Token address"), token],
   cos: [t("Amount of COS"), cos],
-  vesting: [t("Days of vesting; 0 pays at once"), vesting],
+  vesting: [t("Vesting period in days (0 for none)"), vesting],
   purpose: [t("Purpose"), text],
   fee: [t("Fee in %"), percent],
   developers: [t("Developer’s share in %"), percent],
-  stakers: [t("Nodes’ and pledges’ share in %"), percent],
+  stakers: [t("Stakers’ share in %"), percent],
   treasury: [t("Treasury’s share in %"), percent],
-  nodes: [t("Nodes’ share in %"), percent],
-  phase: [t("Number of the phase"), whole],
-  complaint: [t("Number of the complaint"), whole],
+  nodes: [t("Node stakes’ share in %"), percent],
+  phase: [t("Phase number"), whole],
+  complaint: [t("Complaint number"), whole],
   allowed: [t("Accepted"), flag],
   upheld: [t("Upheld"), flag],
-  until: [t("Day of the end, if any"), time],
+  until: [t("End date (optional)"), time],
 };
 
 export const fieldText = (site: Site, name: string, values: Values): string =>

@@ -118,7 +118,7 @@ export async function weightOf(site: Site, account: string, proposal?: Proposal)
 }
 
 export const UNREADABLE = t(
-  "This page cannot tell what this does, whatever its proposer says. Do not vote for it unless you can.",
+  "This action could not be decoded. Whatever the description says, vote for it only if you have verified it yourself.",
 );
 
 /** The terms of a review, which has the calls and never the description. */
@@ -137,7 +137,7 @@ export const CHOICE_NAMES: Readonly<Record<Support, string>> = {
 export async function vote(user: ConnectedAccount, proposal: Proposal, choice: Support, reason: string): Promise<void> {
   const { site, address } = user;
   const { total, bonds } = await weightOf(site, address, proposal);
-  if (total === 0n) throw new UserFacingError("NoVotes", t("You had no COS pledged or bonded when this vote began."));
+  if (total === 0n) throw new UserFacingError("NoVotes", t("You had no staked or delegated COS when voting started."));
   const args = [
     BigInt(proposal.id),
     SUPPORTS.indexOf(choice),
@@ -158,9 +158,9 @@ export async function stepsOf(site: Site, proposal: Proposal, account?: string):
   const manager = site.contract("AccessManager", ACCESS_CHECKS);
   const isGuardian = account !== undefined && (await manager.read("hasRole", [GUARDIAN_ROLE, account]))[0];
   const possible = [
-    [state === "succeeded", "queue", t("Queue it")],
-    [state === "queued" && eta <= now, "execute", t("Execute it")],
-    [isGuardian || (state === "pending" && isSameAddress(account, proposer)), "cancel", t("Cancel it")],
+    [state === "succeeded", "queue", t("Queue")],
+    [state === "queued" && eta <= now, "execute", t("Execute")],
+    [isGuardian || (state === "pending" && isSameAddress(account, proposer)), "cancel", t("Cancel proposal")],
   ] as const;
   const args = [...callArguments(content.calls), content.descriptionHash] as const;
   return possible.flatMap(([isPossible, method, label]) =>
@@ -187,7 +187,7 @@ export async function propose(user: ConnectedAccount, calls: readonly ProposalCa
     const [needed, held] = [threshold, pledges + pool].map((amount) => amountText(amount, site.cos));
     throw new UserFacingError(
       "TOO_FEW_VOTES",
-      t("A proposer needs {needed} in pledges, or in its pool as a validator. You have {held}.", { needed, held }),
+      t("To create a proposal, you need {needed} staked or in your validator pool. You have {held}.", { needed, held }),
     );
   }
   const description = signedDescription(text, address);

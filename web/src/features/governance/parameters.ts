@@ -39,7 +39,7 @@ const one = (name: string, bps: bigint): readonly Setting[] => [{ name, value: p
 /** Everything that a vote can set to a value. */
 export const PARAMETERS: readonly Parameter[] = [
   {
-    ...{ title: t("The market’s fee"), action: "Marketplace.setFee", event: "FeeSet" },
+    ...{ title: t("Marketplace fee"), action: "Marketplace.setFee", event: "FeeSet" },
     async read(site) {
       const market = site.contract("Marketplace", MARKETPLACE);
       const [fee, max] = await Promise.all([market.read("feeBps"), site.constant(market, "MAX_FEE_BPS")]);
@@ -47,7 +47,7 @@ export const PARAMETERS: readonly Parameter[] = [
     },
   },
   {
-    ...{ title: t("Shares of a game’s revenue"), action: "GameRegistry.setShares", event: "SharesSet" },
+    ...{ title: t("Game revenue split"), action: "GameRegistry.setShares", event: "SharesSet" },
     async read(site) {
       const shares = await site.contract("GameRegistry", GAME_REGISTRY).read("currentShares");
       const setting = {
@@ -55,20 +55,23 @@ export const PARAMETERS: readonly Parameter[] = [
         value: [shares.developerBps, shares.stakersBps, shares.treasuryBps].map(percentText).join(" / "),
         fields: {},
       };
-      return { bounds: t("Together 100 %. A game keeps the shares of its registration."), settings: [setting] };
+      return {
+        bounds: t("The shares add up to 100 %. Each game keeps the split that applied when it was registered."),
+        settings: [setting],
+      };
     },
   },
   {
-    ...{ title: t("The nodes’ share"), action: "RevenueSplitter.setNodeShare", event: "NodeShareSet" },
+    ...{ title: t("Node stakes’ share"), action: "RevenueSplitter.setNodeShare", event: "NodeShareSet" },
     async read(site) {
       const share = await site.contract("RevenueSplitter", REVENUE_SPLITTER).read("nodeShareBps", [LATER_EPOCH]);
       return { bounds: between(0n, 10_000n), settings: one(t("Of the stakers’ revenue"), share) };
     },
   },
   {
-    ...{ title: t("Tokens for revenue"), action: "RevenueSplitter.setTokenAllowed", event: "TokenAllowed" },
+    ...{ title: t("Revenue tokens"), action: "RevenueSplitter.setTokenAllowed", event: "TokenAllowed" },
     read: async (site) => ({
-      bounds: t("Any token. What was credited stays."),
+      bounds: t("Any token can be accepted. Revenue that was already credited is not affected."),
       settings: await gather(site.tokensOn(site.home), async ({ symbol: name, address: token }) => {
         const isAllowed = await site.contract("RevenueSplitter", REVENUE_SPLITTER).read("isTokenAllowed", [token]);
         return [{ name, value: isAllowed ? t("yes") : t("no"), fields: { token, allowed: `${!isAllowed}` } }];
@@ -86,7 +89,7 @@ export const PARAMETERS: readonly Parameter[] = [
         return [{ name, value: amountText(total, site.cos), fields: now < start ? { phase: `${phase}` } : undefined }];
       });
       return {
-        bounds: t("Together at most {budget}. A phase that has begun is fixed.", {
+        bounds: t("All phases together can release up to {budget}. A phase cannot be changed after it starts.", {
           budget: amountText(budget, site.cos),
         }),
         settings,

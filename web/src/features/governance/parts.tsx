@@ -54,10 +54,10 @@ export const useGoverned = <Value,>(
 
 /** Each state's name, and the word that has its colour. */
 const STATES: Readonly<Record<ProposalState, readonly [name: string, colour: string]>> = {
-  pending: [t("vote is coming"), "sent"],
-  active: [t("being voted on"), "open"],
+  pending: [t("voting soon"), "sent"],
+  active: [t("voting open"), "open"],
   succeeded: [t("passed"), "sent"],
-  queued: [t("passed, and waits"), "sent"],
+  queued: [t("queued"), "sent"],
   executed: [t("executed"), "executed"],
   defeated: [t("defeated"), ""],
   cancelled: [t("cancelled"), ""],
@@ -92,10 +92,10 @@ async function simulationText(site: Site, { to, data }: ProposalCall) {
   );
   lastSimulation = asking.catch(() => undefined);
   const { succeeds, error } = await asking;
-  if (succeeds) return { succeeds, text: t("Simulated alone, today: it works.") };
+  if (succeeds) return { succeeds, text: t("Simulation passed (this action alone, on the current state).") };
   return {
     succeeds,
-    text: `${t("Simulated alone, today: it fails.")} ${await explain(new Reverted(error === undefined ? undefined : dynamicCode(error)))}`,
+    text: `${t("Simulation failed (this action alone, on the current state).")} ${await explain(new Reverted(error === undefined ? undefined : dynamicCode(error)))}`,
   };
 }
 
@@ -115,7 +115,7 @@ function Call({ site, isSimulated, call }: Omit<CallsProps, "calls"> & { readonl
         <strong>{text}</strong>
       )}
       {simulation && <p class={simulation.succeeds ? "muted" : "problem"}>{simulation.text}</p>}
-      {!simulation && failure !== undefined && <p class="muted">{t("It could not be simulated.")}</p>}
+      {!simulation && failure !== undefined && <p class="muted">{t("This action could not be simulated.")}</p>}
     </li>
   );
 }
@@ -128,23 +128,23 @@ export function WeightRows({ site, weight: { pledges, pool, bonds, total } }: Si
       <p class="price">{cos(total)}</p>
       <ul class="rows">
         {pledges > 0n && (
-          <Row title={t("Pledges")} detail={t("Yours, and those that others have given you")}>
+          <Row title={t("Staked COS")} detail={t("Your own stake, plus votes delegated to you")}>
             {cos(pledges)}
           </Row>
         )}
         {pool > 0n && (
-          <Row title={t("Your pool")} detail={t("Without delegators who vote themselves")}>
+          <Row title={t("Your validator pool")} detail={t("Excludes delegators who vote themselves")}>
             {cos(pool)}
           </Row>
         )}
         {bonds.map(({ validator, amount, choice }) => (
           <Row
             key={validator}
-            title={t("Bond with {validator}", { validator: accountText(validator) })}
+            title={t("Delegated to {validator}", { validator: accountText(validator) })}
             detail={
               choice === undefined
-                ? t("It votes with this unless you do")
-                : t("It has voted “{choice}”. Your own vote overrides that", { choice: CHOICE_NAMES[choice] })
+                ? t("The validator votes with this unless you vote")
+                : t("The validator voted “{choice}”. Your own vote overrides it", { choice: CHOICE_NAMES[choice] })
             }
           >
             {cos(amount)}

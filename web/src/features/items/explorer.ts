@@ -4,10 +4,10 @@ import type { EventSentences } from "../explorer/sentences";
 
 export const EXPLORER: ExplorerExtension = {
   sentences: untranslated({
-    ItemSent: "{from} sent {amount} pieces of an item to {chainId_chain}",
-    ItemReceived: "{amount} pieces of an item arrived from {chainId_chain} for {to}",
-    ItemReclaimed: "{to} got back {amount} pieces of an item that did not cross",
-    ItemChainLinked: "The bridge for items was linked to {chainId_chain}",
-    ItemLimitRaised: "{capacity} pieces of an item may arrive from {chainId_chain} each day",
+    ItemSent: "{from} bridged {amount_items} to {chainId_chain}",
+    ItemReceived: "{to} received {amount_items} from {chainId_chain}",
+    ItemReclaimed: "{to} reclaimed {amount_items} from a failed bridge transfer",
+    ItemChainLinked: "The item bridge was linked to {chainId_chain}",
+    ItemLimitRaised: "The daily limit from {chainId_chain} was raised to {capacity_items}",
   } satisfies EventSentences),
 };

@@ -29,7 +29,7 @@ function Campaigns({ user }: AccountProps) {
         <Skeleton />
       )}
       {query.value &&
-        (query.value.length > 0 ? <WashNote /> : <Empty text={t("No token of this site is mined by paying.")} />)}
+        (query.value.length > 0 ? <WashNote /> : <Empty text={t("No token on this site offers payment rewards.")} />)}
     </div>
   );
 }
@@ -44,26 +44,26 @@ function Campaign({ user, mining }: AccountProps & { readonly mining: Mining }) 
   return (
     <Section title={symbol}>
       <ul class="rows mined">
-        <Row title={tokens(account.mined)} detail={t("Mined, and yours to claim")}>
+        <Row title={tokens(account.mined)} detail={t("Claimable rewards")}>
           {account.mined > 0n && <ActionForm look="primary" label={t("Claim")} action={() => claim(user, mining)} />}
         </Row>
         <Row
           title={tokens(maxMined(campaign, account.points))}
-          detail={t("Mined today, at most. Yours from {time}.", { time })}
+          detail={t("Today’s maximum reward, claimable from {time}", { time })}
         />
-        <Row title={amountText(account.earned, site.cos)} detail={t("Your part of the commission")}>
+        <Row title={amountText(account.earned, site.cos)} detail={t("Your share of the commission")}>
           {account.earned > 0n && <ActionForm label={t("Collect")} action={() => collect(user, mining)} />}
         </Row>
         <Row
           title={tokens(account.locked)}
-          detail={t("Locked by you, of {all} in all", { all: tokens(campaign.locked) })}
+          detail={t("Locked by you (total locked: {all})", { all: tokens(campaign.locked) })}
         >
           {account.locked > 0n && <ActionForm label={t("Unlock")} action={() => unlock(user, mining)} />}
         </Row>
       </ul>
       <p>
         {t(
-          "80 % of a day’s commission streams during the next day to those who lock {symbol}. The operator gets the rest.",
+          "Accounts that lock {symbol} share 80 % of each day’s commission, paid out over the next day. The operator receives the rest.",
           { symbol },
         )}
       </p>
@@ -76,12 +76,12 @@ function Campaign({ user, mining }: AccountProps & { readonly mining: Mining }) 
       </ActionForm>
       <Terms
         of={{
-          [t("Still to stream today")]: amountText(campaign.stream, site.cos),
+          [t("Left to pay out today")]: amountText(campaign.stream, site.cos),
           [t("Today’s commission")]: amountText(campaign.points, site.cos),
-          [t("Most for 1 COS of commission")]: tokens(campaign.ceiling),
-          [t("Most in one day")]: tokens(campaign.dailyIssue),
-          [t("Left to mine")]: tokens(campaign.unmined),
-          [t("The operator’s reserve")]: tokens(campaign.reserve),
+          [t("Max reward per COS of commission")]: tokens(campaign.ceiling),
+          [t("Max rewards per day")]: tokens(campaign.dailyIssue),
+          [t("Rewards remaining")]: tokens(campaign.unmined),
+          [t("Operator’s reserve")]: tokens(campaign.reserve),
           [t("Operator")]: accountText(campaign.operator),
         }}
       />

@@ -33,10 +33,10 @@ function Shop({ site, bill }: { readonly site: Site; readonly bill: Bill }) {
   return (
     <div class="column payments">
       <div class="payee">
-        <Identity address={payee} name={checkout.name ? shownName(checkout.name) : t("An account without a name")} />
+        <Identity address={payee} name={checkout.name ? shownName(checkout.name) : t("Unnamed account")} />
         <code translate={false}>{payee}</code>
         <small class="muted">
-          {t("Anybody can make a link. Compare payee and amount with the shop’s own screen.")}
+          {t("Anyone can create a payment link. Check the recipient and amount against the shop’s own screen.")}
         </small>
       </div>
       <Failure problem={checkout.likeness} />
@@ -49,7 +49,7 @@ function Shop({ site, bill }: { readonly site: Site; readonly bill: Bill }) {
       {checkout.mining && (
         <>
           <p>
-            <a href="/pay/mining">{t("See what you have mined")}</a>
+            <a href="/pay/mining">{t("View your rewards")}</a>
           </p>
           <WashNote />
         </>
@@ -68,10 +68,10 @@ function Payment({ site, offered }: { readonly site: Site; readonly offered: Che
   const cos = (wei: bigint): string => exactText(wei, site.cos);
   const terms = {
     ...(asked !== undefined && paid > 0n && { [t("Paid so far")]: cos(paid) }),
-    [t("The shop gets")]: cos(amount),
+    [t("Shop receives")]: cos(amount),
     ...(mined && {
-      [t("Commission of {percent}", { percent: percentText(commissionBps) })]: cos(commission),
-      [t("You mine, at most")]: mined,
+      [t("Commission ({percent})", { percent: percentText(commissionBps) })]: cos(commission),
+      [t("Your maximum reward")]: mined,
     }),
   };
   const label = t("Pay {amount}", { amount: amount === 0n ? "COS" : cos(amount + commission) });
@@ -86,13 +86,13 @@ function Payment({ site, offered }: { readonly site: Site; readonly offered: Che
       <Terms of={terms} />
       {offered.mining ? (
         <CheckField
-          label={t("Mine {symbol} with this payment", { symbol: offered.mining.token.symbol })}
+          label={t("Earn {symbol} with this payment", { symbol: offered.mining.token.symbol })}
           value={mines}
         />
       ) : (
         offered.token && (
           <p class="muted">
-            {t("The link’s token is not listed here, or has nothing to mine. You pay no commission.")}
+            {t("The link’s reward token is not listed here or has no rewards left, so you pay no commission.")}
           </p>
         )
       )}

@@ -57,18 +57,18 @@ function Shop({ user }: AccountProps) {
   return (
     <div class="column payments">
       <PayTabs />
-      <p class="muted">{t("To pay a shop, scan its code with your camera. To be paid, make a code here.")}</p>
-      <ActionForm look="primary" label={t("Show the code")} action={make}>
-        <DecimalField label={t("Amount in COS")} value={typed} placeholder={t("Empty: each payer types it")} />
+      <p class="muted">{t("To pay a shop, scan its QR code with your camera. To get paid, create a QR code here.")}</p>
+      <ActionForm look="primary" label={t("Show QR code")} action={make}>
+        <DecimalField label={t("Amount in COS")} value={typed} placeholder={t("Leave empty to let the payer choose")} />
         <SelectField
-          label={t("Token that you both mine")}
+          label={t("Reward token for you and the payer")}
           value={token}
-          options={[["", t("None, and no commission")], ...options]}
+          options={[["", t("None (no commission)")], ...options]}
         />
       </ActionForm>
       <Age of={minings} source={site.home.name} />
       {rows.length > 0 && (
-        <Section title={t("Your last bills")}>
+        <Section title={t("Recent bills")}>
           <ul class="rows">{rows}</ul>
         </Section>
       )}
@@ -87,7 +87,11 @@ function Till({ user }: AccountProps) {
   // Bills are public, so a thief could pass off an old one as its receipt.
   if (bill.amount !== undefined && !savedBills(user).includes(query.slice(1)))
     return (
-      <Failure problem={t("This is none of the last bills of this browser. A link from a payer proves no payment.")} />
+      <Failure
+        problem={t(
+          "This is not one of the recent bills created in this browser. A link from a payer is not proof of payment.",
+        )}
+      />
     );
   return (
     <div class="column payments">
@@ -95,17 +99,14 @@ function Till({ user }: AccountProps) {
         <strong translate={false}>{priceOf(site, bill)}</strong>
         <AccountName address={address} />
         <a href={link}>
-          <QrCode text={link} label={t("The payment link as a QR code")} />
+          <QrCode text={link} label={t("Payment link as a QR code")} />
         </a>
         <div role="status">
           <Arrival site={site} bill={bill} everyMs={OPEN_BILL_MS} />
         </div>
-        <ActionForm
-          label={t("Copy the link")}
-          action={() => navigator.clipboard.writeText(link).then(() => t("Copied"))}
-        />
+        <ActionForm label={t("Copy link")} action={() => navigator.clipboard.writeText(link).then(() => t("Copied"))} />
         <small class="muted">
-          {t("Trust only a bill that you open from your own list: a payer can change a link, or send you an old one.")}
+          {t("Only trust bills that you open from your own list. A payer can edit a link or send you an old one.")}
         </small>
       </div>
       {bill.amount === undefined && <Received user={user} />}
@@ -115,14 +116,14 @@ function Till({ user }: AccountProps) {
 
 function arrivalOf({ cos }: Site, { amount }: Bill, paid: bigint): readonly [look: string, text: string] {
   const sum = exactText(paid, cos);
-  if (paid === 0n) return ["muted", t("Nothing has arrived yet.")];
-  if (amount === undefined) return ["", t("{sum} have arrived by this code, in all.", { sum })];
+  if (paid === 0n) return ["muted", t("No payment received yet.")];
+  if (amount === undefined) return ["", t("Total received with this code: {sum}.", { sum })];
   if (paid < amount)
     return [
       "problem",
-      t("Not paid: only {sum} arrived. {rest} are missing.", { sum, rest: exactText(amount - paid, cos) }),
+      t("Underpaid: received {sum}, with {rest} still due.", { sum, rest: exactText(amount - paid, cos) }),
     ];
-  if (paid > amount) return ["bill-paid", t("Paid, with {rest} too much.", { rest: exactText(paid - amount, cos) })];
+  if (paid > amount) return ["bill-paid", t("Overpaid by {rest}.", { rest: exactText(paid - amount, cos) })];
   return ["bill-paid", t("Paid in full.")];
 }
 
@@ -149,10 +150,12 @@ function Received({ user: { site, address } }: AccountProps) {
   const result = useApi<Page<IndexedPayment>>(`/payments?payee=${address.toLowerCase()}&minAmount=${minAmount.value}`);
   const options = ["0", "1", "10", "100"].map((whole) => [whole, `${whole} COS`] as const);
   return (
-    <Section title={t("Payments to you")}>
-      <p class="muted">{t("This list is the server’s word. A bill’s state is read from the chain.")}</p>
+    <Section title={t("Payments received")}>
+      <p class="muted">
+        {t("This list is reported by the server and not verified. A bill’s status is read from the chain.")}
+      </p>
       {(result.value?.next || minAmount.value !== "0") && (
-        <SelectField label={t("Smallest amount shown")} value={minAmount} options={options} />
+        <SelectField label={t("Minimum amount")} value={minAmount} options={options} />
       )}
       {result.value?.rows.length === 0 && <p>{t("None so far.")}</p>}
       <ul class="rows">

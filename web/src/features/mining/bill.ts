@@ -24,7 +24,7 @@ export interface Bill {
 
 export function parsePayment(site: Site, text: string): bigint {
   const amount = parseAmount(text, site.cos);
-  if (amount > MAX_PAYMENT) throw new UserFacingError("BAD_AMOUNT", t("That is more COS than there is."));
+  if (amount > MAX_PAYMENT) throw new UserFacingError("BAD_AMOUNT", t("That is more than the total supply of COS."));
   return amount;
 }
 
@@ -93,7 +93,7 @@ export async function payBill(user: ConnectedAccount, checkout: Checkout, amount
   const review: Reviewer = async (terms) => {
     await user.review(terms);
     if (checkout.amount !== undefined && (await paidOf(site, checkout, "latest")) >= checkout.amount)
-      throw new UserFacingError("BILL_PAID", t("This bill has been paid meanwhile. Nothing was sent."));
+      throw new UserFacingError("BILL_PAID", t("This bill was just paid by another transaction. Nothing was sent."));
   };
   await spend(payingTo({ ...user, review }, { address: payee, ...(name && { name }) }), {
     ...{ label, token: site.cos, amount: amount + commission, call: contract.call("pay", args) },

@@ -4,13 +4,13 @@ import type { EventSentences } from "../explorer/sentences";
 
 export const EXPLORER: ExplorerExtension = {
   sentences: untranslated({
-    CampaignCreated: "{operator} operates the mining of {token}, with at most {dailyIssue_token} a day",
-    CampaignFunded: "The operator brought {amount_token} to be mined, and a reserve of {reserve_token}",
-    PaymentMade: "{payer} paid {amount_cos} to {payee}, and {commission_cos} of commission",
-    MiningDayClosed: "A day’s payments mined {issue_token}",
-    MinedClaimed: "{account} claimed {amount_token} from mining",
-    MiningTokensLocked: "{account} locked {amount_token} for the commission",
+    CampaignCreated: "{operator} started a rewards campaign for {token}, paying up to {dailyIssue_token} a day",
+    CampaignFunded: "A campaign was funded with {amount_token} in rewards and a reserve of {reserve_token}",
+    PaymentMade: "{payer} paid {amount_cos} to {payee}, plus {commission_cos} in commission",
+    MiningDayClosed: "A day’s payments earned {issue_token} in rewards",
+    MinedClaimed: "{account} claimed {amount_token} in payment rewards",
+    MiningTokensLocked: "{account} locked {amount_token} to earn commission",
     MiningTokensUnlocked: "{account} unlocked {amount_token}",
-    CommissionCollected: "{account} collected {amount_cos} of commission",
+    CommissionCollected: "{account} collected {amount_cos} in commission",
   } satisfies EventSentences),
 };

@@ -53,7 +53,9 @@ const isRejection = (error: unknown, code: KnownErrorName): error is Reverted =>
 export async function lock(user: ConnectedAccount, token: Token, amount: bigint): Promise<string> {
   const label = t("Lock {amount}", { amount: exactText(amount, token) });
   const call = miningOn(user.site).call("lock", [token.address, amount]);
-  const effect = t("You share the commission. You can unlock at any time, unless the token’s issuer stops transfers.");
+  const effect = t(
+    "You earn a share of the commission. You can unlock at any time, unless the token’s issuer stops transfers.",
+  );
   await spend(user, { label, call, token, amount, terms: { effect } });
   return label;
 }
@@ -68,14 +70,16 @@ async function takeOut(
   try {
     await transact(user, { label, call: callOf(false), terms: { arrives } }).catch((error: unknown) => {
       if (!isRejection(error, "TokenTookFee")) throw error;
-      const warning = t("This token now takes a fee on transfers, of a size that its issuer sets. Less will arrive.");
+      const warning = t("This token now charges a transfer fee set by its issuer, so you will receive less.");
       return transact(user, { label, call: callOf(true), terms: { warning } });
     });
   } catch (error) {
     if (!isRejection(error, "TokenTookFee") && !isRejection(error, "ERC7943InsufficientUnfrozenBalance")) throw error;
     throw new UserFacingError(
       error.code,
-      t("The token’s issuer holds these tokens back, by a freeze or a fee. They stay yours: ask the issuer."),
+      t(
+        "A freeze or fee set by the token’s issuer blocks this transfer. The tokens are still yours. Contact the issuer.",
+      ),
     );
   }
   return label;
@@ -96,7 +100,7 @@ export function unlock(user: ConnectedAccount, { token, account }: Mining): Prom
 }
 
 export async function collect(user: ConnectedAccount, { token, account }: Mining): Promise<string> {
-  const [label, arrives] = [t("Collect the commission"), exactText(account.earned, user.site.cos)];
+  const [label, arrives] = [t("Collect commission"), exactText(account.earned, user.site.cos)];
   await transact(user, { label, call: miningOn(user.site).call("collect", [token.address]), terms: { arrives } });
   return label;
 }

@@ -8,7 +8,7 @@ import { Secrecy } from "./parts";
 import { createPoll } from "./polls";
 
 /** The form for a poll. The query's `members` fill it in, and a `team` gets the poll's link. */
-export const NewPollPage = () => <AccountFrame title={t("Ask a question")} back="/polls" Content={NewPoll} />;
+export const NewPollPage = () => <AccountFrame title={t("New poll")} back="/polls" Content={NewPoll} />;
 
 function NewPoll({ user }: AccountProps) {
   const { query, route } = useLocation();
@@ -26,9 +26,9 @@ function NewPoll({ user }: AccountProps) {
   };
   return (
     <div class="column polls">
-      <ActionForm look="primary" label={t("Start the poll")} action={action}>
+      <ActionForm look="primary" label={t("Create poll")} action={action}>
         <TextArea label={t("Your question")} value={question} rows={2} />
-        <TextArea label={t("Choices, one in each line")} value={choices} />
+        <TextArea label={t("Choices (one per line)")} value={choices} />
         <TextArea label={t("Members: 5 to 128 names or addresses")} value={members} rows={5} />
       </ActionForm>
       <Secrecy />

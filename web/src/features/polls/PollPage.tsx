@@ -41,7 +41,7 @@ function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string 
   const query = useCachedQuery(`poll ${pollId}`, () => readPoll(site, pollId), { topics: [pollId], everyMs });
   const [poll, user] = [query.value, connectedAccount.value];
   if (poll === undefined) return <Pending of={query} />;
-  if (poll === null) return <p>{t("There is no such poll on this network.")}</p>;
+  if (poll === null) return <p>{t("This poll does not exist on this network.")}</p>;
   return (
     <div class="column polls">
       <Age of={query} />
@@ -51,7 +51,7 @@ function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string 
         </h2>
         <p class="row">
           <StageBadge stage={poll.stage} />
-          <small>{t("A poll by {creator}", { creator: accountText(poll.creator) })}</small>
+          <small>{t("Poll by {creator}", { creator: accountText(poll.creator) })}</small>
         </p>
         {user === undefined ? (
           poll.stage !== "ended" && <SignInButton />
@@ -62,14 +62,14 @@ function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string 
       </div>
       <Counts poll={poll} />
       <details>
-        <summary>{t("The {count} members", { count: poll.members.length })}</summary>
+        <summary>{t("Members ({count})", { count: poll.members.length })}</summary>
         <ul class="rows">
           {poll.members.map(({ address, hasKey }) => (
             <li key={address}>
               <a href={`/players/${address}`}>
                 <AccountName address={address} />
               </a>
-              {hasKey && <small>{t("Takes part")}</small>}
+              {hasKey && <small>{t("Joined")}</small>}
             </li>
           ))}
         </ul>
@@ -81,35 +81,38 @@ function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string 
 
 function progressOf({ stage, ring: { length: keys }, members, votes, registersUntil, endsAt }: Poll): string {
   if (stage === "registration")
-    return t("{keys} of {members} take part. The voting begins when all do, or on {time} with at least five.", {
-      ...{ keys, members: members.length, time: momentText(registersUntil) },
-    });
+    return t(
+      "{keys} of {members} members joined. Voting starts when everyone has joined, or on {time} if at least five have.",
+      {
+        ...{ keys, members: members.length, time: momentText(registersUntil) },
+      },
+    );
   if (stage === "voting")
-    return t("{votes} of {keys} have voted. It ends when all have, or on {time}.", {
+    return t("{votes} of {keys} members voted. The poll ends when everyone has voted, or on {time}.", {
       votes,
       keys,
       time: momentText(endsAt),
     });
-  if (keys < POLL_LIMITS.minMembers) return t("Fewer than five took part, so nobody could vote.");
-  return t("{votes} of {keys} have voted.", { votes, keys });
+  if (keys < POLL_LIMITS.minMembers) return t("Voting did not start because fewer than five members joined.");
+  return t("{votes} of {keys} members voted.", { votes, keys });
 }
 
 function Acts({ user, poll }: AccountProps & PollProps) {
   const member = poll.members[seatOf(poll, user.address)];
   if (poll.stage === "ended") {
     if (poll.funds === 0n || !isSameAddress(poll.creator, user.address)) return null;
-    const label = t("Take back the rest");
+    const label = t("Reclaim unused gas");
     return <ActionForm label={label} action={() => reclaim(user, poll).then(() => label)} />;
   }
-  if (member === undefined) return <p>{t("This poll does not ask you.")}</p>;
+  if (member === undefined) return <p>{t("You are not a member of this poll.")}</p>;
   if (poll.stage === "voting")
     return member.hasKey ? (
       <Ballot key={poll.pollId} user={user} poll={poll} />
     ) : (
-      <p>{t("You did not take part in time.")}</p>
+      <p>{t("You did not join before voting started.")}</p>
     );
-  if (member.hasKey) return <p>{t("You take part. Come back to vote.")}</p>;
-  const label = t("Take part");
+  if (member.hasKey) return <p>{t("You have joined. Come back when voting starts.")}</p>;
+  const label = t("Join poll");
   return <ActionForm look="primary" label={label} action={() => takePart(voterOf(user), poll).then(() => label)} />;
 }
 
@@ -124,10 +127,10 @@ function Ballot({ user, poll }: AccountProps & PollProps) {
       <>
         <p>
           {failure.value === "TagUsed"
-            ? t("You have voted already. A vote cannot be changed.")
-            : t("The poll has counted your vote.")}
+            ? t("You have already voted. A vote cannot be changed.")
+            : t("Your vote was counted.")}
         </p>
-        <button onClick={() => (isDone.value = false)}>{t("In doubt? Send it again")}</button>
+        <button onClick={() => (isDone.value = false)}>{t("Not sure? Resend your vote")}</button>
       </>
     );
   const voting = (label: string, inPublic: boolean) => async (): Promise<string> => {
@@ -140,7 +143,7 @@ function Ballot({ user, poll }: AccountProps & PollProps) {
     isDone.value = true;
     return label;
   };
-  const [secretly, publicly] = [t("Vote in secret"), t("Vote in public")];
+  const [secretly, publicly] = [t("Vote anonymously"), t("Vote publicly")];
   return (
     <>
       <ActionForm look="primary" label={secretly} action={voting(secretly, false)}>
@@ -160,7 +163,7 @@ function Ballot({ user, poll }: AccountProps & PollProps) {
 
 function Counts({ poll: { stage, choices, votes } }: PollProps) {
   return (
-    <Section title={stage === "ended" ? t("Result of the poll") : t("Votes so far")}>
+    <Section title={stage === "ended" ? t("Poll results") : t("Votes so far")}>
       <ul class="counts">
         {choices.map(({ text, count }, at) => (
           <li key={at} class="time-axis">

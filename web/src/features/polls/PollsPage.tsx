@@ -13,9 +13,9 @@ import { readStage } from "./polls";
 import { hasVoted } from "./voting";
 
 const TITLES: Readonly<Record<PollList, string>> = {
-  known: t("New polls that ask you"),
+  known: t("Poll invitations"),
   own: t("Your polls"),
-  strangers: t("From people who are new to you"),
+  strangers: t("Invitations from people you don’t know"),
 };
 
 export const PollsPage = () => <AccountFrame title={t("Secret polls")} Content={Polls} />;
@@ -24,7 +24,7 @@ const Polls = ({ user }: AccountProps) => (
   <div class="column polls">
     <p>
       <a class="button primary" href="/polls/new">
-        {t("Ask a question")}
+        {t("New poll")}
       </a>
     </p>
     {(Object.keys(TITLES) as PollList[]).map((list) => (
@@ -50,7 +50,7 @@ function List({ user, list }: AccountProps & { readonly list: PollList }) {
       <ListState of={query} />
       <ul class="rows">
         {page?.rows.map(({ pollId, creator, question, stage }) => {
-          const by = t("A poll by {creator}", { creator: accountText(creator) });
+          const by = t("Poll by {creator}", { creator: accountText(creator) });
           // A stranger's text is shown only to a reader who asks for it.
           const [title, detail] = list === "strangers" ? [by] : [question, by];
           const link = (
@@ -61,7 +61,7 @@ function List({ user, list }: AccountProps & { readonly list: PollList }) {
           return (
             <Row key={pollId} title={link} detail={detail}>
               {stage === "voting" && hasVoted(user, pollId) ? (
-                <Badge word="voted" text={t("You have voted in it")} />
+                <Badge word="voted" text={t("Voted")} />
               ) : (
                 <StageBadge stage={stage} />
               )}

@@ -4,9 +4,9 @@ import type { EventSentences } from "../explorer/sentences";
 
 export const EXPLORER: ExplorerExtension = {
   sentences: untranslated({
-    PollCreated: "{creator} started a secret poll",
-    RingKeyRegistered: "{member} takes part in a secret poll",
-    BallotCast: "A vote was cast in the secret poll {pollId}",
-    PrepaymentReclaimed: "{to} got {amount_coin} back from a secret poll",
+    PollCreated: "{creator} created a secret poll",
+    RingKeyRegistered: "{member} joined a secret poll",
+    BallotCast: "A vote was cast in secret poll {pollId}",
+    PrepaymentReclaimed: "{to} reclaimed {amount_coin} from a secret poll",
   } satisfies EventSentences),
 };

@@ -14,15 +14,19 @@ export const StageBadge = ({ stage }: { readonly stage: Stage }) => <Badge {...S
 /** Says what a poll hides, and what it does not. */
 export const Secrecy = () => (
   <Section title={t("What stays secret")}>
-    <p>{t("The chain does not show which of those who take part has cast which vote. It does not hide more:")}</p>
+    <p>{t("The chain does not reveal which member cast which vote. This privacy has limits:")}</p>
     <ul class="limits">
       <li>
-        {t("The question, the members, and each vote’s choice and time are public. If all vote alike, yours is known.")}
+        {t(
+          "The question, the members, and each vote’s choice and time are public. If everyone votes the same way, your vote is known.",
+        )}
       </li>
-      <li>{t("All other voters together can tell your vote; so can a creator who owns their accounts.")}</li>
-      <li>{t("This site sees the network address that your vote comes from. You must trust it to keep no record.")}</li>
-      <li>{t("You can prove how you voted, and so can anybody who gets your words.")}</li>
+      <li>
+        {t("The other voters can work out your vote together, and so can a creator who controls their accounts.")}
+      </li>
+      <li>{t("This site sees the IP address that you vote from. You have to trust it not to log that.")}</li>
+      <li>{t("You can prove how you voted, and so can anyone who has your recovery phrase.")}</li>
     </ul>
-    <p class="muted">{t("This code has no audit. A poll moves no money and decides nothing by itself.")}</p>
+    <p class="muted">{t("This code is not audited. Polls are non-binding and move no funds.")}</p>
   </Section>
 );

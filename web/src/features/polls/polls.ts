@@ -73,18 +73,18 @@ export async function createPoll(user: ConnectedAccount, draft: Draft): Promise<
     ...{ ...texts, members, salt: hexlify(randomBytes(32)) },
     ...{ registrationPay: format.REGISTRATION_GAS * price, votePay: format.voteGas(members.length) * price },
   };
-  const effect = t("Prepays the gas of {count} members. You can take back what they do not use.", {
+  const effect = t("Prepays gas for {count} members. You can reclaim what they do not use.", {
     count: members.length,
   });
   const call = pollsOf(site).call("create", [terms], format.prepaymentOf(terms));
-  await transact(user, { label: t("Start the poll"), call, terms: { effect } });
+  await transact(user, { label: t("Create poll"), call, terms: { effect } });
   return format.pollIdOf(address, terms);
 }
 
 export async function reclaim(user: ConnectedAccount, { pollId, funds }: Poll): Promise<void> {
   const call = pollsOf(user.site).call("reclaim", [pollId, user.address]);
   const arrives = exactText(funds, nativeTokenOf(user.site.home));
-  await transact(user, { label: t("Take back the rest"), call, terms: { arrives } });
+  await transact(user, { label: t("Reclaim unused gas"), call, terms: { arrives } });
 }
 
 function textsOf(draft: Draft): Pick<format.PollTerms, "question" | "choices"> {
@@ -92,11 +92,11 @@ function textsOf(draft: Draft): Pick<format.PollTerms, "question" | "choices"> {
   const [question, choices] = [draft.question.trim(), [...new Set(draft.choices.map((choice) => choice.trim()))]];
   const fits = (text: string, max: number): boolean => text !== "" && toUtf8Bytes(text).length <= max;
   if (!fits(question, questionBytes))
-    throw new UserFacingError("BAD_QUESTION", t("Write a question of at most 400 letters, or 130 Chinese characters."));
+    throw new UserFacingError("BAD_QUESTION", t("Enter a question of up to 400 letters or 130 Chinese characters."));
   if (choices.length < minChoices || choices.length > maxChoices || !choices.every((it) => fits(it, choiceBytes)))
     throw new UserFacingError(
       "BAD_CHOICES",
-      t("Give 2 to 8 different choices, each of at most 100 letters, or 33 Chinese characters."),
+      t("Enter 2 to 8 different choices, each up to 100 letters or 33 Chinese characters."),
     );
   return { question, choices };
 }
@@ -105,7 +105,7 @@ async function membersOf(site: Site, typed: readonly string[]): Promise<string[]
   const { minMembers, maxMembers } = format.POLL_LIMITS;
   const wrong = new UserFacingError(
     "BAD_MEMBERS",
-    t("Give 5 to 128 different members. Among fewer, a vote is no secret."),
+    t("Enter 5 to 128 different members. With fewer, votes would not be anonymous."),
   );
   if (new Set(typed).size > maxMembers) throw wrong;
   const members = format.seated(await resolveAddresses(site, typed));

@@ -29,13 +29,13 @@ const RECOUNTS_MS = [0, 500, 1_500];
 /** The contract's errors that the keeper passes on, and that the member's own transaction would meet as well. */
 const REVERTS: readonly UserFacingErrorCode[] = ["TagUsed", "SeatNotOpen", "WrongPollStage"];
 const REJECTIONS: Sentences = {
-  OVERTAKEN: t("It is too late for that in this poll."),
+  OVERTAKEN: t("This stage of the poll has ended."),
   RATE_LIMITED: t("That was a lot at once. Wait a few seconds and try again."),
 };
 const KEEPER_FAILURES: Readonly<Record<string, string>> = {
-  NOT_FOUND: t("This site has no keeper to send votes. Vote at another site, or ask its operator for one."),
-  PAY_TOO_LOW: t("Gas costs more now than this poll has prepaid. Try again later."),
-  KEEPER_BALANCE_LOW: t("This site’s keeper has no coins for gas. Tell the site’s operator."),
+  NOT_FOUND: t("This site has no keeper to submit votes. Vote on another site, or ask the operator to run one."),
+  PAY_TOO_LOW: t("Gas now costs more than this poll prepaid. Try again later."),
+  KEEPER_BALANCE_LOW: t("This site’s keeper cannot pay for gas. Contact the site’s operator."),
 };
 
 async function askKeeper<Value>({ server }: Site, path: string, body?: object): Promise<Value> {
@@ -47,7 +47,7 @@ async function askKeeper<Value>({ server }: Site, path: string, body?: object): 
     if (REVERTS.includes(code)) throw new Reverted(code);
     const [rejection, failure] = [REJECTIONS[code], KEEPER_FAILURES[code]];
     if (rejection !== undefined) throw new UserFacingError(code, rejection, { cause });
-    throw new UserFacingError(NO_KEEPER, failure ?? t("This site’s keeper does not answer. Try again later."), {
+    throw new UserFacingError(NO_KEEPER, failure ?? t("This site’s keeper is not responding. Try again later."), {
       cause,
     });
   });
@@ -67,8 +67,10 @@ export async function takePart({ user, secret, work }: Voter, poll: Poll): Promi
     await handOver(site, callOf(payee, await secret.sign(consentData(poll, proven.key, payee))));
   } catch (error) {
     if ((error as UserFacingError).code !== NO_KEEPER) throw error;
-    const warning = t("No keeper sends this for you. The poll repays your gas, but your vote may have to be public.");
-    await transact(user, { label: t("Take part"), call: callOf(address, "0x"), terms: { warning } });
+    const warning = t(
+      "No keeper is available, so you send this transaction yourself. The poll refunds your gas, but you may have to vote publicly.",
+    );
+    await transact(user, { label: t("Join poll"), call: callOf(address, "0x"), terms: { warning } });
   }
 }
 
@@ -84,10 +86,7 @@ async function requireCounted(site: Site, { pollId, choices }: Poll, choice: num
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
     if (Number((await readPoll(site, pollId))?.choices[choice]?.count) > Number(choices[choice]?.count)) return;
   }
-  throw new UserFacingError(
-    "NOT_COUNTED",
-    t("The poll does not show your vote yet. Send it again, or at another site."),
-  );
+  throw new UserFacingError("NOT_COUNTED", t("Your vote has not appeared yet. Send it again, or try another site."));
 }
 
 /** Votes through the keeper; or, `inPublic`, by a transaction of the voter's. Throws UserFacingError. */
@@ -101,14 +100,14 @@ export async function vote(voter: Voter, { pollId }: Poll, choice: number, inPub
   if (ballot === undefined)
     throw new UserFacingError(
       "RING_KEY_MISMATCH",
-      t("Your account gives another key now. Vote with the wallet or passkey that you took part with."),
+      t("Your voting key does not match. Vote with the wallet or passkey that you joined with."),
     );
   const call = pollsOf(site).call("vote", [pollId, ballot]);
   const effect = t("Your choice: {choice}", { choice: poll.choices[choice]?.text });
-  const terms = { effect, warning: t("Everybody will see your choice, for ever.") };
+  const terms = { effect, warning: t("Your choice will be permanently public.") };
   const note = (): void => store.setItem(noteName(user, pollId), "1");
   const sent = inPublic
-    ? transact(user, { label: t("Vote in public"), call, terms })
+    ? transact(user, { label: t("Vote publicly"), call, terms })
     : handOver(site, call).then(() => requireCounted(site, poll, choice));
   await sent.then(note, (error: UserFacingError) => {
     if (error.code === "TagUsed") note();

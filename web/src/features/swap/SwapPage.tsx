@@ -47,7 +47,7 @@ function Swap({ user }: AccountProps) {
       <SwapForm key={`${from.address} ${to.address}`} user={user} from={from} to={to} />
       <p class="muted">
         {t(
-          "Each token trades against COS, in public pools that this site does not run. A token’s issuer can freeze what a pool holds.",
+          "Each token trades against COS in public pools that this site does not operate. A token’s issuer can freeze a pool’s tokens.",
         )}
       </p>
     </div>
@@ -92,7 +92,7 @@ function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">)
     return label;
   };
   const places = [
-    [site.home.name, t("Keep it here")] as const,
+    [site.home.name, t("Keep on this chain")] as const,
     ...remoteChains.map((chain) => [chain, t("Bridge to {chain}", { chain })] as const),
   ];
   return (
@@ -106,13 +106,13 @@ function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">)
           max={balance.value?.max}
         />
         <div class="pair">
-          <SelectField label={t("Slippage, at most")} value={slippage} options={SLIPPAGES} />
+          <SelectField label={t("Max slippage")} value={slippage} options={SLIPPAGES} />
           <SelectField label={t("After the swap")} value={place} options={places} />
         </div>
         <Terms
           of={{
-            [t("You get about")]: offer ? amountText(offer.amountOut, to) : "–",
-            [t("You get at least")]: offer
+            [t("Estimated output")]: offer ? amountText(offer.amountOut, to) : "–",
+            [t("Minimum received")]: offer
               ? amountText(minAmountOut(offer.amountOut, BigInt(slippage.value)), to)
               : "–",
             [t("Price impact and pool fees")]: offer ? percentText(offer.impactBps) : "–",

@@ -4,6 +4,6 @@ import type { EventSentences } from "../explorer/sentences";
 
 export const EXPLORER: ExplorerExtension = {
   sentences: untranslated({
-    Swapped: "{amountIn_tokenIn} were swapped for {amountOut_tokenOut}, which went to {to}",
+    Swapped: "{amountIn_tokenIn} was swapped for {amountOut_tokenOut}, sent to {to}",
   } satisfies EventSentences),
 };

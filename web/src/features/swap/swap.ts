@@ -33,16 +33,19 @@ export async function offerFor(site: Site, from: Token, to: Token, amount: bigin
   const quote = await routerOf(site).quote(from.address, to.address, amount);
   const symbols = { from: from.symbol, to: to.symbol };
   if (quote === undefined)
-    throw new UserFacingError("NO_POOL", t("No pools lead from {from} to {to} yet. Choose other tokens.", symbols));
+    throw new UserFacingError(
+      "NO_POOL",
+      t("No route from {from} to {to} was found. Choose different tokens.", symbols),
+    );
   if (quote.amountOut === 0n)
-    throw new UserFacingError("BAD_AMOUNT", t("That is too little to buy any {to}.", symbols));
+    throw new UserFacingError("BAD_AMOUNT", t("The amount is too small to buy any {to}.", symbols));
   return { ...quote, from, to };
 }
 
 /** Warns of a swap that is large for its pools. */
 export const warningOf = ({ impactBps }: SwapQuote): string | undefined =>
   impactBps > HIGH_IMPACT_BPS
-    ? t("The pools are small for this amount: you lose {impact} against their price. Swap less.", {
+    ? t("High price impact: you would lose {impact} compared with the pool price. Try a smaller amount.", {
         impact: percentText(impactBps),
       })
     : undefined;
@@ -57,7 +60,7 @@ async function requireMovable({ from, to, pools, amountIn, amountOut }: Offer, a
     address === ZeroAddress || simulate(chain, new Contract(chain, address, QSC).call("transfer", args), sender);
   await move(from, account, pools[0] as string, amountIn);
   await move(to, pools.at(-1), account, amountOut).catch((error: unknown) => {
-    const message = t("The pool cannot pay out {to}: its issuer may have paused or frozen it.", { to: to.symbol });
+    const message = t("The pool cannot pay out {to}. Its issuer may have paused or frozen it.", { to: to.symbol });
     throw new UserFacingError("POOL_BLOCKED", message, { cause: asReverted(error) });
   });
 }
@@ -73,7 +76,7 @@ async function requireOpen(
   if (now.amountOut < minOut)
     throw new UserFacingError(
       "PRICE_MOVED",
-      t("The price has moved, so nothing was swapped. Look at the new one, and swap again."),
+      t("The price changed, so nothing was swapped. Review the new price and try again."),
     );
   await requireMovable(now, address);
 }
@@ -94,11 +97,11 @@ export async function swap(user: ConnectedAccount, offer: Offer, slippageBps: bi
     if (!(error instanceof Reverted)) throw error;
     await requireOpen(user, offer, minOut);
     if ((await timeOf(site.home)) > deadline)
-      throw new UserFacingError("SWAP_EXPIRED", t("The price was too old, so nothing was swapped. Swap again."));
+      throw new UserFacingError("SWAP_EXPIRED", t("The quote expired, so nothing was swapped. Try again."));
     throw new UserFacingError(
       "LESS_THAN_QUOTED",
       t(
-        "Nothing was swapped. One of these tokens may take a fee on each transfer: allow more slippage only if you accept that fee.",
+        "Nothing was swapped. One of these tokens may charge a transfer fee. Increase the slippage only if you accept that fee.",
       ),
     );
   }

@@ -31,16 +31,18 @@ function FileServerForm() {
     <main>
       <h1>{t("World")}</h1>
       <p>
-        {t("Name a site or a private server, or several. Every file is checked, so no host can change a building.")}
+        {t(
+          "Enter the URL of one or more sites or mirrors. Every file is verified, so a server cannot alter a building.",
+        )}
       </p>
       <form class="column" onSubmit={submit}>
-        <TextField label={t("Hosts")} value={typed} />
+        <TextField label={t("Servers")} value={typed} />
         {isWrong.value && (
           <p class="problem" role="alert">
-            {t("Give addresses that begin with https:// or http://.")}
+            {t("Enter URLs that start with https:// or http://.")}
           </p>
         )}
-        <button class="primary">{t("Walk in")}</button>
+        <button class="primary">{t("Enter the world")}</button>
       </form>
     </main>
   );
@@ -54,7 +56,7 @@ function FolderPage({ world }: { readonly world: World }) {
         world={world}
         menu={
           <a class="button" href="#">
-            {t("Hosts")}
+            {t("Servers")}
           </a>
         }
       >

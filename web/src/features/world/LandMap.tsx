@@ -13,8 +13,8 @@ const KINDS = {
   built: t("Built"),
   claimed: t("Claimed"),
   sale: t("For sale"),
-  free: t("Free to claim"),
-  wild: t("Out of reach"),
+  free: t("Available to claim"),
+  wild: t("Not claimable yet"),
 };
 
 function kindOf(grid: Grid, cell: Cell): keyof typeof KINDS {

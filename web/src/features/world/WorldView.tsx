@@ -56,12 +56,14 @@ export function WorldView({ world, menu, children }: WorldViewProps) {
       )}
       <div class="world-foot">
         {!isBuilding && talk && <talk.Log />}
-        {world.land.isUnavailable.value && <p role="alert">{t("No host answers. The town comes back by itself.")}</p>}
+        {world.land.isUnavailable.value && (
+          <p role="alert">{t("No server is responding. The town will reload automatically.")}</p>
+        )}
         {problem && (
           <p role="status" key={problem.message}>
             {t("This parcel is empty. {why}", { why: problem.message })}{" "}
             {problem.code === "SLOW" && (
-              <button onClick={() => world.setHidden(here, false)}>{t("Show it anyway")}</button>
+              <button onClick={() => world.setHidden(here, false)}>{t("Show anyway")}</button>
             )}
           </p>
         )}

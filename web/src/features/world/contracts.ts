@@ -30,7 +30,7 @@ export async function requireUnblocked(site: Site, id: bigint): Promise<void> {
     site.contract("Files", FILES).read("blockedUntil", [toBeHex(id, 32)]),
     timeOf(site.home),
   ]);
-  if (until > now) throw new UserFacingError("BLOCKED", t("It is blocked after a complaint."));
+  if (until > now) throw new UserFacingError("BLOCKED", t("This content was blocked after a complaint."));
 }
 
 /** Buys one piece of a work, for at most the price that the review shows, and that a button has `shown`. */
@@ -38,7 +38,7 @@ export async function buyCreation(user: ConnectedAccount, id: bigint, name: stri
   const { site } = user;
   const [, price] = await worldOf(site).read("creationOf", [id]);
   if (price === 0n)
-    throw new UserFacingError("NOT_FOR_SALE", t("Its maker does not sell it here. Look in the market."));
+    throw new UserFacingError("NOT_FOR_SALE", t("The creator is not selling this here. Check the marketplace."));
   if (shown !== undefined && price > shown)
     throw new UserFacingError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
   await requireUnblocked(site, id);

@@ -6,16 +6,16 @@ import { server } from "../../chain/networkState";
 import { t } from "../../ui/language";
 
 const REASONS: Readonly<Record<string, string>> = {
-  FULL: t("This site has no room for its files. Tell its operator."),
-  BLOCKED: t("It is blocked after a complaint."),
+  FULL: t("This site is out of storage space. Contact its operator."),
+  BLOCKED: t("This content was blocked after a complaint."),
 };
 
 /** Uploads the files that a parcel or a work names, which the browser keeps until then. */
 export const upload = (files: readonly Uint8Array[], namedBy: NamedBy): Promise<void> =>
   uploadFiles(server.origin, files, namedBy).catch(({ code }: ServerError) => {
-    const why = REASONS[code] ?? t("This site has not taken its files.");
+    const why = REASONS[code] ?? t("The upload failed.");
     throw new UserFacingError(
       dynamicCode(code),
-      t("{why} They are kept in this browser: try again later, without paying again.", { why }),
+      t("{why} Your files are saved in this browser, so you can try again later without paying again.", { why }),
     );
   });

@@ -107,7 +107,7 @@ export class World {
     const [here, grid] = [this.land.here.value, this.land.grid.value];
     if (this.content.value?.scene?.name) return this.content.value.scene.name;
     if (grid === undefined || isPlaza(here)) return t("Loading…");
-    return grid.has(keyOf(here)) ? t("Claimed") : t("Free land");
+    return grid.has(keyOf(here)) ? t("Claimed") : t("Unclaimed land");
   }
 
   readonly onMove = (pose: Pose): void => {

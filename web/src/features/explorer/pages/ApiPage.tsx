@@ -30,7 +30,7 @@ export function ApiPage() {
       <Title text={t("API")} />
       <p>
         {rich(
-          "All that the explorer shows is there for programs too, without a key. {code} sends each new event, and {link} describes each answer.",
+          "Everything in the explorer is available through the API, with no API key. {code} streams new events, and {link} describes every response.",
           {
             code: <code>/api/stream</code>,
             link: (

@@ -10,11 +10,11 @@ import { momentText } from "../../../ui/text";
 import { t } from "../../../ui/language";
 
 export const BATCH_MEANINGS: Readonly<Record<IndexedBatch["status"], string>> = {
-  posted: t("It is on layer 1, and anybody can prove it false until it is final."),
-  certified: t("Two thirds of the validators executed it, and lose from their stakes if it is false."),
-  final: t("It cannot be undone, and its withdrawals can be claimed."),
-  invalid: t("This index executed it and got another state than it claims."),
-  dropped: t("It, or a batch before it, was proven false. Nothing in it has happened."),
+  posted: t("The batch is on layer 1. Anyone can challenge it with a fraud proof until it is final."),
+  certified: t("Two thirds of the validators executed and approved the batch. They are slashed if it is invalid."),
+  final: t("The batch cannot be reverted, and its withdrawals can be claimed."),
+  invalid: t("The indexer executed the batch and got a different state than the batch claims."),
+  dropped: t("This batch or an earlier one was proven invalid. None of its transactions took effect."),
 };
 
 const worker = () => new Worker(new URL("../proof/batch.worker.ts", import.meta.url), { type: "module" });
@@ -35,7 +35,7 @@ export function BatchesPage() {
           ),
           [t("Status")]: ({ status }) => <Status word={status} />,
           [t("Transactions")]: ({ execution, number }) =>
-            execution?.transactions ?? (number === 0 ? 0 : t("not executed here")),
+            execution?.transactions ?? (number === 0 ? 0 : t("not indexed")),
           [t("Posted")]: ({ posted }) => <Ago time={posted.time} />,
           [t("Final")]: ({ finalAt, status }) =>
             status === "dropped" ? t("never") : finalAt && <Ago time={finalAt} />,
@@ -107,7 +107,7 @@ function Batch(batch: IndexedBatch) {
                 [t("Transactions")]: execution.transactions,
                 [t("Segments")]: `${execution.segments} (${execution.inBlobs ? "blobs" : "calldata"})`,
                 [t("State root")]: <code>{execution.root}</code>,
-                [t("Before")]: (
+                [t("Previous batch")]: (
                   <Link to="batches" id={number - 1}>
                     {t("Batch {number}", { number: number - 1 })}
                   </Link>
@@ -118,9 +118,7 @@ function Batch(batch: IndexedBatch) {
         </div>
         {execution === undefined && number > 0 && status !== "dropped" && (
           <p>
-            {t(
-              "This index has not executed it yet, so it can neither list its transactions nor offer to re-execute it.",
-            )}
+            {t("The indexer has not executed this batch yet, so its transactions cannot be listed or re-executed.")}
           </p>
         )}
         {execution && status !== "dropped" && (
@@ -128,10 +126,10 @@ function Batch(batch: IndexedBatch) {
             label={t("Re-execute this batch")}
             worker={worker}
             subject={{ hash, number, execution }}
-            proven={t("This browser got the same state as layer 1 has.")}
+            proven={t("Verified: your browser computed the same state as layer 1.")}
           >
             {t(
-              "Your browser checks every signature, runs every move by the game’s own code, and compares the states with layer 1.",
+              "Your browser checks every signature, runs every move with the game’s own code, and compares the resulting state with layer 1.",
             )}
           </Proof>
         )}

@@ -3,6 +3,7 @@ import type { Diagnosis, WholeMessage } from "../../../../../protocol/api/indexe
 import { Lazy } from "../../../ui/Lazy";
 import { MINUTE_MS, SOON_MS, useApi } from "../../../chain/queries";
 import { amountOf, nativeTokenOn } from "../format";
+import { itemsText } from "../itemsText";
 import { itemTransferOf } from "../itemTransfer";
 import type { Remedy } from "../Help";
 import { useKnown } from "../known";
@@ -18,29 +19,31 @@ import { rich, t } from "../../../ui/language";
 const whileOpen = (message: WholeMessage | undefined): number => (message?.acknowledged ? MINUTE_MS : SOON_MS);
 
 const REASONS: Readonly<Record<NonNullable<Diagnosis["waiting"]>["reason"], (chain: string) => string>> = {
-  NOT_FINAL: (chain) => t("Its block on {chain} is not final yet, and may still be replaced.", { chain }),
-  NOT_INDEXED: (chain) => t("This index does not see the lane’s end on {chain}, so it cannot tell why.", { chain }),
+  NOT_FINAL: (chain) => t("The message’s block on {chain} is not final yet and could still be reorganized.", { chain }),
+  NOT_INDEXED: (chain) => t("The indexer does not track this lane on {chain}, so the cause is unknown.", { chain }),
   LANE_PAUSED: (chain) =>
     t(
-      "The lane is paused on {chain}. It keeps its place until the multisig resumes the lane, and nothing can be reclaimed before that.",
+      "The lane is paused on {chain}. The message stays queued until the multisig unpauses the lane, and cannot be reclaimed before then.",
       { chain },
     ),
   EPOCH_OVER: (chain) =>
-    t("The signer set of {chain} has ended. It goes on when the multisig restores one.", { chain }),
-  EPOCH_BEHIND: (chain) => t("The signers have changed, and {chain} has not been handed the new set yet.", { chain }),
+    t("The signer set on {chain} has expired. Delivery resumes when the multisig restores one.", { chain }),
+  EPOCH_BEHIND: (chain) =>
+    t("The signers have changed, and the new set has not been relayed to {chain} yet.", { chain }),
   HEADER_NOT_DUE: (chain) =>
-    t("Signers sign every few blocks of {chain}, and the next of those is not final yet.", { chain }),
-  SIGNERS_UNAVAILABLE: () => t("No signer answers this index, so it cannot tell who has signed."),
-  SIGNATURES_MISSING: () => t("Fewer than two thirds of the signers have signed for it."),
-  AWAITING_DELIVERY: (chain) => t("It is signed, and nobody has carried it to {chain} yet. Anybody may.", { chain }),
+    t("Validators sign every few blocks on {chain}, and the next block to sign is not final yet.", { chain }),
+  SIGNERS_UNAVAILABLE: () => t("The indexer cannot reach any signer, so the signatures are unknown."),
+  SIGNATURES_MISSING: () => t("Fewer than two thirds of the signers have signed so far."),
+  AWAITING_DELIVERY: (chain) =>
+    t("It is signed and waiting for delivery to {chain}. Anyone can deliver it.", { chain }),
 };
 
 const REMEDIES: Readonly<Record<Remedy, string>> = {
-  deliver: t("Deliver it yourself"),
-  acknowledge: t("Bring its result home"),
-  topUp: t("Top up its fee"),
-  retry: t("Retry it"),
-  reclaim: t("Reclaim the tokens"),
+  deliver: t("Deliver manually"),
+  acknowledge: t("Relay acknowledgment"),
+  topUp: t("Increase fee"),
+  retry: t("Retry message"),
+  reclaim: t("Reclaim tokens"),
 };
 
 const help = () => import("../Help").then(({ Help }) => Help);
@@ -92,9 +95,9 @@ function Message({ message }: Pick<MessageProps, "message">) {
           {(leg !== undefined || status === "failed") && <Waiting message={message} diagnosis={diagnosis} />}
           <Staleness of={query} />
           {status !== "seen" && (
-            <Proof label={t("Prove it")} worker={worker} subject={message} proven={t("Proven by this browser.")}>
+            <Proof label={t("Verify")} worker={worker} subject={message} proven={t("Verified by your browser.")}>
               {t(
-                "Your browser checks this message against the storage of both chains, its signers and the votes of BSC’s validators.",
+                "Your browser checks this message against both chains’ storage, its signatures, and the votes of BSC’s validators.",
               )}
             </Proof>
           )}
@@ -125,8 +128,8 @@ function Content(message: WholeMessage) {
           [t("Gas limit")]: message.gasLimit.toLocaleString("en"),
           [t("Deadline")]: deadline === 0 ? t("none") : momentText(deadline),
           [t("If it fails")]: message.reclaimable
-            ? t("the failure is final, and its sender can reclaim")
-            : t("anybody can retry it"),
+            ? t("the failure is final, and the sender can reclaim")
+            : t("anyone can retry it"),
           [t("Payload")]: <code>{message.payload}</code>,
         }}
       />
@@ -162,26 +165,26 @@ function Progress({
             }),
         },
         {
-          name: result && status !== "executed" ? t("Delivered, and failed") : t("Delivered"),
+          name: result && status !== "executed" ? t("Delivered, but failed") : t("Delivered"),
           isDone: result !== undefined,
           time: delivered?.time,
           text: delivered && (
             <>
               <At place={delivered} />
               <br />
-              {rich("carried by {address}", { address: <Address id={delivered.payout} /> })}
+              {rich("delivered by {address}", { address: <Address id={delivered.payout} /> })}
             </>
           ),
         },
         {
-          name: t("Result home"),
+          name: t("Acknowledged"),
           isDone: acknowledged !== undefined,
           time: acknowledged?.time,
           text: acknowledged && (
             <>
               <At place={acknowledged} />
               <br />
-              {t("its carrier earned {amount}", { amount: amountOf(fee, nativeTokenOn(source)) })}
+              {t("the deliverer earned {amount}", { amount: amountOf(fee, nativeTokenOn(source)) })}
             </>
           ),
         },
@@ -197,7 +200,7 @@ function CarriedAmount({ message }: Pick<MessageProps, "message">) {
   const item = itemTransferOf(message);
   if (item === undefined) return null;
   return rich("{strong} from {address} to {address2}", {
-    strong: <a href={`/explorer/items/${item.id}`}>{t("{amount} pieces of an item", { amount: item.amount })}</a>,
+    strong: <a href={`/explorer/items/${item.id}`}>{itemsText(item.amount, item.id)}</a>,
     address: <Address id={item.from} />,
     address2: <Address id={item.to} />,
   });
@@ -227,31 +230,27 @@ function Waiting({ message, diagnosis }: MessageProps) {
     <div class="card waiting">
       <Section
         title={
-          hasFailed
-            ? t("Why it failed")
-            : message.delivered
-              ? t("Its result is on the way home")
-              : t("Why it is not there yet")
+          hasFailed ? t("Why it failed") : message.delivered ? t("Waiting for acknowledgment") : t("Why it is pending")
         }
       >
         <div class="reasons" aria-live="polite">
-          {diagnosis === undefined && <p class="muted">{t("Asking the signers…")}</p>}
+          {diagnosis === undefined && <p class="muted">{t("Checking with the signers…")}</p>}
           {waiting && (
             <p>
-              {hasFailed && `${t("Its result is not home yet.")} `}
+              {hasFailed && `${t("The acknowledgment has not been relayed yet.")} `}
               {REASONS[waiting.reason](nameOf(waiting.chainId))}{" "}
-              {waiting.since !== undefined && t("This is so since {time}.", { time: momentText(waiting.since) })}
+              {waiting.since !== undefined && t("Waiting since {time}.", { time: momentText(waiting.since) })}
             </p>
           )}
-          {isExpired && <p>{t("Its deadline has passed, so it can only fail.")}</p>}
+          {isExpired && <p>{t("The deadline has passed, so the message will fail.")}</p>}
           {revert !== undefined && (
-            <p>{rich("Tried now, its recipient refuses it: {bdi}.", { bdi: <bdi>{revert}</bdi> })}</p>
+            <p>{rich("In a simulation, the recipient reverts: {bdi}.", { bdi: <bdi>{revert}</bdi> })}</p>
           )}
           {diagnosis && hasFailed && !isExpired && revert === undefined && (
-            <p>{t("Its recipient refused it then. A trial now shows no refusal.")}</p>
+            <p>{t("The recipient reverted on delivery, but a simulation now succeeds.")}</p>
           )}
           {(message.transfer ?? itemTransferOf(message)) && (hasFailed || isExpired || revert !== undefined) && (
-            <p>{t("Nothing is lost: with the result at home, a reclaim returns the tokens to their holder.")}</p>
+            <p>{t("The tokens are safe. Once the acknowledgment is relayed, they can be reclaimed for the sender.")}</p>
           )}
         </div>
         <div class="actions">

@@ -1,7 +1,7 @@
 import { useLocation } from "preact-iso/router";
 import type { IndexedLane, IndexedMessage } from "../../../../../protocol/api/indexerApi";
 import { useApi } from "../../../chain/queries";
-import { amountOf, nativeTokenOn } from "../format";
+import { nativeTokenOn, roundedAmountOf } from "../format";
 import { useKnown } from "../known";
 import { List } from "../List";
 import { Address, Ago, Status, Details, Link, Read } from "../parts";
@@ -9,11 +9,11 @@ import { Title } from "../../../ui/parts";
 import { rich, t } from "../../../ui/language";
 
 export const STATUS_LABELS: Readonly<Record<IndexedMessage["status"], string>> = {
-  seen: t("seen, not final"),
-  sent: t("on its way"),
-  executed: t("arrived"),
+  seen: t("awaiting finality"),
+  sent: t("in transit"),
+  executed: t("delivered"),
   failed: t("failed"),
-  retried: t("arrived by a retry"),
+  retried: t("delivered on retry"),
   reclaimed: t("reclaimed"),
 };
 
@@ -22,7 +22,7 @@ export function MessagesPage() {
   const { value: seen = [] } = useApi<IndexedMessage[]>("/seen");
   return (
     <>
-      <Title text={t("Messages between chains")} />
+      <Title text={t("Cross-chain messages")} />
       <Read<IndexedLane[]> path="/lanes">
         {(lanes) => (
           <div class="cards">
@@ -35,7 +35,7 @@ export function MessagesPage() {
       <p class="muted seen">
         {lane !== null && <a href="/explorer">{t("Show all lanes")}</a>}{" "}
         {seen.length > 0 &&
-          rich("Seen, not final: {seen}", {
+          rich("Awaiting finality: {seen}", {
             seen: seen.slice(0, 5).map(({ id, seq }) => (
               <>
                 <Link to="messages" id={id}>
@@ -67,7 +67,9 @@ function Lane({ lane, chosen }: { readonly lane: IndexedLane; readonly chosen: s
         viewBox="0 0 240 32"
         preserveAspectRatio="none"
         role="img"
-        aria-label={t("{hours} messages in the last 24 hours", { hours: hours.reduce((sum, count) => sum + count, 0) })}
+        aria-label={t("Messages in the last 24 hours: {hours}", {
+          hours: hours.reduce((sum, count) => sum + count, 0),
+        })}
       >
         {hours.map((count, hour) => (
           <rect key={hour} x={10 * hour} width="8" y={31 - (31 * count) / max} height="32" />
@@ -78,7 +80,7 @@ function Lane({ lane, chosen }: { readonly lane: IndexedLane; readonly chosen: s
           [t("Sent")]: lane.sent,
           [t("Last minute")]: lane.lastMinute,
           [t("Waiting")]: lane.sent - lane.delivered,
-          [t("Fee")]: amountOf(lane.fee, nativeTokenOn(source)),
+          [t("Fee")]: roundedAmountOf(lane.fee, nativeTokenOn(source)),
           [t("Last delivery")]: lastDelivery ? <Ago time={lastDelivery.time} /> : t("none"),
           [t("Epoch")]:
             epoch && t("{epoch} ({signers} signers)", { epoch: epoch.epoch, signers: epoch.signers.length }),
@@ -103,8 +105,8 @@ export function Messages({ filter, isOptional = false }: { readonly filter: stri
           </Link>
         ),
         [t("Status")]: ({ status }) => <Status word={status} text={STATUS_LABELS[status]} />,
-        [t("Carries")]: ({ transfer, source, sender }) =>
-          transfer ? amountOf(transfer.amount, tokenOf(source, sender)) : t("a call"),
+        [t("Value")]: ({ transfer, source, sender }) =>
+          transfer ? roundedAmountOf(transfer.amount, tokenOf(source, sender)) : t("contract call"),
         [t("From")]: ({ transfer, sender }) => <Address id={transfer?.from ?? sender} />,
         [t("To")]: ({ transfer, recipient }) => <Address id={transfer?.to ?? recipient} />,
         [t("When")]: ({ sent }) => <Ago time={sent.time} />,

@@ -12,9 +12,9 @@ export function OperationsPage() {
       <Title text={t("Operations")} />
       <Read<Condition[]> path="/operations">
         {(conditions) => (
-          <section aria-label={t("Conditions")}>
+          <section aria-label={t("Alerts")}>
             {conditions.every(({ level }) => level === "notice") && (
-              <p class="lead">{t("Nothing is halted, late or low.")}</p>
+              <p class="lead">{t("All systems are operational.")}</p>
             )}
             {conditions.map(({ level, what, since, meaning }) => (
               <div class="card">
@@ -35,13 +35,13 @@ export function OperationsPage() {
           rows={useKnown().chains}
           columns={{
             [t("Chain")]: ({ name, chainId }) => `${chainName(chainId, name)} (${chainId})`,
-            [t("Final block")]: ({ read }) =>
+            [t("Finalized block")]: ({ read }) =>
               read ? (
                 <>
                   {read.block}, <Ago time={read.time} />
                 </>
               ) : (
-                t("not read yet")
+                t("not indexed yet")
               ),
             [t("Signers")]: ({ epoch }) =>
               epoch
@@ -51,10 +51,10 @@ export function OperationsPage() {
           }}
         />
       </Section>
-      <Section title={t("Spread")}>
+      <Section title={t("Decentralization")}>
         <p>
           {t(
-            "More than a third of the seats can stop messages, and two thirds can forge them. One person may be behind several addresses or hosts.",
+            "More than a third of the signers can halt messages, and two thirds can forge them. One person may control several addresses or servers.",
           )}
         </p>
         <Read<Validators> path="/validators">
@@ -62,11 +62,11 @@ export function OperationsPage() {
             <Table
               rows={spreads.filter(({ parties }) => parties > 0)}
               columns={{
-                [t("What")]: ({ subject }) => subject,
+                [t("Type")]: ({ subject }) => subject,
                 [t("Parties")]: ({ parties }) => parties,
-                [t("The largest has")]: ({ largestBps }) => `${largestBps / 100} %`,
-                [t("Fewest over a third")]: ({ third }) => third,
-                [t("Fewest with two thirds")]: ({ twoThirds }) => twoThirds,
+                [t("Largest share")]: ({ largestBps }) => `${largestBps / 100} %`,
+                [t("Needed for over 1/3")]: ({ third }) => third,
+                [t("Needed for 2/3")]: ({ twoThirds }) => twoThirds,
               }}
             />
           )}

@@ -9,28 +9,28 @@ import { rich, t } from "../../../ui/language";
 export function RolesPage() {
   return (
     <>
-      <Title text={t("Who could stop or take this")} />
+      <Title text={t("Roles and trust assumptions")} />
       <p>
         {t(
-          "No contract can be upgraded, and no role can move your balance or pause an exit. This is what you do rely on:",
+          "No contract can be upgraded, and no role can move your balance or pause withdrawals. You still rely on these parties:",
         )}
       </p>
       <ul class="risks">
         <li>
           {rich(
-            "{strong} could forge messages, and so mint or unlock a crossing token up to its inbound limit. More than a third can stop all messages.",
+            "{strong} could forge messages to mint or unlock a bridged token, up to its inbound limit. More than a third can halt all messages.",
             { strong: <strong>{t("Two thirds of the signers")}</strong> },
           )}
         </li>
         <li>
           {rich(
-            "{strong} can delay and reorder your transactions until you force them on layer 1. It could take from layer 2 only if nobody proves its false batch before that is final.",
+            "{strong} can delay and reorder your transactions until you force them through layer 1. It could steal from layer 2 only if nobody challenges its invalid batch before it is final.",
             { strong: <strong>{t("A sequencer")}</strong> },
           )}
         </li>
         <li>
           {rich(
-            "{strong} may have kept the right to pause it, freeze your balance of it, and issue more. COS has no such issuer.",
+            "{strong} may still be able to pause the token, freeze your balance and issue more. COS has no such issuer.",
             { strong: <strong>{t("A token’s issuer")}</strong> },
           )}
         </li>
@@ -50,9 +50,9 @@ function ChainRoles({ chainId, roles, scheduled }: Roles) {
             rows={scheduled}
             columns={{
               [t("Call")]: ({ call }) => call,
-              [t("By")]: ({ caller }) => <Address id={caller} chainId={chainId} />,
+              [t("Scheduled by")]: ({ caller }) => <Address id={caller} chainId={chainId} />,
               [t("Details")]: ({ data }) => <code>{data}</code>,
-              [t("Possible")]: ({ from }) => <Ago time={from} />,
+              [t("Executable")]: ({ from }) => <Ago time={from} />,
             }}
           />
         </Section>
@@ -67,7 +67,7 @@ function ChainRoles({ chainId, roles, scheduled }: Roles) {
                 {Object.hasOwn(ROLE_DESCRIPTIONS, name) && ROLE_DESCRIPTIONS[name]}
                 {functions.length > 0 && (
                   <details>
-                    <summary>{t("Its functions")}</summary>
+                    <summary>{t("Functions")}</summary>
                     {functions.join(", ")}
                   </details>
                 )}
@@ -80,8 +80,8 @@ function ChainRoles({ chainId, roles, scheduled }: Roles) {
                     <div>
                       <Address id={account} chainId={chainId} />,{" "}
                       {delaySeconds === 0
-                        ? t("at once")
-                        : t("after a notice of {duration}", { duration: durationText(delaySeconds) })}
+                        ? t("no delay")
+                        : t("with a delay of {duration}", { duration: durationText(delaySeconds) })}
                       {since > now && t(", from {time}", { time: momentText(since) })}
                     </div>
                   )),

@@ -28,14 +28,12 @@ export function SessionPage({ id }: WithId) {
       {({ rows: [last] }) =>
         last === undefined ? (
           <>
-            <Title text={t("No batch has this game yet")} id={id} />
-            <p>
-              {t("A game that was just played is not posted yet, and appears here by itself. Old games are not kept.")}
-            </p>
+            <Title text={t("This game is not in a batch yet")} id={id} />
+            <p>{t("A recent game appears here automatically once it is posted. Old games are not stored.")}</p>
           </>
         ) : (
           <>
-            <Title text={last.chainId === 0 ? t("A game on layer 2") : t("A game on layer 1")} id={id} />
+            <Title text={last.chainId === 0 ? t("Game on layer 2") : t("Game on layer 1")} id={id} />
             <Replay id={id} version={last.key} />
             <Events title={t("Moves and payments")} filter={`subject=session:${id}`} />
           </>
@@ -51,7 +49,7 @@ function Replay({ id, version }: WithId & { readonly version: string }) {
     let isShown = true;
     void toldGame(id)
       .catch((error: unknown) =>
-        error instanceof RangeError ? error.message : t("Its moves or rules did not load: load the page again."),
+        error instanceof RangeError ? error.message : t("Its moves or rules failed to load. Reload the page."),
       )
       .then((found) => isShown && (game.value = found));
     return () => void (isShown = false);
@@ -71,18 +69,14 @@ function Frames(game: ToldGame) {
   const at = chosen.value ?? last;
   const frame = frames[at];
   if (frame === undefined)
-    return (
-      <p>
-        {t("The posted batches have no move of it yet. They follow within moments, and appear here by themselves.")}
-      </p>
-    );
+    return <p>{t("No moves have been posted yet. They will appear here automatically in a moment.")}</p>;
   const { event, shares, seat } = frame;
   const step =
     seat === undefined
       ? at === 0
         ? t("The game begins.")
         : t("A move was missed.")
-      : t("Player {seat} has moved.", { seat: seat + 1 });
+      : t("Player {seat} moved.", { seat: seat + 1 });
   return (
     <div class="two replay">
       <Position {...game} at={at} />
@@ -111,7 +105,7 @@ function Frames(game: ToldGame) {
         </p>
         <p>
           {t(
-            "Your browser has computed each position from the moves, by the game’s own code. Moves and code are the server’s word.",
+            "Your browser computed each position from the moves, using the game’s own code. The moves and code come from the server and are not verified.",
           )}
         </p>
         <Details

@@ -9,31 +9,31 @@ import { t } from "../../../ui/language";
 /** Words for the registry's `Offence`, in its order. */
 const OFFENCES = [
   t("signed two different sequences of messages"),
-  t("signed two different sequences of results"),
+  t("signed two different sequences of acknowledgments"),
   t("signed two headers for one block"),
   t("signed two signer sets for one epoch"),
   t("signed messages that were never sent"),
-  t("signed results that were never recorded"),
+  t("signed acknowledgments that were never recorded"),
   t("signed a signer set that was never published"),
-  t("certified a false batch"),
+  t("certified an invalid batch"),
 ];
 
 /** Words for the fields of headers, signer sets and certificates. */
 const FIELDS: Readonly<Record<string, string>> = {
-  source: t("About chain"),
-  sourceBlock: t("At its block"),
+  source: t("Source chain"),
+  sourceBlock: t("Source block"),
   epoch: t("Epoch"),
   toSeq: t("Messages sent"),
-  acc: t("Their hash"),
-  ackSeq: t("Results recorded"),
-  resAcc: t("Hash of the results"),
-  validUntil: t("Valid until, in Unix seconds"),
+  acc: t("Message hash chain"),
+  ackSeq: t("Acknowledgments recorded"),
+  resAcc: t("Acknowledgment hash chain"),
+  validUntil: t("Valid until (Unix time)"),
   signers: t("Signers"),
   batchHash: t("Batch"),
-  number: t("Its number"),
-  chainId: t("For chain"),
-  gateway: t("For gateway"),
-  rollup: t("For rollup"),
+  number: t("Batch number"),
+  chainId: t("Target chain"),
+  gateway: t("Gateway"),
+  rollup: t("Rollup"),
 };
 
 const lossOf = ({ deposit, bond }: IndexedSlashing): string =>
@@ -45,9 +45,9 @@ export const Slashings = () => (
     path="/slashings"
     columns={{
       [t("Operator")]: ({ operator }) => <Address id={operator} />,
-      [t("Offence")]: ({ offence }) => OFFENCES[offence],
-      [t("Lost")]: lossOf,
-      [t("Evidence")]: ({ key }) => <a href={`/explorer/slashings/${key}`}>{t("What it signed")}</a>,
+      [t("Offense")]: ({ offence }) => OFFENCES[offence],
+      [t("Penalty")]: lossOf,
+      [t("Evidence")]: ({ key }) => <a href={`/explorer/slashings/${key}`}>{t("View evidence")}</a>,
       [t("When")]: ({ time }) => <Ago time={time} />,
     }}
   />
@@ -61,8 +61,8 @@ export const SlashingPage = ({ id }: WithId) => (
         <Details
           of={{
             [t("Operator")]: <Address id={slashing.operator} />,
-            [t("Its key")]: <Address id={slashing.signer} />,
-            [t("Lost")]: lossOf(slashing),
+            [t("Signing key")]: <Address id={slashing.signer} />,
+            [t("Penalty")]: lossOf(slashing),
             [t("Proven")]: <At place={slashing} />,
             [t("Evidence")]: <code>{slashing.evidence}</code>,
           }}
@@ -85,7 +85,9 @@ function Signed({ id }: WithId) {
   if (query.failure === "UNKNOWN")
     return (
       <p>
-        {t("The index cannot read the statements from the proof’s transaction: another contract may have sent it.")}
+        {t(
+          "The indexer cannot read the signed statements, possibly because the proof was submitted through another contract.",
+        )}
       </p>
     );
   const statements = query.value ?? [];
@@ -96,7 +98,13 @@ function Signed({ id }: WithId) {
       <div class="two">
         {statements.map(({ content, signature }, at) => (
           <Section
-            title={statements.length === 1 ? t("It signed this") : at === 0 ? t("It signed this…") : t("…and this")}
+            title={
+              statements.length === 1
+                ? t("Signed statement")
+                : at === 0
+                  ? t("First signed statement")
+                  : t("Second signed statement")
+            }
           >
             <Details
               of={{

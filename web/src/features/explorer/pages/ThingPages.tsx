@@ -14,7 +14,7 @@ import type {
 } from "../../../../../protocol/api/indexerApi";
 import { BATCH_MEANINGS } from "./BatchPages";
 import { Events, Values } from "../Events";
-import { COS, amountOf, chainName, nativeTokenOn, humanize } from "../format";
+import { COS, chainName, humanize, nativeTokenOn, roundedAmountOf } from "../format";
 import { useKnown } from "../known";
 import { List } from "../List";
 import { NotPosted } from "../NotPosted";
@@ -36,7 +36,7 @@ import { Lazy } from "../../../ui/Lazy";
 export function SearchPage() {
   const text = useLocation().query.q ?? "";
   return (
-    <Read<Match[]> path={searchPath(text)} what={t("thing")}>
+    <Read<Match[]> path={searchPath(text)} what={t("result")}>
       {(matches) => <Results matches={matches} text={text} />}
     </Read>
   );
@@ -48,10 +48,10 @@ function Results({ matches, text }: { readonly matches: readonly Match[]; readon
   const pages = pagesOf(text, matches, games.value);
   const [only, ...others] = new Set(pages.map(({ href }) => href));
   useEffect(() => void (only !== undefined && others.length === 0 && route(only, true)), [only]);
-  if (only === undefined) return (games.value ?? games.failure) && <NotKnown what={t("thing")} />;
+  if (only === undefined) return (games.value ?? games.failure) && <NotKnown what={t("result")} />;
   return (
     <>
-      <Title text={t("This may mean")} id={text} />
+      <Title text={t("Search results")} id={text} />
       <Matches pages={pages} />
     </>
   );
@@ -82,7 +82,7 @@ export function AddressPage({ id }: WithId) {
         path={`/addresses/${id}/balances`}
         isOptional
         columns={{
-          [t("Balance")]: ({ chainId, token, amount }) => amountOf(amount, tokenOf(chainId, token)),
+          [t("Balance")]: ({ chainId, token, amount }) => roundedAmountOf(amount, tokenOf(chainId, token)),
           [t("Chain")]: ({ chainId }) => nameOf(chainId),
           [t("Token")]: ({ token }) => <Address id={token} />,
         }}
@@ -94,7 +94,7 @@ export function AddressPage({ id }: WithId) {
         path={`/addresses/${id}/leaves`}
         isOptional
         columns={{
-          [t("What")]: ({ index, kind }) => (
+          [t("Type")]: ({ index, kind }) => (
             <Link to="leaves" id={index}>
               {humanize(kind)} {index}
             </Link>
@@ -138,8 +138,11 @@ function NativeBalances({ id }: WithId) {
   const read = () => askLayer1(server, "eth_getBalance", [id, "latest"]);
   const { value, failure } = useCachedQuery(`balance ${id}`, read, { topics: [id] });
   if (value === undefined) return failure === undefined && <p class="muted loading">{t("Loading…")}</p>;
-  const [amount, chain] = [amountOf(`${BigInt(value)}`, nativeTokenOn()), chainName(readyNetwork()?.chainId ?? 0)];
-  return <p class="lead">{t("It has {amount} on {chain}.", { amount, chain })}</p>;
+  const [amount, chain] = [
+    roundedAmountOf(`${BigInt(value)}`, nativeTokenOn()),
+    chainName(readyNetwork()?.chainId ?? 0),
+  ];
+  return <p class="lead">{t("Balance: {amount} on {chain}", { amount, chain })}</p>;
 }
 
 function InBatch({ number }: { readonly number: number }) {
@@ -147,7 +150,7 @@ function InBatch({ number }: { readonly number: number }) {
     <Read<IndexedBatch> path={`/batches/${number}`}>
       {({ status, finalAt }) => (
         <p>
-          {rich("{link} is {status} {meaning}", {
+          {rich("{link}: {status} {meaning}", {
             link: (
               <Link to="batches" id={number}>
                 {t("Batch {number}", { number })}
@@ -172,7 +175,7 @@ export function TransactionPage({ id }: WithId) {
           <>
             <NotPosted what={t("transaction")} path={`/rollup/transactions/${id}`} />
             <p>
-              {t("A transaction that failed, or that concerns none of this network’s contracts, is not shown here.")}
+              {t("Failed transactions, and those that involve none of this network’s contracts, are not shown here.")}
             </p>
           </>
         ) : (
@@ -189,7 +192,7 @@ export function TransactionPage({ id }: WithId) {
                 })}
               </p>
             )}
-            <Events title={t("What it did")} filter={`transaction=${id}`} isWhole />
+            <Events title={t("Events")} filter={`transaction=${id}`} isWhole />
           </>
         )
       }
@@ -201,9 +204,9 @@ export function LeafPage({ id }: WithId) {
   return (
     <Read<IndexedLeaf>
       path={`/leaves/${id}`}
-      what={t("account, item or exit")}
+      what={t("account, item or withdrawal")}
       everyMs={(leaf) => (leaf ? MINUTE_MS : 3 * SOON_MS)}
-      otherwise={<NotPosted what={t("account, item or exit")} path={`/rollup/leaves/${id}`} />}
+      otherwise={<NotPosted what={t("account, item or withdrawal")} path={`/rollup/leaves/${id}`} />}
     >
       {({ kind, index, owner, fields, batch, claimed }) => (
         <>
@@ -217,7 +220,9 @@ export function LeafPage({ id }: WithId) {
                 <At place={claimed} />
               ) : (
                 kind.endsWith("Exit") &&
-                t("Not yet: anybody can claim it once its batch is final. Its receiver may have been paid in advance.")
+                t(
+                  "Not yet. Anyone can claim it once its batch is final. The recipient may already have been paid by a fast withdrawal.",
+                )
               ),
             }}
           />
@@ -245,10 +250,10 @@ export function ItemPage({ id }: WithId) {
               of={{
                 [t("Kind")]: [
                   kind,
-                  unique ? t("each piece unique") : t("all pieces alike"),
-                  bound ? t("bound to its holder") : t("transferable"),
+                  unique ? t("non-fungible") : t("fungible"),
+                  bound ? t("non-transferable") : t("transferable"),
                 ].join(", "),
-                [t("Piece")]:
+                [t("Serial number")]:
                   serial > 0n &&
                   rich("{value} of {link}", {
                     value: `${serial}`,
@@ -258,7 +263,7 @@ export function ItemPage({ id }: WithId) {
                       </Link>
                     ),
                   }),
-                [t("Defined")]: <At place={defined} />,
+                [t("Created")]: <At place={defined} />,
                 [t("Description")]: <bdi>{String(defined.args.uri)}</bdi>,
               }}
             />
@@ -287,11 +292,11 @@ function Positions({ id }: WithId) {
         [t("Position")]: ({ contract, id, isCore, amount = "0" }) =>
           ({
             NodeStaking: isCore ? t("Core node {id}", { id }) : t("Cellular node {id}", { id }),
-            COSStaking: t("Pledge {id} of {amount}", { id, amount: amountOf(amount, COS) }),
+            COSStaking: t("Stake {id}: {amount}", { id, amount: roundedAmountOf(amount, COS) }),
             Delegation: <>{rich("Delegation to {address}", { address: <Address id={id} /> })}</>,
           })[contract],
         [t("State")]: ({ isClosed }) => <Status word={isClosed ? "closed" : "open"} />,
-        [t("Term ends")]: ({ end }) => (end ? momentText(end) : t("no term")),
+        [t("Lock ends")]: ({ end }) => (end ? momentText(end) : t("flexible")),
       }}
     />
   );

@@ -9,10 +9,10 @@ import { t } from "../../../ui/language";
 export function TokensPage() {
   return (
     <>
-      <Title text={t("Tokens and their supply")} />
+      <Title text={t("Token supply")} />
       <p>
         {t(
-          "A token that crosses is burned or locked on one chain and minted on the other. So all that exists, with all that is on its way, must equal what was issued or locked.",
+          "A bridged token is burned or locked on one chain and minted on the other. Its supply on all chains plus the amount in transit must equal the amount issued or locked.",
         )}
       </p>
       {useKnown().tokens.map((token) => (
@@ -67,17 +67,17 @@ export function Equation({ symbol, name, decimals, contracts, backing, onTheWay,
               </>,
             ),
           )}
-        {term("+", onTheWay, t("on the way, or to be reclaimed"))}
-        {early !== "0" && term("−", early, t("arrived from blocks not read yet"))}
+        {term("+", onTheWay, t("in transit or reclaimable"))}
+        {early !== "0" && term("−", early, t("received from blocks not indexed yet"))}
       </ul>
       {verdict === "unbalanced" && (
         <p class="problem">
-          {t("{amount} arrived that nobody sent.", { amount: amountOf(excess, { decimals, symbol }) })}
+          {t("{amount} was received without a matching transfer.", { amount: amountOf(excess, { decimals, symbol }) })}
         </p>
       )}
       {verdict === "unknown" && (
         <p class="muted">
-          {t("It is linked to a contract that this index has not read, so the equation is not complete.")}
+          {t("The totals are incomplete because the token is linked to a contract that is not indexed.")}
         </p>
       )}
     </div>

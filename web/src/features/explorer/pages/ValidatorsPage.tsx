@@ -1,6 +1,6 @@
 import { type NamedEvent, nameFilter } from "../../../../../protocol/api/indexedEvents";
 import type { Validators } from "../../../../../protocol/api/indexerApi";
-import { COS, amountOf, nativeTokenOn } from "../format";
+import { COS, nativeTokenOn, roundedAmountOf } from "../format";
 import { List } from "../List";
 import { Address, Ago, Status, Link, Read } from "../parts";
 import { Table, Title } from "../../../ui/parts";
@@ -16,7 +16,7 @@ export function ValidatorsPage() {
           <section aria-label={t("Validators")}>
             <p>
               {rich(
-                "They sign messages and certify batches, with a deposit of their own and the COS that is delegated to them at stake. Read {ago}.",
+                "Validators sign messages and certify batches. Their collateral and the COS delegated to them can be slashed. Updated {ago}.",
                 { ago: <Ago time={time} /> },
               )}
             </p>
@@ -26,13 +26,13 @@ export function ValidatorsPage() {
                 [t("Operator")]: ({ operator }) => <Address id={operator} />,
                 [t("Status")]: ({ status }) => <Status word={status} />,
                 [t("Signer")]: ({ signer }) => <Address id={signer} />,
-                [t("Deposit")]: ({ deposit }) => amountOf(deposit, nativeTokenOn()),
-                [t("Bond")]: ({ bond }) => amountOf(`${BigInt(bond) / 10n ** 16n}`, { ...COS, decimals: 2 }),
+                [t("Collateral")]: ({ deposit }) => roundedAmountOf(deposit, nativeTokenOn()),
+                [t("Delegated")]: ({ bond }) => roundedAmountOf(bond, COS),
                 [t("Commission")]: ({ commissionBps }) => `${commissionBps / 100} %`,
-                [t("Attendance")]: ({ checked, missed }) =>
+                [t("Uptime")]: ({ checked, missed }) =>
                   checked === 0
-                    ? t("not sampled yet")
-                    : t("{sampled} of {sampled2} samples", { sampled: checked - missed, sampled2: checked }),
+                    ? t("not checked yet")
+                    : t("{sampled} of {sampled2} signed", { sampled: checked - missed, sampled2: checked }),
               }}
             />
           </section>
@@ -40,12 +40,12 @@ export function ValidatorsPage() {
       </Read>
       <Slashings />
       <List<NamedEvent<"DowntimeLimitExceeded">>
-        title={t("Absences")}
+        title={t("Downtime")}
         path={`/events?${nameFilter("DowntimeLimitExceeded")}`}
         isOptional
         columns={{
           [t("Operator")]: ({ args }) => <Address id={String(args.operator)} />,
-          [t("Samples missed")]: ({ args, transaction }) => (
+          [t("Missed checks")]: ({ args, transaction }) => (
             <Link to="transactions" id={transaction}>
               {String(args.missed)}
             </Link>

@@ -49,7 +49,7 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
         end: { verdict, ms: Math.round(performance.now() - began), trust: reached },
       };
     };
-    thread.onerror = () => finish({ kind: "unavailable", text: t("The code for it did not load.") });
+    thread.onerror = () => finish({ kind: "unavailable", text: t("The verification code failed to load.") });
     thread.onmessage = ({ data }: MessageEvent<WorkerMessage>) => {
       if ("finding" in data) return void (run.value = state = { ...state, findings: [...lasting(), data.finding] });
       if (["true", "consistent"].includes(data.verdict.kind)) saveTrust(data.trust);
@@ -74,20 +74,20 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
     end?.verdict.kind === "unavailable" && Object.values(loadTrust()).some((sets) => Object.keys(sets).length > 0);
   return (
     <div class="card">
-      <Section title={t("Check it yourself")}>
+      <Section title={t("Verify it yourself")}>
         <p>{children}</p>
         <div class="actions">
           <button class="primary" aria-busy={of !== undefined && !end} onClick={() => start(loadTrust())}>
             {label}
           </button>
-          {isStuck && <button onClick={() => start(NO_TRUST)}>{t("Start from the server’s sets")}</button>}
+          {isStuck && <button onClick={() => start(NO_TRUST)}>{t("Restart from the server’s validators")}</button>}
         </div>
         <div role="status">
           {end && (
             <p key={end.ms} class="outcome" data-verdict={end.verdict.kind} data-ms={end.ms}>
               {sentenceOf(end.verdict, t("{proven} It took {ms} s.", { proven, ms: (end.ms / 1_000).toFixed(1) }))}
               {of !== JSON.stringify(subject) &&
-                ` ${t("The page has changed since: this is not about what it shows now.")}`}
+                ` ${t("The page has changed since this check, so the result is out of date.")}`}
             </p>
           )}
         </div>
@@ -104,20 +104,20 @@ function sentenceOf(verdict: Verdict, proven: string): string {
   if (verdict.kind === "true") return proven;
   if (verdict.kind === "consistent")
     return t(
-      "Consistent with the server’s word: all fits, but rests on blocks or validators that only the server has named.",
+      "Partly verified: everything is consistent, but it depends on blocks or validators that only the server reported.",
     );
   if (verdict.kind === "false batch") {
     const start = verdict.isProven
-      ? t("This batch is false")
-      : t("By the server’s word about the chain, this batch is false");
-    return t("{start}: segment {segment} does not lead to the state that it claims.", {
+      ? t("This batch is invalid")
+      : t("According to the server’s chain data, this batch is invalid");
+    return t("{start}: segment {segment} does not produce the state that it claims.", {
       start,
       segment: verdict.segment + 1,
     });
   }
   return verdict.kind === "lie"
-    ? t("Do not believe this page. {text}", { text: verdict.text })
-    : t("Neither proven nor refuted. {text}", { text: verdict.text });
+    ? t("Verification failed. Do not trust this page. {text}", { text: verdict.text })
+    : t("Verification could not be completed. {text}", { text: verdict.text });
 }
 
 interface Comparing {
@@ -140,12 +140,12 @@ function Findings({ findings, compared }: Pick<Run, "findings"> & Comparing) {
   return (
     <>
       <ul class="findings">{listOf("checked", "progress")}</ul>
-      <h3>{t("What remains trusted")}</h3>
+      <h3>{t("Trust assumptions")}</h3>
       <ul class="findings">
         {listOf("start", "trusted")}
         <li>
           {t(
-            "This site also sent the code that checks, and names the contracts. Anybody can compare that code with the source.",
+            "This site also supplied the verification code and the contract addresses. Anyone can compare that code with the source.",
           )}
         </li>
       </ul>
@@ -155,7 +155,13 @@ function Findings({ findings, compared }: Pick<Run, "findings"> & Comparing) {
 
 function Start({ chainId, name, isRemembered, set, compared }: Extract<Finding, { kind: "start" }> & Comparing) {
   if (set.isCompared)
-    return <>{t("The proof starts from validators of {name} that follow from a hash which you compared.", { name })}</>;
+    return (
+      <>
+        {t("Verification starts from a validator set of {name} that follows from a block hash you confirmed.", {
+          name,
+        })}
+      </>
+    );
   const places = PLACES[chainId]?.map((host, at) => (
     <>
       {at > 0 && ", "}
@@ -167,10 +173,10 @@ function Start({ chainId, name, isRemembered, set, compared }: Extract<Finding, 
   return (
     <>
       {rich(
-        "The proof starts from the validators of {name} {value}, in block {number}: {code}. Compare this hash at two independent places: {places}.",
+        "Verification starts from the validator set of {name} {value}, in block {number}: {code}. Compare this hash with two independent sources: {places}.",
         {
           name,
-          value: isRemembered ? t("that the server named before") : t("that the server names"),
+          value: isRemembered ? t("that the server reported earlier") : t("that the server reports"),
           number: set.number,
           code: <code>{set.hash}</code>,
           places:
@@ -182,7 +188,7 @@ function Start({ chainId, name, isRemembered, set, compared }: Extract<Finding, 
       )}{" "}
       {compared && (
         <button class="plain" onClick={() => compared(chainId)}>
-          {t("Both have this hash")}
+          {t("Both hashes match")}
         </button>
       )}
     </>

@@ -13,7 +13,7 @@ import { versionedHash } from "../../../../../protocol/layer2/batches/versionedH
 import { BLOB_BYTES, blobsCommitment, decodeBlobs } from "../../../../../protocol/layer2/batches/blobs";
 import type { LedgerCrypto } from "../../../../../protocol/layer2/crypto";
 import { check, type Prover } from "./proof";
-import { t } from "../../../ui/language";
+import { plural, t } from "../../../ui/language";
 
 const notPosted = (): string => t("These are not the transactions that were posted.");
 
@@ -33,14 +33,14 @@ export function postedSegments(
     check(
       isBlobOf(whole, hexToBytes(commitment), hexToBytes(proof)),
       "blob",
-      t("Blob {at} is not the one that was posted.", { at: at + 1 }),
+      t("Blob {at} does not match the posted blob.", { at: at + 1 }),
     );
     return whole;
   });
   report({
     kind: "checked",
-    text: t("Blobs: each byte of its {value} is what the batch commits to, by a KZG proof.", {
-      value: blobs.length === 1 ? "blob" : t("{blobs} blobs", { blobs: blobs.length }),
+    text: t("Blobs: KZG proofs confirm that every byte of {value} matches the batch’s commitment.", {
+      value: plural(blobs.length, "{count} blob", "{count} blobs"),
     }),
   });
   return decodeBlobs(blobs, batch.segments, claimedState(crypto, batch));

@@ -40,7 +40,7 @@ export function parsed<Value>(schema: z.ZodType<Value>, response: unknown): Valu
   if (success) return data;
   throw new Lie(
     "format",
-    t("The server’s answer has no valid “{path}”.", { path: error.issues[0]?.path.join(".").slice(0, 80) }),
+    t("The server’s response has no valid “{path}”.", { path: error.issues[0]?.path.join(".").slice(0, 80) }),
   );
 }
 
@@ -125,7 +125,7 @@ export async function verdictOf(prove: () => Promise<Verdict>): Promise<Verdict>
       text:
         error instanceof Unavailable
           ? error.message
-          : t("An answer cannot be read ({error}).", { error: String(error).slice(0, 200) }),
+          : t("A response could not be read ({error}).", { error: String(error).slice(0, 200) }),
     };
   }
 }

@@ -53,7 +53,7 @@ export function proveMessage(prover: Prover, shown: WholeMessage): Promise<Verdi
     check(
       isNamed && id.slice(34, 50) === from.gateway.slice(-16),
       "hash chain",
-      t("The id is that of another message."),
+      t("The ID belongs to a different message."),
     );
     const [source, target] = await Promise.all([
       endOf(from, to, LANE_FIELD.checkpoints, seq),
@@ -64,14 +64,14 @@ export function proveMessage(prover: Prover, shown: WholeMessage): Promise<Verdi
     if (signed === undefined) {
       prover.report({
         kind: "trusted",
-        text: t("The server shows no quorum of signatures for it, so none were checked."),
+        text: t("The server returned no quorum of signatures, so none were checked."),
       });
     } else {
       const { acc, toSeq, source: signedSource } = signed.header;
       check(
         Number(signedSource) === from.chainId && accs[Number(toSeq) - seq] === acc,
         "signatures",
-        t("The signed header is not about this message."),
+        t("The signed header does not include this message."),
       );
       await proveSigned(prover, signed, source, target);
     }
@@ -79,7 +79,7 @@ export function proveMessage(prover: Prover, shown: WholeMessage): Promise<Verdi
     prover.report({
       kind: "trusted",
       text: t(
-        "Times, fees, which members are marked as signers, and all that followed the delivery, are the server’s word.",
+        "Times, fees, the members marked as signers, and everything after delivery are reported by the server and not verified.",
       ),
     });
     return { kind: from.isProven && to.isProven ? "true" : "consistent" };
@@ -97,7 +97,7 @@ async function endOf(chain: ProvenChain, other: ProvenChain, checkpoints: bigint
   check(
     gateway === BigInt(other.gateway),
     "storage",
-    t("The lane of {name} does not lead to this gateway of {name2}.", { name: chain.name, name2: other.name }),
+    t("The lane on {name} does not lead to this gateway on {name2}.", { name: chain.name, name2: other.name }),
   );
   return { ...chain, lane: readLaneState(lane), checkpoint: checkpoint === 0n ? undefined : wordToHex(checkpoint) };
 }
@@ -120,17 +120,21 @@ function proveSent(
   check(
     accs[last - seq] === (source.checkpoint ?? source.lane.acc),
     "hash chain",
-    t("This message and those after it do not lead to the hash that {name} stores: one is changed or left out.", {
+    t("This message and the later ones do not produce the hash stored on {name}. One of them was altered or omitted.", {
       name: source.name,
     }),
   );
   const moved =
     transfer && transfer.from + transfer.to.slice(2) + BigInt(transfer.amount).toString(16).padStart(24, "0");
-  check(transfer === undefined || moved === payload, "hash chain", t("The message moves other tokens than are shown."));
+  check(
+    transfer === undefined || moved === payload,
+    "hash chain",
+    t("The message’s transfer differs from the one shown."),
+  );
   report({
     kind: "checked",
     text: t(
-      "Hash chain: this message, byte for byte, leads to the hash that the gateway of {name} stores for its first {last}.",
+      "Hash chain: this exact message produces the hash that the gateway on {name} stores for messages up to #{last}.",
       { name: source.name, last },
     ),
   });
@@ -152,7 +156,10 @@ async function proveSigned(prover: Prover, signed: SignedHeader, source: End, ta
   check(
     members.length > 0 && isSame(signed.members),
     "signer set",
-    t("These are not the signers that {name} stores for epoch {epoch}.", { name: source.name, epoch: header.epoch }),
+    t("These signers differ from those stored on {name} for epoch {epoch}.", {
+      name: source.name,
+      epoch: header.epoch,
+    }),
   );
   // The registry's chain has every epoch; another may have skipped it, or not have it yet.
   check(
@@ -162,7 +169,7 @@ async function proveSigned(prover: Prover, signed: SignedHeader, source: End, ta
   );
   prover.report({
     kind: "checked",
-    text: t("Signer set: epoch {epoch} has these {members} signers in the storage of {value}.", {
+    text: t("Signer set: these {members} signers are stored for epoch {epoch} on {value}.", {
       epoch: header.epoch,
       members: members.length,
       value: there.length > 0 ? t("both chains") : source.name,
@@ -174,19 +181,30 @@ async function proveSigned(prover: Prover, signed: SignedHeader, source: End, ta
   const signatures = signed.signatures.map(({ signature }) => signature);
   const digest = headerDigest(header, { chainId: BigInt(target.chainId), gateway: target.gateway });
   const [count, needed] = [countSigners(members, digest, signatures), quorumOf(members.length)];
-  check(count === signatures.length, "signatures", t("A signature is not that of another member of the set."));
+  check(
+    count === signatures.length,
+    "signatures",
+    t("A signature is duplicated or is not from a member of the signer set."),
+  );
   check(
     count >= needed,
     "signatures",
-    t("Only {count} of {members} signed; {needed} are needed.", { count, members: members.length, needed }),
-  );
-  prover.report({
-    kind: "checked",
-    text: t("Signatures: {count} of {members} signed a header with this message; {needed} are needed.", {
+    t("Only {count} of {members} signers signed, but {needed} are required.", {
       count,
       members: members.length,
       needed,
     }),
+  );
+  prover.report({
+    kind: "checked",
+    text: t(
+      "Signatures: {count} of {members} signers signed a header that includes this message ({needed} required).",
+      {
+        count,
+        members: members.length,
+        needed,
+      },
+    ),
   });
 }
 
@@ -204,7 +222,7 @@ async function followEpochs(
       return report({
         kind: "trusted",
         text: t(
-          "These signers are older than those of {name} that this browser trusted, and were not linked to them.",
+          "These signers are older than the set that your browser trusts for {name}, and were not checked against it.",
           { name },
         ),
       });
@@ -212,14 +230,14 @@ async function followEpochs(
     check(
       followed.signers.join() === signers.join(),
       "signer set",
-      t("These signers do not follow from those of {name} that you trusted.", { name }),
+      t("These signers do not follow from the set that you trusted for {name}.", { name }),
     );
     report({
       kind: "checked",
-      text: t("Signer epochs: they follow from epoch {epoch} of {name}, which this browser trusted{value}.", {
+      text: t("Signer epochs: they follow from epoch {epoch} on {name}, which your browser trusted{value}.", {
         epoch: known.epoch,
         name,
-        value: followed.jumps > 0 ? t("; signed handovers: {jumps}", { jumps: followed.jumps }) : "",
+        value: followed.jumps > 0 ? t("; signed rotations: {jumps}", { jumps: followed.jumps }) : "",
       }),
     });
   }
@@ -235,31 +253,27 @@ function proveResult(
   const isDelivered = lane.ackSeq >= seq;
   if (delivered === undefined) {
     if (isDelivered || status !== "sent" || acknowledged !== undefined)
-      throw new Unavailable(t("The message has moved on since this page showed it. Try again."));
+      throw new Unavailable(t("The message’s status has changed since this page loaded. Try again."));
     return report({
       kind: "checked",
-      text: t("Storage: {name} has not received it up to its block {block}, of {value}.", {
+      text: t("Storage: {name} had not received the message by block {block} ({value}).", {
         name,
         block,
         value: new Date(1_000 * time).toUTCString(),
       }),
     });
   }
-  check(
-    isDelivered && results !== undefined,
-    "result",
-    t("The storage of {name} does not have this delivery.", { name }),
-  );
+  check(isDelivered && results !== undefined, "result", t("This delivery is not stored on {name}.", { name }));
   const accs = accumulate(
     results.accBefore,
     [delivered, ...results.records.slice(1)].map((record) => resultLeaf(recordOf(record))),
   );
   const isStored = accs.includes(checkpoint ?? lane.resAcc) && delivered.first <= seq && seq <= delivered.last;
   const shown = hasFailed(delivered, seq) ? ["failed", reclaimable ? "reclaimed" : "retried"] : ["executed"];
-  check(isStored && shown.includes(status), "result", t("The storage of {name} has another result.", { name }));
+  check(isStored && shown.includes(status), "result", t("A different result is stored on {name}.", { name }));
   report({
     kind: "checked",
-    text: t("Storage: {name} has recorded that it {shown} in its delivery, and who carried it.", {
+    text: t("Storage: {name} records the message’s result ({shown}) and its deliverer.", {
       name,
       shown: status === "executed" ? t("executed") : t("failed"),
     }),

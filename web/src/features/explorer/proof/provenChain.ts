@@ -47,19 +47,19 @@ export async function proveChain(prover: Prover, given: Anchor): Promise<ProvenC
       check(
         header === null || Number(header.number) === number,
         "block",
-        t("The server gives another block of {name} for {number}.", { name, number }),
+        t("The server returned the wrong block for number {number} on {name}.", { name, number }),
       );
       if (header !== null) return header;
       await prover.pause();
     }
-    throw new Unavailable(t("Block {number} of {name} does not come.", { number, name }));
+    throw new Unavailable(t("Timed out waiting for block {number} on {name}.", { number, name }));
   };
   const hasVotes = isBsc(BigInt(chainId)) || chainId in prover.trust.validators;
-  check(votes !== undefined || !hasVotes, "votes", t("The server hides the votes of {name}.", { name }));
+  check(votes !== undefined || !hasVotes, "votes", t("The server withheld the validator votes for {name}.", { name }));
   check(
     votes === undefined || hasVotes || isLocalChain(BigInt(chainId)),
     "votes",
-    t("The server invents votes for chain {chainId}.", { chainId }),
+    t("The server returned votes for chain {chainId}, which has none.", { chainId }),
   );
   const header =
     votes === undefined ? await headerAt(block) : await votedHeader(prover, { ...anchor, votes }, headerAt);
@@ -76,7 +76,7 @@ export async function proveChain(prover: Prover, given: Anchor): Promise<ProvenC
       throw error instanceof InvalidProof
         ? new Lie(
             "storage",
-            t("The storage of {address} is not that of block {block} of {name}.", { address, block, name }),
+            t("The storage of {address} does not match block {block} on {name}.", { address, block, name }),
           )
         : error;
     }
@@ -94,7 +94,7 @@ export async function proveChain(prover: Prover, given: Anchor): Promise<ProvenC
       check(
         keccak256(code) === codeHash,
         "storage",
-        t("The code of {address} is not that of {name}.", { address, name }),
+        t("The code of {address} does not match the code on {name}.", { address, name }),
       );
       return code;
     },
@@ -106,12 +106,12 @@ function takeAtWord(prover: Prover, { name, block }: Anchor, header: RpcHeader):
   check(
     hashesTo(header, String(header.hash)),
     "block",
-    t("Block {block} of {name} does not have its own hash.", { block, name }),
+    t("Block {block} on {name} does not match its hash.", { block, name }),
   );
   prover.report({
     kind: "trusted",
     text: t(
-      "The chain {name} has no votes that a browser can check: only the server says that its block {block} is {hash}.",
+      "{name} has no validator votes that a browser can check. The hash of block {block}, {hash}, is reported by the server and not verified.",
       { name, block, hash: String(header.hash) },
     ),
   });
@@ -123,12 +123,12 @@ function ownAnchor({ site }: Prover, { chainId, gateway, block, votes }: Anchor)
   check(
     chain !== undefined,
     "subject",
-    t("The server answers about chain {chainId}, which this site does not have.", { chainId }),
+    t("The server returned data for chain {chainId}, which this site does not support.", { chainId }),
   );
   check(
     chain.gateway.toLowerCase() === gateway,
     "subject",
-    t("The server names another gateway of {name}.", { name: chain.name }),
+    t("The server returned the wrong gateway for {name}.", { name: chain.name }),
   );
   return { chainId, name: chain.name, gateway, hasRegistry: chainId === site.chainId, block, votes };
 }
@@ -137,7 +137,7 @@ function requireRecent({ now }: Prover, { name, block, votes }: Anchor, time: nu
   if (now - time <= (votes === undefined ? OLD_SECONDS.without : OLD_SECONDS.withVotes)) return;
   throw new Unavailable(
     t(
-      "The server offers block {block} of {name}, which is {minutes} minutes old by this device’s clock. So old a block does not prove what is true now.",
+      "The server returned block {block} on {name}, which is {minutes} minutes old by this device’s clock. That is too old to prove the current state.",
       { block, name, minutes: Math.floor((now - time) / 60) },
     ),
   );
@@ -157,7 +157,7 @@ export async function withChains<Hints>(
     const anchors = anchorsOf(hints);
     // Each proof of a chain replaces its trusted validators, and only those of one are shown for comparison.
     const areDistinct = new Set(anchors.map(({ chainId }) => chainId)).size === anchors.length;
-    check(areDistinct, "subject", t("The server names one chain twice."));
+    check(areDistinct, "subject", t("The server returned the same chain twice."));
     return Promise.all(anchors.map((anchor) => proveChain(by, anchor)));
   };
   let hints = parsed(schema, await prover.ask(path));

@@ -41,7 +41,7 @@ export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict>
     ]);
     const chain = chains[0] as ProvenChain;
     const isOwn = chain.chainId === site.chainId && hints.rollup === site.rollup.toLowerCase();
-    check(isOwn, "subject", t("The server answers about another rollup than this site’s."));
+    check(isOwn, "subject", t("The server returned data for a different rollup."));
     const wordAt: WordAt = async (slot) => (await chain.storage(hints.rollup, [slot]))[0] as bigint;
     const crypto = await createCrypto();
     const [batch, parent] = [batchOf(hints.batch), batchOf(hints.parent)];
@@ -60,7 +60,7 @@ export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict>
     const rules = await rulesOf(chain, [...entries, ...[...leaves.values()].map(decodeLeaf)]);
     report({
       kind: "checked",
-      text: t("Inputs: {size} leaves, {entries} queue entries, halts and the code of games are those of {name}.", {
+      text: t("Inputs: the state leaves ({size}), queue entries ({entries}), halts and game code match {name}.", {
         size: leaves.size,
         entries: entries.length,
         name: chain.name,
@@ -82,14 +82,14 @@ export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict>
     report({
       kind: "trusted",
       text: t(
-        "Earlier batches were not executed here. Status, certifiers and the list of transactions on this page are the server’s word.",
+        "Earlier batches were not executed here. The status, certifiers and transaction list on this page are reported by the server and not verified.",
       ),
     });
     if (segment !== undefined) return { kind: "false batch", segment, isProven: chain.isProven };
     checkShown(shown, batch, count);
     report({
       kind: "checked",
-      text: t("Execution: {count} transactions, with their signatures, lead to each state that the batch claims.", {
+      text: t("Execution: the batch’s signed transactions ({count}) produce every state that it claims.", {
         count,
       }),
     });
@@ -105,7 +105,7 @@ async function proveStored(
   check(
     bytesToHex(batchHash(crypto, batch)) === hash && same(batchHash(crypto, parent), batch.parent),
     "batch",
-    t("The server gives another batch."),
+    t("The server returned a different batch."),
   );
   const [head, stored] = await Promise.all([
     wordAt(wordToHex(ROLLUP_SLOT._head)),
@@ -114,11 +114,11 @@ async function proveStored(
   check(
     batch.number <= BigInt.asUintN(40, head) && stored === BigInt(hash),
     "batch",
-    t("The storage of {name} does not have this batch.", { name: chain.name }),
+    t("This batch is not stored on {name}.", { name: chain.name }),
   );
   report({
     kind: "checked",
-    text: t("Batch: the storage of {name} has it as number {number}, with the states before and after it.", {
+    text: t("Batch: it is stored on {name} as number {number}, with the states before and after it.", {
       name: chain.name,
       number: batch.number,
     }),
@@ -129,7 +129,7 @@ function firstInvalidSegment(replay: BatchReplay, crypto: LedgerCrypto, witness:
   try {
     return replay.firstInvalidSegment(crypto, witness);
   } catch {
-    throw new Lie("inputs", t("The leaves are not those of the state before the batch."));
+    throw new Lie("inputs", t("The leaves do not match the state before the batch."));
   }
 }
 
@@ -146,7 +146,7 @@ async function createCrypto(): Promise<LedgerCrypto> {
 /** Parses a batch. Its hash takes only 64 bits of a number, so more are refused. */
 function batchOf({ state, mode, ...json }: Replay["batch"]): Batch {
   const u64 = (value: string | number): bigint => {
-    check(BigInt.asUintN(64, BigInt(value)) === BigInt(value), "batch", t("A number of the batch is out of range."));
+    check(BigInt.asUintN(64, BigInt(value)) === BigInt(value), "batch", t("A value in the batch is out of range."));
     return BigInt(value);
   };
   return {
@@ -177,7 +177,7 @@ async function entriesOf(hints: Replay, parent: Batch, batch: Batch, wordAt: Wor
   check(
     entries.reduce(nextQueueHash, before) === after,
     "inputs",
-    t("The deposits and forced transactions are not those of the queue."),
+    t("The deposits and forced transactions do not match the queue."),
   );
   return entries.map((entry) => decodeL1QueueEntry(entry) as L1QueueEntry);
 }
@@ -217,7 +217,7 @@ function checkShown(shown: Omit<ShownBatch, "hash">, batch: Batch, count: number
       inBlobs === (batch.mode === DATA_MODE.Blobs) &&
       invalidSegment === undefined,
     "batch",
-    t("The batch is true, and this page describes it wrongly."),
+    t("The batch is valid, but this page shows incorrect details for it."),
   );
 }
 

@@ -35,9 +35,9 @@ export function serverProver({ origin, fetcher }: Server, parts: Pick<Prover, "s
 }
 
 function sentenceOf(code: string, body: object | undefined): string {
-  if (code === "UNKNOWN") return t("The server does not have the data for it, or not any more.");
-  if (code !== "RPC_UNAVAILABLE") return t("The server does not answer.");
-  return t("The server’s endpoints of the chain do not answer{value}.", {
+  if (code === "UNKNOWN") return t("The server does not have the required data, or no longer stores it.");
+  if (code !== "RPC_UNAVAILABLE") return t("The server is not responding.");
+  return t("The server’s RPC providers did not respond to the request{value}.", {
     value: body && "method" in body ? ` ${body.method}` : "",
   });
 }

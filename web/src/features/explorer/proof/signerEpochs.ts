@@ -37,7 +37,7 @@ export async function followSigners(
       epoch = Math.floor((trusted.epoch + epoch) / 2);
     } else {
       throw new Unavailable(
-        t("The server shows too few signatures of the signers of epoch {epoch} for those of epoch {epoch2}.", {
+        t("The server returned too few signatures from epoch {epoch} for the signer set of epoch {epoch2}.", {
           epoch: trusted.epoch,
           epoch2: epoch,
         }),

@@ -42,7 +42,9 @@ async function follow(
   const isCompared = isRemembered && known.isCompared;
   let set = { number, hash, time: Number(first.timestamp), isCompared };
   if (!isFresh(set, now))
-    throw new Unavailable(t("The validators of {name} that the server names are more than five days old.", { name }));
+    throw new Unavailable(
+      t("The validator set that the server reported for {name} is more than five days old.", { name }),
+    );
   report({ kind: "start", chainId, name, isRemembered, set });
   const withCarrier = (at: number) => Promise.all([headerAt(at), headerAt(at + 2)]);
   while (finality.nextEpoch <= block) {
@@ -54,13 +56,13 @@ async function follow(
     }
     report({
       kind: "progress",
-      text: t("Following the validators of {name}: block {epoch} of {block}", { name, epoch: finality.epoch, block }),
+      text: t("Syncing the validators of {name}: block {epoch} of {block}", { name, epoch: finality.epoch, block }),
     });
   }
   check(
     set.number !== votes.number || set.hash === votes.hash,
     "votes",
-    t("The server names other validators of {name} than those that follow from the ones you trusted.", { name }),
+    t("The validator set that the server reported for {name} does not follow from the one you trusted.", { name }),
   );
   const [header, carrier] = await withCarrier(block);
   await byLaterVotes([header, carrier], headerAt, (...proof) => finality.prove(...proof));
@@ -68,7 +70,7 @@ async function follow(
   trust.validators[chainId] = { ...set, time: Math.min(set.time, now, known?.hash === set.hash ? known.time : now) };
   report({
     kind: "checked",
-    text: t("Votes: two thirds of the validators of {name} made its block {block} final.", { name, block }),
+    text: t("Votes: two thirds of the validators of {name} finalized block {block}.", { name, block }),
   });
   return header;
 }

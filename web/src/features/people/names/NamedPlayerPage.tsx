@@ -31,7 +31,7 @@ function Found({ site, name }: { readonly site: Site; readonly name: string }) {
   return (
     <>
       <Title text={shownName(name)} back="/" />
-      <Empty text={t("Nobody has it yet.")}>
+      <Empty text={t("This name is available.")}>
         <a class="button primary" href="/market/names">
           {t("Get a name")}
         </a>

@@ -53,13 +53,13 @@ function Names({ site }: { readonly site: Site }) {
   const free = shown === "" ? domain : undefined;
   return (
     <div class="column">
-      <TextField label={t("The name that you want")} value={typed} placeholder={t("a to z, digits and hyphens")} />
+      <TextField label={t("Search for a name")} value={typed} placeholder={t("a to z, digits and hyphens")} />
       {text.trim() !== "" && text === settled.value ? (
         <Offers {...{ site, text, free, shown }} />
       ) : (
         <p class="muted">
-          {t("A name stands in the place of your address, and others can pay to it. It never expires.")}{" "}
-          {free && t("One that ends in @{free} is free, and needs no gas.", { free })}
+          {t("A name is shown instead of your address, and others can send payments to it. It never expires.")}{" "}
+          {free && t("Names ending in @{free} are free and need no gas.", { free })}
         </p>
       )}
       {user && shown !== undefined && <Own key={address} user={user} shown={shown} />}
@@ -103,15 +103,15 @@ function Offer({ site, name, free, shown }: OfferProps & { readonly name: string
     return (
       <Row
         title={title}
-        detail={query.failure ? t("The chain does not answer. This page tries again.") : <Skeleton />}
+        detail={query.failure ? t("The chain is not responding. Retrying automatically.") : <Skeleton />}
       />
     );
   const [owner, price, likeness] = query.value;
   if (user && owner === user.address) return <Held user={user} name={name} shown={shown} />;
   if (owner !== undefined)
-    return <Row title={title} detail={<a href={`/players/${owner}`}>{t("Somebody has it.")}</a>} />;
+    return <Row title={title} detail={<a href={`/players/${owner}`}>{t("This name is taken.")}</a>} />;
   if (domain !== undefined && domain !== free)
-    return <Row title={title} detail={t("Only the holder of @{domain} can give it.", { domain })} />;
+    return <Row title={title} detail={t("Only the owner of @{domain} can issue this name.", { domain })} />;
   const done = t("{name} is yours", { name: shownName(name) });
   const take = async (): Promise<string> => takeFreeName(await requireAccount(), name).then(() => done);
   const buy = async (): Promise<string> => {
@@ -122,8 +122,8 @@ function Offer({ site, name, free, shown }: OfferProps & { readonly name: string
   };
   const isBegun = user !== undefined && domain === undefined && begunPurchase(user)?.label === label;
   const state = isWaiting.value
-    ? t("Wait ten seconds, so that nobody can buy it ahead of you.")
-    : (likeness ?? (isBegun ? t("You have begun to buy it.") : t("Nobody has it yet.")));
+    ? t("Waiting ten seconds to protect your purchase from front-running.")
+    : (likeness ?? (isBegun ? t("You have started buying this name.") : t("This name is available.")));
   return (
     <Row
       title={title}
@@ -140,14 +140,14 @@ function Offer({ site, name, free, shown }: OfferProps & { readonly name: string
           look={free ? undefined : "primary"}
         />
       ) : (
-        <ActionForm label={t("Take it for free")} action={take} look="primary" />
+        <ActionForm label={t("Claim for free")} action={take} look="primary" />
       )}
     </Row>
   );
 }
 
 function Held({ user, name, shown }: AccountProps & Pick<OfferProps, "shown"> & { readonly name: string }) {
-  const [text, label] = [shownName(name), t("Show this name")];
+  const [text, label] = [shownName(name), t("Set as primary")];
   const action = () => showName(user, name, label).then(() => t("Others now see you as {text}", { text }));
   return (
     <Row
@@ -156,9 +156,9 @@ function Held({ user, name, shown }: AccountProps & Pick<OfferProps, "shown"> & 
           {text}
         </a>
       }
-      detail={t("It is yours.")}
+      detail={t("You own this name.")}
     >
-      {name === shown ? <Badge word="active" text={t("shown")} /> : <ActionForm label={label} action={action} />}
+      {name === shown ? <Badge word="active" text={t("primary")} /> : <ActionForm label={label} action={action} />}
     </Row>
   );
 }
@@ -168,7 +168,7 @@ function Own({ user, shown }: AccountProps & { readonly shown: string }) {
   const query = useApi<Page<IndexedName>>(`/players/${user.address.toLowerCase()}/names`);
   const names = [...new Set([shown, ...(query.value?.rows ?? []).map(({ name }) => name)])].filter(Boolean);
   if (names.length === 0) return null;
-  const label = t("Show no name");
+  const label = t("Remove primary name");
   const hide = () => showName(user, undefined, label).then(() => t("Others now see your address"));
   return (
     <Section title={t("Your names")}>
@@ -178,7 +178,7 @@ function Own({ user, shown }: AccountProps & { readonly shown: string }) {
         ))}
       </ul>
       <Age of={query} source={t("The index")} />
-      {query.value?.next && <p class="muted">{t("You have more names. Type one above to find it.")}</p>}
+      {query.value?.next && <p class="muted">{t("You own more names. Search above to find one.")}</p>}
       {shown !== "" && <ActionForm look="plain" label={label} action={hide} />}
     </Section>
   );

@@ -24,9 +24,9 @@ const MARGIN_SECONDS = 3_600n;
 const TAKEN = t("Somebody has this name. Choose another.");
 const REJECTIONS: Sentences = {
   NAME_TAKEN: TAKEN,
-  HAS_NAME: t("You have a name already."),
-  NO_DOMAIN: t("This site gives no free names now."),
-  BAD_CONSENT: t("This site cannot check your wallet’s signature. Buy a name instead."),
+  HAS_NAME: t("You already have a name."),
+  NO_DOMAIN: t("This site is not offering free names right now."),
+  BAD_CONSENT: t("This site cannot verify your wallet’s signature. Buy a name instead."),
 };
 
 /** A purchase from its commitment on. */
@@ -52,7 +52,7 @@ export const primaryOf = (site: Site, account: string): Promise<string> => names
 async function until(isDone: () => Promise<boolean>): Promise<void> {
   for (let polls = 0; !(await isDone()); polls++) {
     if (polls === MAX_POLLS)
-      throw new UserFacingError("LATE", t("This takes unusually long. Look again in a few minutes."));
+      throw new UserFacingError("LATE", t("This is taking longer than usual. Check again in a few minutes."));
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
 }
@@ -85,9 +85,11 @@ export async function buyName(user: ConnectedAccount, label: string, onWait: () 
   const secret = begun && isUsable ? begun.secret : hexlify(randomBytes(32));
   if (!isUsable || since === 0n) {
     store.setItem(keyOf(user), JSON.stringify({ label, secret }));
-    const when = t("Ten seconds later you pay {price} for it.", { price: exactText(amount, site.cos) });
+    const when = t("You pay {price} in a second transaction, ten seconds later.", {
+      price: exactText(amount, site.cos),
+    });
     const call = names.call("commit", [nameCommitment(label, address, secret)]);
-    await transact(user, { label: t("Announce the purchase of {name}", { name }), call, terms: { when } });
+    await transact(user, { label: t("Start registering {name}", { name }), call, terms: { when } });
   }
   await until(async () => {
     const [at, time] = await Promise.all([committedAt(secret), timeOf(site.home)]);

@@ -16,12 +16,12 @@ interface BannerProps {
 }
 
 export const titleOf = ({ key }: Waiting, account: string): string =>
-  key === account ? t("Your savings") : t("The savings of {holder}", { holder: accountText(key) });
+  key === account ? t("Your savings") : t("Savings of {holder}", { holder: accountText(key) });
 
 export const recoveryText = ({ readyAt }: Waiting): string =>
   readyAt === 0
-    ? t("A partner has named a new key.")
-    : t("The partners can replace the key from {time} on.", { time: momentText(readyAt) });
+    ? t("A recovery partner has proposed a new key.")
+    : t("The recovery partners can replace the key from {time}.", { time: momentText(readyAt) });
 
 /** Warns an owner of all that waits in one Safe. */
 export function Banner({ account, safe, known }: BannerProps) {
@@ -32,10 +32,10 @@ export function Banner({ account, safe, known }: BannerProps) {
   const [[first, ...more], title] = [scheduledTxs, titleOf(waiting, account)];
   return (
     <div class="savings-banner" role="alert">
-      <strong>{t("{savings}: something waits.", { savings: title })}</strong>{" "}
+      <strong>{t("{savings}: pending activity.", { savings: title })}</strong>{" "}
       {waiting.votes.length > 0 && `${recoveryText(waiting)} `}
       {first && `${scheduledTxText(site, safe, first, accountText)} (${scheduledTxTerms(site, first)}) `}
-      {!first && waiting.hasMore && `${t("More may wait than is listed.")} `}
+      {!first && waiting.hasMore && `${t("There may be more pending transactions.")} `}
       <a href={`/wallet/savings/${waiting.safe}`}>
         {more.length > 0 ? t("{count} more", { count: more.length + (waiting.hasMore ? "+" : "") }) : t("Details")}
       </a>

@@ -8,7 +8,7 @@ import { t } from "../../../ui/language";
 
 export const CopyLink = ({ path }: { readonly path: string }) => (
   <ActionForm
-    label={t("Copy this page’s link")}
+    label={t("Copy page link")}
     action={() => navigator.clipboard.writeText(location.origin + path).then(() => t("Copied"))}
   />
 );
@@ -27,7 +27,7 @@ export function JointCard({ user, savings, query }: SavingsProps & { readonly qu
   const others = joint.missing.filter((owner) => owner !== user.address);
   const sign = async (): Promise<string> => {
     route(`${path}?${await signJoint(user, joint)}`, true);
-    return t("Signed. Pass the link on.");
+    return t("Signed. Send the link to the other owners.");
   };
   const send = async (): Promise<string> => {
     const { label } = await sendJoint(user, joint);
@@ -35,8 +35,8 @@ export function JointCard({ user, savings, query }: SavingsProps & { readonly qu
     return label;
   };
   return (
-    <section class="panel" aria-label={t("All owners together")}>
-      <h2>{t("All owners together")}</h2>
+    <section class="panel" aria-label={t("Transaction for all owners to sign")}>
+      <h2>{t("Transaction for all owners to sign")}</h2>
       <ul>
         {joint.steps.map(({ text }) => (
           <li key={text}>{text}</li>
@@ -44,18 +44,20 @@ export function JointCard({ user, savings, query }: SavingsProps & { readonly qu
       </ul>
       <p class="problem">
         {t(
-          "A thief with the key can send such a link too. Hear the holder’s own voice first, and compare the addresses.",
+          "A thief who has the key can also send this link. Before you sign, speak to the account holder and compare the addresses.",
         )}
       </p>
       {others.length > 0 && (
-        <p>{t("Still to sign: {owners}", { owners: joint.missing.map((owner) => accountText(owner)).join(", ") })}</p>
+        <p>
+          {t("Signatures needed: {owners}", { owners: joint.missing.map((owner) => accountText(owner)).join(", ") })}
+        </p>
       )}
-      {others.length === 0 && <ActionForm key="send" look="primary" label={t("Carry it out")} action={send} />}
+      {others.length === 0 && <ActionForm key="send" look="primary" label={t("Execute")} action={send} />}
       {joint.missing.includes(user.address) && (
         <ActionForm
           key="sign"
           look={others.length > 0 ? "primary" : undefined}
-          label={t("Sign, without gas")}
+          label={t("Sign (no gas)")}
           action={sign}
         />
       )}

@@ -50,14 +50,18 @@ export function RulesForm({ site, of, label, submit }: RulesProps) {
   return (
     <ActionForm look="primary" label={label} action={action}>
       {shown.map((partner, at) => (
-        <AccountField key={at} label={t("Partner {number}", { number: at + 1 })} of={partner} />
+        <AccountField key={at} label={t("Recovery partner {number}", { number: at + 1 })} of={partner} />
       ))}
       {allowances.map(({ token: { symbol }, typed }) => (
-        <TextField key={symbol} label={t("{symbol} a day without waiting", { symbol })} value={typed} />
+        <TextField key={symbol} label={t("Daily limit in {symbol}", { symbol })} value={typed} />
       ))}
-      <SelectField label={t("Larger payments wait")} value={delay} options={durations([...DELAYS, delaySeconds])} />
       <SelectField
-        label={t("A key counts as lost after")}
+        label={t("Delay for larger payments")}
+        value={delay}
+        options={durations([...DELAYS, delaySeconds])}
+      />
+      <SelectField
+        label={t("Allow recovery after inactivity of")}
         value={idle}
         options={durations([...IDLE_TIMES, idleSeconds])}
       />

@@ -49,9 +49,10 @@ function Safe({ user, safe }: AccountProps & { readonly safe: string }) {
   const { savings, watched, isAccepted, isLocalOnly } = result.value;
   const isWatched = watched.includes(safe);
   const ignore = isWatched && (
-    <ActionForm label={t("Stop all warnings")} action={async () => note(address, safe, IGNORED)} />
+    <ActionForm label={t("Turn off alerts")} action={async () => note(address, safe, IGNORED)} />
   );
-  if (savings === null) return <Empty text={t("This address is no genuine Safe with savings.")}>{ignore}</Empty>;
+  if (savings === null)
+    return <Empty text={t("This address is not a genuine Safe with the savings module.")}>{ignore}</Empty>;
   const [props, isOwner] = [{ user, savings }, savings.owners.includes(address)];
   return (
     <div class="column savings">
@@ -59,15 +60,17 @@ function Safe({ user, safe }: AccountProps & { readonly safe: string }) {
       {new URLSearchParams(query).has("nonce") && <JointCard {...props} query={query} />}
       {isOwner && !isAccepted && <Accept {...props} count={watched.length - Number(isWatched)} />}
       {savings.threshold < savings.owners.length && (
-        <p class="problem">{t("Not all owners must sign here, so some of them can take everything at once.")}</p>
+        <p class="problem">
+          {t("This Safe does not require every owner’s signature, so some owners could take all funds immediately.")}
+        </p>
       )}
       <WaitingList {...props} />
       <Holdings savings={savings} />
       <Owners {...props} />
       {isOwner && <Forms {...props} isAccepted={isAccepted} />}
       {isWatched && (
-        <Folded title={t("Warnings")}>
-          <p>{t("Every page of this site warns you of all that waits here.")}</p>
+        <Folded title={t("Savings alerts")}>
+          <p>{t("Every page of this site alerts you to pending activity in this savings account.")}</p>
           {isOwner && isLocalOnly && <Everywhere {...props} />}
           {ignore}
         </Folded>
@@ -79,17 +82,24 @@ function Safe({ user, safe }: AccountProps & { readonly safe: string }) {
 function Accept({ user: { address }, savings, count }: SavingsProps & { readonly count: number }) {
   const accept = async (): Promise<void> => {
     if (count >= MAX_WATCHED)
-      throw new UserFacingError("TOO_MANY", t("You watch eight savings already. Stop the warnings of one first."));
+      throw new UserFacingError(
+        "TOO_MANY",
+        t("You already get alerts for eight savings accounts. Turn off alerts for one first."),
+      );
     note(address, savings.safe, []);
   };
   return (
     <div class="panel">
       <p>
         {savings.key === address
-          ? t("You are named as the key. Accept only savings that you have set up: others may have a back door.")
-          : t("You are named as a partner. Accept if you know the holder: then this site warns you of all that waits.")}
+          ? t(
+              "You are listed as the main key. Accept only a savings account that you set up yourself, because others may have a backdoor.",
+            )
+          : t(
+              "You are listed as a recovery partner. If you know the account holder, accept to get alerts about pending activity.",
+            )}
       </p>
-      <ActionForm look="primary" label={t("Accept these savings")} action={accept} />
+      <ActionForm look="primary" label={t("Accept savings account")} action={accept} />
     </div>
   );
 }
@@ -100,8 +110,8 @@ function Everywhere({ user: { site, address }, savings: { safe, key, scheduledTx
   const isPossible = key === address || (scheduledTxs.length === 0 && !hasMore);
   return (
     <>
-      <p>{t("So far only in this browser. On another device, open the link of this page and accept again.")}</p>
-      {isPossible && <Send action={{ label: t("Warn me on all devices"), call }} />}
+      <p>{t("Alerts are on in this browser only. On another device, open this page’s link and accept again.")}</p>
+      {isPossible && <Send action={{ label: t("Alert me on all devices"), call }} />}
     </>
   );
 }
@@ -129,16 +139,16 @@ function Owners({ user, savings: { safe, key, partners } }: SavingsProps) {
       <ul class="rows">
         {[key, ...partners].map((owner) => (
           <Row key={owner} title={<AccountName address={owner} />}>
-            <span>{owner === key ? t("Key") : t("Partner")}</span>
+            <span>{owner === key ? t("Main key") : t("Recovery partner")}</span>
           </Row>
         ))}
       </ul>
       {partners.length === 0 && (
-        <p class="problem">{t("There is no partner, so the key alone can take everything.")}</p>
+        <p class="problem">{t("There is no recovery partner, so the main key alone can take all funds.")}</p>
       )}
       {key === user.address && partners.length > 0 && (
         <>
-          <p>{t("Partners are warned only after they have accepted. Send them the link of this page.")}</p>
+          <p>{t("Recovery partners get alerts only after they accept. Send them this page’s link.")}</p>
           <CopyLink path={`/wallet/savings/${safe}`} />
         </>
       )}

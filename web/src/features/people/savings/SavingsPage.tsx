@@ -57,14 +57,14 @@ function List({ user }: AccountProps) {
       <Rows of={value.watched} account={address} />
       {value.watched.some(({ key }) => key === address) ? (
         <details>
-          <summary>{t("Set up further savings")}</summary>
+          <summary>{t("Set up another savings account")}</summary>
           {form}
         </details>
       ) : (
         <section>
           <p>
             {t(
-              "Savings outlast a stolen or lost key. You pay a little each day; more must wait, and partners whom you trust can stop it. They cannot pay while you are there.",
+              "A savings account protects your funds if your key is lost or stolen. You can spend up to a daily limit right away. Larger payments are delayed, so your recovery partners can cancel them. Partners cannot spend your funds while you stay active.",
             )}
           </p>
           {form}
@@ -72,7 +72,7 @@ function List({ user }: AccountProps) {
       )}
       {value.others.length > 0 && (
         <Section title={t("Not accepted")}>
-          <p class="muted">{t("Anybody can name you in a Safe. You get no warnings of these.")}</p>
+          <p class="muted">{t("Anyone can add you to a Safe. You get no alerts for these.")}</p>
           <Rows of={value.others} account="" />
         </Section>
       )}

@@ -28,13 +28,17 @@ export function WaitingList(props: SavingsProps) {
           <ScheduledTxRow key={scheduledTx.txId} {...props} scheduledTx={scheduledTx} />
         ))}
       </ul>
-      {hasMore && <p class="problem">{t("More may wait than is listed.")}</p>}
+      {hasMore && <p class="problem">{t("There may be more pending transactions.")}</p>}
       {isOwner && (scheduledTxs.length > 0 || hasMore) && (
         <>
-          <p>{t("If the holder has not planned this, the key is stolen: cancel all, and replace the key together.")}</p>
+          <p>
+            {t(
+              "If the account holder did not schedule this, the key was stolen. Cancel everything, then replace the key together.",
+            )}
+          </p>
           <Send action={cancelAll} />
           {isKnown && shown.some((txId) => !notesOf(address)[safe.toLowerCase()]?.includes(txId)) && (
-            <ActionForm label={t("These payments are right")} action={async () => note(address, safe, shown)} />
+            <ActionForm label={t("I recognize these payments")} action={async () => note(address, safe, shown)} />
           )}
         </>
       )}
@@ -54,9 +58,9 @@ function ScheduledTxRow({
     scheduledTxTerms(site, scheduledTx),
   ];
   const mayCancel = address === key || (owners.includes(address) && administers !== true);
-  const cancel = { label: t("Cancel plan {txId}", { txId }), call: module.call("cancel", [safe, txId]) };
+  const cancel = { label: t("Cancel transaction {txId}", { txId }), call: module.call("cancel", [safe, txId]) };
   const run = call && {
-    label: t("Run plan {txId}", { txId }),
+    label: t("Execute transaction {txId}", { txId }),
     call: module.call("run", [safe, txId, { ...call, value: BigInt(call.value), tip: BigInt(call.tip) }]),
   };
   return (
@@ -80,11 +84,11 @@ function Recovery({ user: { site, address }, savings }: SavingsProps) {
     <li>
       <strong>{recoveryText(savings)}</strong>
       {votes.map((vote) => (
-        <p key={vote.partner + vote.newOwner}>{t("{partner} names {newOwner}.", vote)}</p>
+        <p key={vote.partner + vote.newOwner}>{t("{partner} proposes {newOwner} as the new key.", vote)}</p>
       ))}
       {key === address && <Send action={{ label: t("I still have my key"), call: module.call("checkIn", [safe]) }} />}
       {key !== address && readyAt !== 0 && readyAt <= now && (
-        <Send action={{ label: t("Let the new key take over"), call: module.call("recover", [safe]) }} />
+        <Send action={{ label: t("Complete recovery"), call: module.call("recover", [safe]) }} />
       )}
     </li>
   );

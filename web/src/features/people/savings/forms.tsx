@@ -52,20 +52,20 @@ export function Forms({ isAccepted, ...props }: SavingsProps & { readonly isAcce
     <>
       {isKey && isAccepted && <PutIn {...props} />}
       {isKey && <Pay {...props} />}
-      <Folded title={t("Partners and rules")}>
-        <RulesForm key={`${savings.nonce}`} site={site} of={savings} label={t("Propose the change")} submit={propose} />
+      <Folded title={t("Partners and limits")}>
+        <RulesForm key={`${savings.nonce}`} site={site} of={savings} label={t("Propose change")} submit={propose} />
       </Folded>
       <Stolen {...props} />
       {isKey ? <Alive {...props} /> : <Lost {...props} />}
       {isKey && savings.partners.length > 0 && (
-        <Folded title={t("Go on alone")}>
+        <Folded title={t("Remove all partners")}>
           <p>
             {t(
-              "If a partner is gone or will not sign, remove all of them: it takes 30 days, and they cannot stop it. Then add new ones.",
+              "If a partner is unreachable or refuses to sign, you can remove all partners and then add new ones. This takes 30 days, and they cannot cancel it.",
             )}
           </p>
           <ActionForm
-            label={t("Remove the partners in 30 days")}
+            label={t("Remove partners in 30 days")}
             action={async () => {
               for (const action of goingAlone(site, savings)) await transact(props.user, action);
             }}
@@ -89,18 +89,18 @@ function PutIn({ user, savings }: SavingsProps) {
   const action = async (): Promise<string> => {
     const [amount, to] = [parseAmount(typed.value, token), savings.safe];
     requireFunds(await balanceOf(token, address), amount, token, site.home.name);
-    const label = t("Save {amount}", { amount: amountText(amount, token) });
+    const label = t("Deposit {amount}", { amount: amountText(amount, token) });
     const call = { ...callOf({ token, to, amount }), chainId: site.home.chainId };
     return (await transact(user, { label, call, terms: { leaves: exactText(amount, token), to } })).label;
   };
   // The key keeps a hundredth of a coin: it pays the gas of all that it does here.
   const max = token.address === ZeroAddress && held !== undefined ? held - 10n ** 16n : held;
   return (
-    <Folded title={t("Put in")}>
-      <ActionForm look="primary" clears={typed} label={t("Put it in")} action={action}>
+    <Folded title={t("Deposit to savings")}>
+      <ActionForm look="primary" clears={typed} label={t("Deposit")} action={action}>
         {field}
         <AmountField
-          label={t("Amount to put in")}
+          label={t("Amount to deposit")}
           value={typed}
           unit={token}
           held={held}
@@ -113,9 +113,11 @@ function PutIn({ user, savings }: SavingsProps) {
 
 function timingOf(day: string, every: string, times: string): Timing {
   const notBefore = day === "" ? 0 : Date.parse(`${day}T00:00`) / 1_000;
-  if (!(notBefore >= 0 && notBefore < 2 ** 33)) throw new UserFacingError("BAD_DAY", t("Give a day in this century."));
+  if (!(notBefore >= 0 && notBefore < 2 ** 33))
+    throw new UserFacingError("BAD_DAY", t("Enter a date in this century."));
   if (every === "") return { ...ONCE, notBefore };
-  if (!/^[1-9]\d{0,3}$/.test(times.trim())) throw new UserFacingError("BAD_RUNS", t("Give 1 to 9999 payments."));
+  if (!/^[1-9]\d{0,3}$/.test(times.trim()))
+    throw new UserFacingError("BAD_RUNS", t("Enter a number of payments from 1 to 9999."));
   return { notBefore, everySeconds: Number(every), runs: Number(times) };
 }
 
@@ -133,18 +135,18 @@ function Pay(props: SavingsProps) {
     propose({ payment: { token, amount: parseAmount(typed.value, token), to: (await receiver.resolve()).address } });
   const repeats = [["", t("Never")] as const, ...durations([DAY, 7 * DAY, 30 * DAY])];
   return (
-    <Folded title={t("Pay or take out")}>
-      <ActionForm look="primary" clears={typed} label={t("Pay from the savings")} action={action}>
+    <Folded title={t("Pay or withdraw")}>
+      <ActionForm look="primary" clears={typed} label={t("Pay from savings")} action={action}>
         {field}
-        <AccountField label={t("Receiver")} of={receiver} placeholder={t("Your own account")} />
+        <AccountField label={t("Recipient")} of={receiver} placeholder={t("Your own account")} />
         <AmountField label={t("Amount to pay")} value={typed} unit={token} held={held} />
         <div class="pair">
-          <DayField label={t("Not before")} value={day} />
-          <SelectField label={t("Repeat after")} value={every} options={repeats} />
+          <DayField label={t("Earliest date")} value={day} />
+          <SelectField label={t("Repeat every")} value={every} options={repeats} />
         </div>
         {every.value !== "" && <TextField label={t("Number of payments")} value={times} />}
       </ActionForm>
-      <ActionForm look="plain" label={t("Or pay once and now, with all owners’ signatures")} action={together} />
+      <ActionForm look="plain" label={t("Pay now with all owners’ signatures")} action={together} />
     </Folded>
   );
 }
@@ -163,13 +165,13 @@ function useNewKey({ user: { site } }: SavingsProps, label: string) {
 function Stolen(props: SavingsProps) {
   const [[field, newKey], propose] = [useNewKey(props, t("New key")), useProposal(props)];
   return (
-    <Folded title={t("The key is stolen")}>
+    <Folded title={t("Replace a stolen key")}>
       <p>
         {t(
-          "The holder makes a new account on a clean device. The old key and all partners sign; anybody pays the gas. That ends all that waits.",
+          "The account holder creates a new account on a clean device. The old key and all partners sign, and anyone can pay the gas. This cancels all pending transactions.",
         )}
       </p>
-      <ActionForm look="primary" label={t("Replace the key")} action={async () => propose({ key: await newKey() })}>
+      <ActionForm look="primary" label={t("Replace key")} action={async () => propose({ key: await newKey() })}>
         {field}
       </ActionForm>
     </Folded>
@@ -179,18 +181,21 @@ function Stolen(props: SavingsProps) {
 function Alive({ user: { site }, savings: { safe, activeAt, idleSeconds, now } }: SavingsProps) {
   const times = { from: BigInt(now), until: BigInt(Math.max(now, activeAt + idleSeconds - REMINDER_SECONDS)) };
   return (
-    <Folded title={t("Sign of life")}>
+    <Folded title={t("Activity check-in")}>
       <p>
-        {t("Unless the key acts here before {day}, all partners together can replace it, with seven days’ notice.", {
-          day: dayText(activeAt + idleSeconds),
-        })}
+        {t(
+          "If you do not use this savings account or check in before {day}, all partners together can replace your key after seven days’ notice.",
+          {
+            day: dayText(activeAt + idleSeconds),
+          },
+        )}
       </p>
       <div class="row">
-        <Send action={{ label: t("Give a sign of life"), call: moduleOf(site).call("checkIn", [safe]) }} />
+        <Send action={{ label: t("Check in"), call: moduleOf(site).call("checkIn", [safe]) }} />
         <CalendarButton
           name="savings"
           id={`${safe}-${activeAt}`}
-          text={t("Give your savings a sign of life")}
+          text={t("Check in to your savings account")}
           times={times}
         />
       </div>
@@ -199,31 +204,31 @@ function Alive({ user: { site }, savings: { safe, activeAt, idleSeconds, now } }
 }
 
 function Lost(props: SavingsProps) {
-  const [{ user, savings }, [field, newKey]] = [props, useNewKey(props, t("The holder’s new account"))];
+  const [{ user, savings }, [field, newKey]] = [props, useNewKey(props, t("Account holder’s new address"))];
   const { safe, activeAt, idleSeconds, now, votes } = savings;
   const naming = (newOwner: string) => moduleOf(user.site).call("voteForRecovery", [safe, newOwner]);
   const action = async (): Promise<string> => {
-    const [newOwner, label] = [await newKey(), t("Name the new key")];
-    const effect = t("{partner} names {newOwner}.", { partner: user.address, newOwner });
+    const [newOwner, label] = [await newKey(), t("Propose new key")];
+    const effect = t("{partner} proposes {newOwner} as the new key.", { partner: user.address, newOwner });
     return (await transact(user, { label, call: naming(newOwner), terms: { effect } })).label;
   };
   return (
-    <Folded title={t("The key is lost")}>
+    <Folded title={t("Recover a lost key")}>
       <p>
         {t(
-          "From {day} on, all partners can name the same new key. It counts seven days later, unless the old one acts.",
+          "From {day}, the partners can propose a new key. If they all agree, it can take over seven days later, unless the old key is used first.",
           {
             day: dayText(activeAt + idleSeconds),
           },
         )}
       </p>
       {now >= activeAt + idleSeconds && (
-        <ActionForm look="primary" label={t("Name the new key")} action={action}>
+        <ActionForm look="primary" label={t("Propose new key")} action={action}>
           {field}
         </ActionForm>
       )}
       {votes.some(({ partner }) => partner === user.address) && (
-        <Send action={{ label: t("Take my vote back"), call: naming(ZeroAddress) }} look="plain" />
+        <Send action={{ label: t("Withdraw my vote"), call: naming(ZeroAddress) }} look="plain" />
       )}
     </Folded>
   );

@@ -10,7 +10,7 @@ import { signTyped, typedFields } from "../../../chain/wallet";
 import { durationText, exactText, ifValid } from "../../../ui/text";
 import { callOf, type Payment } from "./scheduledTxs";
 import type { Savings } from "./savings";
-import { t } from "../../../ui/language";
+import { plural, t } from "../../../ui/language";
 
 const MAX_PARTNERS = 3;
 const MAX_ALLOWANCE = 2n ** 112n - 1n;
@@ -41,14 +41,14 @@ function ownerSteps({ safe, key: old, ...state }: State, { key = old, ...change 
     void steps.push({ text, to: safe, value: 0n, data: SAFE.encodeFunctionData(method, args) });
   const before = (owner: string): string => owners[owners.indexOf(owner) - 1] ?? SENTINEL;
   if (new Set([safe, key, ...partners]).size < partners.length + 2 || (key !== old && owners.includes(key)))
-    throw new UserFacingError("SAME_OWNER", t("The key and each partner must be different accounts."));
+    throw new UserFacingError("SAME_OWNER", t("The main key and each partner must be different accounts."));
   if (key !== old) {
-    add(t("{key} becomes the key, in the place of {old}.", { key, old }), "swapOwner", before(old), old, key);
+    add(t("{key} replaces {old} as the main key.", { key, old }), "swapOwner", before(old), old, key);
     owners[owners.indexOf(old)] = key;
   }
   for (const partner of owners.filter((owner) => owner !== key && !partners.includes(owner))) {
     add(
-      t("{partner} is no partner any more.", { partner }),
+      t("{partner} is removed as a recovery partner.", { partner }),
       "removeOwner",
       before(partner),
       partner,
@@ -57,7 +57,12 @@ function ownerSteps({ safe, key: old, ...state }: State, { key = old, ...change 
     owners.splice(owners.indexOf(partner), 1);
   }
   for (const partner of partners.filter((each) => !owners.includes(each)))
-    add(t("{partner} becomes a partner.", { partner }), "addOwnerWithThreshold", partner, owners.unshift(partner));
+    add(
+      t("{partner} becomes a recovery partner.", { partner }),
+      "addOwnerWithThreshold",
+      partner,
+      owners.unshift(partner),
+    );
   if (state.threshold < state.owners.length) add(t("All owners must sign."), "changeThreshold", owners.length);
   return steps;
 }
@@ -80,31 +85,33 @@ export function stepsOf(site: Site, state: State, change: Change): readonly Step
   // It also voids a thief's plans, and lets the index find new owners.
   if (steps.length > 0 || delaySeconds !== state.delaySeconds || idleSeconds !== state.idleSeconds) {
     const text = t(
-      "Larger payments wait {delay}. Partners can replace a key that is silent for {idle}. No earlier plan stays.",
+      "Larger payments are delayed by {delay}. Partners can replace a key that is inactive for {idle}. All scheduled transactions are cancelled.",
       { delay: exactDuration(delaySeconds), idle: exactDuration(idleSeconds) },
     );
     add(text, "configure", key, delaySeconds, idleSeconds);
   }
   for (const { token, perDay } of change.allowances ?? []) {
-    if (perDay > MAX_ALLOWANCE) throw new UserFacingError("BAD_AMOUNT", t("Give a lower allowance."));
+    if (perDay > MAX_ALLOWANCE) throw new UserFacingError("BAD_AMOUNT", t("Enter a lower daily limit."));
     if (perDay === (state.holdings.find((each) => each.token.address === token.address)?.perDay ?? 0n)) continue;
-    const text = t("The key alone may pay {amount} a day.", { amount: exactText(perDay, token) });
+    const text = t("The main key can spend {amount} a day without a delay.", { amount: exactText(perDay, token) });
     add(text, "setAllowance", token.address, perDay);
   }
   if (payment !== undefined) {
-    const text = t("{amount} goes to {to} at once.", {
+    const text = t("{amount} is sent to {to} immediately.", {
       amount: exactText(payment.amount, payment.token),
       to: payment.to,
     });
     steps.push({ text, ...callOf(payment) });
   }
-  if (steps.length === 0) throw new UserFacingError("NO_CHANGE", t("That changes nothing."));
+  if (steps.length === 0) throw new UserFacingError("NO_CHANGE", t("There are no changes to propose."));
   return steps;
 }
 
 /** Formats a duration without rounding: a link may name any. */
 export const exactDuration = (seconds: number): string =>
-  seconds % 86_400 === 0 || seconds === 3_600 ? durationText(seconds) : t("{seconds} seconds", { seconds });
+  seconds % 86_400 === 0 || seconds === 3_600
+    ? durationText(seconds)
+    : plural(seconds, "{count} second", "{count} seconds");
 
 /** Writes a change as the query of a link. It has no calls: each reader makes them from what it is shown. */
 export function queryOf({ nonce }: Pick<Savings, "nonce">, change: Change): string {
@@ -154,10 +161,13 @@ export type Joint = ReturnType<typeof jointOf>;
 export function jointOf(site: Site, savings: Savings, text: string) {
   const query = new URLSearchParams(text);
   if (query.get("nonce") !== `${savings.nonce}`)
-    throw new UserFacingError("OLD_LINK", t("This link has been carried out, or another one has replaced it."));
+    throw new UserFacingError("OLD_LINK", t("This transaction was already executed or replaced."));
   const steps = ifValid(() => stepsOf(site, savings, changeIn(site, query)));
   if (steps === undefined)
-    throw new UserFacingError("BAD_LINK", t("This link is damaged, or does not fit these savings. Ask for a new one."));
+    throw new UserFacingError(
+      "BAD_LINK",
+      t("This link is invalid or belongs to a different savings account. Ask for a new one."),
+    );
   const transaction = safeTransaction(steps, savings.nonce);
   const hash = TypedDataEncoder.hash(
     { chainId: site.home.chainId, verifyingContract: savings.safe },
@@ -187,7 +197,9 @@ export async function signJoint(user: ConnectedAccount, joint: Joint): Promise<s
   if (ifValid(() => recoverAddress(hash, own)) !== user.address)
     throw new UserFacingError(
       "BAD_SIGNATURE",
-      t("This wallet’s signature does not count here. Let the others sign first, then send it."),
+      t(
+        "This wallet’s signature is not supported here. Let the other owners sign first, then execute the transaction yourself.",
+      ),
     );
   return [unsigned, ...[...signatures.values(), own].map((each) => `signed=${each}`)].join("&");
 }
@@ -196,5 +208,5 @@ export async function signJoint(user: ConnectedAccount, joint: Joint): Promise<s
 export function sendJoint(user: ConnectedAccount, { savings, steps, transaction, signatures }: Joint) {
   const data = executionOf(transaction, savings.owners, signatures);
   const call = { chainId: user.site.home.chainId, to: savings.safe, data };
-  return transact(user, { label: t("Carry it out"), call, terms: { effect: effectOf(steps) } });
+  return transact(user, { label: t("Execute"), call, terms: { effect: effectOf(steps) } });
 }

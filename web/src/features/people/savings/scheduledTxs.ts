@@ -39,12 +39,15 @@ export async function paying(site: Site, savings: Savings, payment: Payment, tim
   const { amount: held, left } = holdings.find((each) => each.token.address === token.address) as Holding;
   const names = { amount: amountText(amount, token), to: shortHex(to) };
   if (amount > held) {
-    throw new UserFacingError("TOO_LITTLE", t("The savings have only {amount}.", { amount: amountText(held, token) }));
+    throw new UserFacingError(
+      "TOO_LITTLE",
+      t("The savings account has only {amount}.", { amount: amountText(held, token) }),
+    );
   }
   const terms = { leaves: exactText(amount, token), to };
   if (notBefore === 0 && runs === 1 && amount <= left) {
     const call = moduleOf(site).call("pay", [safe, token.address, to, amount]);
-    return { label: t("Pay {amount} to {to}", names), call, terms: { ...terms, when: t("At once") } };
+    return { label: t("Pay {amount} to {to}", names), call, terms: { ...terms, when: t("Immediately") } };
   }
   const [call, wanted] = [callOf(payment), TIP_GAS * BigInt(await site.home.rpc("eth_gasPrice"))];
   // A tip that the Safe cannot pay would fail the run.
@@ -56,8 +59,16 @@ export async function paying(site: Site, savings: Savings, payment: Payment, tim
       ...terms,
       when: timesOf({ dueAt: Math.max(notBefore, now + delaySeconds), everySeconds, runs }),
       ...(tip === 0n
-        ? { warning: t("No coins are left for a tip, so run it yourself, within 14 days of its time.") }
-        : { fee: t("{tip} each time, for whoever runs it", { tip: exactText(tip, nativeTokenOf(site.home)) }) }),
+        ? {
+            warning: t(
+              "There is not enough left to tip a keeper, so execute this payment yourself within 14 days after it is due.",
+            ),
+          }
+        : {
+            fee: t("{tip} per payment, as a tip for whoever executes it", {
+              tip: exactText(tip, nativeTokenOf(site.home)),
+            }),
+          }),
     },
   };
 }
@@ -65,7 +76,7 @@ export async function paying(site: Site, savings: Savings, payment: Payment, tim
 export const timesOf = ({ dueAt, everySeconds = 0, runs }: Omit<ScheduledTx, "txId">): string =>
   runs === 1 || everySeconds === 0
     ? momentText(dueAt)
-    : t("From {time}, {runs} times, {interval} apart", {
+    : t("{runs} payments, {interval} apart, starting {time}", {
         ...{ time: momentText(dueAt), runs },
         interval: durationText(everySeconds),
       });
@@ -81,9 +92,9 @@ export function goingAlone(site: Site, { safe, key, owners }: Waiting): readonly
   return partners.map((partner, count) => {
     const data = SAFE.encodeFunctionData("removeOwner", [previous, partner, owners.length - count - 1]);
     return {
-      label: t("Remove the partner {partner}", { partner: shortHex(partner) }),
+      label: t("Remove partner {partner}", { partner: shortHex(partner) }),
       call: moduleOf(site).call("schedule", [safe, { to: safe, value: 0n, data, tip: 0n }, 0, 0, 1]),
-      terms: { when: t("In 30 days. Then run it here within 14 days, the lowest number first.") },
+      terms: { when: t("In 30 days. You then have 14 days to execute it here, starting with the lowest number.") },
     };
   });
 }
@@ -95,23 +106,23 @@ export function scheduledTxText(
   { call, administers }: ScheduledTx,
   who = getAddress,
 ): string {
-  if (call === undefined && administers !== true) return t("A call whose details the index does not have");
+  if (call === undefined && administers !== true) return t("Unknown transaction (the indexer has no details)");
   const [, removed, threshold] = ifValid(() => [...SAFE.decodeFunctionData("removeOwner", call?.data ?? "")]) ?? [];
   if (removed !== undefined && isSameAddress(call?.to, safe))
     return threshold === 1n
-      ? t("Remove the partner {partner}, after which the key alone can take everything", { partner: who(removed) })
-      : t("Remove the partner {partner}, after which any {threshold} owners can take everything", {
+      ? t("Remove partner {partner}, so that the main key alone can take all funds", { partner: who(removed) })
+      : t("Remove partner {partner}, so that any {threshold} owners can take all funds", {
           partner: who(removed),
           threshold: `${threshold}`,
         });
-  if (call === undefined || administers === true) return t("A change of the Safe itself, which can take everything");
+  if (call === undefined || administers === true) return t("Change to the Safe’s settings, which could take all funds");
   const [nativeToken, value] = [nativeTokenOf(site.home), BigInt(call.value)];
   if (call.data === "0x") return t("Pay {amount} to {to}", { amount: exactText(value, nativeToken), to: who(call.to) });
   const token = site.listedAt(call.to);
   const [to, amount] = ifValid(() => [...COS_TOKEN.decodeFunctionData("transfer", call.data)]) ?? [];
   if (token !== undefined && to !== undefined && value === 0n)
     return t("Pay {amount} to {to}", { amount: exactText(amount as bigint, token), to: who(to as string) });
-  return t("An unknown call to {to}, which can take tokens, with {amount}", {
+  return t("Unknown call to {to} with {amount}, which could also take tokens", {
     to: who(call.to),
     amount: exactText(value, nativeToken),
   });

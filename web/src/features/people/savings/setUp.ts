@@ -32,7 +32,7 @@ const initializerOf = (key: string): string =>
 export async function ownSafes(site: Site, key: string) {
   const { home } = site;
   if ((await Promise.all(Object.values(SAFE_CONTRACTS).map((each) => isContract(home, each)))).includes(false)) {
-    const sentence = t("{name} lacks the contracts of Safe 1.4.1, so there are no savings here.", { name: home.name });
+    const sentence = t("Savings are unavailable because Safe 1.4.1 is not deployed on {name}.", { name: home.name });
     throw new UserFacingError("NO_SAFE", sentence);
   }
   const factory = safeAt(site, SAFE_CONTRACTS.SafeProxyFactory);
@@ -51,7 +51,10 @@ export async function ownSafes(site: Site, key: string) {
 export async function requireKeys({ home }: Site, accounts: readonly string[]): Promise<void> {
   for (const account of accounts) {
     if (await isContract(home, account))
-      throw new UserFacingError("NOT_A_KEY", t("{account} is a contract. Owners of savings need a key.", { account }));
+      throw new UserFacingError(
+        "NOT_A_KEY",
+        t("{account} is a contract. Owners of a savings account must be regular accounts with a key.", { account }),
+      );
   }
 }
 
@@ -64,7 +67,8 @@ export async function setUp(user: ConnectedAccount, change: Change): Promise<str
   const { home } = site;
   await requireKeys(site, [key, ...(change.partners ?? [])]);
   const free = (await ownSafes(site, key)).find(({ isUsed }) => !isUsed);
-  if (free === undefined) throw new UserFacingError("TOO_MANY", t("This key has set up as many savings as it can."));
+  if (free === undefined)
+    throw new UserFacingError("TOO_MANY", t("This account has reached the maximum number of savings accounts."));
   const { safe, salt, exists } = free;
   const blank = { safe, key, owners: [key], threshold: 1, delaySeconds: 0, idleSeconds: 0, holdings: [] };
   const steps = stepsOf(site, blank, change);
@@ -80,7 +84,7 @@ export async function setUp(user: ConnectedAccount, change: Change): Promise<str
   requireFunds(await getNativeBalance(home, key), wei, nativeToken, home.name, t("for gas"));
   const alone = !change.partners?.length && {
     warning: t(
-      "Without a partner, a thief with your key can take everything at once, and nobody can replace a lost key.",
+      "Without a recovery partner, a thief with your key can take all funds immediately, and a lost key cannot be replaced.",
     ),
   };
   const reviewed = await reviewSteps(user, {

@@ -30,27 +30,28 @@ export const ComplaintPage = ({ id }: { readonly id: string }) =>
   );
 
 const MEANINGS: Readonly<Record<Stage, string>> = {
-  responses: t("Anybody can answer. The complaint itself blocks nothing."),
-  ruling: t("The arbiter can rule now. Until then anybody can answer."),
-  overdue: t("The time for a ruling is over. Anybody can return the fee to the plaintiff."),
-  upheld: t("The arbiter agreed with the plaintiff, who got the fee back."),
-  dismissed: t("The arbiter changed nothing. The fee went to the treasury."),
-  expired: t("Nobody ruled in time, so nothing changed. The plaintiff got the fee back."),
+  responses: t("Anyone can respond. A complaint does not block anything until it is upheld."),
+  ruling: t("The arbiter can now rule. Anyone can respond until then."),
+  overdue: t("The ruling deadline has passed. Anyone can refund the fee to the complainant."),
+  upheld: t("The arbiter upheld the complaint, and the fee was refunded."),
+  dismissed: t("The arbiter dismissed the complaint. The fee went to the treasury."),
+  expired: t("The complaint expired without a ruling, and the fee was refunded."),
 };
 
 function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }) {
   const { site, rules } = arbitration;
   const query = useFiles<IndexedComplaint>(site, `/complaints/${id}`);
   const { value: complaint, failure } = query;
-  if (failure === "UNKNOWN") return <Empty text={t("There is no such complaint. A new one appears here by itself.")} />;
+  if (failure === "UNKNOWN")
+    return <Empty text={t("Complaint not found. A new complaint appears here automatically.")} />;
   if (complaint === undefined) return <Pending of={query} />;
   const { opened, closed, plaintiff, reason } = complaint;
   const [stage, props] = [stageOf(complaint, rules), { ...arbitration, complaint }];
   const dates = closed
     ? { [t("Closed on")]: momentText(closed.time) }
     : {
-        [t("Ruling from")]: momentText(opened.time + rules.responseSeconds),
-        [t("Ruling until")]: momentText(opened.time + rules.expirySeconds),
+        [t("Earliest ruling")]: momentText(opened.time + rules.responseSeconds),
+        [t("Ruling deadline")]: momentText(opened.time + rules.expirySeconds),
       };
   return (
     <>
@@ -61,7 +62,7 @@ function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }
       <Terms of={{ [t("Filed on")]: momentText(opened.time), ...dates, [t("Fee")]: amountText(rules.fee, site.cos) }} />
       {stage === "overdue" && <ExpireForm {...props} />}
       <Subject {...props} />
-      <Section title={t("The plaintiff’s reason")}>
+      <Section title={t("Reason for the complaint")}>
         <Statement account={plaintiff} time={opened.time} text={reason} />
       </Section>
       <Responses {...props} />
@@ -84,11 +85,11 @@ function Subject({ complaint, rules }: Props) {
   return (
     <Section title={subjectName(complaint)}>
       <p>
-        {parcel && <a href={`/world?at=${parcel.x},${parcel.y}`}>{t("Visit the parcel")}</a>}
-        {isCreation && <a href={`/explorer/items/${BigInt(subject)}`}>{t("Show the work")}</a>}
+        {parcel && <a href={`/world?at=${parcel.x},${parcel.y}`}>{t("Visit parcel")}</a>}
+        {isCreation && <a href={`/explorer/items/${BigInt(subject)}`}>{t("View creation")}</a>}
         {!parcel &&
           !isCreation &&
-          rich("Its CID is {small} if it has up to 1 MiB, and {large} otherwise.", { small, large })}
+          rich("The file’s CID is {small} if its size is up to 1 MiB, and {large} otherwise.", { small, large })}
       </p>
       {blockedUntil > rules.now ? (
         <p class="note">
@@ -114,14 +115,14 @@ const Statement = ({ account, time, text }: Pick<ComplaintResponse, "account" | 
 
 function Responses({ site, rules, complaint: { id, closed } }: Props) {
   const page = useFiles<Page<ComplaintResponse>>(site, `/complaints/${id}/responses${usePageQuery()}`);
-  const [text, label] = [useSignal(""), t("Publish the answer")];
+  const [text, label] = [useSignal(""), t("Post response")];
   const response = async (): Promise<string> => {
     const call = filesOf(site).call("respond", [id, statementOf(text.value, rules)]);
     await transact(await requireAccount(), { label, call });
-    return t("Your answer is published. It appears here in a moment.");
+    return t("Your response was posted and will appear in a moment.");
   };
   return (
-    <Section title={t("Answers")}>
+    <Section title={t("Responses")}>
       <ListState of={page} />
       {page.value?.rows.map((each, at) => (
         <Statement key={at} {...each} />
@@ -129,7 +130,7 @@ function Responses({ site, rules, complaint: { id, closed } }: Props) {
       <NextPage next={page.value?.next} />
       {closed === undefined && (
         <ActionForm label={label} action={response} clears={text}>
-          <StatementField label={t("Your answer")} value={text} />
+          <StatementField label={t("Your response")} value={text} />
         </ActionForm>
       )}
     </Section>
@@ -137,10 +138,10 @@ function Responses({ site, rules, complaint: { id, closed } }: Props) {
 }
 
 function ExpireForm({ site, complaint }: Props) {
-  const label = t("Return the fee");
+  const label = t("Refund fee");
   const expireComplaint = async (): Promise<string> => {
     await transact(await requireAccount(), { label, call: filesOf(site).call("expireComplaint", [complaint.id]) });
-    return t("The plaintiff has the fee back.");
+    return t("The fee was refunded.");
   };
   return <ActionForm look="primary" label={label} action={expireComplaint} />;
 }

@@ -26,7 +26,7 @@ export function ComplaintsPage() {
         <>
           <p>
             {t(
-              "Anybody can ask the arbiter to block a file, a parcel or a work. Hosts then delete it, and pages hide it. No ruling takes an item or a pledge.",
+              "Anyone can ask the arbiter to block a file, parcel or creation. File servers then delete it, and sites hide it. A ruling never takes away an item or a stake.",
             )}
           </p>
           <ComplaintForm key={subject} {...arbitration} given={subject} />
@@ -46,34 +46,34 @@ function ComplaintForm({ site, rules, given }: Arbitration & { readonly given: s
     { topics: [site.contracts.Files] },
   );
   const [isAppeal, fee] = [until > rules.now, amountText(rules.fee, site.cos)];
-  const label = isAppeal ? t("Appeal for {fee}", { fee }) : t("Complain for {fee}", { fee });
+  const label = isAppeal ? t("Appeal for {fee}", { fee }) : t("File complaint for {fee}", { fee });
   const complain = async (): Promise<string> => {
     if (subject === undefined) {
-      throw new UserFacingError("BAD_SUBJECT", t("Give a file’s CID, or the item number of a parcel or a work."));
+      throw new UserFacingError("BAD_SUBJECT", t("Enter a file’s CID, or the item ID of a parcel or creation."));
     }
     const call = filesOf(site).call("complain", [subject, statementOf(reason.value, rules)]);
     await spend(await requireAccount(), { label, call, token: site.cos, amount: rules.fee });
-    return t("Your complaint is filed. It appears in the list in a moment.");
+    return t("Your complaint was filed and will appear in the list in a moment.");
   };
   const [from, to] = [durationText(rules.responseSeconds), durationText(rules.expirySeconds)];
   return (
-    <Section title={isAppeal ? t("Appeal") : t("Complain")}>
+    <Section title={isAppeal ? t("Appeal") : t("File a complaint")}>
       <ActionForm look="primary" label={label} action={complain} clears={reason}>
-        <TextField label={t("CID of a file, or item number of a parcel or a work")} value={typed} />
+        <TextField label={t("File CID, or item ID of a parcel or creation")} value={typed} />
         {isAppeal && (
           <p class="note">
-            {blockText(until)} {t("Say why the block should end.")}
+            {blockText(until)} {t("Explain why the block should be lifted.")}
           </p>
         )}
         <StatementField label={t("Your reason")} value={reason} />
         <Terms
           of={{
             [t("Ruling")]: t("after {from}, within {to}", { from, to }),
-            [t("If it is upheld")]: isAppeal
-              ? t("the block ends or changes; the fee returns")
-              : t("it is blocked; the fee returns"),
-            [t("If it is dismissed")]: t("the fee goes to the treasury"),
-            [t("Without a ruling")]: t("the fee returns"),
+            [t("If upheld")]: isAppeal
+              ? t("the block is lifted or changed, and the fee is refunded")
+              : t("the content is blocked, and the fee is refunded"),
+            [t("If dismissed")]: t("the fee goes to the treasury"),
+            [t("Without a ruling")]: t("the fee is refunded"),
           }}
         />
       </ActionForm>

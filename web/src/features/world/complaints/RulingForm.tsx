@@ -24,14 +24,14 @@ type Ruling = readonly [caption: string, upheld: boolean, until: bigint];
 function rulingsFrom(start: bigint, isBlocked: boolean): Readonly<Record<string, Ruling>> {
   const block = (days: bigint): Ruling => {
     const seconds = days * DAY_SECONDS;
-    return [t("Uphold: block it for {time}", { time: durationText(seconds) }), true, start + seconds];
+    return [t("Uphold: block for {time}", { time: durationText(seconds) }), true, start + seconds];
   };
   return {
     dismiss: [t("Dismiss: the fee goes to the treasury"), false, 0n],
-    lift: [isBlocked ? t("Uphold: lift the block") : t("Uphold, without a block"), true, 0n],
+    lift: [isBlocked ? t("Uphold: lift the block") : t("Uphold without a block"), true, 0n],
     quarter: block(90n),
     year: block(365n),
-    ever: [t("Uphold: block it for ever"), true, FOR_EVER],
+    ever: [t("Uphold: block permanently"), true, FOR_EVER],
   };
 }
 
@@ -44,7 +44,7 @@ export function RulingForm({ site, rules, complaint }: Arbitration & { readonly 
     if (arbiters.some((account) => isSameAddress(site.contracts.StakeGovernor, account)))
       return (
         <a href={`/govern/propose?action=Files.rule&complaint=${complaint.id}`}>
-          {t("A vote rules on this. Propose a ruling")}
+          {t("Governance rules on this complaint. Propose a ruling")}
         </a>
       );
     const names = arbiters.map(accountText).join(", ");
@@ -60,16 +60,16 @@ export function RulingForm({ site, rules, complaint }: Arbitration & { readonly 
     const [label, upheld, until] = ruling;
     await requireSubject(site, complaint);
     await transact(user, { label, call: filesOf(site).call("rule", [complaint.id, upheld, until]) });
-    return t("You have ruled.");
+    return t("Your ruling was recorded.");
   };
   const options = Object.entries(rulings).map(([name, [caption]]) => [name, caption] as const);
   return (
     <Section title={t("Ruling")}>
-      <ActionForm look="primary" label={t("Rule on this complaint")} action={rule}>
+      <ActionForm look="primary" label={t("Submit ruling")} action={rule}>
         <SelectField label={t("Your ruling")} value={choice} options={[["", t("Choose a ruling.")], ...options]} />
         <p class="muted">
           {t(
-            "A block counts from the first day for a ruling. Upholding replaces an earlier block, and returns the fee.",
+            "A block’s duration counts from the earliest ruling date. Upholding a complaint replaces any earlier block and refunds the fee.",
           )}
         </p>
       </ActionForm>

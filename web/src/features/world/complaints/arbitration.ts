@@ -59,27 +59,30 @@ export function stageOf({ opened, closed }: IndexedComplaint, { now, responseSec
 }
 
 export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
-  responses: t("open for answers"),
-  ruling: t("waits for a ruling"),
-  overdue: t("not ruled in time"),
+  responses: t("open for responses"),
+  ruling: t("awaiting ruling"),
+  overdue: t("ruling overdue"),
   upheld: t("upheld"),
   dismissed: t("dismissed"),
-  expired: t("lapsed"),
+  expired: t("expired"),
 };
 
 export function subjectName({ parcel, isCreation }: IndexedComplaint): string {
-  if (parcel !== undefined) return t("The parcel at {x}, {y}", parcel);
-  return isCreation ? t("A published work") : t("A stored file");
+  if (parcel !== undefined) return t("Parcel {x}, {y}", parcel);
+  return isCreation ? t("Creation") : t("Stored file");
 }
 
 export const blockText = (until: number): string =>
-  until >= NEVER ? t("It is blocked for ever.") : t("It is blocked until {time}.", { time: momentText(until) });
+  until >= NEVER ? t("It is blocked permanently.") : t("It is blocked until {time}.", { time: momentText(until) });
 
 /** Returns a typed reason or answer. Throws UserFacingError if it is empty or too long. */
 export function statementOf(typed: string, { maxBytes: max }: Rules): string {
   const text = typed.trim();
   const bytes = new TextEncoder().encode(text).length;
-  if (bytes === 0) throw new UserFacingError("BAD_TEXT", t("Write what the arbiter should know."));
+  if (bytes === 0) throw new UserFacingError("BAD_TEXT", t("Enter a statement for the arbiter."));
   if (bytes <= max) return text;
-  throw new UserFacingError("BAD_TEXT", t("This text has {bytes} bytes. Shorten it to {most}.", { bytes, most: max }));
+  throw new UserFacingError(
+    "BAD_TEXT",
+    t("This text is {bytes} bytes long. The maximum is {most}.", { bytes, most: max }),
+  );
 }

@@ -12,5 +12,5 @@ export async function requireSubject(
 ): Promise<void> {
   const [named] = await site.contract("Files", FILES).read("complaintOf", [id]);
   if (named === subject && (parcel === undefined || (await parcelOn(site, parcel)).id === BigInt(named))) return;
-  throw new UserFacingError("SUBJECT_MISMATCH", t("On the chain this complaint is closed, or about something else."));
+  throw new UserFacingError("SUBJECT_MISMATCH", t("The on-chain complaint is closed or has a different subject."));
 }

@@ -29,15 +29,15 @@ export const KINDS = { model: t("Model"), wearable: t("Wearable"), ticket: t("Ti
 
 /** The works that anybody has published, and the account's own. */
 export const CreationsPage = () => (
-  <SiteFrame title={t("Works")} back="/world">
+  <SiteFrame title={t("Creations")} back="/world">
     <p>
       {t(
-        "Models to build with, things to wear, and tickets that open doors. Anybody can publish one, and nobody has checked them.",
+        "Models to build with, wearables, and tickets that unlock content. Anyone can publish a creation, and they are not reviewed.",
       )}
     </p>
     <p>
       <a class="button primary" href="/world/publish">
-        {t("Publish a work")}
+        {t("Publish a creation")}
       </a>
     </p>
     {currentSite.value && <Lists site={currentSite.value} />}
@@ -64,7 +64,7 @@ function Lists({ site }: { readonly site: Site }) {
   return (
     <>
       {own.length > 0 && (
-        <Section title={t("Your works")}>
+        <Section title={t("Your creations")}>
           <ul class="games">
             {own.map((each) => (
               <Tile key={each.id} site={site} listed={each} isOwn />
@@ -114,7 +114,7 @@ function Tile({
     KINDS[creation.kind],
     t("by {maker}", { maker: accountText(creator) }),
     t("{left} left", { left }),
-    bound && t("cannot be passed on"),
+    bound && t("non-transferable"),
   ];
   return (
     <li>
@@ -128,7 +128,7 @@ function Tile({
         </p>
         <p>{facts.filter(Boolean).join(" · ")}</p>
         {!isOwn && model === undefined && (
-          <p>{t("Sold at its door, for {price}.", { price: amountText(BigInt(price), site.cos) })}</p>
+          <p>{t("Sold on its parcel for {price}.", { price: amountText(BigInt(price), site.cos) })}</p>
         )}
         {!isOwn && model && left > 0n && (
           <ActionForm
@@ -140,7 +140,7 @@ function Tile({
         {isOwn && isSameAddress(connectedAccount.value?.address, creator) && <Price site={site} listed={listed} />}
         {!isOwn && (
           <p>
-            <a href={`/complaints?subject=${id}`}>{t("Complain")}</a>
+            <a href={`/complaints?subject=${id}`}>{t("File a complaint")}</a>
           </p>
         )}
       </div>
@@ -186,7 +186,7 @@ function Price({ site, listed: { id, price } }: { readonly site: Site; readonly 
     return label;
   };
   const change = async (): Promise<string> => {
-    await showSheet(t("Change the price"), (done) => (
+    await showSheet(t("Change price"), (done) => (
       <ActionForm
         look="primary"
         label={t("Go on")}
@@ -200,8 +200,8 @@ function Price({ site, listed: { id, price } }: { readonly site: Site; readonly 
   };
   return (
     <>
-      <ActionForm label={t("Change the price")} action={change} />
-      {price !== "0" && <ActionForm look="plain" label={t("End the sale")} action={() => set(t("End the sale"), 0n)} />}
+      <ActionForm label={t("Change price")} action={change} />
+      {price !== "0" && <ActionForm look="plain" label={t("Stop selling")} action={() => set(t("Stop selling"), 0n)} />}
     </>
   );
 }

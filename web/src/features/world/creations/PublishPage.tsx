@@ -16,12 +16,14 @@ import { chosenBytes } from "./creations";
 import { KINDS } from "./CreationsPage";
 
 const HINTS = {
-  model: t("Buyers find it among their pieces when they build."),
-  wearable: t("It sits with its origin on top of the head, within a cube of one metre."),
-  ticket: t("When you build, you can lock any piece with it. Only its holders see that piece."),
+  model: t("Buyers can place this model when they build."),
+  wearable: t("Its origin sits on top of the head, and it must fit in a one-meter cube."),
+  ticket: t("When you build, you can lock any object with this ticket so that only ticket holders see it."),
 };
 
-export const PublishPage = () => <AccountFrame title={t("Publish a work")} back="/world/creations" Content={Publish} />;
+export const PublishPage = () => (
+  <AccountFrame title={t("Publish a creation")} back="/world/creations" Content={Publish} />
+);
 
 function Publish({ user }: AccountProps) {
   const unsent = useCachedQuery(`unsent ${user.address}`, () => unsentOf(user)).value;
@@ -29,10 +31,14 @@ function Publish({ user }: AccountProps) {
     <div class="column">
       {unsent?.map((creation) => (
         <div key={creation.uri} class="note">
-          <p>{t("The files of {name} are only in this browser.", { name: creation.name })}</p>
+          <p>
+            {t("The files for {name} have not been uploaded. They exist only in this browser.", {
+              name: creation.name,
+            })}
+          </p>
           <ActionForm
-            label={t("Upload it now")}
-            action={() => sendFiles(user, creation).then(() => t("Everybody can see it now"))}
+            label={t("Upload now")}
+            action={() => sendFiles(user, creation).then(() => t("Published for everyone to see"))}
           />
           <ActionForm look="plain" label={t("Discard")} action={() => keepFiles(user, creation, false)} />
         </div>
@@ -72,8 +78,8 @@ function Form({ user }: AccountProps) {
       kind === "ticket" ? undefined : (model.value ?? reject(t("Choose a GLB file."))),
     ];
     if (title === "" || title.length > SCENE_LIMITS.name || description.value.length > SCENE_LIMITS.description)
-      reject(t("Give a name of at most {name} characters, and a description of at most {description}.", SCENE_LIMITS));
-    if (!/^[1-9]\d{0,11}$/.test(cap.value.trim())) reject(t("Give the number of pieces, such as 100."));
+      reject(t("Enter a name of up to {name} characters and a description of up to {description}.", SCENE_LIMITS));
+    if (!/^[1-9]\d{0,11}$/.test(cap.value.trim())) reject(t("Enter a quantity, such as 100."));
     if (own) readModels([{ bytes: own.bytes }], limitsOf(kind));
     await publishCreation(user, {
       ...{ kind, name: title, description: description.value, model: own?.bytes, picture: own?.picture },
@@ -94,22 +100,22 @@ function Form({ user }: AccountProps) {
           <input type="file" accept=".glb" onChange={({ currentTarget }) => choose(currentTarget.files?.[0])} />
         </label>
         <Failure problem={reading.problem} />
-        {model.value?.picture && <img src={model.value.picture} width="240" alt={t("Picture of the model")} />}
+        {model.value?.picture && <img src={model.value.picture} width="240" alt={t("Model preview")} />}
       </div>
       <TextField label={t("Name")} value={name} />
       <TextField label={t("Description")} value={description} />
       <div class="pair">
         <TextField label={t("Price in COS")} value={price} />
-        <TextField label={t("Number of pieces")} value={cap} />
+        <TextField label={t("Maximum supply")} value={cap} />
       </div>
       <SelectField
-        label={t("Your part of each resale")}
+        label={t("Royalty on resales")}
         value={royalty}
         options={[0, 250, 500, 1_000].map((bps) => [`${bps}`, `${bps / 100} %`])}
       />
-      <CheckField label={t("A buyer cannot pass it on")} value={bound} />
+      <CheckField label={t("Non-transferable")} value={bound} />
       {kind === "model" && (
-        <CheckField label={t("Only buyers get the file. They can still copy it.")} value={isLocked} />
+        <CheckField label={t("Only buyers get the file (they can still copy it)")} value={isLocked} />
       )}
     </ActionForm>
   );

@@ -61,7 +61,7 @@ export async function sendFiles(user: ConnectedAccount, creation: Unsent): Promi
     const { rows } = await ask<Page<IndexedCreation>>(site.server, `/api/creations?creator=${address.toLowerCase()}`);
     const found = rows.find(({ uri }) => uri === creation.uri);
     if (found === undefined)
-      throw new UserFacingError("NOT_YET", t("It is not on the chain yet. Try again in a moment."));
+      throw new UserFacingError("NOT_YET", t("The creation is not on-chain yet. Try again in a moment."));
     id = BigInt(found.id);
   }
   // The holders of that other work would get the key. Without its files no page offers this one.
@@ -71,7 +71,9 @@ export async function sendFiles(user: ConnectedAccount, creation: Unsent): Promi
   if (isOutrun)
     throw new UserFacingError(
       "OUTRUN",
-      t("Somebody published at the same moment, so the lock would be wrong. Nothing was uploaded: publish it again."),
+      t(
+        "Someone else published at the same moment and took the ID that your file was locked to. Nothing was uploaded. Publish it again.",
+      ),
     );
 }
 
@@ -98,7 +100,7 @@ export async function publishCreation(user: ConnectedAccount, given: NewCreation
     label: t("Publish {name}", { name }),
     call: world.call("publish", [creation.uri, ...terms]),
     terms: {
-      when: t("Anybody can buy it for {price}. Only its price can change later.", {
+      when: t("Anyone can buy it for {price}. Only the price can be changed later.", {
         price: amountText(price, site.cos),
       }),
     },

@@ -19,11 +19,11 @@ import { assetsOf, buyCreation } from "../contracts";
 /** Times that a key host is asked after a purchase, and the pause between two: its endpoint may be a block behind. */
 const [ASKINGS, PAUSE_MS] = [8, 2_000];
 
-const UNAVAILABLE = t("Its key host does not answer now. Try again later: a ticket stays yours.");
+const UNAVAILABLE = t("The key server is not responding. Try again later. You keep any ticket that you bought.");
 const MESSAGES: Readonly<Partial<Record<RelayError["code"], string>>> = {
-  NOT_HELD: t("The key host does not see your ticket yet. Try again in a moment."),
-  NOT_VOUCHED: t("The key host does not accept your signature. Check this device’s clock."),
-  BAD_LOCK: t("Its lock is damaged. Its maker must lock it again."),
+  NOT_HELD: t("The key server has not seen your ticket yet. Try again in a moment."),
+  NOT_VOUCHED: t("The key server rejected your signature. Check this device’s clock."),
+  BAD_LOCK: t("This model’s lock is invalid. Its creator needs to lock it again."),
 };
 
 function throwExplained(error: unknown): never {

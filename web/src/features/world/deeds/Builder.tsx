@@ -42,7 +42,7 @@ export function Builder({ world, onEnd }: BuilderProps) {
             ([draft.value, problem.value] = [await Draft.open(world, requireNetwork().id, true), undefined])
           }
         >
-          {t("Begin with an empty parcel")}
+          {t("Start with an empty parcel")}
         </button>
       </section>
     );
@@ -78,7 +78,7 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
     await draft.change({ name: name.value.trim() });
     await draft.publish(await requireAccount());
     onEnd();
-    return t("Everybody can see it now");
+    return t("Published for everyone to see");
   };
   return (
     <section class="panel builder" aria-label={t("Build")}>
@@ -93,8 +93,8 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
       <Failure problem={problem} />
       <div>
         <input
-          aria-label={t("Name of the place")}
-          placeholder={t("Name of the place")}
+          aria-label={t("Place name")}
+          placeholder={t("Place name")}
           maxLength={SCENE_LIMITS.name}
           value={name.value}
           onInput={({ currentTarget }) => (name.value = currentTarget.value)}
@@ -124,7 +124,7 @@ interface SelectedObjectProps extends Pick<BuilderProps, "world"> {
 /** The choice of a placed piece, and what can be done to it. */
 function SelectedObject({ world, draft, chosen, tickets, run }: SelectedObjectProps) {
   const [{ models, tables }, at] = [draft.scene.value, chosen.value];
-  if (models.length + tables.length === 0) return <p>{t("Choose a piece. Then tap the parcel to move it.")}</p>;
+  if (models.length + tables.length === 0) return <p>{t("Choose an object, then tap the parcel to move it.")}</p>;
   const model = models[at ?? -1];
   const edit = (change: (model: Placing, bytes: Uint8Array | undefined) => Placing | Promise<Placing>) => (): void =>
     run(async () => {
@@ -148,18 +148,18 @@ function SelectedObject({ world, draft, chosen, tickets, run }: SelectedObjectPr
   return (
     <div>
       <select
-        aria-label={t("Chosen piece")}
+        aria-label={t("Selected object")}
         value={at ?? ""}
         onChange={({ currentTarget }) => (chosen.value = Number(currentTarget.value))}
       >
         <option value="" disabled>
-          {t("Chosen piece")}
+          {t("Selected object")}
         </option>
         {models.map((each, number) => (
           <option
             key={number}
             value={number}
-          >{`${t("Piece {number}", { number: number + 1 })}${each.lock ? " 🔒" : ""}`}</option>
+          >{`${t("Object {number}", { number: number + 1 })}${each.lock ? " 🔒" : ""}`}</option>
         ))}
         {tables.map(({ game }, number) => (
           <option key={-1 - number} value={-1 - number}>
@@ -167,7 +167,7 @@ function SelectedObject({ world, draft, chosen, tickets, run }: SelectedObjectPr
           </option>
         ))}
       </select>
-      {model && <button onClick={edit((each) => ({ ...each, turn: (each.turn + 45) % 360 }))}>{t("Turn")}</button>}
+      {model && <button onClick={edit((each) => ({ ...each, turn: (each.turn + 45) % 360 }))}>{t("Rotate")}</button>}
       {at !== undefined && <button onClick={() => run(remove)}>{t("Remove")}</button>}
       {model && <button onClick={scaled(0.8)}>{t("Smaller")}</button>}
       {model && <button onClick={scaled(1.25)}>{t("Larger")}</button>}

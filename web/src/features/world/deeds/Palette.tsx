@@ -40,10 +40,10 @@ export function Palette({ world, creations, onModel, onTable }: PaletteProps) {
     input.value = "";
   };
   return (
-    <div class="palette" role="group" aria-label={t("Pieces")}>
+    <div class="palette" role="group" aria-label={t("Objects")}>
       <label class="button">
         <span aria-hidden>＋</span>
-        {t("Own GLB")}
+        {t("Import GLB")}
         <input
           class="visually-hidden"
           type="file"

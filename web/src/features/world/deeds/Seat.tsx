@@ -41,7 +41,7 @@ function Waiting({ game, room }: { readonly game: HostedGame; readonly room: str
       <p aria-live="polite" key={stage}>
         {stage === "sitting"
           ? t("Everybody is here. Sitting down…")
-          : isBusy && t("The game is free, and begins when somebody else sits down here.")}
+          : isBusy && t("This game is free and starts when another player sits down.")}
       </p>
       <Failure problem={problem} />
       {terms && !isBusy && (

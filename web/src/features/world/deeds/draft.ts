@@ -138,13 +138,10 @@ export class Draft {
     )
       throw new UserFacingError(
         "TOO_MANY",
-        t("A parcel takes {models} models and {tables} tables; of locked models fewer.", SCENE_LIMITS),
+        t("A parcel can hold up to {models} models and {tables} tables, or fewer if models are locked.", SCENE_LIMITS),
       );
     if (parseFile(sceneSchema, jsonFile(scene)) === undefined)
-      throw new UserFacingError(
-        "BAD_PLACE",
-        t("This model is too far from its own origin, or too small. Export it again."),
-      );
+      throw new UserFacingError("BAD_PLACE", t("This model is too small or too far from its origin. Export it again."));
     const built = await readScene(scene, this.world.land.load);
     if (!this.isOpen) return;
     [this.scene.value, this.world.draft.value] = [scene, { cell: this.cell, ...built }];

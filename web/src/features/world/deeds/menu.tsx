@@ -32,16 +32,16 @@ function Menu({ world, done }: { readonly world: World; readonly done: () => voi
   const [cell, talk, user] = [world.land.here.value, world.talk.value, connectedAccount.value];
   const parcel = world.land.grid.value?.get(keyOf(cell));
   const pages = {
-    "/world/creations": t("Works"),
+    "/world/creations": t("Creations"),
     "/files": t("Files"),
-    [parcel ? `/complaints?subject=${parcel.id}` : "/complaints"]: t("Complain"),
+    [parcel ? `/complaints?subject=${parcel.id}` : "/complaints"]: t("File a complaint"),
   };
   return (
     <div class="stack">
       {parcel?.holder && (
         <p>
           <a href={`/players/${parcel.holder}`} onClick={done}>
-            {t("This parcel is held by {holder}", { holder: accountText(parcel.holder) })}
+            {t("Owned by {holder}", { holder: accountText(parcel.holder) })}
           </a>
         </p>
       )}
@@ -54,10 +54,10 @@ function Menu({ world, done }: { readonly world: World; readonly done: () => voi
           </a>
         ))}
         <a href={`/${WORLD_FILE}`} download>
-          {t("Keep the world in a file")}
+          {t("Download the world viewer")}
         </a>
       </p>
-      <p class="muted">{t("Walk with the arrow keys or WASD, or tap the ground. Drag to look round.")}</p>
+      <p class="muted">{t("Walk with the arrow keys or WASD, or tap the ground. Drag to look around.")}</p>
     </div>
   );
 }

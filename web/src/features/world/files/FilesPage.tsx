@@ -30,7 +30,11 @@ function Files({ user }: AccountProps) {
     <div class="column files">
       <Age of={query} />
       {storage.space === 0 ? (
-        <Empty text={t("Each COS that you pledge gives you 1 MiB for files. It earns and returns as any pledge does.")}>
+        <Empty
+          text={t(
+            "Each COS that you stake gives you 1 MiB of storage. The stake earns rewards and can be withdrawn as usual.",
+          )}
+        >
           <a class="button primary" href="/earn">
             {t("Pledge COS")}
           </a>
@@ -40,7 +44,7 @@ function Files({ user }: AccountProps) {
       )}
       {storage.files.length > 0 && (
         <Section title={t("Your files")}>
-          {!storage.isComplete && <p class="muted">{t("These are your first 1,000 files.")}</p>}
+          {!storage.isComplete && <p class="muted">{t("Showing your first 1,000 files.")}</p>}
           <ul class="positions">
             {[...storage.files].reverse().map((file, at) => (
               <Listed key={file.cid} user={user} file={file} isOpen={at < OPEN} />
@@ -55,7 +59,8 @@ function Files({ user }: AccountProps) {
 function Upload({ user, storage }: AccountProps & { readonly storage: Storage }) {
   const [chosen, isSecret] = [useSignal<File | undefined>(undefined), useSignal(false)];
   const action = async (): Promise<string> => {
-    if (chosen.value === undefined) throw new UserFacingError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
+    if (chosen.value === undefined)
+      throw new UserFacingError("BAD_FILE", t("Choose a file between 1 byte and 64 MiB."));
     const file = isSecret.value ? await (await privateFiles()).encrypted(user, chosen.value) : chosen.value;
     await pinFile(user, file, storage);
     return t("Upload");
@@ -63,13 +68,15 @@ function Upload({ user, storage }: AccountProps & { readonly storage: Storage })
   const [used, space] = [sizeText(storage.used), sizeText(storage.space)];
   return (
     <ActionForm look="primary" label={t("Upload")} action={action}>
-      <p key={used + space}>{t("You use {used} of the {space} that your pledge gives.", { used, space })}</p>
+      <p key={used + space}>{t("Storage used: {used} of {space}", { used, space })}</p>
       <FileField label={t("File, up to 64 MiB")} value={chosen} />
       <CheckField label={t("Private")} value={isSecret} />
       <p key={isSecret.value} class="muted">
         {isSecret.value
-          ? t("This browser encrypts it and its name. Everybody sees its size. Hosts may lose it, so keep a copy.")
-          : t("Anybody can download it. Hosts may lose it, so keep a copy.")}
+          ? t(
+              "Your browser encrypts the file and its name, but its size is public. Servers may lose it, so keep a copy.",
+            )
+          : t("Anyone can download the file. Servers may lose it, so keep a copy.")}
       </p>
     </ActionForm>
   );
@@ -77,21 +84,23 @@ function Upload({ user, storage }: AccountProps & { readonly storage: Storage })
 
 function Listed(props: AccountProps & { readonly file: Storage["files"][number]; readonly isOpen: boolean }) {
   const [{ cid, size, isBeyond }, isAsked] = [props.file, useSignal(false)];
-  const unpin = () => unpinFile(props.user, cid).then(() => t("Drop the file"));
+  const unpin = () => unpinFile(props.user, cid).then(() => t("Remove file"));
   return (
     <li>
       <code>{cid}</code>
       <p class="muted">{sizeText(size)}</p>
-      {isBeyond && <p class="problem">{t("Your pledge does not cover it. Hosts delete it within seven days.")}</p>}
+      {isBeyond && (
+        <p class="problem">{t("Your stake does not cover this file. Servers will delete it within seven days.")}</p>
+      )}
       {props.isOpen || isAsked.value ? (
         <FileServers user={props.user} file={{ cid, size }} />
       ) : (
-        <button onClick={() => (isAsked.value = true)}>{t("Show its hosts")}</button>
+        <button onClick={() => (isAsked.value = true)}>{t("Show servers")}</button>
       )}
       <p class="links">
-        <a href={`/complaints?subject=${cid}`}>{t("Complain")}</a>
+        <a href={`/complaints?subject=${cid}`}>{t("File a complaint")}</a>
       </p>
-      <ActionForm label={t("Drop the file")} action={unpin} />
+      <ActionForm label={t("Remove file")} action={unpin} />
     </li>
   );
 }
@@ -107,7 +116,7 @@ function Private({ user, file }: FileProps) {
     if (!response.ok) throw new ServerError("FILES_UNAVAILABLE");
     return isPrivate(new Uint8Array(await response.arrayBuffer()));
   });
-  const [open, share] = [t("Open the private file"), t("Share with a friend")];
+  const [open, share] = [t("Open private file"), t("Share with a friend")];
   return value !== true ? null : (
     <div class="row">
       <ActionForm label={open} action={async () => (await privateFiles()).saveOwn(user, file)} />
@@ -119,14 +128,14 @@ function Private({ user, file }: FileProps) {
 function FileServers({ user, file }: FileProps) {
   const { cid } = file;
   const query = useCachedQuery(`hosts ${cid}`, () => ask<FileAvailability>(server, `/files/${cid}/servers`));
-  if (query.failure === "BLOCKED") return <p class="problem">{t("This file is blocked here.")}</p>;
+  if (query.failure === "BLOCKED") return <p class="problem">{t("This file is blocked on this site.")}</p>;
   if (query.value === undefined) return <Pending of={query} />;
   const { isHere, peers, magnet } = query.value;
   const hosts = [...(isHere ? [location.origin] : []), ...peers].map((at) => at.replace(/^\w+:\/\//, "")).join(", ");
-  if (hosts === "") return <p>{t("No known host has it. Upload it again: that costs nothing.")}</p>;
+  if (hosts === "") return <p>{t("No known server has this file. You can upload it again for free.")}</p>;
   return (
     <>
-      <p>{t("Served now by {hosts}", { hosts })}</p>
+      <p>{t("Available from {hosts}", { hosts })}</p>
       {isHere && <Private user={user} file={file} />}
       {isHere && (
         <p class="links">

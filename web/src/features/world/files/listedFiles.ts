@@ -46,12 +46,12 @@ export async function readStorage({ site, address }: ConnectedAccount): Promise<
 export async function pinFile(user: ConnectedAccount, file: File, { space, used }: Storage): Promise<void> {
   const [{ site, address }, { size }] = [user, file];
   if (size === 0 || size > MAX_FILE_BYTES)
-    throw new UserFacingError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
+    throw new UserFacingError("BAD_FILE", t("Choose a file between 1 byte and 64 MiB."));
   const bytes = new Uint8Array(await file.arrayBuffer());
   const [{ cid }, contract] = [fileIdOf(bytes), site.contract("Files", FILES)];
   if (Number(await contract.read("sizeOf", [address, digestOf(cid)])) !== size) {
     if (used + spaceOf(size) > space) throw new UserFacingError("OVER_PLEDGE", rejectionOf("OVER_PLEDGE"));
-    await transact(user, { label: t("List a file"), call: contract.call("pin", [digestOf(cid), size]) });
+    await transact(user, { label: t("Register file"), call: contract.call("pin", [digestOf(cid), size]) });
   }
   await uploadFiles(site.server.origin, [bytes], { account: address }).catch((cause: ServerError): never => {
     throw new UserFacingError(dynamicCode(cause.code), rejectionOf(cause.code), { cause });
@@ -60,12 +60,14 @@ export async function pinFile(user: ConnectedAccount, file: File, { space, used 
 
 export async function unpinFile(user: ConnectedAccount, cid: string): Promise<void> {
   const call = user.site.contract("Files", FILES).call("pin", [digestOf(cid), 0]);
-  await transact(user, { label: t("Drop the file"), call });
+  await transact(user, { label: t("Remove file"), call });
 }
 
 function rejectionOf(code: string): string {
-  if (code === "OVER_PLEDGE") return t("Your pledge has no space for this file. Pledge more COS, or drop a file.");
-  if (code === "BLOCKED") return t("This file is blocked here.");
-  if (code === "FULL") return t("The file is listed, but this host is full. A larger pledge gives it a better rank.");
-  return t("The file is listed, but did not arrive. Upload it again: that costs nothing.");
+  if (code === "OVER_PLEDGE")
+    return t("You do not have enough storage for this file. Stake more COS, or remove a file.");
+  if (code === "BLOCKED") return t("This file is blocked on this site.");
+  if (code === "FULL")
+    return t("The file is registered, but this server is full. A larger stake gives your files higher priority.");
+  return t("The file is registered, but the upload failed. You can upload it again for free.");
 }

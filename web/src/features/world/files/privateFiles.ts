@@ -22,13 +22,13 @@ const secretData = ({ site }: ConnectedAccount) => ({
 /** Returns a file as its hosts will have it. Throws UserFacingError. */
 export async function encrypted(user: ConnectedAccount, file: File): Promise<File> {
   if (file.size + MAX_ADDED_BYTES > MAX_FILE_BYTES)
-    throw new UserFacingError("BAD_FILE", t("A private file must be a little smaller than 64 MiB."));
+    throw new UserFacingError("BAD_FILE", t("A private file must be slightly smaller than 64 MiB."));
   const secret = currentSecret(user);
   const material = await secret.material(secretData(user));
   if (material !== (await secret.material(secretData(user))))
     throw new UserFacingError(
       "NO_KEY",
-      t("This wallet signs differently each time, and could not open the file again."),
+      t("This wallet produces a different signature each time, so it could not decrypt the file later."),
     );
   const bytes = await encryptFile(material, { name: file.name, content: new Uint8Array(await file.arrayBuffer()) });
   return new File([bytes as Uint8Array<ArrayBuffer>], "");
@@ -48,6 +48,6 @@ export const saveOwn = async (user: ConnectedAccount, file: FileId): Promise<voi
 export async function share(user: ConnectedAccount, file: FileId): Promise<void> {
   const { key, name } = await openOwn(user, file);
   const { sendToFriend } = await import("../../friends/friendSheet");
-  const note = t("Your friend can open {name} for good, and pass it on.", { name });
+  const note = t("Your friend can open {name} and share it with others. This cannot be undone.", { name });
   await sendToFriend(t("Share with a friend"), note, sharingText({ ...file, key }));
 }

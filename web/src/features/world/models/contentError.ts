@@ -2,21 +2,21 @@ import { UserFacingError } from "../../../ui/userFacingError";
 import { t, untranslated } from "../../../ui/language";
 
 const REASONS = untranslated({
-  NOT_GLB: "A model is no GLB file (binary glTF 2), or is damaged.",
-  EXTENSION: "A model requires an extension of glTF. Export it without compression.",
-  OUTSIDE_FILE: "A model names a file outside itself. Export it with its images inside.",
-  BYTES: "The models have more than {most} bytes.",
+  NOT_GLB: "A model is damaged or is not a GLB file (binary glTF 2).",
+  EXTENSION: "A model requires a glTF extension. Export it without compression.",
+  OUTSIDE_FILE: "A model refers to an external file. Export it with embedded images.",
+  BYTES: "The models are larger than {most} bytes.",
   TRIANGLES: "The models have more than {most} triangles.",
   NODES: "The models have more than {most} nodes and primitives.",
   AREA: "The models have more than {most} m² of surface.",
-  IMAGES: "The models have more than {most} images.",
-  IMAGE: "An image is no PNG or JPEG of at most {most} pixels a side.",
-  BOX: "A model reaches out of its space of {most} m.",
-  NOT_A_SCENE: "Its description is damaged, or has too many things in it.",
-  FILE_MISSING: "No host has one of its files now.",
-  WRONG_SIZE: "It names a file with a false size.",
-  BLOCKED: "It is blocked after a complaint.",
-  SLOW: "It was hidden, because this device could not draw it in time.",
+  IMAGES: "The models have too many images (the limit is {most}).",
+  IMAGE: "Images must be PNG or JPEG, with at most {most} pixels per side.",
+  BOX: "A model does not fit in its space of {most} m.",
+  NOT_A_SCENE: "Its scene file is damaged or has too many objects.",
+  FILE_MISSING: "One of its files is not available from any server.",
+  WRONG_SIZE: "It lists a file with the wrong size.",
+  BLOCKED: "This content was blocked after a complaint.",
+  SLOW: "It was hidden because this device could not draw it in time.",
 });
 export type RejectionCode = keyof typeof REASONS;
 

@@ -44,7 +44,7 @@ export function ChatForm({ talk }: { readonly talk: Conversation }) {
     // The keys walk again.
     (document.activeElement as HTMLElement | null)?.blur();
   };
-  const hint = count === 0 ? t("Nobody is near") : t("Say something to {count} nearby", { count });
+  const hint = count === 0 ? t("No one is nearby") : t("Say something to {count} nearby", { count });
   return (
     <form onSubmit={submit}>
       <input

@@ -80,7 +80,7 @@ export class Talk {
     this.hear({ key: this.visit.key }, text);
     const near = this.others.peek().length;
     if ((await this.visit.say(text)) < near)
-      this.hear({ key: this.visit.key }, t("(Not everybody got that. Wait a moment.)"));
+      this.hear({ key: this.visit.key }, t("(Some people did not receive that. Wait a moment.)"));
   }
 
   /** Hides a visitor's words for the rest of the visit, also under a new key if it shows its account. */

@@ -31,7 +31,7 @@ export class ParcelView extends Group {
     for (const { game, at } of scene?.tables ?? []) put(TABLE, ...at, gameName(game), "#b53c0c");
     // One for each ticket, and few: each has a sign.
     const doors = new Map(locked.map(({ lock, at }) => [lock?.item, at]));
-    for (const [x, , z] of [...doors.values()].slice(0, 4)) put(PADLOCK, x, z, t("Opens with a ticket"), "#0f4c46");
+    for (const [x, , z] of [...doors.values()].slice(0, 4)) put(PADLOCK, x, z, t("Ticket required"), "#0f4c46");
     if (problem) this.add(label(problem.message, 2));
     this.position.set(cell.x * PITCH_METRES, 0, cell.y * PITCH_METRES);
     this.updateMatrixWorld();
