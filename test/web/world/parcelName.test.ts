@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { assetId } from "../../../protocol/game/assetId";
 import type { Server } from "../../../sdk/site/server";
 import { installApps, installedApps } from "../../../web/src/chain/webApps";
-import { itemName } from "../../../web/src/features/wallet/itemName";
+import { itemName } from "../../../web/src/chain/itemName";
 import { WORLD_APP } from "../../../web/src/features/world/webApp";
 
 const PARCEL = assetId({ gameId: 1n, kind: "item", unique: true, bound: false, number: 1n, serial: 16n });

@@ -7,7 +7,7 @@ const names = signal<ReadonlyMap<string, string>>(new Map());
 const requested = new Set<string>();
 
 async function loadName(id: string): Promise<void> {
-  const { itemName } = await import("../wallet/itemName");
+  const { itemName } = await import("../../chain/itemName");
   const name = await itemName({ server, home: homeChain() }, BigInt(id));
   names.value = new Map(names.peek()).set(id, name);
 }

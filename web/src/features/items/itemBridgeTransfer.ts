@@ -14,7 +14,7 @@ import { nativeTokenOf } from "../../chain/site";
 import { transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { amountText, exactText, isSameAddress } from "../../ui/text";
-import { itemName } from "../wallet/itemName";
+import { itemName } from "../../chain/itemName";
 import { requireOpenLane } from "../wallet/bridge/bridgeTransfer";
 import { messageProgress } from "../wallet/bridge/progress";
 import type { ItemRoute } from "../../chain/webApps";

@@ -4,7 +4,7 @@ import { QSC } from "../../../../protocol/abi/qsc";
 import { Contract, requireOnBoth, type Chain } from "../../chain/chain";
 import { eventsOf, type Found } from "../../chain/events";
 import { UserFacingError } from "../../ui/userFacingError";
-import { itemName } from "./itemName";
+import { itemName } from "../../chain/itemName";
 import { gather } from "../../chain/position";
 import type { Site } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";

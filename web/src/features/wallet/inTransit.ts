@@ -9,7 +9,7 @@ import type { Site } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";
 import { chainSeconds } from "../../../../sdk/site/server";
 import { amountText, isSameAddress, momentText } from "../../ui/text";
-import { itemName } from "./itemName";
+import { itemName } from "../../chain/itemName";
 import { sequencerOf, unitOf, vaultOf } from "../../chain/layer2";
 import { t } from "../../ui/language";
 

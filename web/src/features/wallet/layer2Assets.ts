@@ -3,7 +3,7 @@ import { firstItems, type LeafNamed } from "../../../../sdk/layer2/sequencerApi"
 import type { WalletAsset } from "./assets";
 import type { Found } from "../../chain/events";
 import { UserFacingError } from "../../ui/userFacingError";
-import { itemName } from "./itemName";
+import { itemName } from "../../chain/itemName";
 import {
   accountsOf,
   asMaybeSent,

@@ -1,7 +1,7 @@
 import { ROLLUP_VAULT } from "../../../../protocol/abi/rollupVault";
 import { Contract, type Chain } from "../../chain/chain";
 import { eventsOf } from "../../chain/events";
-import { itemName } from "./itemName";
+import { itemName } from "../../chain/itemName";
 import { amountOf, gather, type Position } from "../../chain/position";
 import { nativeTokenOf, type Site, type Token } from "../../chain/site";
 import { amountText } from "../../ui/text";

@@ -1,8 +1,8 @@
-import type { HostedGame } from "../../../../protocol/api/hostedGames";
-import { equipmentId, readAssetId } from "../../../../protocol/game/assetId";
-import { ask, type Server } from "../../../../sdk/site/server";
-import { appsOn, type Home } from "../../chain/webApps";
-import { i18n, t } from "../../ui/language";
+import type { HostedGame } from "../../../protocol/api/hostedGames";
+import { equipmentId, readAssetId } from "../../../protocol/game/assetId";
+import { ask, type Server } from "../../../sdk/site/server";
+import { appsOn, type Home } from "./webApps";
+import { i18n, t } from "../ui/language";
 
 const listedGames = new WeakMap<Server, Promise<readonly HostedGame[]>>();
 
