@@ -344,7 +344,7 @@ tests:
               state: sent
             exp_annotations:
               summary: Lane 56>9700 has new messages and this operator signs nothing
-              runbook: docs/OPERATING.md#attestorsilent
+              runbook: docs/OPERATING.md#attestornotsigning
   - name: AttestorNotSigning fires
     interval: 1m
     input_series:
@@ -364,7 +364,7 @@ tests:
               state: sent
             exp_annotations:
               summary: Lane 56>9700 has new messages and this operator signs nothing
-              runbook: docs/OPERATING.md#attestorsilent
+              runbook: docs/OPERATING.md#attestornotsigning
   - name: PeerUnavailable fires
     interval: 1m
     input_series:
@@ -384,7 +384,7 @@ tests:
               peer: a.example
             exp_annotations:
               summary: a.example has given no signature for an hour
-              runbook: docs/OPERATING.md#peersilent
+              runbook: docs/OPERATING.md#peerunavailable
   - name: DeliveriesFail fires
     interval: 1m
     input_series:
@@ -558,7 +558,7 @@ tests:
               code: NotCanonical
             exp_annotations:
               summary: The contract rejects a fraud proof
-              runbook: docs/OPERATING.md#proofrefused
+              runbook: docs/OPERATING.md#proofrejected
   - name: RollupFrozen fires
     interval: 1m
     input_series:

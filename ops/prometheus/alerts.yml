@@ -170,7 +170,7 @@ groups:
           severity: critical
         annotations:
           summary: "Lane {{ $labels.lane }} has new messages and this operator signs nothing"
-          runbook: docs/OPERATING.md#attestorsilent
+          runbook: docs/OPERATING.md#attestornotsigning
       - alert: PeerUnavailable
         expr: >-
           sum by (instance, peer) (increase(relayer_attestations_collected_total[1h])) == 0
@@ -180,7 +180,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.peer }} has given no signature for an hour"
-          runbook: docs/OPERATING.md#peersilent
+          runbook: docs/OPERATING.md#peerunavailable
       - alert: DeliveriesFail
         expr: >-
           sum by (instance, lane) (increase(relayer_deliveries_total{outcome="failed"}[30m])) > 5
@@ -271,7 +271,7 @@ groups:
           severity: critical
         annotations:
           summary: "The contract rejects a fraud proof"
-          runbook: docs/OPERATING.md#proofrefused
+          runbook: docs/OPERATING.md#proofrejected
       - alert: RollupFrozen
         expr: >-
           relayer_rollup_frozen > 0

@@ -109,7 +109,7 @@ describe("preflight", () => {
     const parameters = await businessParameters();
     const artifacts = grown("deployedBytecode", 24_577);
     expect(await errorMessageOf(check(parameters, { artifacts }))).to.equal(
-      "the code of QSCFactory has 24577 bytes, but the limit is 24576",
+      "Cannot deploy: the code of QSCFactory has 24577 bytes, but the limit is 24576.",
     );
     const initCode = await errorMessageOf(check(parameters, { artifacts: grown("bytecode", 49_152) }));
     expect(initCode).to.contain("the creation code of QSCFactory");

@@ -357,7 +357,7 @@ describe("relayer configuration", () => {
     const third = { url: "https://other.two.net", operator: "two" };
     live(document, [...NAMED, third]);
     expect(parsed(document).chains[0]).to.deep.include({
-      rpcUrls: [...NAMED, third].map((each) => ({ ...each, own: false })),
+      endpoints: [...NAMED, third].map((each) => ({ ...each, own: false })),
       quorum: 2,
     });
   });
@@ -397,7 +397,7 @@ describe("relayer configuration", () => {
       .replace("deploy/deployments/bsc.json", writeDeploymentFile(56, HOME_CONTRACTS))
       .replace("deploy/deployments/custom.json", writeDeploymentFile(9_700));
     const rejected = rejection(() => parseConfig(text, "/etc/relayer")).map((problem) => problem.split(": ")[0]);
-    expect(rejected).to.deep.equal([0, 1].flatMap((chain) => [0, 1].map((at) => `chains.${chain}.endpoints.${at}`)));
+    expect(rejected).to.deep.equal([0, 1].flatMap((chain) => [0, 1].map((at) => `chains.${chain}.rpcUrls.${at}`)));
     const filled = text.replaceAll("<key>", "0123abcd").replaceAll(".example,", ".net,");
     const config = parseConfig(filled, "/etc/relayer");
     expect(config.send).to.equal(false);
