@@ -6,6 +6,8 @@ import {
 import { connect, type ContractTypes } from "../deploy/contracts";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { DeploymentFile as Addresses } from "../sdk/deploymentFile";
+import { COSStakingClient } from "../sdk/staking/cosStakingClient";
+import { NodeStakingClient } from "../sdk/staking/nodeStakingClient";
 import { TaskError } from "./taskError";
 import { type Session, withExplainedErrors } from "./session";
 import { parseAccount } from "./parseValues";
@@ -58,27 +60,27 @@ export async function openCOS(session: Session): Promise<TokenContracts> {
 /** COS pledge mining, and COS, on the home chain. */
 export async function openPledges(
   session: Session,
-): Promise<{ readonly pool: ContractTypes["COSStaking"]; readonly cos: ContractTypes["COSToken"] }> {
-  const { cosStaking, token } = await openDeployment(session);
+): Promise<{ readonly pool: COSStakingClient; readonly cos: ContractTypes["COSToken"] }> {
+  const { cosStaking, token, deploymentFile } = await openDeployment(session);
   if (cosStaking === undefined || token === undefined) {
     throw new TaskError(
       `COS staking is on the home chain, not on ${session.network}. Set --network to the home chain.`,
     );
   }
-  return { pool: cosStaking, cos: token.cos };
+  return { pool: new COSStakingClient(session.provider, addressesOf(deploymentFile)), cos: token.cos };
 }
 
 /** The BNB nodes, and COS, which they earn, on the home chain. */
 export async function openNodes(
   session: Session,
-): Promise<{ readonly pool: ContractTypes["NodeStaking"]; readonly cos: ContractTypes["COSToken"] }> {
-  const { nodeStaking, token } = await openDeployment(session);
+): Promise<{ readonly pool: NodeStakingClient; readonly cos: ContractTypes["COSToken"] }> {
+  const { nodeStaking, token, deploymentFile } = await openDeployment(session);
   if (nodeStaking === undefined || token === undefined) {
     throw new TaskError(
       `Node staking is on the home chain, not on ${session.network}. Set --network to the home chain.`,
     );
   }
-  return { pool: nodeStaking, cos: token.cos };
+  return { pool: new NodeStakingClient(session.provider, addressesOf(deploymentFile)), cos: token.cos };
 }
 
 /** A token by its address or, if the factory knows it, its symbol. */

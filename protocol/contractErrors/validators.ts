@@ -15,6 +15,9 @@ export const VALIDATOR_ERRORS: ErrorCatalogue = {
   PoolClosed: ["this validator has left the validator set", "choose another validator"],
   PoolFullySlashed: ["this validator's delegation pool was fully slashed", "choose another validator"],
   UnknownPool: ["no validator has registered with this account", "check the address"],
+  ZeroBond: ["the amount to bond is zero", "use an amount above 0"],
+  ZeroShares: ["there is nothing to undelegate", "check the validator and the amount"],
+  SharesExceeded: ["the amount exceeds the delegation", "undelegate less"],
   StillUnbonding: ["the COS is still unbonding", "wait until the time shown in the error"],
   UnknownUnbonding: [
     "there is no unbonding request with this number, or it was already paid",

@@ -47,7 +47,7 @@ export class BoundContract<Abi extends AbiTypes> {
     args: Args<Abi, Name>,
     from?: string,
   ): Promise<Returned<Abi, Name>> {
-    const request = { to: this.address, data: this.abi.encodeFunctionData(method, args), from };
+    const request = { to: this.address, data: this.abi.encodeFunctionData(method, args), ...(from && { from }) };
     const result = await (this.reader.provider ?? this.reader).call(request).catch((error: unknown) => {
       throw decodeRevert(error, this.errors) ?? error;
     });

@@ -63,7 +63,7 @@ async function missingApproval(signer: Signer, { approval, errors }: PreparedCal
 
 async function send(signer: Signer, { to, data, value }: PreparedCall, minNonce?: number): Promise<TransactionReceipt> {
   const gasLimit = withGasMargin(await signer.estimateGas({ to, data, value }));
-  const nonce = minNonce === undefined ? undefined : Math.max(minNonce, await signer.getNonce("pending"));
+  const nonce = minNonce === undefined ? null : Math.max(minNonce, await signer.getNonce("pending"));
   const receipt = await (await signer.sendTransaction({ to, data, value, gasLimit, nonce })).wait();
   if (receipt === null) throw new SdkError("CHAIN_FAILED");
   return receipt;

@@ -1,16 +1,15 @@
 import { formatEther, formatUnits } from "ethers";
 import { task } from "hardhat/config";
-import { COS_STAKING } from "../../protocol/abi/cosStaking";
 import { showCOS } from "../currency";
 import { permitPayment } from "../transactions/allowance";
-import { dailyReward } from "../transactions/dailyReward";
+import { openedPosition } from "../transactions/claimReward";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openPledges } from "../openDeployment";
 import { openSession } from "../session";
 import { parseTime, parseAmount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit, eventIn } from "../transactions/submit";
+import { submit } from "../transactions/submit";
 import { parseTerm, formatLockPeriod } from "./term";
 
 interface PledgeArgs extends CommonArgs {
@@ -42,28 +41,28 @@ withCommonParams(task("cos:pledge", "Stakes COS for a lock period to earn COS re
     const session = await openSession(hre, args);
     const { pool, cos } = await openPledges(session);
     const amount = parseAmount("amount", args.amount, DECIMALS);
-    const term = await parseTerm(pool, args.term);
-    const minimum = await pool.MINIMUM();
+    const period = parseTerm(await pool.lockPeriods(), args.term);
+    const { seconds: length, multiplierBps: multiplier, minimum } = period;
     if (amount < minimum)
       throw new TaskError(`--amount ${args.amount}: you must stake at least ${formatEther(minimum)} COS.`);
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
-    const [length, multiplier] = await pool.termOf(term);
 
-    const to = await pool.getAddress();
-    const plain = { to, data: pool.interface.encodeFunctionData("pledge", [term, amount, rewardsUntil]) };
+    const plain = pool.prepareStake(period, amount, { rewardsUntil });
     const token = await cos.getAddress();
-    const payment = { token, amount, show: showCOS, payee: to, name: "the pool" };
-    const call = await permitPayment(session, payment, plain, (permit) =>
-      pool.interface.encodeFunctionData("pledgeWithPermit", [term, amount, rewardsUntil, permit]),
+    const payment = { token, amount, show: showCOS, payee: pool.address, name: "the pool" };
+    const call = await permitPayment(
+      session,
+      payment,
+      plain,
+      (permit) => pool.prepareStake(period, amount, { rewardsUntil, permit }).data,
     );
     const what =
       `Stake ${formatEther(amount)} COS with lock period ${formatLockPeriod(length)} and a reward multiplier ` +
       `of ${formatUnits(multiplier, 4)}`;
     const receipt = await submit(session, what, call);
-    const opened = eventIn(receipt, pool, COS_STAKING, "Pledged");
-    const [position, end] = [opened.position as bigint, opened.end as bigint];
+    const { id: position, end } = openedPosition(pool, receipt);
     const until = length === 0n ? "until you unstake it with cos:withdraw" : `until ${formatTime(end)}`;
-    const daily = await dailyReward(pool, position);
+    const daily = await pool.dailyReward(position);
     session.say(`  position ${position} earns rewards ${until}, currently ${showCOS(daily)} per day`);
     return { position, end, daily };
   });

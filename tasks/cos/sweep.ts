@@ -18,13 +18,10 @@ withCommonParams(
   };
   const calls: PlannedCall[] = [];
   for (const [name, pool] of Object.entries(pools)) {
-    // `undistributed` is as old as the pool's last sync.
-    const isGrowing = "paidRate" in pool && (await pool.paidRate()) < (await pool.rewardRate());
-    if (!isGrowing && (await pool.undistributed()) === 0n) continue;
-    const { to, data } = await pool.sweepUndistributed.populateTransaction();
-    calls.push({ what: `Return the undistributed rewards of the "${name}" pool`, call: { to, data } });
+    if (!(await pool.hasUndistributed())) continue;
+    calls.push({ what: `Return the undistributed rewards of the "${name}" pool`, call: pool.prepareSweep() });
   }
-  const vault = await delegation.VAULT();
+  const vault = await delegation.ecosystemVault();
   const before = await cos.balanceOf(vault);
   await submitAll(session, calls);
   const returned = (await cos.balanceOf(vault)) - before;

@@ -1,17 +1,18 @@
-import type { ContractTypes } from "../../deploy/contracts";
+import type { LockPeriod } from "../../sdk/staking/cosStakingClient";
 import { TaskError } from "../taskError";
 
 const DAY = 86_400n;
 const HOUR = 3_600n;
 
-/** "90" days, "1h", or "open" for an open-ended pledge: the index of that term. */
-export async function parseTerm(pool: ContractTypes["COSStaking"], value: string): Promise<number> {
-  const lengths = await termsOf(pool);
-  const index = lengths.findIndex(
-    (length) => formatLockPeriod(length) === value || `${length / DAY}` === daysOf(value),
+/** Finds the lock period that `--term` names: "90" or "90d" for days, "1h" for hours, or "open" for a flexible position. */
+export function parseTerm(periods: readonly LockPeriod[], value: string): LockPeriod {
+  const found = periods.find(
+    ({ seconds }) => formatLockPeriod(seconds) === value || `${seconds / DAY}` === daysOf(value),
   );
-  if (index < 0) throw new TaskError(`--term ${value}: not one of ${lengths.map(formatLockPeriod).join(", ")}`);
-  return index;
+  if (found !== undefined) return found;
+  throw new TaskError(
+    `--term ${value}: not one of ${periods.map(({ seconds }) => formatLockPeriod(seconds)).join(", ")}`,
+  );
 }
 
 /** `open`, `1h`, `90d` */
@@ -24,10 +25,4 @@ export function formatLockPeriod(seconds: bigint): string {
 /** A number of whole days that is not zero. */
 function daysOf(value: string): string | undefined {
   return /^[1-9]\d*$/.test(value) ? value : undefined;
-}
-
-async function termsOf(pool: ContractTypes["COSStaking"]): Promise<readonly bigint[]> {
-  const count = Number(await pool.termCount());
-  const terms = await Promise.all(Array.from({ length: count }, (_, index) => pool.termOf(index)));
-  return terms.map(([length]) => length);
 }

@@ -1,6 +1,7 @@
-import { MaxUint256, formatEther } from "ethers";
+import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import type { ContractTypes } from "../../deploy/contracts";
+import type { COSStakingClient } from "../../sdk/staking/cosStakingClient";
+import { NEVER } from "../../sdk/staking/stakePoolClient";
 import { ownPosition, type PositionArgs } from "../transactions/claimReward";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
@@ -14,9 +15,6 @@ export type WithdrawResult =
   | { readonly outcome: "paid"; readonly amount: bigint }
   | { readonly outcome: "leaving"; readonly withdrawableAt: bigint };
 
-/** `withdrawableAt` of an open-ended pledge that was not left. */
-const OPEN = MaxUint256 >> 192n;
-
 withCommonParams(
   task(
     "cos:withdraw",
@@ -29,11 +27,9 @@ withCommonParams(
   .setAction(async (args: CommonArgs & PositionArgs, hre): Promise<WithdrawResult> => {
     const session = await openSession(hre, args);
     const { pool } = await openPledges(session);
-    const position = await ownPosition(session, pool, args.position);
-    const amount = await pool.principalOf(position);
+    const { id: position, principal: amount, withdrawableAt } = await ownPosition(session, pool, args.position);
     if (amount === 0n) throw new TaskError(`Position ${position} has already been withdrawn.`);
-    const withdrawableAt = await pool.withdrawableAt(position);
-    if (withdrawableAt === OPEN) return leave(session, pool, position, amount);
+    if (withdrawableAt === NEVER) return leave(session, pool, position, amount);
     if ((await session.time()) < withdrawableAt) {
       throw new TaskError(
         `This position is still locked. Its ${formatEther(amount)} COS can be withdrawn from ` +
@@ -41,25 +37,23 @@ withCommonParams(
       );
     }
     const receiver = await session.accountOrSender("to", args.to);
-    const data = pool.interface.encodeFunctionData("withdraw", [position, receiver]);
     const what = `Withdraw the ${formatEther(amount)} COS of position ${position} to ${receiver}`;
-    await submit(session, what, { to: await pool.getAddress(), data });
+    await submit(session, what, pool.prepareWithdraw(position, receiver));
     session.say(`  ${formatEther(amount)} COS paid to ${receiver}`);
     return { outcome: "paid", amount };
   });
 
 async function leave(
   session: Session,
-  pool: ContractTypes["COSStaking"],
+  pool: COSStakingClient,
   position: bigint,
   amount: bigint,
 ): Promise<WithdrawResult> {
-  const data = pool.interface.encodeFunctionData("leave", [position]);
   const what =
     `Unstake position ${position} (${formatEther(amount)} COS). It stops earning rewards and can be ` +
     "withdrawn after a cooldown";
-  await submit(session, what, { to: await pool.getAddress(), data });
-  const withdrawableAt = await pool.withdrawableAt(position);
+  await submit(session, what, pool.prepareUnstake(position));
+  const { withdrawableAt } = await pool.position(position);
   session.say(
     `  Run this command again after ${formatTime(withdrawableAt)} to withdraw. You can claim the reward ` +
       "now with cos:claim.",

@@ -1,25 +1,22 @@
 import { formatEther } from "ethers";
-import type { ContractTypes } from "../../deploy/contracts";
-import { CORE_NODE } from "../../deploy/operators";
+import type { NodeStakingClient } from "../../sdk/staking/nodeStakingClient";
+import { openNodes } from "../openDeployment";
 import { withExplainedErrors, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { pledgeNode } from "./pledge";
-
-type Nodes = ContractTypes["NodeStaking"];
 
 /**
  * How many of the newest positions to search for an account's core node. Each takes one call, because public RPC
  * endpoints do not serve logs.
  */
 const SEARCHED = 500n;
-/** `NodeState.Held`. */
-const HELD = 0n;
 
 /**
  * Returns the position of the sender's core node, and stakes one if it has none. Throws if an earlier stake cannot be
  * ruled out, so that repeating the task never pays twice.
  */
-export async function coreNodeOf(session: Session, nodes: Nodes): Promise<bigint> {
+export async function coreNodeOf(session: Session): Promise<bigint> {
+  const { pool: nodes } = await openNodes(session);
   const { address } = await session.signer();
   const { provider } = session;
   const found = await withExplainedErrors(session, async () => {
@@ -32,7 +29,7 @@ export async function coreNodeOf(session: Session, nodes: Nodes): Promise<bigint
     return sent === 0 ? undefined : heldBy(nodes, address);
   });
   if (found !== undefined) return found;
-  const [price, balance] = await Promise.all([nodes.priceOf(CORE_NODE), provider.getBalance(address)]);
+  const [{ price }, balance] = await Promise.all([nodes.terms("core"), provider.getBalance(address)]);
   if (balance <= price) {
     throw new TaskError(
       `${address} has only ${formatEther(balance)} BNB. Fund it with ${formatEther(price)} BNB for the core node ` +
@@ -46,8 +43,12 @@ export async function coreNodeOf(session: Session, nodes: Nodes): Promise<bigint
  * Returns the newest core node that `account` holds among the last `searched` positions. Throws if it finds none and
  * older positions remain unchecked.
  */
-export async function heldBy(nodes: Nodes, account: string, searched = SEARCHED): Promise<bigint | undefined> {
-  const last = await nodes.lastPosition();
+export async function heldBy(
+  nodes: NodeStakingClient,
+  account: string,
+  searched = SEARCHED,
+): Promise<bigint | undefined> {
+  const last = await nodes.lastPositionId();
   for (let position = last; position > 0n; position--) {
     if (last - position === searched) {
       throw new TaskError(
@@ -55,8 +56,8 @@ export async function heldBy(nodes: Nodes, account: string, searched = SEARCHED)
           "an older core node, or of a new one that you create with node:pledge.",
       );
     }
-    if ((await nodes.earningPeriodOf(position)).owner !== account) continue;
-    if ((await nodes.kindOf(position)) === CORE_NODE && (await nodes.stateOf(position)) === HELD) return position;
+    if ((await nodes.ownerOf(position)) !== account) continue;
+    if ((await nodes.kindOf(position)) === "core" && (await nodes.stateOf(position)) === "held") return position;
   }
   return undefined;
 }

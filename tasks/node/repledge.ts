@@ -1,6 +1,6 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { ownPosition } from "../transactions/claimReward";
+import { openedPosition, ownPosition } from "../transactions/claimReward";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openNodes } from "../openDeployment";
@@ -8,7 +8,7 @@ import { openSession } from "../session";
 import { parseTime } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openedNode, type NodeResult } from "./openedNode";
+import type { NodeResult } from "./pledge";
 
 interface RepledgeArgs extends CommonArgs {
   readonly position: string;
@@ -24,19 +24,16 @@ withCommonParams(task("node:repledge", "Renews a node stake whose lock period ha
   .setAction(async (args: RepledgeArgs, hre): Promise<NodeResult> => {
     const session = await openSession(hre, args);
     const { pool } = await openNodes(session);
-    const position = await ownPosition(session, pool, args.position);
-    const end = await pool.endOf(position);
+    const { id: position, principal: amount, end } = await ownPosition(session, pool, args.position);
     if ((await session.time()) < end)
       throw new TaskError(`Position ${position} is still locked. It can be renewed from ${formatTime(end)} onward.`);
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
-    const amount = await pool.principalOf(position);
-    const data = pool.interface.encodeFunctionData("repledge", [position, rewardsUntil]);
     const what = `Lock the ${formatEther(amount)} BNB of position ${position} for another 730 days`;
-    const receipt = await submit(session, what, { to: await pool.getAddress(), data });
-    const node = openedNode(pool, receipt);
+    const receipt = await submit(session, what, pool.prepareRenew(position, rewardsUntil));
+    const node = openedPosition(pool, receipt);
     session.say(
-      `  position ${node.position} earns rewards until ${formatTime(node.end)}; claim the rewards of position ` +
+      `  position ${node.id} earns rewards until ${formatTime(node.end)}; claim the rewards of position ` +
         `${position} separately with node:claim`,
     );
-    return node;
+    return { position: node.id, end: node.end };
   });

@@ -1,5 +1,6 @@
-import { MaxUint256, formatEther } from "ethers";
+import { formatEther } from "ethers";
 import { task } from "hardhat/config";
+import { NEVER } from "../../sdk/staking/stakePoolClient";
 import { ownPosition, type PositionArgs } from "../transactions/claimReward";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
@@ -8,20 +9,15 @@ import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 
-/** The value of `withdrawableAt` while a node is a validator's collateral. */
-const BOUND = MaxUint256 >> 192n;
-
 withCommonParams(task("node:withdraw", "Withdraws the BNB of a node stake whose lock period has ended"))
   .addParam("position", "ID of the staking position")
   .addOptionalParam("to", "Account that receives the payment (default: the sender)")
   .setAction(async (args: CommonArgs & PositionArgs, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
     const { pool } = await openNodes(session);
-    const position = await ownPosition(session, pool, args.position);
-    const amount = await pool.principalOf(position);
+    const { id: position, principal: amount, withdrawableAt: free } = await ownPosition(session, pool, args.position);
     if (amount === 0n) throw new TaskError(`Position ${position} has no BNB left to withdraw.`);
-    const free = await pool.withdrawableAt(position);
-    if (free === BOUND)
+    if (free === NEVER)
       throw new TaskError(
         `Position ${position} is a validator's collateral. It cannot be withdrawn until the validator has left and ` +
           "been closed.",
@@ -32,9 +28,8 @@ withCommonParams(task("node:withdraw", "Withdraws the BNB of a node stake whose 
       );
     }
     const receiver = await session.accountOrSender("to", args.to);
-    const data = pool.interface.encodeFunctionData("withdraw", [position, receiver]);
     const what = `Withdraw the ${formatEther(amount)} BNB of position ${position} to ${receiver}`;
-    await submit(session, what, { to: await pool.getAddress(), data });
+    await submit(session, what, pool.prepareWithdraw(position, receiver));
     session.say(`  ${formatEther(amount)} BNB paid to ${receiver}; claim the rewards separately with node:claim`);
     return amount;
   });

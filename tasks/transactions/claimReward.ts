@@ -1,50 +1,56 @@
-import { formatEther } from "ethers";
+import { formatEther, type TransactionReceipt } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
+import type { OpenedPosition, StakePoolClient, StakePosition } from "../../sdk/staking/stakePoolClient";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { parseWhole } from "../parseValues";
 import type { Session } from "../session";
 import { submit } from "./submit";
 
-/** Either of the two pools of stakers, for code that uses what they have in common. */
-export type StakePool = ContractTypes["COSStaking"] | ContractTypes["NodeStaking"];
-
 export interface PositionArgs {
   readonly position: string;
   readonly to?: string;
 }
 
-/** Parses a position ID. Throws if the position does not exist or the sender does not own it. */
-export async function ownPosition(session: Session, pool: StakePool, position: string): Promise<bigint> {
+/** Reads the position with this ID. Throws if the position does not exist or the sender does not own it. */
+export async function ownPosition(session: Session, pool: StakePoolClient, position: string): Promise<StakePosition> {
   const number = parseWhole("position", position);
-  const last = await pool.lastPosition();
+  const last = await pool.lastPositionId();
   if (number === 0n || number > last)
     throw new TaskError(`Position ${position} does not exist. The highest position ID is ${last}.`);
-  const { owner } = await pool.earningPeriodOf(number);
+  const found = await pool.position(number);
   const { address } = await session.signer();
-  if (owner !== address)
+  if (found.owner !== address)
     throw new TaskError(
-      `Position ${position} belongs to ${owner}, but you are sending from ${address}. Select its owner with --from.`,
+      `Position ${position} belongs to ${found.owner}, but you are sending from ${address}. Select its owner with --from.`,
     );
-  return number;
+  return found;
+}
+
+/** Returns the position that a transaction created. Throws if there is none. */
+export function openedPosition(pool: StakePoolClient, receipt: TransactionReceipt): OpenedPosition {
+  const opened = pool.openedPosition(receipt);
+  if (opened === undefined)
+    throw new TaskError(
+      `Transaction ${receipt.hash} did not create a staking position. Inspect it in a block explorer.`,
+    );
+  return opened;
 }
 
 /** Claims the reward of a position that has ended. */
 export async function claimReward(
   session: Session,
-  pool: StakePool,
+  pool: StakePoolClient,
   cos: ContractTypes["COSToken"],
   args: PositionArgs,
 ): Promise<bigint> {
-  const position = await ownPosition(session, pool, args.position);
+  const { id: position, end } = await ownPosition(session, pool, args.position);
   const receiver = await session.accountOrSender("to", args.to);
-  const end = await pool.endOf(position);
   if ((await session.time()) < end)
     throw new TaskError(`The position has not ended yet. Its reward can be claimed from ${formatTime(end)} onward.`);
   const before = await cos.balanceOf(receiver);
-  const data = pool.interface.encodeFunctionData("claim", [position, receiver]);
   const what = `Claim the reward of position ${position} for ${receiver}`;
-  await submit(session, what, { to: await pool.getAddress(), data });
+  await submit(session, what, pool.prepareClaim(position, receiver));
   const amount = (await cos.balanceOf(receiver)) - before;
   session.say(`  ${formatEther(amount)} COS paid to ${receiver}`);
   return amount;

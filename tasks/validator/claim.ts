@@ -17,15 +17,12 @@ withCommonParams(
   .addOptionalParam("to", "Account that receives the payment (default: the sender)")
   .setAction(async (args: ClaimArgs, hre): Promise<{ readonly paid: bigint }> => {
     const session = await openSession(hre, args);
-    const { delegation, address } = await openBonds(session);
+    const { delegation } = await openBonds(session);
     const validator = await session.account("validator", args.validator);
     const { address: delegator } = await session.signer();
     const to = args.to === undefined ? delegator : await session.account("to", args.to);
-    const { reward } = await delegation.positionOf(validator, delegator);
-    const data = delegation.interface.encodeFunctionData("claim", [validator, to]);
-    await submit(session, `Claim ${showCOS(reward)} of rewards from validator ${validator} for ${to}`, {
-      to: address,
-      data,
-    });
+    const { reward } = await delegation.delegation(validator, delegator);
+    const call = delegation.prepareClaim(validator, to);
+    await submit(session, `Claim ${showCOS(reward)} of rewards from validator ${validator} for ${to}`, call);
     return { paid: reward };
   });

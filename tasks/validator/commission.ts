@@ -17,12 +17,12 @@ withCommonParams(task("validator:commission", "Changes your validator's commissi
   )
   .setAction(async (args: CommissionArgs, hre): Promise<{ readonly commissionBps: bigint }> => {
     const session = await openSession(hre, args);
-    const { delegation, address } = await openBonds(session);
+    const { delegation } = await openBonds(session);
     const bps = parseBps("percent", args.percent);
-    const data = delegation.interface.encodeFunctionData("setCommission", [bps]);
-    const { commissionBps } = await delegation.poolOf((await session.signer()).address);
+    const call = delegation.prepareSetCommission(BigInt(bps));
+    const { commissionBps } = await delegation.pool((await session.signer()).address);
     const since =
       bps > commissionBps ? "starting with the next reward period" : "starting with the current reward period";
-    await submit(session, `Set the commission to ${args.percent} %, ${since}`, { to: address, data });
-    return { commissionBps: (await delegation.poolOf((await session.signer()).address)).commissionBps };
+    await submit(session, `Set the commission to ${args.percent} %, ${since}`, call);
+    return { commissionBps: (await delegation.pool((await session.signer()).address)).commissionBps };
   });

@@ -33,7 +33,7 @@ withKeyParams(
   .addOptionalParam("maxChange", "Maximum size of a single commission change, in percentage points (at most 1)", "1")
   .setAction(async (args: RegisterArgs, hre): Promise<{ readonly status: string }> => {
     const session = await openSession(hre, args);
-    const { registry, nodes, address } = await openRegistry(session);
+    const { registry, address } = await openRegistry(session);
     const { address: operator } = await session.signer();
     const { status: present } = await registry.operatorOf(operator);
     if (present !== STATUS.none) {
@@ -51,8 +51,7 @@ withKeyParams(
       publicUrl: parseUrl("public-url", args.publicUrl),
     };
     // Do this last, so that no BNB is staked if another argument is invalid.
-    const position =
-      args.position === undefined ? await coreNodeOf(session, nodes) : parseWhole("position", args.position);
+    const position = args.position === undefined ? await coreNodeOf(session) : parseWhole("position", args.position);
     const data = registry.interface.encodeFunctionData("register", [{ ...registration, position }]);
     const terms = `commission ${args.commission} %, never above ${args.maxCommission} %`;
     await submit(

@@ -1,4 +1,5 @@
 import { task } from "hardhat/config";
+import type { Delegation } from "../../sdk/staking/delegationClient";
 import { showCOS } from "../currency";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
@@ -6,7 +7,7 @@ import { openSession, type Session } from "../session";
 import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submitAll, type PlannedCall } from "../transactions/submit";
-import { openBonds, type Bonds } from "./bonds";
+import { openBonds } from "./bonds";
 
 interface WithdrawArgs extends CommonArgs {
   readonly validator: string;
@@ -20,18 +21,18 @@ withCommonParams(task("validator:withdraw", "Withdraws undelegated COS after its
   .addOptionalParam("to", "Account that receives the payment (default: the sender)")
   .setAction(async (args: WithdrawArgs, hre): Promise<{ readonly paid: bigint; readonly ids: readonly bigint[] }> => {
     const session = await openSession(hre, args);
-    const { delegation, address } = await openBonds(session);
+    const { delegation } = await openBonds(session);
     const validator = await session.account("validator", args.validator);
     const { address: delegator } = await session.signer();
     const to = args.to === undefined ? delegator : await session.account("to", args.to);
-    const ids =
-      args.id === undefined ? await readyIds(session, delegation, validator, delegator) : [parseWhole("id", args.id)];
+    const held = await delegation.delegation(validator, delegator);
+    const ids = args.id === undefined ? await readyIds(session, held, delegator) : [parseWhole("id", args.id)];
     let paid = 0n;
     const calls: PlannedCall[] = [];
     for (const id of ids) {
-      const { amount } = await delegation.unbondingOf(validator, delegator, id);
-      const data = delegation.interface.encodeFunctionData("withdraw", [validator, id, to]);
-      calls.push({ what: `Withdraw unbonding ${id}, ${showCOS(amount)}, to ${to}`, call: { to: address, data } });
+      const amount = held.unbondings.find((unbonding) => unbonding.id === id)?.amount ?? 0n;
+      const call = delegation.prepareWithdraw(validator, id, to);
+      calls.push({ what: `Withdraw unbonding ${id}, ${showCOS(amount)}, to ${to}`, call });
       paid += amount;
     }
     await submitAll(session, calls);
@@ -41,20 +42,12 @@ withCommonParams(task("validator:withdraw", "Withdraws undelegated COS after its
 
 async function readyIds(
   session: Session,
-  delegation: Bonds["delegation"],
-  validator: string,
+  { validator, unbondings }: Delegation,
   delegator: string,
 ): Promise<readonly bigint[]> {
   const now = await session.time();
-  const { unbondings } = await delegation.positionOf(validator, delegator);
-  const ready: bigint[] = [];
-  let next: bigint | undefined;
-  for (let id = 0n; id < unbondings; ++id) {
-    const { shares, readyAt } = await delegation.unbondingOf(validator, delegator, id);
-    if (shares === 0n) continue;
-    if (readyAt <= now) ready.push(id);
-    else if (next === undefined) next = readyAt;
-  }
+  const ready = unbondings.filter(({ readyAt }) => readyAt <= now).map(({ id }) => id);
+  const next = unbondings[0]?.readyAt;
   if (ready.length > 0) return ready;
   throw new TaskError(
     next === undefined

@@ -2,7 +2,7 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { MaxUint256, Wallet, parseEther } from "ethers";
-import type { NodeResult } from "../../tasks/node/openedNode";
+import type { NodeResult } from "../../tasks/node/pledge";
 import { startValidators } from "../support/scenes/deployment";
 import { errorMessageOf, run, deployed, type TasksFixture } from "./support";
 import { signerAs } from "../support/scenes/accountScene";

@@ -7,6 +7,8 @@ import { Wallet, ZeroAddress, id, parseEther } from "ethers";
 import type { Deployment } from "../../deploy/deployment";
 import { CORE_NODE, consentOf } from "../../deploy/operators";
 import { writeKeystore } from "../../runtime/config/keystore";
+import { NodeStakingClient } from "../../sdk/staking/nodeStakingClient";
+import { addressesOf } from "../../tasks/openDeployment";
 import { heldBy } from "../../tasks/node/coreNode";
 import type { ValidatorStatus } from "../../tasks/validator/status";
 import { parts, startValidators, announceBytes } from "../support/scenes/deployment";
@@ -98,8 +100,9 @@ describe("tasks of validators", () => {
       const fixture = await loadFixture(running);
       const nodes = fixture.deployment.nodeStaking!;
       const { address, args } = await newcomer(fixture, 13);
-      expect(await heldBy(nodes, address, await nodes.lastPosition())).to.equal(undefined);
-      expect(await errorMessageOf(heldBy(nodes, address, 2n))).to.contain("--position");
+      const client = new NodeStakingClient(ethers.provider, addressesOf(fixture.deployment.deploymentFile));
+      expect(await heldBy(client, address, await nodes.lastPosition())).to.equal(undefined);
+      expect(await errorMessageOf(heldBy(client, address, 2n))).to.contain("--position");
       await ethers.provider.send("evm_setAutomine", [false]);
       try {
         await nodes.connect(await ethers.getSigner(address)).pledge(CORE_NODE, 0, { value: parseEther("100") });
@@ -115,10 +118,11 @@ describe("tasks of validators", () => {
     it("takes no cellular node, and no core node that has ended", async () => {
       const { deployment, candidate, position } = await loadFixture(running);
       const nodes = deployment.nodeStaking!;
-      expect(await heldBy(nodes, candidate)).to.equal(position);
+      const client = new NodeStakingClient(ethers.provider, addressesOf(deployment.deploymentFile));
+      expect(await heldBy(client, candidate)).to.equal(position);
       await time.increaseTo(await nodes.withdrawableAt(position));
       await nodes.connect(await ethers.getSigner(candidate)).withdraw(position, candidate);
-      expect(await heldBy(nodes, candidate)).to.equal(undefined);
+      expect(await heldBy(client, candidate)).to.equal(undefined);
     });
 
     it("names the account to fund, and the price of a core node", async () => {

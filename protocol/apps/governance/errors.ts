@@ -7,8 +7,8 @@ export const GOVERNANCE_ERRORS: ErrorCatalogue = {
     "sort the list, and leave the voter out",
   ],
   NoVotes: [
-    "the account had no votes at the proposal's snapshot",
-    "list the validators that it delegated to, or stake COS to vote on later proposals",
+    "the account had no voting power at the proposal's snapshot",
+    "stake or delegate COS to vote on later proposals",
   ],
   ProposalTooLarge: ["the proposal exceeds the limit of 32 calls or 16,384 bytes", "shorten it, or split it"],
   RulesFixed: [

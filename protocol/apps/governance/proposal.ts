@@ -11,19 +11,24 @@ export const PROPOSAL_STATES = [
   "expired",
   "executed",
 ] as const;
+/** The stage of a proposal. One that passes is `pending`, `active`, `succeeded`, `queued` and then `executed`. */
 export type ProposalState = (typeof PROPOSAL_STATES)[number];
 
 /** A vote's `support`, by its number. */
 export const SUPPORTS = ["against", "for", "abstain"] as const;
+/** The choice of a vote. */
 export type Support = (typeof SUPPORTS)[number];
 
 /** Seconds for which a proposal that has passed can be queued, and then executed. */
 export const EXPIRY_SECONDS = 7 * 86_400;
 
+/** A call that the governor makes when it executes a proposal. */
 export interface ProposalCall {
+  /** The address of the contract to call. */
   readonly to: string;
-  /** Wei, in decimal digits. */
+  /** The native value to send, in wei, as a decimal string. */
   readonly value: string;
+  /** The calldata, as a hex string. */
   readonly data: string;
 }
 
@@ -40,11 +45,13 @@ export function proposalIdOf(calls: readonly ProposalCall[], descriptionHash: st
   return `${BigInt(keccak256(AbiCoder.defaultAbiCoder().encode(types, [...callArguments(calls), descriptionHash])))}`;
 }
 
-/** All that `queue`, `execute` and `cancel` need, and the description. */
+/** What a proposal does, and how its proposer describes it. */
 export interface ProposalContent {
+  /** The calls that the governor makes, in order. */
   readonly calls: readonly ProposalCall[];
-  /** Bytes that are no UTF-8 are replaced, and then it has another hash. */
+  /** The description. Invalid UTF-8 is replaced, and the text then no longer matches `descriptionHash`. */
   readonly description: string;
+  /** The keccak256 hash of the original description, which is needed to queue, execute or cancel the proposal. */
   readonly descriptionHash: string;
 }
 

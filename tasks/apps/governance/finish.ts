@@ -1,12 +1,12 @@
 import { task } from "hardhat/config";
 import { eventsSince } from "../../../deploy/eventLogs";
-import { callArguments, type ProposalState } from "../../../protocol/apps/governance/proposal";
+import type { ProposalState } from "../../../protocol/apps/governance/proposal";
 import { importAdminTxByHash } from "../../role/importAdminTx";
 import { printStep, withSafeParam, type SafeArgs } from "../../role/print";
 import { openSession, type Session } from "../../session";
 import { TaskError } from "../../taskError";
 import { rehearse, submit } from "../../transactions/submit";
-import { formatCalls, findProposal, openGovernor, stateOf, type Proposal } from "./proposals";
+import { formatCalls, findProposal, openGovernor, type Governed, type Proposal } from "./proposals";
 
 const STEPS = {
   queue: "Queues a proposal that has passed. Anyone can do this",
@@ -23,29 +23,35 @@ for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, 
       const session = await openSession(hre, args);
       const governed = await openGovernor(session);
       const proposal = await findProposal(session, governed, args.proposal);
-      const { governor, calls, descriptionHash } = proposal;
-      const state = await stateOf(session, proposal);
-      if (step === "execute" && state === "executed") return enter(session, await executionOf(session, proposal));
+      const [{ governance }, { id, calls }] = [governed, proposal];
+      const state = await governance.state(id);
+      if (step === "execute" && state === "executed")
+        return enter(session, await executionOf(session, governed, proposal));
       if (step !== "cancel" && state !== (step === "queue" ? "succeeded" : "queued"))
         throw new TaskError(
           `Cannot ${step} this proposal because it is ${state}. A proposal must first succeed, then be queued, ` +
             "and then be executed.",
         );
-      const data = governor.interface.encodeFunctionData(step as "queue", [...callArguments(calls), descriptionHash]);
       const what = `${step} this proposal:\n${await formatCalls(session, governed.deploymentFile, calls)}`;
-      const call = { to: `${governor.target}`, data };
+      const call = governance.prepareStep(step, proposal);
       if (args.safe !== undefined) {
         const account = session.from ?? governed.deploymentFile.roleMembers?.guardian ?? "";
         await rehearse(session, account, call);
-        await printStep(session, args, { what, who: account, account, when: "calls now", call });
+        await printStep(session, args, {
+          what,
+          who: account,
+          account,
+          when: "calls now",
+          call: { to: call.to, data: call.data },
+        });
         return state;
       }
       const { hash } = await submit(session, what, call);
-      return step === "execute" ? enter(session, hash) : stateOf(session, proposal);
+      return step === "execute" ? enter(session, hash) : governance.state(id);
     });
 }
 
-async function executionOf({ provider }: Session, { governor, id, block }: Proposal): Promise<string> {
+async function executionOf({ provider }: Session, { governor }: Governed, { id, block }: Proposal): Promise<string> {
   const events = await eventsSince(provider, block, (from, to) =>
     governor.queryFilter(governor.filters.ProposalExecuted(), from, to),
   );

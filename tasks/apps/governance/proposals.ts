@@ -3,24 +3,19 @@ import { interfaceOf, type ContractName, type ContractTypes } from "../../../dep
 import { eventsSince } from "../../../deploy/eventLogs";
 import type { DeployedContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import type { DeploymentFile } from "../../../deploy/deploymentFile/deploymentFile";
-import {
-  PROPOSAL_STATES,
-  contentOf,
-  descriptionText,
-  type ProposalCall,
-  type ProposalState,
-} from "../../../protocol/apps/governance/proposal";
-import { openDeployment } from "../../openDeployment";
+import { descriptionText, type ProposalCall } from "../../../protocol/apps/governance/proposal";
+import type { ChainReader } from "../../../sdk/chain/boundContract";
+import { GovernanceClient } from "../../../sdk/governance/governanceClient";
+import { addressesOf, openDeployment } from "../../openDeployment";
 import { formatCall } from "../../role/functions";
 import { withExplainedErrors, type Session } from "../../session";
 import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
 
 export type Governor = ContractTypes["StakeGovernor"];
-export type Governed = DeployedContracts & { readonly governor: Governor };
+export type Governed = DeployedContracts & { readonly governor: Governor; readonly governance: GovernanceClient };
 
 export interface Proposal {
-  readonly governor: Governor;
   readonly id: bigint;
   readonly block: number;
   readonly calls: readonly ProposalCall[];
@@ -32,30 +27,32 @@ export interface Proposal {
 export async function openGovernor(session: Session): Promise<Governed> {
   const { governor, ...others } = await openDeployment(session);
   if (governor === undefined) throw missingApplication(session, "governance");
-  return { ...others, governor };
+  // A local network uses the pending block, because an idle node's latest block has an old timestamp.
+  const blockTag = session.live ? "latest" : "pending";
+  const reader: ChainReader = { call: (request) => session.provider.call({ ...request, blockTag }) };
+  return { ...others, governor, governance: new GovernanceClient(reader, addressesOf(others.deploymentFile)) };
 }
 
 /** Reads all proposals from the logs, oldest first. */
 export async function proposalsOf(
   session: Session,
-  { governor, deploymentFile }: Governed,
+  { governance, deploymentFile }: Governed,
 ): Promise<readonly Proposal[]> {
-  const logs = await withExplainedErrors(session, () =>
+  const proposals = await withExplainedErrors(session, () =>
     eventsSince(session.provider, deploymentFile.contracts.StakeGovernor?.block ?? 0, (from, to) =>
-      governor.queryFilter(governor.filters.ProposalCreated(), from, to),
+      governance.proposals(session.provider, from, to),
     ),
   );
-  if (logs === undefined) {
+  if (proposals === undefined) {
     throw new TaskError(
       "Cannot read proposals, because their calls are stored only in logs and the RPC endpoint of " +
         `${session.network} does not serve logs back to the deployment. Configure another endpoint (see ` +
         ".env.example), or use the /govern page of a site.",
     );
   }
-  return logs.map(({ data, blockNumber: block }) => {
-    const { calls, description, descriptionHash } = contentOf(data);
+  return proposals.map(({ id, block, calls, description, descriptionHash }) => {
     const text = descriptionText(description).replace(/[^\P{C}\n]/gu, " ");
-    return { governor, id: BigInt(data.slice(0, 66)), block, calls, text, descriptionHash };
+    return { id, block, calls, text, descriptionHash };
   });
 }
 
@@ -69,11 +66,6 @@ export async function findProposal(session: Session, governed: Governed, name: s
   if (other !== undefined)
     throw new TaskError(`--proposal ${name}: several proposal IDs start with these digits. Enter more digits.`);
   return found;
-}
-
-/** Reads a proposal's state in the next block: a local node without traffic stands at the time of its latest one. */
-export async function stateOf({ live }: Session, { governor, id }: Proposal): Promise<ProposalState> {
-  return PROPOSAL_STATES[Number(await governor.state(id, { blockTag: live ? "latest" : "pending" }))] as ProposalState;
 }
 
 /** Finds a function of a contract of the deployment, by its name or its selector. */

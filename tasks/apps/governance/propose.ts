@@ -1,11 +1,5 @@
-import { id as hashOf } from "ethers";
 import { task } from "hardhat/config";
-import {
-  callArguments,
-  proposalIdOf,
-  signedDescription,
-  type ProposalCall,
-} from "../../../protocol/apps/governance/proposal";
+import type { ProposalCall } from "../../../protocol/apps/governance/proposal";
 import { formatTime } from "../../explain";
 import { parseWhole, parseAmount } from "../../parseValues";
 import { callOf } from "../../role/functions";
@@ -49,7 +43,7 @@ withCommonParams(
         "--calls: the same call appears twice, which the access manager cannot schedule. Remove the duplicate.",
       );
     await requireRoles(governed, calls);
-    const { votingDelaySeconds, votingPeriodSeconds, delaySeconds } = await governed.governor.rules();
+    const { votingDelaySeconds, votingPeriodSeconds, delaySeconds } = await governed.governance.rules();
     const [manager, time] = [`${governed.accessManager.target}`, await session.time()];
     for (const { to, data } of calls.filter((call) => call.to !== manager))
       await requireFuture(
@@ -76,14 +70,13 @@ withCommonParams(task("govern:grant", "Proposes a grant from the governor's budg
   .setAction(async (args: GrantArgs, hre): Promise<string> => {
     const session = await openSession(hre, args);
     const governed = await openGovernor(session);
-    const { interface: abi, target } = governed.governor;
     const [receiver, amount] = [await session.account("to", args.to), parseAmount("amount", args.amount, 18)];
-    const seconds = parseWhole("vesting-days", args.vestingDays) * DAY_SECONDS;
-    const call = { to: `${target}`, data: abi.encodeFunctionData("grant", [receiver, amount, seconds, args.purpose]) };
-    await rehearse(session, call.to, call);
+    const vestingSeconds = parseWhole("vesting-days", args.vestingDays) * DAY_SECONDS;
+    const call = governed.governance.grantCall({ receiver, amount, vestingSeconds, purpose: args.purpose });
+    await rehearse(session, call.to, { to: call.to, data: call.data });
     // Equal calls with an equal description would be one proposal, which is executed once.
     const description = `Grant: ${args.purpose}\n${formatTime(await session.time())}`;
-    return propose(session, governed, [{ ...call, value: "0" }], description);
+    return propose(session, governed, [call], description);
   });
 
 /** Throws unless the governor has the role for each of the calls. */
@@ -98,13 +91,13 @@ async function requireRoles({ accessManager, governor }: Governed, calls: readon
 async function propose(session: Session, governed: Governed, calls: ProposalCall[], text: string) {
   if (text.trim() === "")
     throw new TaskError("--description: the description cannot be empty. Explain what the proposal is for.");
-  const { governor } = governed;
-  const description = signedDescription(text, (await session.signer()).address);
-  const data = governor.interface.encodeFunctionData("propose", [...callArguments(calls), description]);
+  const { governance } = governed;
+  const call = governance.prepareProposal((await session.signer()).address, calls, text);
   const what = `Propose to the governor:\n${await formatCalls(session, governed.deploymentFile, calls)}`;
-  await submit(session, what, { to: `${governor.target}`, data });
-  const id = BigInt(proposalIdOf(calls, hashOf(description)));
-  const [from, until] = [await governor.proposalSnapshot(id), await governor.proposalDeadline(id)].map(formatTime);
+  await submit(session, what, call);
+  const { id } = call.proposal;
+  const { snapshot, deadline } = await governance.status(id);
+  const [from, until] = [snapshot, deadline].map(formatTime);
   session.say(`  --proposal ${id}\n  voting is open from ${from} until ${until}`);
   return `${id}`;
 }

@@ -3,7 +3,7 @@ import { task } from "hardhat/config";
 import { formatTime } from "../../explain";
 import { openSession } from "../../session";
 import { withSessionParams, type CommonArgs } from "../../taskParams";
-import { formatCalls, findProposal, openGovernor, proposalsOf, stateOf } from "./proposals";
+import { formatCalls, findProposal, openGovernor, proposalsOf } from "./proposals";
 
 /** Digits of an ID that the list shows. They are too many for an attacker to find another ID with the same prefix. */
 const SHOWN_DIGITS = 32;
@@ -16,16 +16,17 @@ withSessionParams(task("govern:show", "Lists the proposals, or shows one with it
     const one = args.proposal === undefined ? undefined : await findProposal(session, governed, args.proposal);
     const states: string[] = [];
     for (const proposal of one === undefined ? await proposalsOf(session, governed) : [one]) {
-      states.push(await stateOf(session, proposal));
+      states.push(await governed.governance.state(proposal.id));
       const [title = ""] = proposal.text.split("\n");
       session.say(`${String(proposal.id).slice(0, SHOWN_DIGITS)}  ${states.at(-1)}  ${title.slice(0, 80)}`);
     }
     if (states.length === 0) session.say("There are no proposals.");
     if (one === undefined) return states;
-    const { governor, id, calls, text } = one;
-    const [against, inFavour, abstain] = (await governor.proposalVotes(id)).map(formatEther);
-    const [from, until] = [await governor.proposalSnapshot(id), await governor.proposalDeadline(id)].map(formatTime);
-    const [eta, quorum] = [await governor.proposalEta(id), formatEther(await governor.quorum(0))];
+    const { id, calls, text } = one;
+    const { votes, snapshot, deadline, eta } = await governed.governance.status(id);
+    const [against, inFavour, abstain] = [votes.against, votes.for, votes.abstain].map(formatEther);
+    const [from, until] = [snapshot, deadline].map(formatTime);
+    const quorum = formatEther((await governed.governance.rules()).quorum);
     session.say(`Description (written by the proposer and not verified):\n${text.replace(/^/gm, "  > ")}`);
     session.say(`Calls:\n${await formatCalls(session, governed.deploymentFile, calls)}`);
     session.say(`vote from ${from} until ${until}${eta === 0n ? "" : `; execution from ${formatTime(eta)}`}`);
