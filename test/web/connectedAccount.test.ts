@@ -2,6 +2,7 @@ import { loadFixture, mine, setBalance, time } from "@nomicfoundation/hardhat-ne
 import { expect } from "chai";
 import { Wallet, ZeroAddress, ZeroHash, id as hashOf, parseEther, toQuantity } from "ethers";
 import { ethers, network } from "hardhat";
+import type { LockPeriod } from "../../sdk/staking/cosStakingClient";
 import { LOCAL_AIRDROP } from "../../devnet/economy";
 import { createSafe, signBySafe } from "../../devnet/rehearsal/safe";
 import { assetsOn } from "../../web/src/features/wallet/assets";
@@ -12,7 +13,7 @@ import { assetsOnLayer2 } from "../../web/src/features/wallet/layer2Assets";
 import { moveAll } from "../../web/src/features/wallet/moveAll";
 import { owedOn } from "../../web/src/features/wallet/owed";
 import { readPledges } from "../../web/src/features/earn/pledgeView";
-import { cosPledge, dailyReward, type Term } from "../../web/src/features/earn/pools";
+import { cosPledge, dailyReward } from "../../web/src/features/earn/pools";
 import { askedOf } from "../../web/src/chain/outcome";
 import { parseReceiver } from "../../web/src/chain/receiver";
 import { RpcError } from "../../web/src/chain/rpc";
@@ -90,7 +91,7 @@ describe("A holder, by the pages' code", () => {
     const { cos: offer } = await view();
     const daily = dailyReward(offer.pool, { amount: THOUSAND, weight: 4n * THOUSAND });
     expect(daily).to.be.closeTo(THOUSAND / 730n, DAY);
-    await spend(user, cosPledge(scene.site, offer, offer.terms.at(-1) as Term, THOUSAND));
+    await spend(user, cosPledge(scene.site, offer, offer.terms.at(-1) as LockPeriod, THOUSAND));
     await time.increase(365 * DAY + 1);
     expect((await position("cos"))?.state).to.match(/about 500(\.000\d)? COS/);
   });
@@ -108,7 +109,7 @@ describe("A holder, by the pages' code", () => {
 
   it("pledges COS with one signature and one transaction, leaves, and withdraws after the cooldown", async () => {
     const [{ cos: offer }, before] = [await view(), await cos()];
-    await spend(user, cosPledge(scene.site, offer, offer.terms[0] as Term, THOUSAND));
+    await spend(user, cosPledge(scene.site, offer, offer.terms[0] as LockPeriod, THOUSAND));
     expect(scene.prompts).to.deep.equal([SIGN, SEND]);
     await next("cos", "option");
     await next("cos");

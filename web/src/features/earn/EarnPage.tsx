@@ -1,5 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentType } from "preact";
+import type { LockPeriod } from "../../../../sdk/staking/cosStakingClient";
 import type { Revenue, Validators } from "../../../../protocol/api/indexerApi";
 import { connectedAccount, requireAccount } from "../../account/connectedAccount";
 import { SiteFrame } from "../../account/AccountFrame";
@@ -24,7 +25,7 @@ import {
 import { ActionForm } from "../../chain/useAction";
 import { delegation, type Validator } from "./delegations";
 import { readPledges, type PledgeView } from "./pledgeView";
-import { BPS, YEAR_SECONDS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake, type Term } from "./pools";
+import { BPS, YEAR_SECONDS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake } from "./pools";
 import { t } from "../../ui/language";
 import { AccountName } from "../../account/AccountName";
 import { appLinks } from "../../chain/deployedApps";
@@ -179,12 +180,12 @@ function Nodes({ site, view: { nodes, nodePool } }: ViewProps) {
 function CosForm({ site, view }: ViewProps) {
   const { terms, pool, minimum, cooldownSeconds } = view.cos;
   const [typed, chosen] = [useSignal(""), useSignal("0")];
-  const term = terms[Number(chosen.value)] as Term;
+  const term = terms[Number(chosen.value)] as LockPeriod;
   const pledge = () => cosPledge(site, view.cos, term, parseAmount(typed.value, site.cos));
   const valid = ifValid(pledge);
   const amount = valid?.amount ?? minimum;
-  const stakeOf = ({ multiplierBps }: Term): Stake => ({ amount, weight: (amount * multiplierBps) / BPS });
-  const yearly = (each: Term): bigint => YEAR_DAYS * dailyReward(pool, stakeOf(each));
+  const stakeOf = ({ multiplierBps }: LockPeriod): Stake => ({ amount, weight: (amount * multiplierBps) / BPS });
+  const yearly = (each: LockPeriod): bigint => YEAR_DAYS * dailyReward(pool, stakeOf(each));
   const options = terms.map((each) => {
     const length = each.seconds === 0n ? t("Until I leave") : durationText(each.seconds);
     const rate = percentText((BPS * yearly(each)) / amount);

@@ -1,7 +1,6 @@
-import { COS_TOKEN } from "../../../../protocol/abi/cosToken";
-import { DELEGATION } from "../../../../protocol/abi/delegation";
 import { RELEASE_SCHEDULE } from "../../../../protocol/abi/releaseSchedule";
-import { VALIDATOR_REGISTRY } from "../../../../protocol/abi/validatorRegistry";
+import { DelegationClient, type DelegationTerms, type ValidatorPool } from "../../../../sdk/staking/delegationClient";
+import { callOn } from "../../chain/chain";
 import { BPS, YEAR_SECONDS } from "./pools";
 import { amountOf, gather, upTo, type Position } from "../../chain/position";
 import type { Site } from "../../chain/site";
@@ -9,26 +8,12 @@ import type { Spending } from "../../chain/spend";
 import { amountText, durationText, momentText, percentText, shortHex } from "../../ui/text";
 import { t } from "../../ui/language";
 
-/** Value of a share that was never slashed. */
-const WHOLE_INDEX = 10n ** 27n;
-
 /** `PHASES` of `EmissionSchedule`. */
 const PHASES = 7n;
 
-interface BondPool {
-  readonly closed: boolean;
-  readonly index: bigint;
-  readonly bond: bigint;
-  readonly commissionBps: bigint;
-  readonly maxCommissionBps: bigint;
-}
-
-export interface Validator extends Omit<BondPool, "index"> {
-  readonly address: string;
+export interface Validator extends ValidatorPool {
   /** Only validators with a seat earn. */
   readonly isActive: boolean;
-  /** Part of its bond that all its slashes have taken. */
-  readonly slashedBps: bigint;
   /** A delegator's reward in a year, at the present stream and bonds, after the commission. */
   readonly yearlyBps: bigint;
 }
@@ -38,14 +23,11 @@ export interface DelegationOffer {
   readonly unbondingSeconds: bigint;
 }
 
-const contractOf = (site: Site) => site.contract("Delegation", DELEGATION, COS_TOKEN);
-
 /** Returns the wei of COS a second for all bonds: the vault's stream, and the release schedule's present phase. */
-async function rewardRate(site: Site, now: bigint): Promise<bigint> {
+async function rewardRate(site: Site, terms: Promise<DelegationTerms>, now: bigint): Promise<bigint> {
   const schedule = site.contract("ReleaseSchedule", RELEASE_SCHEDULE);
-  const [rate, fundedUntil, recipient, ...phases] = await Promise.all([
-    contractOf(site).read("rewardRate"),
-    contractOf(site).read("emissionEnd"),
+  const [{ rewardRate: rate, fundedUntil }, recipient, ...phases] = await Promise.all([
+    terms,
     schedule.read("recipient"),
     ...upTo(PHASES).map((phase) => schedule.read("phaseOf", [phase])),
   ]);
@@ -54,20 +36,13 @@ async function rewardRate(site: Site, now: bigint): Promise<bigint> {
 }
 
 export async function delegationOffer(site: Site, now: bigint): Promise<DelegationOffer> {
-  const registry = site.contract("ValidatorRegistry", VALIDATOR_REGISTRY);
-  const [all, active, unbondingSeconds, maxBps, rate] = await Promise.all([
-    registry.read("operators"),
-    registry.read("activeOperators"),
-    site.constant(contractOf(site), "UNBONDING_SECONDS"),
-    site.constant(contractOf(site), "MAX_YEARLY_BPS"),
-    rewardRate(site, now),
+  const client = site.client(DelegationClient);
+  const terms = client.terms();
+  const [pools, { unbondingSeconds, maxYearlyBps: maxBps }, rate] = await Promise.all([
+    client.validators(),
+    terms,
+    rewardRate(site, terms, now),
   ]);
-  const pools = await gather([...all], async (address) => {
-    const pool = await contractOf(site).read("poolOf", [address]);
-    const { opened, closed, index, bond, commissionBps, maxCommissionBps } = pool;
-    const [isActive, slashedBps] = [active.includes(address), BPS - (index * BPS) / WHOLE_INDEX];
-    return opened ? [{ address, closed, bond, commissionBps, maxCommissionBps, isActive, slashedBps }] : [];
-  });
   const earning = pools.reduce((sum, { bond, isActive }) => (isActive ? sum + bond : sum), 0n);
   const streamed = (rate * YEAR_SECONDS * BPS) / (earning || 1n);
   const gross = streamed < maxBps ? streamed : maxBps;
@@ -79,6 +54,7 @@ export async function delegationOffer(site: Site, now: bigint): Promise<Delegati
 }
 
 export function delegation(site: Site, validator: string, amount: bigint): Spending {
+  const client = site.client(DelegationClient);
   return {
     token: site.cos,
     amount,
@@ -87,8 +63,8 @@ export function delegation(site: Site, validator: string, amount: bigint): Spend
       to: validator,
       when: t("Bonded until you leave, and have waited. You lose 20 % if the validator signs something false."),
     },
-    call: contractOf(site).call("delegate", [validator, amount]),
-    withPermit: (permit) => contractOf(site).call("delegateWithPermit", [validator, amount, permit]),
+    call: callOn(site.home, client.prepareDelegate(validator, amount)),
+    withPermit: (permit) => callOn(site.home, client.prepareDelegate(validator, amount, permit)),
   };
 }
 
@@ -99,20 +75,20 @@ export function delegationsOf(
   account: string,
   now: bigint,
 ): Promise<readonly Position[]> {
-  const contract = contractOf(site);
+  const client = site.client(DelegationClient);
   const cos = (amount: bigint): string => amountText(amount, site.cos);
   return gather(offer.validators, async ({ address, isActive, yearlyBps, slashedBps }) => {
-    const { shares, bond, reward, unbondings } = await contract.read("positionOf", [address, account]);
+    const held = await client.delegation(address, account);
+    const { shares, bond, reward, unbondings } = held;
     const slashed =
       slashedBps === 0n
         ? ""
         : `${t("This validator was slashed by {percent} in all.", { percent: percentText(slashedBps) })} `;
-    const leaving = await gather(upTo(unbondings), async (id): Promise<readonly Position[]> => {
-      const [, amount, until] = await contract.read("unbondingOf", [address, account, id]);
+    const leaving = unbondings.flatMap(({ id, amount, readyAt: until }): readonly Position[] => {
       if (amount === 0n) return [];
       const action = {
         label: t("Withdraw {amount}", { amount: cos(amount) }),
-        call: contract.call("withdraw", [address, id, account]),
+        call: callOn(site.home, client.prepareWithdraw(address, id, account)),
       };
       const waiting = t("It can still be slashed, and is free on {time}.", { time: momentText(until) });
       return [
@@ -144,8 +120,11 @@ export function delegationsOf(
       action:
         reward === 0n
           ? undefined
-          : { label: t("Claim {amount}", { amount: cos(reward) }), call: contract.call("claim", [address, account]) },
-      option: shares === 0n ? undefined : { label, call: contract.call("undelegate", [address, shares]) },
+          : {
+              label: t("Claim {amount}", { amount: cos(reward) }),
+              call: callOn(site.home, client.prepareClaim(address, account)),
+            },
+      option: shares === 0n ? undefined : { label, call: callOn(site.home, await client.prepareUndelegate(held)) },
     };
     return [bonded, ...leaving];
   });

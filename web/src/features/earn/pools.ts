@@ -1,9 +1,8 @@
-import { COS_STAKING, type COSStakingAbi } from "../../../../protocol/abi/cosStaking";
-import { COS_TOKEN } from "../../../../protocol/abi/cosToken";
-import { NODE_STAKING, type NodeStakingAbi } from "../../../../protocol/abi/nodeStaking";
-import type { Contract } from "../../chain/chain";
+import { COSStakingClient, type LockPeriod } from "../../../../sdk/staking/cosStakingClient";
+import { NODE_KINDS, NodeStakingClient } from "../../../../sdk/staking/nodeStakingClient";
+import type { StakePoolClient } from "../../../../sdk/staking/stakePoolClient";
+import { callOn } from "../../chain/chain";
 import { UserFacingError } from "../../ui/userFacingError";
-import { upTo } from "../../chain/position";
 import { nativeTokenOf, type Site } from "../../chain/site";
 import type { Spending } from "../../chain/spend";
 import { DAY_SECONDS, amountText, dayText, durationText } from "../../ui/text";
@@ -13,8 +12,6 @@ import { t } from "../../ui/language";
 export const BPS = 10_000n;
 /** Names by `NodeKind`. */
 export const NODE_NAMES = [t("Cellular node"), t("Core node")] as const;
-/** `StakePool.MAX_STEPS`. */
-const MAX_STEPS = 100;
 export const YEAR_SECONDS = 365n * DAY_SECONDS;
 
 /** The limit of what a pool pays: nodes share as if `floorWeight` were there; pledges get a yearly rate on `earning`. */
@@ -26,16 +23,10 @@ export interface Stake {
   readonly amount: bigint;
 }
 
-/** The functions that both staking contracts have. */
-export type PoolAbi = NodeStakingAbi | COSStakingAbi;
-
-export const nodeStakingOf = (site: Site) => site.contract("NodeStaking", NODE_STAKING);
-export const cosStakingOf = (site: Site) => site.contract("COSStaking", COS_STAKING, COS_TOKEN);
-
 /** A pool's stream of rewards as of its last sync, read at second `now`. */
 export interface Pool {
   readonly kind: "node" | "cos";
-  readonly contract: Contract<PoolAbi>;
+  readonly client: StakePoolClient;
   readonly now: bigint;
   /** Wei of COS per second, until `fundedUntil`. */
   readonly rate: bigint;
@@ -52,29 +43,13 @@ export interface Pool {
 }
 
 export async function readPool(site: Site, kind: Pool["kind"], now: bigint): Promise<Pool> {
-  const contract = (kind === "node" ? nodeStakingOf(site) : cosStakingOf(site)) as Contract<PoolAbi>;
-  const [rate, paidRate, cap, fundedUntil, weight, locked, syncedAt, isCurrent] = await Promise.all([
-    contract.read("rewardRate"),
-    contract.read("paidRate"),
-    readCap(site, kind),
-    contract.read("emissionEnd"),
-    contract.read("totalWeight"),
-    kind === "node" ? nodeStakingOf(site).read("totalPrincipal") : cosStakingOf(site).read("totalStaked"),
-    contract.read("syncedAt"),
-    contract.read("poke", [MAX_STEPS]),
-  ]);
-  const update = isCurrent ? undefined : { label: t("Update the pool"), call: contract.call("poke", [MAX_STEPS]) };
-  return { kind, contract, now, rate, paidRate, cap, fundedUntil, weight, locked, syncedAt, update };
-}
-
-async function readCap(site: Site, kind: Pool["kind"]): Promise<Cap> {
-  if (kind === "node") return { floorWeight: await site.constant(nodeStakingOf(site), "FLOOR_WEIGHT") };
-  const contract = cosStakingOf(site);
-  const [yearlyBps, earning] = await Promise.all([
-    site.constant(contract, "MAX_YEARLY_BPS"),
-    contract.read("totalEarning"),
-  ]);
-  return { yearlyBps, earning };
+  const client = kind === "node" ? site.client(NodeStakingClient) : site.client(COSStakingClient);
+  const [state, cap] = await Promise.all([client.state(), client.rewardCap()]);
+  const { rewardRate: rate, paidRate, fundedUntil, totalWeight: weight, totalStaked: locked, syncedAt } = state;
+  const update = state.needsUpdate
+    ? { label: t("Update the pool"), call: callOn(site.home, client.prepareUpdate()) }
+    : undefined;
+  return { kind, client, now, rate, paidRate, cap, fundedUntil, weight, locked, syncedAt, update };
 }
 
 /** Returns the COS that the whole pool would pay a day with a new position, as the contract's `paidRate` does. */
@@ -105,21 +80,16 @@ export interface NodeOffer {
 /** Returns the offers of a cellular and a core node. */
 export function nodeOffers(site: Site, pool: Pool, account: string | undefined): Promise<readonly NodeOffer[]> {
   const { now, fundedUntil } = pool;
-  const contract = nodeStakingOf(site);
-  const offers = NODE_NAMES.map(async (name, kind) => {
-    const isCore = kind === 1;
-    const [price, weight, cap, lockSeconds, opensAt, taken, reserved, isOpen, isGenesis] = await Promise.all([
-      site.constant(contract, "priceOf", kind),
-      site.constant(contract, "weightOf", kind),
-      site.constant(contract, isCore ? "CORE_CAP" : "CELLULAR_CAP"),
-      site.constant(contract, "LOCK_SECONDS"),
-      site.constant(contract, "CORE_OPENS_AT"),
-      contract.read("nodeCount", [kind]),
-      isCore ? contract.read("reservedCoreNodes") : 0n,
-      !isCore || contract.read("coreOpen"),
-      isCore && account !== undefined && site.constant(contract, "isGenesisOperator", account),
-    ]);
-    const remaining = cap - taken - reserved;
+  const client = site.client(NodeStakingClient);
+  const offers = NODE_KINDS.map(async (kind, index) => {
+    const name = NODE_NAMES[index] ?? kind;
+    const [{ price, weight, cap, remaining, isOpen, coreOpensAt: opensAt }, lockSeconds, isGenesis] = await Promise.all(
+      [
+        client.terms(kind),
+        client.lockSeconds(),
+        kind === "core" && account !== undefined && client.isGenesisOperator(account),
+      ],
+    );
     const closed = isOpen
       ? undefined
       : t("Core nodes open once {opensAt} cellular nodes have been pledged.", { opensAt });
@@ -129,7 +99,7 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
       day: dayText(now + lockSeconds),
     });
     // The contract checks that rewards are funded as far as the page has shown.
-    const call = contract.call("pledge", [kind, fundedUntil], price);
+    const call = callOn(site.home, await client.prepareStake(kind, fundedUntil));
     const action = {
       label,
       call,
@@ -147,44 +117,29 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
   return Promise.all(offers);
 }
 
-export interface Term {
-  readonly index: bigint;
-  /** 0: until the holder leaves. */
-  readonly seconds: bigint;
-  readonly multiplierBps: bigint;
-}
-
 export interface CosOffer {
   readonly pool: Pool;
   readonly minimum: bigint;
   readonly cooldownSeconds: bigint;
-  readonly terms: readonly Term[];
+  readonly terms: readonly LockPeriod[];
 }
 
 export async function cosOffer(site: Site, pool: Pool): Promise<CosOffer> {
-  const contract = cosStakingOf(site);
-  const [minimum, cooldownSeconds, count] = await Promise.all([
-    site.constant(contract, "MINIMUM"),
-    site.constant(contract, "COOLDOWN_SECONDS"),
-    site.constant(contract, "termCount"),
-  ]);
-  const terms = upTo(count).map(async (index) => {
-    const [seconds, multiplierBps] = await contract.read("termOf", [index]);
-    return { index, seconds, multiplierBps };
-  });
-  return { pool, minimum, cooldownSeconds, terms: await Promise.all(terms) };
+  const client = site.client(COSStakingClient);
+  const [terms, cooldownSeconds] = await Promise.all([client.lockPeriods(), client.cooldownSeconds()]);
+  return { pool, minimum: terms[0]?.minimum ?? 0n, cooldownSeconds, terms };
 }
 
 export function cosPledge(
   site: Site,
   { pool, minimum, cooldownSeconds }: CosOffer,
-  term: Term,
+  term: LockPeriod,
   amount: bigint,
 ): Spending {
-  const [{ cos }, contract] = [site, cosStakingOf(site)];
+  const [{ cos }, client] = [site, site.client(COSStakingClient)];
   if (amount < minimum)
     throw new UserFacingError("BAD_AMOUNT", t("A pledge is at least {amount}.", { amount: amountText(minimum, cos) }));
-  const args = [term.index, amount, pool.fundedUntil] as const;
+  const rewardsUntil = pool.fundedUntil;
   return {
     token: cos,
     amount,
@@ -198,7 +153,7 @@ export function cosPledge(
           ? t("Free {duration} after you leave.", { duration: durationText(cooldownSeconds) })
           : t("Locked until {day}. You cannot leave early.", { day: dayText(pool.now + term.seconds) }),
     },
-    call: contract.call("pledge", args),
-    withPermit: (permit) => contract.call("pledgeWithPermit", [...args, permit]),
+    call: callOn(site.home, client.prepareStake(term, amount, { rewardsUntil })),
+    withPermit: (permit) => callOn(site.home, client.prepareStake(term, amount, { rewardsUntil, permit })),
   };
 }

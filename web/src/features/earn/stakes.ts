@@ -1,10 +1,13 @@
-import type { Returned } from "../../../../protocol/contractAbi";
 import { REVENUE_SPLITTER } from "../../../../protocol/abi/revenueSplitter";
+import type { PreparedCall } from "../../../../sdk/chain/preparedCall";
+import { COSStakingClient } from "../../../../sdk/staking/cosStakingClient";
+import { NODE_KINDS, NodeStakingClient } from "../../../../sdk/staking/nodeStakingClient";
+import { NEVER, type StakePosition } from "../../../../sdk/staking/stakePoolClient";
 import { eventsOf, type Found } from "../../chain/events";
-import type { Call } from "../../chain/chain";
+import { callOn } from "../../chain/chain";
 import { explain } from "../../chain/explain";
 import { asReverted } from "../../chain/reverted";
-import { NODE_NAMES, type Pool, type PoolAbi, cosStakingOf, nodeStakingOf } from "./pools";
+import { NODE_NAMES, type Pool } from "./pools";
 import { amountOf, gather, upTo, type Position } from "../../chain/position";
 import { nativeTokenOf, type Site } from "../../chain/site";
 import { t } from "../../ui/language";
@@ -15,13 +18,8 @@ import type { Action } from "../../chain/transact";
 const NEWEST = 32n;
 /** Pages of the index that are read; only the owner can add to them. */
 const PAGES = 40;
-const NEVER = 2n ** 64n - 1n;
-/** Values of `NodeState`. */
-const [HELD, SLASHED] = [0n, 4n];
 /** Weeks of revenue that one transaction settles. */
 const WEEKS_AT_ONCE = 100;
-
-type EarningPeriod = Returned<PoolAbi, "earningPeriodOf">;
 
 /** Returns an account's nodes or pledges that still hold something, and their revenue. */
 export async function stakesOf(site: Site, pool: Pool, account: string): Promise<Found<Position>> {
@@ -34,8 +32,8 @@ export async function stakesOf(site: Site, pool: Pool, account: string): Promise
 }
 
 /** Finds an account's positions, which no contract lists. */
-async function numbersOf(site: Site, { kind, contract }: Pool, account: string): Promise<Found<bigint>> {
-  const last = await contract.read("lastPosition");
+async function numbersOf(site: Site, { kind, client }: Pool, account: string): Promise<Found<bigint>> {
+  const last = await client.lastPositionId();
   const older =
     last > NEWEST
       ? await eventsOf(site, account, kind === "node" ? "NodePledged" : "Pledged", PAGES)
@@ -46,55 +44,45 @@ async function numbersOf(site: Site, { kind, contract }: Pool, account: string):
   ];
   const rows = await gather(
     [...new Set(candidates)].filter((number) => number > 0n && number <= last),
-    async (number) => {
-      // The owner is the part of a span that never changes.
-      const { owner } = await site.constant(contract, "earningPeriodOf", number);
-      return isSameAddress(owner, account) ? [number] : [];
-    },
+    async (number) => (isSameAddress(await client.ownerOf(number), account) ? [number] : []),
   );
   return { rows, isComplete: older.isComplete };
 }
 
 async function stakeOf(site: Site, pool: Pool, account: string, number: bigint): Promise<readonly Position[]> {
-  const { contract, now } = pool;
+  const { client, now } = pool;
   const isNode = pool.kind === "node";
-  const [nodes, pledges] = [nodeStakingOf(site), cosStakingOf(site)];
-  const [period, principal, end, freeAt, nodeState, name, waitSeconds] = await Promise.all([
-    contract.read("earningPeriodOf", [number]),
-    contract.read("principalOf", [number]),
-    contract.read("endOf", [number]),
-    contract.read("withdrawableAt", [number]),
-    isNode ? nodes.read("stateOf", [number]) : undefined,
-    isNode ? site.constant(nodes, "kindOf", number).then((kind) => NODE_NAMES[Number(kind)]) : t("Pledge"),
-    isNode ? site.constant(nodes, "LOCK_SECONDS") : site.constant(pledges, "COOLDOWN_SECONDS"),
+  const [nodes, pledges] = [site.client(NodeStakingClient), site.client(COSStakingClient)];
+  const [position, nodeState, name, waitSeconds] = await Promise.all([
+    client.position(number),
+    isNode ? nodes.stateOf(number) : undefined,
+    isNode ? nodes.kindOf(number).then((kind) => NODE_NAMES[NODE_KINDS.indexOf(kind)]) : t("Pledge"),
+    isNode ? nodes.lockSeconds() : pledges.cooldownSeconds(),
   ]);
-  const isClaimable = now >= end && (period.to !== 0n || pool.update === undefined);
-  const reward = isClaimable ? await claimable(pool, account, number) : await accrued(pool, number, period, end);
-  const isSlashed = nodeState === SLASHED;
+  const { principal, end, withdrawableAt: freeAt } = position;
+  const isClaimable = now >= end && (position.isSettled || pool.update === undefined);
+  const reward = isClaimable ? await client.claimableReward(number) : await accrued(pool, position);
+  const isSlashed = nodeState === "slashed";
   if (principal === 0n && reward === 0n && !isSlashed) return [];
 
   const [held, earned] = [
     amountText(principal, isNode ? nativeTokenOf(site.home) : site.cos),
     amountText(reward, site.cos),
   ];
-  const act = (isPossible: boolean, label: string, call: Call): Action | undefined =>
-    isPossible ? { label, call } : undefined;
-  const claim = act(
-    isClaimable && reward > 0n,
-    t("Claim {earned}", { earned }),
-    contract.call("claim", [number, account]),
-  );
+  const act = (isPossible: boolean, label: string, call: PreparedCall): Action | undefined =>
+    isPossible ? { label, call: callOn(site.home, call) } : undefined;
+  const claim = act(isClaimable && reward > 0n, t("Claim {earned}", { earned }), client.prepareClaim(number, account));
   const withdraw = act(
     principal > 0n && now >= freeAt,
     t("Withdraw {held}", { held }),
-    contract.call("withdraw", [number, account]),
+    client.prepareWithdraw(number, account),
   );
   const renewal = t("Lock again until {day}", { day: dayText(now + waitSeconds) });
-  const renew = act(nodeState === HELD && now >= end, renewal, nodes.call("repledge", [number, pool.fundedUntil]));
+  const renew = act(nodeState === "held" && now >= end, renewal, nodes.prepareRenew(number, pool.fundedUntil));
   const leave = act(
     end === NEVER,
     t("Leave, and wait {duration}", { duration: durationText(waitSeconds) }),
-    pledges.call("leave", [number]),
+    pledges.prepareUnstake(number),
   );
   const sentences = [
     isSlashed &&
@@ -112,7 +100,7 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
       title: `${name} ${number}${principal > 0n ? `: ${held}` : ""}`,
       state: sentences.filter(Boolean).join(" "),
       holds: amountOf(principal, isNode ? nativeTokenOf(site.home) : site.cos),
-      lock: until === NEVER ? undefined : { from: period.from, until },
+      lock: until === NEVER ? undefined : { from: position.start, until },
       action: claim ?? withdraw,
       option: (claim && withdraw) ?? renew ?? leave,
     },
@@ -124,21 +112,13 @@ function lockText(isNode: boolean, now: bigint, freeAt: bigint): string {
   return now < freeAt ? t("Locked until {time}.", { time: momentText(freeAt) }) : t("The lock is over.");
 }
 
-/** Returns exactly what a claim would pay. */
-function claimable({ contract }: Pool, account: string, number: bigint): Promise<bigint> {
-  return contract.read("claim", [number, account], account).catch((error: unknown) => {
-    if (asReverted(error).code !== "NothingToClaim") throw error;
-    return 0n;
-  });
-}
-
 /** Estimates a reward: the contract's figure is as old as the pool's last transaction. */
-async function accrued(pool: Pool, number: bigint, period: EarningPeriod, end: bigint): Promise<bigint> {
-  const synced = await pool.contract.read("rewardOf", [number]);
+async function accrued(pool: Pool, { id, start, end, weight, isSettled }: StakePosition): Promise<bigint> {
+  const synced = await pool.client.accruedReward(id);
   const seconds = [pool.now, pool.fundedUntil, end].reduce((a, b) => (a < b ? a : b)) - pool.syncedAt;
   // A position that is newer than the pool's figures has no part in them.
-  if (period.to !== 0n || seconds <= 0n || period.from > pool.syncedAt || pool.weight === 0n) return synced;
-  return synced + (pool.paidRate * seconds * period.weight) / pool.weight;
+  if (isSettled || seconds <= 0n || start > pool.syncedAt || pool.weight === 0n) return synced;
+  return synced + (pool.paidRate * seconds * weight) / pool.weight;
 }
 
 function revenueOf(site: Site, pool: Pool, account: string, numbers: readonly bigint[]): Promise<readonly Position[]> {

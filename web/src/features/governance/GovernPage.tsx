@@ -1,8 +1,8 @@
-import { COS_STAKING } from "../../../../protocol/abi/cosStaking";
 import type { IndexedProposal, OpenProposals } from "../../../../protocol/apps/governance/governanceApi";
 import type { Page, Roles } from "../../../../protocol/api/indexerApi";
 import { ask } from "../../../../sdk/site/server";
 import { connectedAccount } from "../../account/connectedAccount";
+import { callOn } from "../../chain/chain";
 import { askLists } from "../../chain/events";
 import { payingTo } from "../../chain/receiver";
 import type { Site } from "../../chain/site";
@@ -17,7 +17,7 @@ import { ListState, NextPage, usePageQuery } from "../../ui/lists";
 import { Row, Section, Skeleton } from "../../ui/parts";
 import { amountText, dayText, durationText, isSameAddress } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
-import { pathOf, rulesOf, stateOf, weightOf } from "./governor";
+import { governanceOf, pathOf, rulesOf, stateOf, weightOf } from "./governor";
 import { GovernFrame, StateBadge, WeightRows, useGoverned, type SiteProps } from "./parts";
 
 const PAGE_ROWS = 10;
@@ -89,13 +89,13 @@ function Overview({ site }: SiteProps) {
 
 function OwnWeight({ user }: { readonly user: ConnectedAccount }) {
   const { site, address } = user;
-  const [pledges, typed] = [site.contract("COSStaking", COS_STAKING), useTypedAccount(site, address)];
-  const read = () => Promise.all([weightOf(site, address), pledges.read("delegates", [address])]);
+  const [governance, typed] = [governanceOf(site), useTypedAccount(site, address)];
+  const read = () => Promise.all([weightOf(site, address), governance.votingDelegateOf(address)]);
   const [weight, delegate = "0"] = useCachedQuery(`weight ${address}`, read, { topics: [address] }).value ?? [];
   const label = t("Delegate votes");
   const change = async (): Promise<string> => {
     const account = await typed.resolve();
-    const call = pledges.call("delegate", [account.address]);
+    const call = callOn(site.home, governance.prepareDelegateVotes(account.address));
     return (await transact(payingTo(user, account), { label, call, terms: { to: account.address } })).label;
   };
   return (

@@ -1,8 +1,7 @@
 import { type NamedEvent, nameFilter } from "../../../../protocol/api/indexedEvents";
-import { VESTING } from "../../../../protocol/abi/vesting";
 import type { Page } from "../../../../protocol/api/indexerApi";
 import { Send } from "../../account/Positions";
-import { Contract } from "../../chain/chain";
+import { callOn } from "../../chain/chain";
 import { askLists } from "../../chain/events";
 import type { Site } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
@@ -11,6 +10,7 @@ import { t } from "../../ui/language";
 import { NextPage, usePageQuery } from "../../ui/lists";
 import { Age, Row, Section, Skeleton } from "../../ui/parts";
 import { amountText, dayText } from "../../ui/text";
+import { governanceOf } from "./governor";
 import { GovernFrame, useGoverned, type SiteProps } from "./parts";
 
 const PAGE_ROWS = 10;
@@ -25,9 +25,9 @@ async function readGrants(site: Site, query: string) {
     askLists<Page<NamedEvent<"GrantPaid">>>(site, path),
   ]);
   const grants = rows.map(async ({ key, time, args: grant }) => {
-    const wallet = new Contract(site.home, grant.wallet, VESTING);
-    const due = grant.vestingSeconds === "0" ? 0n : await wallet.read("releasable(address)", [site.cos.address]);
-    return { ...grant, key, time, due, call: wallet.call("release(address)", [site.cos.address]) };
+    const governance = governanceOf(site);
+    const due = grant.vestingSeconds === "0" ? 0n : await governance.releasableGrant(grant.wallet);
+    return { ...grant, key, time, due, call: callOn(site.home, governance.prepareReleaseGrant(grant.wallet)) };
   });
   return { budget, grants: await Promise.all(grants), next };
 }

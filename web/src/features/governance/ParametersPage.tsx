@@ -7,7 +7,7 @@ import { t } from "../../ui/language";
 import { Age, Row, Section, Skeleton } from "../../ui/parts";
 import { momentText } from "../../ui/text";
 import { actionNamed, sentenceOf, type Action } from "./actions";
-import { isGoverned } from "./governor";
+import { governanceOf } from "./governor";
 import { PARAMETERS, type Parameter } from "./parameters";
 import { GovernFrame, useGoverned, type SiteProps } from "./parts";
 
@@ -21,7 +21,10 @@ export const ParametersPage = () => <GovernFrame title={t("Governance")} Content
 function Card({ site, parameter }: Props) {
   const [{ contract, fragment, name: action }, isOpen] = [actionNamed(parameter.action) as Action, useSignal(false)];
   const read = () =>
-    Promise.all([parameter.read(site), isGoverned(site, { to: site.addressOf(contract), data: fragment.selector })]);
+    Promise.all([
+      parameter.read(site),
+      governanceOf(site).canCall({ to: site.addressOf(contract), data: fragment.selector }),
+    ]);
   const query = useGoverned(site, `parameter ${action}`, read);
   const [values, canPropose] = query.value ?? [];
   return (

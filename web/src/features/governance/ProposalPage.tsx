@@ -8,6 +8,7 @@ import {
   type ProposalState,
   type Support,
 } from "../../../../protocol/apps/governance/proposal";
+import type { VotingPower } from "../../../../sdk/governance/governanceTypes";
 import { ask } from "../../../../sdk/site/server";
 import { connectedAccount, requireAccount } from "../../account/connectedAccount";
 import { Send } from "../../account/Positions";
@@ -21,16 +22,7 @@ import { NextPage, usePageQuery } from "../../ui/lists";
 import { Age, Empty, Pending, Row, Section } from "../../ui/parts";
 import { amountText, durationText, momentText } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
-import {
-  CHOICE_NAMES,
-  UNREADABLE,
-  readProposal,
-  stepsOf,
-  vote,
-  weightOf,
-  type Proposal,
-  type Weight,
-} from "./governor";
+import { CHOICE_NAMES, UNREADABLE, readProposal, stepsOf, vote, weightOf, type Proposal } from "./governor";
 import { Calls, GovernFrame, StateBadge, WeightRows, useGoverned, type SiteProps } from "./parts";
 
 type Props = SiteProps & { readonly proposal: Proposal };
@@ -138,7 +130,7 @@ function Details({ site, id }: SiteProps & Pick<Proposal, "id">) {
   );
 }
 
-function Ballot({ site, proposal, weight }: Props & { readonly weight: Weight | undefined }) {
+function Ballot({ site, proposal, weight }: Props & { readonly weight: VotingPower | undefined }) {
   const reason = useSignal("");
   const cast = (choice: Support) => async (): Promise<string> => {
     await vote(await requireAccount(), proposal, choice, reason.value);

@@ -15,7 +15,7 @@ import { ifValid } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { ACTIONS, actionNamed, type ActionName, callOf, sentenceOf, type Action } from "./actions";
 import { FIELDS, parseFields } from "./fields";
-import { isGoverned, pathOf, propose } from "./governor";
+import { governanceOf, pathOf, propose } from "./governor";
 import { Calls, GovernFrame, type SiteProps } from "./parts";
 
 /** Longest title and reasons: in any script they leave room for the calls. */
@@ -36,7 +36,7 @@ async function withCall(
   if (action.name === GRANT) parseReceiver(site, `${values[0]}`);
   const call = ifValid(() => callOf(site, action, values));
   if (call === undefined) throw new UserFacingError("BAD_VALUE", t("A value is too large or has the wrong length."));
-  if (!(await isGoverned(site, call)))
+  if (!(await governanceOf(site).canCall(call)))
     throw new UserFacingError("NOT_GOVERNED", t("The multisig still controls this, so a proposal cannot change it."));
   if (calls.some(({ to, data }) => to + data === call.to + call.data))
     throw new UserFacingError("DUPLICATE_CALL", t("The proposal already contains this action."));

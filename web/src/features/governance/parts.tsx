@@ -3,6 +3,7 @@ import "./govern.css";
 import type { ComponentType } from "preact";
 import type { Simulation } from "../../../../protocol/apps/governance/governanceApi";
 import type { ProposalCall, ProposalState } from "../../../../protocol/apps/governance/proposal";
+import type { VotingPower } from "../../../../sdk/governance/governanceTypes";
 import { ask } from "../../../../sdk/site/server";
 import { SiteFrame } from "../../account/AccountFrame";
 import { currentSite } from "../../chain/currentSite";
@@ -15,7 +16,7 @@ import { t } from "../../ui/language";
 import { Badge, Row, Tabs } from "../../ui/parts";
 import { amountText } from "../../ui/text";
 import { callText } from "./actions";
-import { CHOICE_NAMES, UNREADABLE, type Weight } from "./governor";
+import { CHOICE_NAMES, UNREADABLE } from "./governor";
 import { appLinks } from "../../chain/deployedApps";
 
 export interface SiteProps {
@@ -121,7 +122,10 @@ function Call({ site, isSimulated, call }: Omit<CallsProps, "calls"> & { readonl
 }
 
 /** Lists the sources of a weight. */
-export function WeightRows({ site, weight: { pledges, pool, bonds, total } }: SiteProps & { readonly weight: Weight }) {
+export function WeightRows({
+  site,
+  weight: { pledges, pool, bonds, total },
+}: SiteProps & { readonly weight: VotingPower }) {
   const cos = (amount: bigint) => <span class="votes">{amountText(amount, site.cos)}</span>;
   return (
     <>

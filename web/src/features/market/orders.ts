@@ -40,13 +40,11 @@ export async function list(
     throw new UserFacingError("NO_KEY", t("This site shows no signed offers of contract accounts, such as a Safe."));
   const now = await after(site.server, 0);
   const expiry = now + BigInt(OFFER_SECONDS);
-  const order = await market
-    .createOrder({ side: "ask", maker, id, amount: 1n, unitPrice, expiry }, now)
-    .catch(
-      reworded({
-        INVALID_ORDER: t("You cannot sell this item right now. Check that you own it and that it is not equipped."),
-      }),
-    );
+  const order = await market.createOrder({ side: "ask", maker, id, amount: 1n, unitPrice, expiry }, now).catch(
+    reworded({
+      INVALID_ORDER: t("You cannot sell this item right now. Check that you own it and that it is not equipped."),
+    }),
+  );
   const [approval, { proceeds }] = await Promise.all([market.fund(order), market.proceeds(order)]);
   if (approval !== undefined)
     await transact(user, {
