@@ -266,7 +266,10 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ["uint256 counter = _accounts[maker].counter;", "uint256 counter = _accounts[msg.sender].counter;"],
     ["if (order.token != BNB && !SPLITTER", "if (!SPLITTER"],
     ["sale.fee = (sale.total * feeBps) / BPS;", "sale.fee = (sale.total * order.maxFeeBps) / BPS;"],
-    ["_move(order.token, sale.buyer, address(this), kept);", "_move(order.token, sale.seller, address(this), kept);"],
+    [
+      "_move(order.token, sale.buyer, address(this), withheld);",
+      "_move(order.token, sale.seller, address(this), withheld);",
+    ],
     ["_owe(sale.royaltyReceiver,", "_owe(sale.seller,"],
     ["_owe(sale.seller, BNB, sale.total - sale.fee - sale.royalty);", "_owe(sale.seller, BNB, sale.total - sale.fee);"],
     ["else _take(sale.buyer, sale.total);", "else _take(sale.buyer, sale.total - sale.fee);"],
