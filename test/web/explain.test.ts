@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { CONTRACT_ERRORS } from "../../protocol/allContractErrors";
-import { explain } from "../../web/src/chain/explain";
+import { explainRevert } from "../../web/src/chain/explain";
 import { Reverted } from "../../web/src/chain/reverted";
 import { setLanguage } from "../../web/src/ui/language";
 
@@ -8,17 +8,17 @@ describe("The web app's explanation of a revert", () => {
   const [means = "", remedy = "", operatorHint = ""] = CONTRACT_ERRORS.EnforcedPause ?? [];
   afterEach(() => setLanguage("en-GB", {}));
 
-  it("has the catalogue's meaning and remedy, without the hint for operators", async () => {
-    const text = (await explain(new Reverted("EnforcedPause"))).toLowerCase();
+  it("has the catalogue's meaning and remedy, without the hint for operators", () => {
+    const text = explainRevert(new Reverted("EnforcedPause"), CONTRACT_ERRORS).toLowerCase();
     expect(text).to.contain(means).and.contain(remedy).and.not.contain(operatorHint);
   });
 
-  it("is translated clause by clause", async () => {
+  it("is translated clause by clause", () => {
     setLanguage("zh-Hans", { [means]: "已暂停", [remedy]: "请重试", "{means}. {remedy}.": "{means}。{remedy}。" });
-    expect(await explain(new Reverted("EnforcedPause"))).to.equal("已暂停。请重试。");
+    expect(explainRevert(new Reverted("EnforcedPause"), CONTRACT_ERRORS)).to.equal("已暂停。请重试。");
   });
 
-  it("names an error that the catalogue does not explain", async () => {
-    expect(await explain(new Reverted("StringTooLong"))).to.contain("StringTooLong");
+  it("names an error that the catalogue does not explain", () => {
+    expect(explainRevert(new Reverted("StringTooLong"), CONTRACT_ERRORS)).to.contain("StringTooLong");
   });
 });

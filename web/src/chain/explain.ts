@@ -1,4 +1,4 @@
-import { findExplanation } from "../../../protocol/contractErrors/explanation";
+import { findExplanation, type ErrorCatalogue } from "../../../protocol/contractErrors/explanation";
 import { UserFacingError } from "../ui/userFacingError";
 import { revertIn, type Reverted } from "./reverted";
 import { RpcError } from "./rpc";
@@ -9,12 +9,11 @@ const UNAVAILABLE = t("The server does not answer. Nothing is lost: try again in
 const capitalized = (clause: string): string => clause.charAt(0).toUpperCase() + clause.slice(1);
 
 /**
- * Explains a contract's error with the wording of `protocol/contractErrors`, which is loaded only when it is needed. To
- * translate an explanation, add its meaning and its remedy to a `zh.json`.
+ * Explains a contract's error with the catalogue's wording, which the SDK and the tasks use too. To translate an
+ * explanation, add its meaning and its remedy to a `zh.json`.
  */
-async function explainRevert({ code, message }: Reverted): Promise<string> {
-  const catalogue = await import("../../../protocol/allContractErrors").catch(() => undefined);
-  const explanation = catalogue && findExplanation(catalogue.CONTRACT_ERRORS, code);
+export function explainRevert({ code, message }: Reverted, catalogue: ErrorCatalogue): string {
+  const explanation = findExplanation(catalogue, code);
   if (explanation === undefined) return message;
   const [means, remedy] = explanation;
   return t("{means}. {remedy}.", { means: capitalized(t(means)), remedy: capitalized(t(remedy)) });
@@ -23,7 +22,11 @@ async function explainRevert({ code, message }: Reverted): Promise<string> {
 /** Returns the text that the user reads for any error. */
 export async function explain(error: unknown): Promise<string> {
   const reverted = revertIn(error);
-  if (reverted !== undefined) return explainRevert(reverted);
+  if (reverted !== undefined) {
+    // The catalogue is loaded only now, to keep it out of the first page's bundle.
+    const loaded = await import("../../../protocol/allContractErrors").catch(() => undefined);
+    return explainRevert(reverted, loaded?.CONTRACT_ERRORS ?? {});
+  }
   if (error instanceof UserFacingError) return error.message;
   if (error instanceof RpcError)
     return t("The blockchain’s server refuses: {message}", { message: error.message.slice(0, 200) });
