@@ -3,6 +3,7 @@ import tseslint from "typescript-eslint";
 import { require } from "tsx/cjs/api";
 
 const { LAYERS, layersRule } = require("./tools/lint/layers.ts", import.meta.url);
+const { APPLICATION_LISTS, EXCEPTIONS } = require("./tools/lint/applications.ts", import.meta.url);
 
 export default tseslint.config(
   {
@@ -16,8 +17,8 @@ export default tseslint.config(
   ...tseslint.configs.recommended,
   {
     plugins: { project: { rules: { layers: layersRule } } },
-    // ESLint discards its cache when the configuration changes, so the table of layers must be a part of it.
-    settings: { layers: Object.fromEntries(LAYERS) },
+    // ESLint discards its cache when the configuration changes, so the rule's tables must be a part of it.
+    settings: { layers: Object.fromEntries(LAYERS), applications: [APPLICATION_LISTS, EXCEPTIONS] },
     rules: {
       "project/layers": "error",
       "@typescript-eslint/no-explicit-any": "error",

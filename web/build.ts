@@ -53,7 +53,11 @@ async function buildWebApp(): Promise<void> {
       assetsInlineLimit: 0,
       reportCompressedSize: false,
       chunkSizeWarningLimit: 700,
-      rolldownOptions: { checks: { bundlerTimings: false }, output: { codeSplitting: { groups: CHUNKS } } },
+      rolldownOptions: {
+        checks: { bundlerTimings: false },
+        // The first page lists every chunk, so short file names make it smaller.
+        output: { chunkFileNames: "assets/[hash:7].js", codeSplitting: { groups: CHUNKS } },
+      },
     },
   });
   writeFileSync(join(DRAFT, PAGE_PATHS_FILE), JSON.stringify(["/", ...ROUTES.map(({ pattern }) => pattern)]));

@@ -4,6 +4,7 @@ import { posix } from "node:path";
 import { preProcessFile } from "typescript";
 import { LAYERS, layerViolation } from "../../tools/lint/layers";
 import { projectFiles } from "./markdown";
+import { APPLICATION_LISTS, EXCEPTIONS, applicationOf, isApplicationList } from "../../tools/lint/applications";
 
 type Graph = ReadonlyMap<string, ReadonlySet<string>>;
 
@@ -16,17 +17,28 @@ function importsOf(file: string): ReadonlySet<string> {
   return new Set(paths.map((path) => [`${path}.ts`, `${path}.tsx`].find((name) => existsSync(name)) ?? path));
 }
 
-/** Merges files into folders of the second level, such as `sdk/channel`; files beside them stay as they are. */
+/**
+ * Turns the imports between files into imports between siblings: each import connects the two entries, folders or
+ * files, that lead to its ends from their closest common folder. The table orders the folders at the top level. The
+ * imports by which the core reaches the applications that build on it are left out.
+ */
 function foldersOf(files: Graph): Graph {
-  const folderOf = (file: string): string => file.split("/").slice(0, 2).join("/");
   const folders = new Map<string, Set<string>>();
   for (const [file, imported] of files) {
-    const found = folders.get(folderOf(file)) ?? new Set();
-    for (const each of imported) if (folderOf(each) !== folderOf(file)) found.add(folderOf(each));
-    folders.set(folderOf(file), found);
+    for (const target of imported) {
+      const depth = file.split("/").findIndex((part, at) => part !== target.split("/")[at]);
+      if (depth <= 0 || leadsToApplication(file, target)) continue;
+      const entryOf = (path: string): string => path.split("/", depth + 1).join("/");
+      folders.set(entryOf(file), (folders.get(entryOf(file)) ?? new Set<string>()).add(entryOf(target)));
+    }
   }
   return folders;
 }
+
+const leadsToApplication = (file: string, target: string): boolean =>
+  isApplicationList(target) || (applicationOf(file) === undefined && applicationOf(target) !== undefined);
+
+const isAllowed = (file: string, specifier: string): boolean => layerViolation(file, specifier) === undefined;
 
 /** Finds a cycle, such as `a → b → a`. */
 function cycleIn(graph: Graph): string | undefined {
@@ -58,13 +70,15 @@ describe("The layers in docs/ARCHITECTURE.md", () => {
   });
 
   it("allow every import between folders", () => {
-    const violationsIn = (file: string, imported: ReadonlySet<string>) =>
-      [...imported].flatMap((each) => layerViolation(file, `./${posix.relative(posix.dirname(file), each)}`) ?? []);
-    expect([...files].filter(([file, imported]) => violationsIn(file, imported).length > 0)).to.deep.equal([]);
+    const violations = [...files].flatMap(([file, imported]) =>
+      [...imported]
+        .filter((target) => !isAllowed(file, `./${posix.relative(posix.dirname(file), target)}`))
+        .map((target) => `${file} → ${target}`),
+    );
+    expect(violations).to.deep.equal([]);
   });
 
   it("refuse an import upwards or sideways, and allow one through any number of layers downwards", () => {
-    const isAllowed = (file: string, specifier: string): boolean => layerViolation(file, specifier) === undefined;
     expect(isAllowed("runtime/sql/a.ts", "../../relayer/store/b")).to.equal(false);
     expect(isAllowed("relayer/cli.ts", "../services/cli")).to.equal(false);
     expect(isAllowed("relayer/cassini/a.ts", "../layer2/b")).to.equal(false);
@@ -72,9 +86,46 @@ describe("The layers in docs/ARCHITECTURE.md", () => {
     expect(isAllowed("services/indexer/a.ts", "../../protocol/b")).to.equal(true);
   });
 
+  it("apply to folders at any depth", () => {
+    expect(isAllowed("web/src/ui/a.ts", "../chain/b")).to.equal(false);
+    expect(isAllowed("web/src/chain/a.ts", "../account/b")).to.equal(false);
+    expect(isAllowed("web/src/account/wallets/a.ts", "../../features/play/b")).to.equal(false);
+    expect(isAllowed("web/src/features/play/table/a.ts", "../../../app/b")).to.equal(false);
+    expect(isAllowed("web/src/features/play/table/a.ts", "../../market/b")).to.equal(true);
+    expect(isAllowed("web/src/app/a.ts", "../../../protocol/b")).to.equal(true);
+  });
+
+  it("let the core import an optional application only through a list", () => {
+    expect(isAllowed("deploy/a.ts", "./apps/sample")).to.equal(false);
+    expect(isAllowed("services/indexer/a.ts", "../../protocol/apps/sample/b")).to.equal(false);
+    expect(isAllowed("services/indexer/a.ts", "./apps/apps")).to.equal(true);
+    expect(isAllowed("services/indexer/apps/apps.ts", "./sample/b")).to.equal(true);
+    expect(isAllowed("services/indexer/apps/sample/a.ts", "../../../../protocol/apps/sample/b")).to.equal(true);
+    expect(isAllowed("test/a.test.ts", "../protocol/apps/sample/b")).to.equal(true);
+    for (const declaration of [...files.keys()].filter((file) => file.endsWith("/webApp.ts"))) {
+      const specifier = `../../${posix.relative("web/src", declaration)}`;
+      expect(isAllowed("web/src/features/play/a.ts", specifier), declaration).to.equal(false);
+    }
+  });
+
+  it("name only lists that exist, and only exceptions that are still needed", () => {
+    expect(APPLICATION_LISTS.filter((list) => !existsSync(list))).to.deep.equal([]);
+    const unused = Object.entries(EXCEPTIONS).flatMap(([app, importers]) =>
+      importers.filter((file) => ![...(files.get(file) ?? [])].some((target) => applicationOf(target) === app)),
+    );
+    expect(unused).to.deep.equal([]);
+  });
+
   it("have no cycle, neither of files nor of folders", () => {
-    const layered = new Map([...files].filter(([file]) => !/^(test|tools)\//.test(file)));
-    expect([cycleIn(files), cycleIn(foldersOf(layered))]).to.deep.equal([undefined, undefined]);
+    expect([cycleIn(files), cycleIn(foldersOf(files))]).to.deep.equal([undefined, undefined]);
+  });
+
+  it("would show a cycle between deep folders, or between a folder and a file beside it", () => {
+    const cycleOf = (...imports: readonly (readonly [string, string])[]) =>
+      cycleIn(foldersOf(new Map(imports.map(([file, target]) => [`a/b/c/${file}`, new Set([`a/b/c/${target}`])]))));
+    expect(cycleOf(["one/x/a.ts", "two/b.ts"], ["two/c.ts", "one/d.ts"])).to.equal("a/b/c/one → a/b/c/two → a/b/c/one");
+    expect(cycleOf(["one/a.ts", "b.ts"], ["b.ts", "one/c.ts"])).to.equal("a/b/c/one → a/b/c/b.ts → a/b/c/one");
+    expect(cycleOf(["one/a.ts", "b.ts"], ["c.ts", "one/a.ts"])).to.equal(undefined);
   });
 
   it("would show a cycle", () => {

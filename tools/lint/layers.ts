@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, relative, resolve, sep } from "node:path";
 import type { Rule } from "eslint";
+import { applicationViolation } from "./applications";
 
 const ROOT = resolve(__dirname, "../..");
 
@@ -14,19 +15,27 @@ function readLayers(): ReadonlyMap<string, readonly string[]> {
   return new Map(rows.flatMap((row) => names(row.split("|")[1]).map((name) => [name, names(row.split("|")[2])])));
 }
 
+/** Returns the innermost folder of the table that contains a path, at any depth. */
 function layerOf(path: string): string {
-  const [top = "", inner = ""] = relative(ROOT, path).split(sep);
-  return LAYERS.has(`${top}/${inner}`) ? `${top}/${inner}` : top;
+  const parts = path.split("/");
+  const folders = parts.map((_, at) => parts.slice(0, at + 1).join("/"));
+  return folders.findLast((folder) => LAYERS.has(folder)) ?? parts[0] ?? "";
 }
 
-/** Says why a file may not import `specifier`; undefined if it may. Packages and files at the top are in no layer. */
+const fromRoot = (path: string): string => relative(ROOT, path).replaceAll(sep, "/");
+
+/**
+ * Explains why a file may not import `specifier`, or returns undefined if it may. Packages and the files in the
+ * repository's root belong to no layer.
+ */
 export function layerViolation(file: string, specifier: string): string | undefined {
-  const from = layerOf(file);
+  const [source, target] = [fromRoot(file), fromRoot(resolve(dirname(file), specifier))];
+  const [from, to] = [layerOf(source), layerOf(target)];
   if (!specifier.startsWith(".") || !LAYERS.has(from)) return undefined;
   const allowed = new Set([from]);
   for (const layer of allowed) for (const below of LAYERS.get(layer) ?? []) allowed.add(below);
-  const to = layerOf(resolve(dirname(file), specifier));
-  return allowed.has(to) ? undefined : `${from} may not import ${to}: move what both need into a layer below both`;
+  if (!allowed.has(to)) return `${from} may not import ${to}: move what both need into a layer below both`;
+  return applicationViolation(source, target);
 }
 
 /** ESLint rule that reports imports against the layers, also those of types and dynamic ones. */

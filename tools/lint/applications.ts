@@ -1,0 +1,44 @@
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+
+const ROOT = resolve(__dirname, "../..");
+
+/** The files and folders that list the optional applications of their layer, and may therefore import them. */
+export const APPLICATION_LISTS: readonly string[] = [
+  "protocol/contractErrors/all.ts",
+  "sdk/exports",
+  "services/indexer/apps/apps.ts",
+  "services/keeper/apps/jobs.ts",
+  "tools/bench/economy.ts",
+  "tools/bench/game.ts",
+  "web/src/app/apps.ts",
+];
+
+/**
+ * The core files that still import an application's code directly, by application. Removing one of these applications
+ * means editing its files here as well. Shorten this list when you can, and do not add to it.
+ */
+export const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {};
+
+/** Tells whether a path from the repository's root, with or without its extension, is a list of applications. */
+export const isApplicationList = (path: string): boolean =>
+  APPLICATION_LISTS.some((list) => [path, `${path}.ts`].includes(list) || path.startsWith(`${list}/`));
+
+/**
+ * Returns the optional application that a path from the repository's root belongs to, or undefined for the core. An
+ * application's code is in `apps/<name>` in any layer, in `sdk/<name>`, and in `web/src/features/<name>`.
+ */
+export function applicationOf(path: string): string | undefined {
+  if (isApplicationList(path)) return undefined;
+  const [, inApps] = /(?:^|\/)apps\/(\w+)/.exec(path) ?? [];
+  const [, name] = /^(?:sdk|web\/src\/features)\/(\w+)\//.exec(path) ?? [];
+  return inApps ?? (name && existsSync(resolve(ROOT, "web/src/features", name, "webApp.ts")) ? name : undefined);
+}
+
+/** Explains why a core file may not import `target`, or returns undefined if it may. Tests may import anything. */
+export function applicationViolation(file: string, target: string): string | undefined {
+  const app = applicationOf(target);
+  if (app === undefined || applicationOf(file) !== undefined) return undefined;
+  if (file.startsWith("test/") || isApplicationList(file) || EXCEPTIONS[app]?.includes(file)) return undefined;
+  return `The core may not import the optional application "${app}". Reach it through this layer's list of applications.`;
+}
