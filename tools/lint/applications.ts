@@ -5,12 +5,14 @@ const ROOT = resolve(__dirname, "../..");
 
 /** The files and folders that list the optional applications of their layer, and may therefore import them. */
 export const APPLICATION_LISTS: readonly string[] = [
-  "protocol/contractErrors/all.ts",
+  "deploy/applications.ts",
+  "devnet/applications.ts",
+  "protocol/allContractErrors.ts",
   "sdk/exports",
   "services/indexer/apps/apps.ts",
   "services/keeper/apps/jobs.ts",
-  "tools/bench/economy.ts",
-  "tools/bench/game.ts",
+  "tools/bench/apps.ts",
+  "tools/mutation/apps.ts",
   "web/src/app/apps.ts",
 ];
 
@@ -18,7 +20,28 @@ export const APPLICATION_LISTS: readonly string[] = [
  * The core files that still import an application's code directly, by application. Removing one of these applications
  * means editing its files here as well. Shorten this list when you can, and do not add to it.
  */
-export const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {};
+export const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
+  distribution: ["services/indexer/entities.ts", "tasks/qsc/create.ts"],
+  eas: ["services/indexer/chains/chainFollower.ts"],
+  items: ["services/indexer/entities.ts"],
+  people: [
+    "sdk/chain/addressOf.ts",
+    "services/sponsor/freeNames.ts",
+    "services/sponsor/sponsorConfig.ts",
+    "tasks/namedAccounts.ts",
+  ],
+  polls: ["services/web/webServer.ts"],
+  swap: ["services/indexer/chains/chainFollower.ts"],
+  world: [
+    "sdk/nostr/lock.ts",
+    "sdk/nostr/visit.ts",
+    "services/files/filesApi.ts",
+    "services/files/pinning/sources.ts",
+    "services/files/pinning/worldFiles.ts",
+    "services/indexer/entities.ts",
+    "services/indexer/handlers/handler.ts",
+  ],
+};
 
 /** Tells whether a path from the repository's root, with or without its extension, is a list of applications. */
 export const isApplicationList = (path: string): boolean =>

@@ -1,9 +1,7 @@
 import type { ComponentChildren, ComponentType } from "preact";
-import type { OptionalContracts } from "../../../protocol/api/onchainConfig";
 import { currentSite } from "../chain/currentSite";
 import type { ConnectedAccount } from "../chain/transact";
 import { readyNetwork } from "../chain/networkState";
-import { NoSuchPage } from "../ui/NoSuchPage";
 import { Starting } from "../chain/Starting";
 import { Empty, Title } from "../ui/parts";
 import { ActionForm } from "../chain/useAction";
@@ -18,15 +16,12 @@ export interface AccountProps {
 interface FrameProps {
   readonly title: string;
   readonly back?: string;
-  /** An optional contract of the home chain, without which there is no such page. */
-  readonly needs?: keyof OptionalContracts;
   readonly children?: ComponentChildren;
 }
 
 /** The frame of a page that sends transactions. It shows those that are unfinished. */
-export function SiteFrame({ children, title, needs, ...link }: FrameProps) {
+export function SiteFrame({ children, title, ...link }: FrameProps) {
   const [site, user] = [currentSite.value, connectedAccount.value];
-  if (site && needs && !site.home.optional?.[needs]) return <NoSuchPage />;
   return (
     <>
       <Title text={title} {...link} />

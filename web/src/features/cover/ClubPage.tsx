@@ -24,7 +24,7 @@ import type { ClubProps } from "./parts";
 export function ClubPage({ id }: { readonly id: string }) {
   if (!/^[1-9]\d{0,15}$/.test(id)) return <NoSuchPage />;
   return (
-    <SiteFrame title={t("Club {id}", { id })} back="/cover" needs="Mutual">
+    <SiteFrame title={t("Club {id}", { id })} back="/cover">
       {currentSite.value && <Shown site={currentSite.value} id={BigInt(id)} />}
     </SiteFrame>
   );

@@ -14,7 +14,7 @@ import { StandingBadge } from "./parts";
 export function ClubsPage() {
   const [site, account] = [currentSite.value, connectedAccount.value?.address];
   return (
-    <SiteFrame title={t("Mutual cover")} back="/earn" needs="Mutual">
+    <SiteFrame title={t("Mutual cover")} back="/earn">
       <div class="column cover" key={account}>
         <p>
           {t(

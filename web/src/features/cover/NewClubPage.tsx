@@ -8,9 +8,7 @@ import { t } from "../../ui/language";
 import { ActionForm } from "../../chain/useAction";
 import { createClub } from "./acts";
 
-export const NewClubPage = () => (
-  <AccountFrame title={t("Create a club")} back="/cover" needs="Mutual" Content={NewClub} />
-);
+export const NewClubPage = () => <AccountFrame title={t("Create a club")} back="/cover" Content={NewClub} />;
 
 function NewClub({ user }: AccountProps) {
   const [{ site }, { route }] = [user, useLocation()];

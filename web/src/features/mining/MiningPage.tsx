@@ -11,9 +11,7 @@ import { ActionForm } from "../../chain/useAction";
 import { claim, collect, lock, maxMined, readMinings, unlock, type Mining } from "./mining";
 import { PayTabs, WashNote } from "./parts";
 
-export const MiningPage = () => (
-  <AccountFrame title={t("Payments")} back="/wallet" needs="ConsumptionMining" Content={Campaigns} />
-);
+export const MiningPage = () => <AccountFrame title={t("Payments")} back="/wallet" Content={Campaigns} />;
 
 function Campaigns({ user }: AccountProps) {
   const { site, address } = user;

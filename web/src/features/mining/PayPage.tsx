@@ -19,7 +19,7 @@ export function PayPage({ id }: { readonly id: string }) {
   const [site, query] = [currentSite.value, useQueryText()];
   const bill = site && parseBill(site, id, query);
   return (
-    <SiteFrame title={t("Pay a shop")} needs="ConsumptionMining">
+    <SiteFrame title={t("Pay a shop")}>
       {site && bill ? <Shop key={query} site={site} bill={bill} /> : <DamagedLink />}
     </SiteFrame>
   );

@@ -21,12 +21,8 @@ const SAVED_BILLS = 10;
 /** Interval at which an open bill is read, in case the index does not tell its payment. */
 const OPEN_BILL_MS = 10_000;
 
-export const ShopPage = () => (
-  <AccountFrame title={t("Payments")} back="/wallet" needs="ConsumptionMining" Content={Shop} />
-);
-export const BillPage = () => (
-  <AccountFrame title={t("Your bill")} back="/pay" needs="ConsumptionMining" Content={Till} />
-);
+export const ShopPage = () => <AccountFrame title={t("Payments")} back="/wallet" Content={Shop} />;
+export const BillPage = () => <AccountFrame title={t("Your bill")} back="/pay" Content={Till} />;
 
 const keyOf = ({ site, address }: ConnectedAccount): string => `bills:${site.network.id}:${address}`;
 /** Returns the queries of the last bills that this browser has made. */

@@ -21,7 +21,7 @@ const SLIPPAGES = [50, 100, 300, 1_000].map((bps) => [`${bps}`, percentText(bps)
 /** Gas whose price Max leaves of the coin: for this swap, and a few more transactions. */
 const RESERVED_GAS = 2_000_000n;
 
-export const SwapPage = () => <AccountFrame title={t("Swap")} back="/wallet" needs="SwapRouter" Content={Swap} />;
+export const SwapPage = () => <AccountFrame title={t("Swap")} back="/wallet" Content={Swap} />;
 
 const optionsOf = (tokens: readonly Token[]) => tokens.map(({ address, symbol }) => [address, symbol] as const);
 
