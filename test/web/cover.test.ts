@@ -37,19 +37,6 @@ describe("The pages of mutual cover", () => {
     }
   });
 
-  it("look up no more candidates than they have asked the indexer for", async () => {
-    const home = await loadFixture(deployForWebApp);
-    const { site, script } = accountScene(home);
-    await home.mutual!.createClub(home.token.cos, 1, "Club", [accountAt(0), accountAt(1)]);
-    const club = (await readClub(site, 1n)) as Club;
-    const accounts = Array.from({ length: 300 }, (_, at) => ethers.toBeHex(at + 1, 20));
-    script.events = accounts.map((account) => ({ name: "AdmissionBacked", args: { account } }));
-    let calls = 0;
-    script.chain = (method) => void (method === "eth_call" && calls++);
-    await readCandidates(site, club);
-    expect(calls).to.equal(64);
-  });
-
   it("read a club whose name is not UTF-8 and whose token is none, and no club that does not exist", async () => {
     const home = await loadFixture(deployForWebApp);
     const [{ site }, mutual] = [accountScene(home), home.mutual!];

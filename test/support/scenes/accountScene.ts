@@ -14,6 +14,7 @@ import { connectAccount } from "../../../web/src/chain/transact";
 import { homeParameters, optionsFor, startValidators } from "./deployment";
 import { installApps } from "../../../web/src/chain/webApps";
 import { NAME_SERVICE } from "../../../web/src/features/people/names/nameService";
+import { NAME_RESOLVER } from "../../../web/src/features/people/names/names";
 
 const KEY = new Wallet(id("holder"));
 
@@ -60,7 +61,8 @@ interface Script {
 
 /** Returns a holder on the in-process chain, whose endpoint, wallet and index follow `script`. */
 export function accountScene({ deploymentFile, gateway }: Awaited<ReturnType<typeof deployForWebApp>>) {
-  installApps([{ contract: "Names", nameService: NAME_SERVICE }]);
+  // In tests, `import()` cannot load TypeScript.
+  installApps([{ contract: "Names", nameService: { ...NAME_SERVICE, loadResolver: async () => NAME_RESOLVER } }]);
   const script: Script = {};
   const { chainId } = deploymentFile;
   const contracts = appContracts(deploymentFile);

@@ -1,13 +1,22 @@
+import { readdirSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
 import { expect } from "chai";
 import { TRANSACTIONS } from "../../../protocol/layer2/transactions/transactions";
 import { CONTRACTS } from "../../../services/indexer/chains/contracts";
 import { SENTENCES, ZERO_ADDRESS, findSentence } from "../../../web/src/features/explorer/sentences";
-import { APPS } from "../../../web/src/app/apps";
+import type { ExplorerExtension } from "../../../web/src/chain/webApps";
+import { SOURCES } from "../../support/web/texts";
+
+/** Loads each application's `explorer.ts`. The list's own loaders use `import()`, which cannot load TypeScript in tests. */
+const appExtensions = (): readonly ExplorerExtension[] =>
+  readdirSync(SOURCES, { recursive: true, encoding: "utf8" })
+    .filter((file) => /^features.\w+.explorer\.ts$/.test(file))
+    .map((file) => (createRequire(__filename)(join(SOURCES, file)) as { EXPLORER: ExplorerExtension }).EXPLORER);
 
 describe("The sentences of events", () => {
-  it("exist for each event that the index reads, and name only its arguments", async () => {
-    const extensions = await Promise.all(APPS.map((app) => app.explorer?.()));
-    const entries = [SENTENCES, ...extensions.map((each) => each?.sentences ?? {})].flatMap(Object.entries<string>);
+  it("exist for each event that the index reads, and name only its arguments", () => {
+    const entries = [SENTENCES, ...appExtensions().map((each) => each.sentences)].flatMap(Object.entries<string>);
     const sentences = new Map(entries);
     expect(sentences.size, "an event has two sentences").to.equal(entries.length);
     const events = Object.entries(TRANSACTIONS).map(([name, { fields }]) => {
