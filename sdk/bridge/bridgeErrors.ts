@@ -1,7 +1,7 @@
 import { isCallException } from "ethers";
-import { GATEWAY } from "../../protocol/abi/gateway";
+import { GATEWAY_MESSAGING } from "../../protocol/abi/gatewayMessaging";
+import { BRIDGEABLE_TOKEN } from "../../protocol/abi/bridgeableToken";
 import { LOCKBOX } from "../../protocol/abi/lockbox";
-import { QSC } from "../../protocol/abi/qsc";
 import { MESSAGE_ERRORS } from "../../protocol/contractErrors/messages";
 import { TOKEN_ERRORS } from "../../protocol/contractErrors/tokens";
 import { decodeRevert, revertError, type KnownErrors } from "../chain/preparedCall";
@@ -9,7 +9,7 @@ import type { SdkError } from "../errors";
 
 /** The errors of a bridgeable token, a lockbox, and the gateway that they call. */
 export const BRIDGE_ERRORS: KnownErrors = {
-  abis: [LOCKBOX, QSC, GATEWAY],
+  abis: [LOCKBOX, BRIDGEABLE_TOKEN, GATEWAY_MESSAGING],
   catalogue: { ...TOKEN_ERRORS, ...MESSAGE_ERRORS },
 };
 

@@ -1,6 +1,6 @@
 import { dataSlice, type Log, type Provider } from "ethers";
 import { ATTRIBUTES, type AttributesAbi } from "../../protocol/abi/attributes";
-import { GATEWAY } from "../../protocol/abi/gateway";
+import { GATEWAY_MESSAGING } from "../../protocol/abi/gatewayMessaging";
 import type { FunctionName } from "../../protocol/contractAbi";
 import {
   DEFAULT_GAS_LIMIT,
@@ -29,7 +29,7 @@ export async function findMessage(
   id: string,
   transaction?: string,
 ): Promise<string | undefined> {
-  const topics = [GATEWAY.getEvent("MessageSent").topicHash, id.toLowerCase()];
+  const topics = [GATEWAY_MESSAGING.getEvent("MessageSent").topicHash, id.toLowerCase()];
   if (transaction !== undefined) {
     const found = (await provider.getTransactionReceipt(transaction))?.logs.find(
       (log) => BigInt(log.address) === BigInt(gateway) && topics.every((topic, index) => log.topics[index] === topic),
@@ -48,7 +48,7 @@ export async function findMessage(
 
 /** Rebuilds the encoded message from its `MessageSent` event. */
 function messageIn(log: Log): string {
-  const { sendId, sender, recipient, payload, attributes } = GATEWAY.decodeEventLog("MessageSent", log);
+  const { sendId, sender, recipient, payload, attributes } = GATEWAY_MESSAGING.decodeEventLog("MessageSent", log);
   const attribute = (name: FunctionName<AttributesAbi>): bigint | undefined => {
     const found = attributes.find((each) => each.startsWith(ATTRIBUTES.getFunction(name).selector));
     return found === undefined ? undefined : BigInt(dataSlice(found, 4, 36));

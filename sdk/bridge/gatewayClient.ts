@@ -1,5 +1,5 @@
 import { dataSlice } from "ethers";
-import { GATEWAY, type GatewayAbi } from "../../protocol/abi/gateway";
+import { GATEWAY_MESSAGING, type GatewayMessagingAbi } from "../../protocol/abi/gatewayMessaging";
 import { messageId, messageIdSeq } from "../../protocol/crosschain/message";
 import { BoundContract } from "../chain/boundContract";
 import type { PreparedCall } from "../chain/preparedCall";
@@ -77,7 +77,7 @@ const STATUSES: readonly MessageStatus[] = ["unknown", "pending", "succeeded", "
  * ```
  */
 export class GatewayClient {
-  private readonly contract: BoundContract<GatewayAbi>;
+  private readonly contract: BoundContract<GatewayMessagingAbi>;
 
   /** Creates a client without making any request. */
   constructor(
@@ -88,7 +88,7 @@ export class GatewayClient {
     /** A provider for that chain. */
     readonly provider: BridgeProvider,
   ) {
-    this.contract = new BoundContract(address, GATEWAY, provider, BRIDGE_ERRORS);
+    this.contract = new BoundContract(address, GATEWAY_MESSAGING, provider, BRIDGE_ERRORS);
   }
 
   /** Returns the IDs of the chains that this gateway has lanes with. */

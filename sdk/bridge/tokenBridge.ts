@@ -1,5 +1,5 @@
+import { BRIDGEABLE_TOKEN } from "../../protocol/abi/bridgeableToken";
 import { LOCKBOX, type LockboxAbi } from "../../protocol/abi/lockbox";
-import { QSC } from "../../protocol/abi/qsc";
 import { EXCHANGE_GAS, gasSteps, receiveArguments } from "../../protocol/crosschain/exchange";
 import { interoperableAddress, parseInteroperableAddress } from "../../protocol/crosschain/message";
 import { BoundContract } from "../chain/boundContract";
@@ -100,7 +100,7 @@ export class TokenBridge {
 
   /** Returns the amount that an account can send: its balance, less any amount that the token's issuer has frozen. */
   spendable(account: string): Promise<bigint> {
-    const token = new BoundContract(this.token, QSC, this.gateway.provider, BRIDGE_ERRORS);
+    const token = new BoundContract(this.token, BRIDGEABLE_TOKEN, this.gateway.provider, BRIDGE_ERRORS);
     return token.read(this.isLockbox ? "balanceOf" : "spendable", [account]);
   }
 

@@ -302,7 +302,7 @@ describe("tasks", () => {
       const status = (id: string): Promise<string> => errorMessageOf(run(file, "qcp:status", { id }));
       expect(await status("0x12")).to.contain("32 bytes");
       expect(await status(`0x${"00".repeat(7)}01${"00".repeat(7)}02${"00".repeat(16)}`)).to.contain(
-        "connected to chain 31337",
+        "this is chain 31337",
       );
     });
   });
@@ -657,7 +657,7 @@ describe("tasks", () => {
       const exchange = { token: "GAME", chain: "97", to: holder, amount: "1" };
       const words = await errorMessageOf(run(file, "qsc:exchange", exchange));
       expect(words).to.contain(
-        "Chain not linked (chainId 97): the token has no counterpart on that chain; link it first",
+        "Chain not linked (chainId 97): the token has no counterpart on that chain; it must be linked first",
       );
       expect(await errorMessageOf(run(file, "qsc:exchange", { ...exchange, to: "me" }))).to.contain("--to me");
     });
