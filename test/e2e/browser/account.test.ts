@@ -39,9 +39,9 @@ describe("An account", () => {
 
   it("is found by its passkey after the browser has forgotten everything, and no second one is made", async () => {
     const { page, passkeys } = await someone("prf");
-    await button(page, "I am new here").waitFor();
+    await button(page, "Create account").waitFor();
     await audit(page, "sign-in-phone");
-    await button(page, "I am new here").click();
+    await button(page, "Create account").click();
     const account = await accountOf(page);
     await page.evaluate(async () => {
       localStorage.clear();
@@ -58,9 +58,9 @@ describe("An account", () => {
 
   it("has a passkey that shows its PRF only when it is used", async () => {
     const { page } = await someone("prf", prfAt("Attestation", {}));
-    await button(page, "I am new here").click();
+    await button(page, "Create account").click();
     await page.getByRole("link", { name: /^Your account/ }).click();
-    await see(page, "Your passkey is your key.");
+    await see(page, "Your passkey controls this account.");
   });
 
   for (const [device, passkeys, script] of [
@@ -70,7 +70,7 @@ describe("An account", () => {
   ] as const) {
     it(`is twelve words on paper on a device ${device}`, async () => {
       const { page } = await someone(passkeys, script);
-      await button(page, "I am new here").click();
+      await button(page, "Create account").click();
       const words = await writeWordsDown(page);
       expect(await accountOf(page)).to.equal(Wallet.fromPhrase(words).address);
     });
@@ -78,12 +78,12 @@ describe("An account", () => {
 
   it("keeps its words until the visitor says that they are on paper", async () => {
     const { page } = await someone("none");
-    await button(page, "I am new here").click();
+    await button(page, "Create account").click();
     await writeWordsDown(page);
     await page.getByRole("link", { name: /^Your account/ }).click();
     for (const [choice, stays] of [
       ["Cancel", true],
-      ["I have my sheet", false],
+      ["I have a backup", false],
     ] as const) {
       await button(page, "Sign out").click();
       await button(page.getByRole("dialog"), choice).click();
@@ -97,7 +97,7 @@ describe("An account", () => {
     const { page, context } = await someone("prf", inject);
     people.pop();
     await page.getByText("My wallet is not listed").click();
-    await see(page, /add their script in a way that this site forbids.*send coins from it/);
+    await see(page, /blocks the scripts that some in-app wallet browsers inject.*send funds to its address/);
     expect(await page.evaluate("typeof ethereum")).to.equal("undefined");
     await context.close();
   });
@@ -105,15 +105,15 @@ describe("An account", () => {
   it("does not exist until two of its words were typed back, which are never translated", async () => {
     const { page, decline } = await someone("prf");
     await decline(true);
-    await button(page, "I am new here").click();
-    await see(page, "You closed the passkey’s window");
-    await button(page, "Begin without a passkey").click();
+    await button(page, "Create account").click();
+    await see(page, "The passkey prompt was cancelled");
+    await button(page, "Continue without a passkey").click();
     expect(await page.locator(".word-list").getAttribute("translate")).to.equal("no");
     await audit(page, "words-phone");
-    await button(page, "I have written them down").click();
+    await button(page, "I wrote it down").click();
     for (const field of await page.getByLabel(/^Word/).all()) await field.fill("other");
     await button(page, "Finish").click();
-    await see(page, "These are other words.");
+    await see(page, "Those words do not match.");
     await button(page, "Cancel").click();
     await button(page, "Sign in").waitFor();
     expect(await page.evaluate("localStorage.length")).to.equal(0);
@@ -121,23 +121,23 @@ describe("An account", () => {
 
   it("is the first tab's if two tabs begin, and its words open it in another browser", async () => {
     const { page, context } = await someone("none");
-    await button(page, "I am new here").click();
+    await button(page, "Create account").click();
     const tab = await context.newPage();
     await tab.goto("/");
     await button(tab, "Sign in").click();
-    await button(tab, "I am new here").click();
+    await button(tab, "Create account").click();
     await tab.locator(".word-list").waitFor();
     const words = await writeWordsDown(page);
     await tab.getByRole("dialog").waitFor({ state: "detached" });
     await tab.getByRole("link", { name: /^Your account/ }).click();
-    await button(tab, "Show my twelve words").click();
+    await button(tab, "Show recovery phrase").click();
     await tab.locator(".word-list").waitFor();
     expect((await tab.locator(".word-list li").allInnerTexts()).join(" ")).to.equal(words);
 
     const other = await someone("none");
-    await button(other.page, "Use my twelve words").click();
-    await other.page.getByLabel("Your twelve words").fill(`${words.replaceAll(" ", "  ").toUpperCase()} `);
-    await button(other.page, "Find my coins").click();
+    await button(other.page, "Use my recovery phrase").click();
+    await other.page.getByLabel("Your recovery phrase").fill(`${words.replaceAll(" ", "  ").toUpperCase()} `);
+    await button(other.page, "Restore account").click();
     expect(await accountOf(other.page)).to.equal(await accountOf(page));
   });
 
@@ -149,10 +149,10 @@ describe("An account", () => {
       route.fulfill({ json: { ...(await (await route.fetch()).json()), passkeyDomain: "play.invalid" } }),
     );
     await page.goto("/");
-    await see(page, "worth nothing");
+    await see(page, "funds have no value");
     await button(page, "Sign in").click();
-    await button(page, "I am new here").click();
-    await see(page, "passkeys belong to another domain");
+    await button(page, "Create account").click();
+    await see(page, "passkeys are configured for a different domain");
     await page.unrouteAll({ behavior: "ignoreErrors" });
   });
 });

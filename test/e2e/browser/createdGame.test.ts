@@ -77,7 +77,7 @@ describe("A game that is made with the packed SDK", () => {
     const [{ page: ada }, { page: bob }] = people;
     await ada.goto(`/market/${id}`);
     await button(ada, "Sign in").click();
-    await button(ada, "I am new here").click();
+    await button(ada, "Create account").click();
     await act(button(ada, "Buy for 0.05 BNB"));
     await bob.goto("/");
     await bob.getByRole("link", { name: /^LastStone/ }).waitFor();
@@ -87,14 +87,14 @@ describe("A game that is made with the packed SDK", () => {
     const [first, second] = await bySeats(ada, bob);
     await boardOf(first).getByText("● 5").waitFor();
     await playOut([first, second], /^Take/);
-    await see(second, "You staked 0.1 BNB, and got 0.2 BNB.");
+    await see(second, "You wagered 0.1 BNB and received 0.2 BNB.");
   });
 
   it("is played by an engine at the bridge, which refuses pages, and gives a restarted engine its note", async () => {
     const [{ page: ada }, { page: bob }] = people;
     const bridge = start("bridge", id, "--site", site);
     await ada.goto(await bridge.said(/(http\S+grant\S+)/));
-    await act(button(ada, "Allow it for a day"));
+    await act(button(ada, "Authorize for 1 day"));
     const url = await bridge.said(/(ws:\S+)/);
     for (const [address, options] of [
       [`${url}0`, {}],

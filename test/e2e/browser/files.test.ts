@@ -14,8 +14,8 @@ describe("The page Files", () => {
       await useWallet(page);
       await page.goto("/files");
       await link(page, "Pledge COS").click();
-      await page.getByLabel("COS to lock").fill("100");
-      await act(button(page, /^(Lock|Pledge) \d/));
+      await page.getByLabel("COS to stake").fill("100");
+      await act(button(page, /^Stake \d/));
       await page.goto("/files");
       await see(page, "Storage used: 0 B of 100 MiB");
       await page.getByLabel("File, up to").setInputFiles({ name: "a.js", mimeType: "text/javascript", buffer });

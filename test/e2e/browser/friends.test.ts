@@ -13,8 +13,8 @@ const MARKUP = '<img src="x" onerror="alert(1)"><b>hello</b>';
 async function sharePrivately(owner: Page, friend: Page): Promise<void> {
   const [name, buffer] = ["plan.html", Buffer.from(MARKUP)];
   await owner.goto("/earn");
-  await owner.getByLabel("COS to lock").fill("100");
-  await act(button(owner, /^(Lock|Pledge) \d/));
+  await owner.getByLabel("COS to stake").fill("100");
+  await act(button(owner, /^Stake \d/));
   await owner.goto("/files");
   await owner.getByLabel("File, up to").setInputFiles({ name, mimeType: "text/html", buffer });
   await owner.getByRole("checkbox", { name: "Private" }).check();
@@ -28,7 +28,7 @@ async function sharePrivately(owner: Page, friend: Page): Promise<void> {
   await button(owner, "Share with a friend").click();
   await button(owner.getByRole("dialog"), "Send").click();
   await friend.goto(`/friends/${await accountOf(owner)}`);
-  const [saved] = await Promise.all([friend.waitForEvent("download"), button(friend, "Save the private file").click()]);
+  const [saved] = await Promise.all([friend.waitForEvent("download"), button(friend, "Download private file").click()]);
   expect([saved.suggestedFilename(), readFileSync(await saved.path())]).to.deep.equal([name, buffer]);
   await picture(friend, "conversation-file");
 }
@@ -36,20 +36,20 @@ async function sharePrivately(owner: Page, friend: Page): Promise<void> {
 /** Founds a team with the only friend, and asks it and three others in a poll. */
 async function askTeam(creator: Page, friend: Page): Promise<void> {
   await creator.goto("/friends");
-  await button(creator, "Found a team").click();
-  await creator.getByLabel("Name of the team").fill("Crew");
+  await button(creator, "Create team").click();
+  await creator.getByLabel("Team name").fill("Crew");
   await creator.getByRole("checkbox").check();
-  await button(creator, "Save the team").click();
+  await button(creator, "Save team").click();
   await link(creator, /Crew/).click();
   const team = creator.url();
-  await link(creator, "Ask the team").click();
+  await link(creator, "Poll the team").click();
   await creator.getByLabel("Your question").fill("Friday?");
   await creator.getByLabel("Choices").fill("Yes\nNo");
   const others = ["1", "2", "3"].map((digit) => `0x${digit.repeat(40)}`).join();
   await creator.getByLabel("Members").fill((await creator.getByLabel("Members").inputValue()) + others);
   await pay(button(creator, "Create poll"));
   await friend.goto(team);
-  await link(friend, "Take part in my secret poll").click(SLOW);
+  await link(friend, "Join my anonymous poll").click(SLOW);
   await button(friend, "Join poll").waitFor();
 }
 
@@ -72,10 +72,10 @@ describe("A guest and the owner of a wallet", () => {
     await link(bob.getByRole("region", { name: "Your names" }), "bobby@guest").waitFor(SLOW);
     for (const page of [ada, bob]) {
       await page.goto("/friends");
-      await pressAsPlayer(page, "Turn chat on", false);
+      await pressAsPlayer(page, "Enable chat", false);
       await button(page, "Add friend").waitFor();
     }
-    await ada.getByLabel("A friend’s name or address").fill("bobby@guest");
+    await ada.getByLabel("Friend’s name or address").fill("bobby@guest");
     await button(ada, "Add friend").click();
     await button(bob, "Accept").waitFor();
     await audit(bob, "friends");
@@ -84,18 +84,18 @@ describe("A guest and the owner of a wallet", () => {
 
     await bob.goto("/");
     await ada.goto(`/players/${await accountOf(bob)}`);
-    await link(ada, "Write a message").click();
+    await link(ada, "Send message").click();
     await ada.getByLabel("Your message").fill(MARKUP);
-    await button(ada, "Say").click();
-    await link(bob, /^New messages/).click();
+    await button(ada, "Send").click();
+    await link(bob, /^\d+ new messages?$/).click();
     await bob.getByRole("region", { name: "Your friends" }).getByRole("link").click();
     await see(bob, MARKUP);
-    await button(ada, "Invite to a table").click();
-    await button(ada.getByRole("dialog"), /^Tic.tac.toe, for 2$/i).click();
-    await link(bob, "Come to my table").waitFor();
+    await button(ada, "Invite to a game").click();
+    await button(ada.getByRole("dialog"), /^Tic.tac.toe \(2 players\)$/i).click();
+    await link(bob, "Join my game").waitFor();
     await audit(bob, "conversation");
-    await link(bob, "Come to my table").click();
-    for (const page of [ada, bob]) await pressAsPlayer(page, "Take the seat", false);
+    await link(bob, "Join my game").click();
+    for (const page of [ada, bob]) await pressAsPlayer(page, "Join game", false);
     for (const [cell, page] of (await bySeats(ada, bob)).entries()) await mark(page, cell);
     await button(bob, "Chat").click();
     await bob.getByLabel("Your message").waitFor();
@@ -111,7 +111,7 @@ describe("A guest and the owner of a wallet", () => {
     await picture(bob, "friends-zh");
     await ada.goto(`/friends/${await accountOf(bob)}`);
     await button(ada, "Block player").click();
-    await see(ada, "Blocked and left");
+    await see(ada, "Blocked players and teams you left");
     for (const person of people) await person.leave();
   });
 
@@ -121,7 +121,7 @@ describe("A guest and the owner of a wallet", () => {
     await button(page, "Play now").waitFor();
     const known = await scriptsOf(page);
     await page.goto(`/friends/0x${"1".repeat(40)}`);
-    await button(page, "Turn chat on").waitFor();
+    await button(page, "Enable chat").waitFor();
     const kB = [...(await scriptsOf(page))].reduce((sum, [path, size]) => sum + (known.has(path) ? 0 : size), 0);
     console.log(`      ${kB.toFixed(1)} kB gz of chat`);
     expect(kB).to.be.at.most(40);

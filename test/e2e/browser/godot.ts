@@ -39,8 +39,8 @@ async function main(godot = process.env.GODOT ?? "godot"): Promise<void> {
   const grant = async (link: string): Promise<void> => {
     await owner.goto(link);
     await button(owner, "Sign in").click();
-    await button(owner, "I am new here").click();
-    await act(button(owner, "Allow it for a day"));
+    await button(owner, "Create account").click();
+    await act(button(owner, "Authorize for 1 day"));
   };
   const say = (line: string): void => void (line.includes("/grant") && grant(line.slice(line.indexOf("http"))));
   const { signal } = new AbortController();
@@ -51,7 +51,7 @@ async function main(godot = process.env.GODOT ?? "godot"): Promise<void> {
   const [share] = await Promise.all([playUntil(godot, url, /^Your share/), playOut([page], /^Send/)]);
   const result = await page.locator(".ending h2").innerText();
   console.log(`Browser: ${result}`);
-  const expected = result === "You won." ? 0 : result === "A draw." ? 50 : 100;
+  const expected = result === "You won." ? 0 : result === "Draw." ? 50 : 100;
   if (share !== `Your share: ${expected} %`) throw new Error("engine and browser show different results");
   await browser.close();
 }

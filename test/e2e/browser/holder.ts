@@ -54,7 +54,7 @@ export async function useWallet(page: Page, name = "Test wallet"): Promise<strin
   await page.goto("/wallet/add");
   await button(page, "Sign in").click();
   await button(page, name).click();
-  await act(button(page, "Get test coins"));
+  await act(button(page, "Get test funds"));
   return accountOf(page);
 }
 
@@ -62,7 +62,7 @@ export async function delegate(page: Page, amount: string, validator?: string): 
   await open(page, "Earn", "Validators");
   await page.getByLabel("COS to delegate").fill(amount);
   await page
-    .getByRole("radio", { name: validator?.slice(0, 8) ?? "a year" })
+    .getByRole("radio", { name: validator?.slice(0, 8) ?? "APR" })
     .first()
     .check();
   await act(button(page, /^Delegate/));
@@ -74,7 +74,7 @@ export async function fillBridge(page: Page, way: string, amount: string): Promi
   await open(page, "Wallet", "Bridge");
   for (const [name, option] of Object.entries({ From: from, To: to, Token: token }))
     await page.getByRole("combobox", { name, exact: true }).selectOption(option);
-  await see(page, /^You have [\d,.]+ \w+$/);
+  await see(page, /^Balance: [\d,.]+ \w+$/);
   await page.getByLabel("Amount").fill(amount);
   return page.locator("form.action > .primary");
 }
@@ -82,13 +82,13 @@ export async function fillBridge(page: Page, way: string, amount: string): Promi
 /** Cashes out all coins, to the account's own address by default; returns the amount, and what is to arrive. */
 export async function cashOut(page: Page, to = ""): Promise<readonly [bigint, bigint]> {
   await page.goto("/wallet/cash-out");
-  await page.getByLabel("Receiver").fill(to);
+  await page.getByLabel("Recipient").fill(to);
   await button(page, "Max").click();
   const amount = await page.getByLabel("Amount").inputValue();
-  await button(page, /^Cash out \d/).click();
+  await button(page, /^Withdraw \d/).click();
   const [arrives = ""] = (await page.locator("dialog dd").nth(1).innerText()).split(" ");
   await confirm(page);
-  await position(page, "Cash-out of").waitFor();
+  await position(page, "Withdrawal of").waitFor();
   return [parseEther(amount), parseEther(arrives)];
 }
 

@@ -86,7 +86,7 @@ describe("A hostile board at a table with stakes", () => {
     expect(await ask(first, { type: "transfer", to: 1 })).to.equal("MALFORMED");
     expect(await ask(first, { type: "play", move: `0x${"04".repeat(257)}` })).to.equal("MALFORMED");
     expect(await ask(first, { type: "play", move: "0x09" })).to.equal("ILLEGAL");
-    await see(second, "Their move");
+    await see(second, "Waiting for opponent");
     expect(await ask(second, { type: "play", move: "0x04", seat: 0 })).to.equal("ILLEGAL");
     await ask(first, { type: "play", move: "0x04" });
     await turn(second);
@@ -104,10 +104,10 @@ describe("A hostile board at a table with stakes", () => {
   it("is closed if it leaves its frame, and cannot keep its player from resigning by hanging", async () => {
     await turn(second);
     await (await frameOf(second)).evaluate(`void (location.href = "http://${foreign}/navigate")`);
-    await see(second, "This board tried to leave its frame, and was closed.");
+    await see(second, "This game tried to navigate away and was closed.");
     await (await frameOf(first)).evaluate("void setTimeout(() => { for (;;); })");
     await button(first, "Resign").click();
-    await button(first, "I resign").click();
+    await button(first, "Yes, resign").click();
     await see(second, "You won.");
     expect(leaks).to.deep.equal([]);
   });

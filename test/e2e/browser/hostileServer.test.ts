@@ -60,11 +60,11 @@ describe("A hostile sequencer, index or sponsor", () => {
 
   it("cannot clear the storage or break the site by answering its polls, and is named", async () => {
     await page.goto("/");
-    await page.getByRole("complementary", { name: "Index" }).waitFor();
+    await page.getByRole("complementary", { name: "Indexer" }).waitFor();
     await page.getByRole("link", { name: "Wallet" }).click();
     await page.getByRole("heading", { name: "Wallet" }).waitFor();
     await page.getByRole("link", { name: "Explorer" }).click();
-    await page.getByRole("heading", { name: "This page has failed." }).waitFor();
+    await page.getByRole("heading", { name: "Something went wrong" }).waitFor();
     await page.getByRole("link", { name: "Play", exact: true }).click();
     await page.getByRole("heading", { name: "Play for fun, or for coins" }).waitFor();
   });

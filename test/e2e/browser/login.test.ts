@@ -23,8 +23,8 @@ describe("One login", () => {
   });
 
   async function signUp(page: Page): Promise<void> {
-    await button(page, "Sign in, or begin").click();
-    await button(page, "I am new here").click();
+    await button(page, "Sign in or sign up").click();
+    await button(page, "Create account").click();
     await page.getByRole("dialog").waitFor({ state: "hidden" });
   }
 
@@ -43,7 +43,7 @@ describe("One login", () => {
     await audit(page, "portal");
     for (const each of [page, other.page]) {
       await button(each, /^Log in$/).click();
-      await see(each.getByRole("dialog"), "at most 0.03 BNB");
+      await see(each.getByRole("dialog"), "up to 0.03 BNB");
       await confirm(each);
       await each.waitForURL(example.url, SLOW);
     }
@@ -66,7 +66,7 @@ describe("One login", () => {
     await see(players[0] as Page, "You win.");
     await other.context.close();
     await page.goto("/account/logins");
-    await see(region(page, "Devices and keys"), "It may stake 0.02 BNB more");
+    await see(region(page, "Devices and keys"), "Can wager 0.02 BNB more");
     expect(await ada.passkeys()).to.have.length(1);
   });
 
@@ -77,9 +77,9 @@ describe("One login", () => {
       await button(page, "Log in").click();
     };
     await button(page, "Show my logins").click();
-    await button(page.getByRole("listitem").filter({ hasText: "Apple" }), "Bind").click();
+    await button(page.getByRole("listitem").filter({ hasText: "Apple" }), "Link account").click();
     await atApple();
-    await see(page, "Apple bound");
+    await see(page, "Apple linked");
 
     const request = {
       client_id: `${example.gameId}`,
@@ -90,7 +90,7 @@ describe("One login", () => {
     const portal = (more = {}) =>
       `/login?${new URLSearchParams({ ...request, code_challenge: "c".repeat(43), code_challenge_method: "S256", ...more })}`;
     await page.goto(portal({ key: Wallet.createRandom().address, budget: "1" }));
-    await see(page, "you have not come from");
+    await see(page, "you did not come from");
     await page.goto(portal({ redirect_uri: "https://thief.example/" }));
     await see(page, "Do not trust it");
     // The example would sit down at a table.
@@ -101,16 +101,16 @@ describe("One login", () => {
     await page.waitForURL(({ href }) => href.startsWith(`${example.url}?code=`), SLOW);
 
     await page.goto("/account");
-    await link(page, /^My logins/).click();
+    await link(page, /^My game logins/).click();
     await button(page, "Show my logins").click();
     await see(page, "with Apple");
     await audit(page, "logins");
-    const [download] = await Promise.all([page.waitForEvent("download"), link(page, "Export the whole log").click()]);
+    const [download] = await Promise.all([page.waitForEvent("download"), link(page, "Export full history").click()]);
     expect(download.suggestedFilename()).to.equal("logins.json");
     const ends = {
-      "End the login": /^Login at game \d+ ended/,
-      Unbind: "Apple unbound",
-      Revoke: "No device may play for you yet.",
+      "Log out": /^Logged out of game \d+/,
+      Unlink: "Apple unlinked",
+      Revoke: "No devices are authorized to play for you.",
     };
     for (const [name, result] of Object.entries(ends)) {
       await button(page, name).first().click();

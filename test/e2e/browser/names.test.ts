@@ -31,7 +31,7 @@ describe("Names", () => {
     await button(page, "Claim for free").waitFor();
     await audit(page, "names-offers");
     await button(page, "Claim for free").click();
-    await button(page, "I am new here").click();
+    await button(page, "Create account").click();
     await link(region(page, "Your names"), "ada@guest").click(SLOW);
     const shown = `/api/names?accounts=${await accountOf(page)}`;
     await waitFor("the name in the index", async () =>
@@ -63,7 +63,7 @@ describe("Names", () => {
     const [{ page }, address] = [holder, await accountOf(guest.page)];
     await page.goto("/wallet/send");
     await page.getByLabel("Asset").selectOption("BNB on Home");
-    await page.getByLabel("Receiver").fill("ada@guest");
+    await page.getByLabel("Recipient").fill("ada@guest");
     await see(page, address);
     await page.getByLabel("Amount").fill("1");
     await picture(page, "names-send");

@@ -86,7 +86,7 @@ describe("The pages", () => {
     const { page } = person;
     await page.goto("/play/tic-tac-toe");
     await page.getByText("Practice: your move").waitFor();
-    const cell = boardOf(page).getByRole("button", { name: "Row 1, column 1: free" });
+    const cell = boardOf(page).getByRole("button", { name: "Row 1, column 1: empty" });
     for (
       let presses = 0;
       presses < 30 && !(await cell.evaluate((node) => node === document.activeElement));

@@ -115,7 +115,7 @@ export async function newPerson(
 export async function writeWordsDown(page: Page): Promise<string> {
   await page.locator(".word-list").waitFor();
   const words = await page.locator(".word-list li").allInnerTexts();
-  await page.getByRole("button", { name: "I have written them down" }).click();
+  await page.getByRole("button", { name: "I wrote it down" }).click();
   await page.getByRole("button", { name: "Finish" }).waitFor();
   for (const label of await page.getByRole("dialog").locator("label").all())
     await label.locator("input").fill(words[Number(/\d+/.exec(await label.innerText())) - 1] ?? "");
@@ -128,7 +128,7 @@ export async function pressAsPlayer(page: Page, name: string, hasStake = true): 
   const isKnown = await page.evaluate("localStorage.player !== undefined");
   await page.getByRole("button", { name }).click();
   if (isKnown !== true) {
-    await page.getByRole("button", { name: "I am new here" }).click();
+    await page.getByRole("button", { name: "Create account" }).click();
     if (await page.evaluate("typeof PublicKeyCredential === 'undefined'")) await writeWordsDown(page);
   }
   if (hasStake) await confirm(page);

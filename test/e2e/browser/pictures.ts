@@ -41,12 +41,12 @@ async function main(): Promise<void> {
     [phone, "Send 5"],
   ] as const)
     await boardOf(page).getByRole("button", { name }).click();
-  await boardOf(phone.page).getByText("5 against 3").waitFor();
+  await boardOf(phone.page).getByText("5 vs. 3").waitFor();
   await phone.page.waitForTimeout(1_500);
   await take(phone, "table-phone-dark");
   const [first, second] = await meet(evening.page, morning.page, "liars-dice");
   await boardOf(first).getByRole("button", { name: /^Bid/ }).click();
-  await boardOf(second).getByRole("button", { name: "Doubt it" }).click();
+  await boardOf(second).getByRole("button", { name: "Liar!" }).click();
   await boardOf(morning.page).getByRole("button", { name: "Next round" }).waitFor();
   await take(evening, "dice-desktop-dark");
   await take(morning, "dice-phone-light");
@@ -54,18 +54,18 @@ async function main(): Promise<void> {
   const [holder, mobile] = [await person("desktop", "light"), await person("phone", "dark")];
   await useWallet(holder.page);
   await open(holder.page, "Earn", "Nodes");
-  await act(button(holder.page, /^Lock 1 BNB/));
+  await act(button(holder.page, /^Stake 1 BNB/));
   await delegate(holder.page, "1000");
   await holder.page.setViewportSize({ width: 1280, height: 900 });
   await holder.page.goto("/earn/validators");
-  await position(holder.page, "with validator").waitFor();
+  await position(holder.page, "delegated to").waitFor();
   await take(holder, "earn-desktop-light");
   await useWallet(mobile.page);
   await mobile.page.goto("/wallet");
   await see(mobile.page, "110 BNB");
   await take(mobile, "wallet-phone-dark");
   await fillBridge(mobile.page, "GOLD: Home → Remote", "40");
-  await see(mobile.page, "Tried on both chains");
+  await see(mobile.page, "Simulation passed on both chains");
   await take(mobile, "bridge-phone-dark");
 
   await seed("world");

@@ -58,40 +58,40 @@ describe("Two people without a wallet", () => {
     const session = `/rollup/sessions/${/table\/(\d+)/.exec(table)?.[1]}`;
     const running: unknown = await (await first.request.get(session)).json();
     for (const [at, cell] of [0, 4, 1, 8, 2].entries()) await mark(at % 2 === 0 ? first : second, cell);
-    await expectEnd(first, "You staked 0.1 BNB, and got 0.2 BNB.");
-    await boardOf(spectator.page).getByRole("button", { name: "Row 1, column 3: cross" }).waitFor();
+    await expectEnd(first, "You wagered 0.1 BNB and received 0.2 BNB.");
+    await boardOf(spectator.page).getByRole("button", { name: "Row 1, column 3: X" }).waitFor();
     for (const { page } of [ada, bob]) await expectAccessible(page);
     await picture(bob.page, "ending-phone");
     await pressAsPlayer(first, "Rematch");
-    await pressAsPlayer(second, "Accept the rematch");
+    await pressAsPlayer(second, "Accept rematch");
     await turn(second);
     await button(first, "Resign").click();
-    await button(first, "I resign").click();
+    await button(first, "Yes, resign").click();
     await see(second, "You won.");
     // The page finds the table running, as the posted batches have it for a while, and then gone.
     await spectator.page.route(session, (route) => route.fulfill({ json: running }), { times: 1 });
     await spectator.page.reload();
-    await spectator.page.getByText("0.2 BNB was paid, for a stake of 0.1 BNB.").waitFor(SLOW);
+    await spectator.page.getByText("The payout was 0.2 BNB on a wager of 0.1 BNB.").waitFor(SLOW);
     await spectator.leave();
   });
 
   it("play rock, paper, scissors to its end, and see each other's hand only when both have chosen", async () => {
     await meet(ada.page, bob.page, "rock-paper-scissors");
     await showHand(ada.page, "Rock");
-    await see(ada.page, "Their move");
+    await see(ada.page, "Waiting for opponent");
     expect(await boardOf(bob.page).locator(".side path").count()).to.equal(0);
     await showHand(bob.page, "Paper");
-    await boardOf(ada.page).getByText("Rock against paper: a point for them").waitFor();
-    await boardOf(bob.page).getByText("Paper against rock: a point for you").waitFor();
+    await boardOf(ada.page).getByText("Rock vs. paper: point to opponent").waitFor();
+    await boardOf(bob.page).getByText("Paper vs. rock: point to you").waitFor();
     await showHand(ada.page, "Scissors");
     await showHand(bob.page, "Rock");
-    await expectEnd(bob.page, "You staked 0.1 BNB, and got 0.2 BNB.");
+    await expectEnd(bob.page, "You wagered 0.1 BNB and received 0.2 BNB.");
   });
 
   it("play liar's dice to its end, and see all dice after a doubt until they go on", async () => {
     const [first, second] = await meet(ada.page, bob.page, "liars-dice");
     await boardOf(first).getByRole("button", { name: /^Bid/ }).click();
-    await boardOf(second).getByRole("button", { name: "Doubt it" }).click();
+    await boardOf(second).getByRole("button", { name: "Liar!" }).click();
     for (const page of [first, second]) {
       await boardOf(page)
         .getByText(/loses? a die\.$/)
@@ -112,7 +112,7 @@ describe("Two people without a wallet", () => {
       return route.fulfill({ json: [{ quest: 1, played, won: 0, achievements: "0", pending: 1 - played }] });
     });
     await page.goto("/play/heist");
-    await whileWatching(page, see(region(page, "Quests of Heist"), "Games 1/2"));
+    await whileWatching(page, see(region(page, "Heist quests"), "Games 1/2"));
     await page.close();
   });
 
@@ -123,25 +123,25 @@ describe("Two people without a wallet", () => {
     await chooseTable(ada.page, "heist", true);
     await ada.page.getByRole("radio", { name: "Giant" }).check();
     await chooseTable(bob.page, "heist", true);
-    for (const { page } of [ada, bob]) await pressAsPlayer(page, "Join the tournament", false);
+    for (const { page } of [ada, bob]) await pressAsPlayer(page, "Join tournament", false);
     await bySeats(ada.page, bob.page);
     await boardOf(ada.page).getByRole("button", { name: "Send 8" }).click();
     await boardOf(bob.page).getByRole("button", { name: "Send 7" }).click();
-    await boardOf(bob.page).getByText("7 against 8: theirs.").waitFor();
+    await boardOf(bob.page).getByText("7 vs. 8: opponent wins.").waitFor();
     await expectAccessible(bob.page);
     await playOut([ada.page, bob.page], /^Send/);
     // Both are paired again by themselves.
     await button(ada.page, "Resign").click();
-    await button(ada.page, "I resign").click();
-    await button(bob.page, "Leave the tournament").click();
+    await button(ada.page, "Yes, resign").click();
+    await button(bob.page, "Leave tournament").click();
 
     await ada.page.goto("/market");
-    await button(region(ada.page, "Shelf"), "Sell").click();
+    await button(region(ada.page, "Inventory"), "Sell").click();
     await ada.page.getByLabel("Price").fill("0.004");
-    await button(ada.page, "Go on").click();
+    await button(ada.page, "Continue").click();
     await see(ada.page, "0.0037 BNB");
     await confirm(ada.page);
-    await button(ada.page, "End the offer of 0.004 BNB").waitFor();
+    await button(ada.page, "Cancel listing (0.004 BNB)").waitFor();
     await expectAccessible(ada.page);
     // Two reviews of the last piece: the second one pays nothing.
     const late = await bob.context.newPage();
@@ -150,9 +150,9 @@ describe("Two people without a wallet", () => {
       await button(page, "Buy for 0.004 BNB").click();
     }
     await confirm(bob.page);
-    await see(region(bob.page, "Shelf"), "× 1");
+    await see(region(bob.page, "Inventory"), "× 1");
     await confirm(late);
-    await see(late, "This offer has changed, or is sold. Nothing was paid.");
+    await see(late, "This listing has changed or was sold. You were not charged.");
     await late.close();
   });
 
@@ -162,19 +162,19 @@ describe("Two people without a wallet", () => {
     await page.getByText("gets 100 % of the pot").waitFor(SLOW);
     await page.getByRole("slider").fill("4");
     await boardOf(page)
-      .getByText(/^(Rock against paper|Paper against rock): a point for player/)
+      .getByText(/^(Rock vs. paper|Paper vs. rock): point to player/)
       .waitFor();
     await expectAccessible(page);
     await page.goto("/play/heist");
     await whileWatching(
       page,
-      region(page, "Tournament").locator("li", { hasText: "You" }).getByText("Games: 2").waitFor(SLOW),
+      region(page, "Tournament").locator("li", { hasText: "You" }).getByText("2 games", { exact: true }).waitFor(SLOW),
     );
-    await see(region(page, "Quests of Heist"), /Games 2\/2 · Wins 1\/1|Received/);
+    await see(region(page, "Heist quests"), /Games 2\/2 · Wins 1\/1|Received/);
     await picture(page, "quests-phone");
     await page.goto(`/players/${await accountOf(page)}`);
     await see(region(page, "Ratings").locator("li", { hasText: "Rock, paper" }), "1516");
-    await linkTo(page, "Won: Rock, paper, scissors").waitFor();
+    await linkTo(page, "Victory: Rock, paper, scissors").waitFor();
     await audit(page, "player-phone");
     await page.close();
   });
@@ -195,7 +195,7 @@ describe("Two people without a wallet", () => {
     expect(received).to.deep.equal(amounts.map((amount) => amount - amount / 1_000n - parseEther("0.00003")));
     // The sponsor collects each advance once it is final.
     const vault = deployment.rollup?.vault;
-    for (const link of [ada, bob].map(({ page }) => page.getByRole("link", { name: /^Cash-out of/ }))) {
+    for (const link of [ada, bob].map(({ page }) => page.getByRole("link", { name: /^Withdrawal of/ }))) {
       const leaf = (await link.getAttribute("href"))?.split("/").at(-1) ?? "";
       const limit = AbortSignal.timeout(FINAL_MS);
       while ((await vault?.isClaimed(leaf)) !== true) await delay(500, undefined, { signal: limit });
@@ -206,28 +206,28 @@ describe("Two people without a wallet", () => {
   it("get a quest's reward without paying gas, and sell it on layer 1 by a signed order", async () => {
     const { page } = bob;
     await page.goto("/play/heist");
-    await whileWatching(page, linkTo(region(page, "Quests of Heist"), "Received").click(SLOW));
+    await whileWatching(page, linkTo(region(page, "Heist quests"), "Received").click(SLOW));
     await button(region(page, "On Home"), "Sell").click();
     await page.getByLabel("Price").fill("0.003");
-    await button(page, "Go on").click();
-    for (const text of ["Let the market deliver", "0.002775 BNB"]) {
+    await button(page, "Continue").click();
+    for (const text of ["Approve the marketplace to transfer", "0.002775 BNB"]) {
       await see(page.getByRole("dialog"), text);
       await confirm(page);
     }
-    await button(region(page, "On Home"), "End the offer of 0.003 BNB").waitFor();
+    await button(region(page, "On Home"), "Cancel listing (0.003 BNB)").waitFor();
     await audit(page, "market-phone");
     const buyer = await newPerson(browser, local.webApp.url);
     await useWallet(buyer.page);
     await buyer.page.goto("/market");
     await act(button(buyer.page, "Buy on Home for 0.003 BNB"));
-    await button(buyer.page, "Make 1 ready to play").waitFor();
+    await button(buyer.page, "Deposit 1 × Twins").waitFor();
     await buyer.leave();
   });
 
   it("find their key on paper, which any wallet imports", async () => {
     const { page } = ada;
     await page.goto("/account");
-    await page.getByRole("button", { name: "Show my twelve words" }).click();
+    await page.getByRole("button", { name: "Show recovery phrase" }).click();
     await page.locator(".word-list").waitFor();
     const words = await page.locator(".word-list li").allInnerTexts();
     expect(Wallet.fromPhrase(words.join(" ")).address).to.equal(await accountOf(page));

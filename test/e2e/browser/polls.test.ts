@@ -44,7 +44,7 @@ describe("Five people", () => {
       ] as const;
       const [{ page: creator }, { page: guest }] = people;
       await guest.goto("/polls");
-      await pressAsPlayer(guest, "Sign in, or begin", false);
+      await pressAsPlayer(guest, "Sign in or sign up", false);
       const members = [await useWallet(creator), await accountOf(guest), ...others.map(({ user }) => user.address)];
 
       await creator.goto("/polls/new");

@@ -21,14 +21,14 @@ describe("A network that is starting", () => {
     const person = await newPerson(browser, front.url, "phone");
     const { page } = person;
     await page.goto("/play/tic-tac-toe");
-    await page.getByText("Now: the contracts.").waitFor();
+    await page.getByText("Current step: the contracts.").waitFor();
     await page.locator('button:disabled:text("Play now")').waitFor();
-    await boardOf(page).getByRole("button", { name: "Row 2, column 2: free" }).click();
+    await boardOf(page).getByRole("button", { name: "Row 2, column 2: empty" }).click();
     await boardOf(page)
       .getByRole("button", { name: /: theirs$/ })
       .waitFor();
     front.done("the contracts");
-    await page.getByText("Now: relayers and game server.").waitFor();
+    await page.getByText("Current step: relayers and game server.").waitFor();
     const unused = (): Promise<void> => Promise.reject(new Error("not used"));
     await front.open((await playground()).site.url, { giveTestFunds: unused, passDays: unused });
     await page.locator('button:enabled:text("Play now")').waitFor();

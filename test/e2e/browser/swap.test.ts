@@ -24,7 +24,7 @@ describe("A holder of BNB", () => {
       await choose("After the swap", "Bridge to Remote");
       const before = await tokens.gold.home.balanceOf(account);
       await pay(button(page, "Swap 1 BNB for GOLD"));
-      await see(page, "Tried on both chains");
+      await see(page, "Simulation passed on both chains");
       const bought = (await tokens.gold.home.balanceOf(account)) - before;
       expect(parseEther(await page.getByLabel("Amount").inputValue())).to.equal(bought);
       await sendAcross(button(page, /^Send 1\.9\d+ GOLD to Remote/));

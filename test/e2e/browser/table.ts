@@ -15,7 +15,7 @@ export const turn = (page: Page): Promise<void> =>
 export async function chooseTable(page: Page, game: string, isFree = false): Promise<void> {
   await page.goto(`/play/${game}`);
   await page
-    .getByRole("radiogroup", { name: "Stake" })
+    .getByRole("radiogroup", { name: "Wager" })
     .getByRole("radio")
     .nth(isFree ? 0 : -1)
     .check();
@@ -30,7 +30,7 @@ export async function invite(page: Page, game: string): Promise<string> {
 
 export async function follow(page: Page, link: string): Promise<void> {
   await page.goto(link);
-  await pressAsPlayer(page, "Take the seat", !/table=\d-0-/.test(link));
+  await pressAsPlayer(page, "Join game", !/table=\d-0-/.test(link));
 }
 
 /** Waits until two pages are at their table; returns them in the order of their seats, which the lobby draws. */
@@ -51,7 +51,7 @@ export async function meet(one: Page, other: Page, game: string): Promise<readon
 export async function mark(page: Page, cell: number): Promise<void> {
   await turn(page);
   await boardOf(page)
-    .getByRole("button", { name: `Row ${Math.floor(cell / 3) + 1}, column ${(cell % 3) + 1}: free` })
+    .getByRole("button", { name: `Row ${Math.floor(cell / 3) + 1}, column ${(cell % 3) + 1}: empty` })
     .click();
 }
 
@@ -74,4 +74,4 @@ export async function playOut(pages: readonly Page[], name: RegExp): Promise<voi
 }
 
 /** Plays liar's dice to its end: each player doubts if possible, and otherwise makes a bid. */
-export const playDice = (pages: readonly Page[]): Promise<void> => playOut(pages, /^(Bid|Doubt it|Next round)/);
+export const playDice = (pages: readonly Page[]): Promise<void> => playOut(pages, /^(Bid|Liar!|Next round)/);

@@ -38,26 +38,26 @@ describe("A player in trouble", () => {
   it("loads the page again between a commitment and its opening", async () => {
     const [ada, bob] = await seated("rock-paper-scissors");
     await showHand(ada, "Rock");
-    await see(ada, "Their move");
+    await see(ada, "Waiting for opponent");
     await ada.reload();
     await showHand(bob, "Scissors");
-    await boardOf(bob).getByText("Scissors against rock: a point for them").waitFor();
+    await boardOf(bob).getByText("Scissors vs. rock: point to opponent").waitFor();
   });
 
   it("closes the lid during the other's move, and is told of its turn on any page", async () => {
     const [ada, bob] = await seated();
     await mark(ada, 4);
-    await see(ada, "Their move");
+    await see(ada, "Waiting for opponent");
     await ada.context().setOffline(true);
     await mark(bob, 0);
-    const silence = ada.getByText(/(has|does) not answer/).first();
+    const silence = ada.getByText(/(has not responded|is not responding)/).first();
     await silence.waitFor();
     await ada.context().setOffline(false);
     await silence.waitFor({ state: "hidden" });
     await bob.goto("/earn");
-    await see(bob, "You still play Tic-tac-toe.");
+    await see(bob, "Your Tic-tac-toe game is in progress.");
     await mark(ada, 8);
-    await see(bob, "Your move at Tic-tac-toe");
+    await see(bob, "Your move in Tic-tac-toe");
     await bob.waitForFunction(() => document.title.startsWith("● Your move · Earn"));
   });
 
@@ -66,7 +66,7 @@ describe("A player in trouble", () => {
     await turn(ada);
     await local.site.without("sequencer", async () => {
       await mark(ada, 4);
-      await see(ada, /has not answered since/);
+      await see(ada, /has not responded since/);
     });
     await theirs(bob, "Row 2, column 2");
     await mark(bob, 0);
@@ -78,27 +78,29 @@ describe("A player in trouble", () => {
     const ada = await first.context().newPage();
     await ada.goto(first.url());
     await button(ada, "Play in this tab").click();
-    await see(first, "You sit here in another tab.");
+    await see(first, "This game is open in another tab.");
     await mark(ada, 4);
     await mark(bob, 0);
     await first.goto("/account");
-    await button(first, "Show my twelve words").click();
+    await button(first, "Show recovery phrase").click();
     await first.locator(".word-list").waitFor();
     await device.goto("/play/tic-tac-toe");
     await boardOf(device).getByRole("button").first().waitFor();
     await button(device, "Sign in").click();
-    await button(device, "Use my twelve words").click();
-    await device.getByLabel("Your twelve words").fill((await first.locator(".word-list li").allInnerTexts()).join(" "));
+    await button(device, "Use my recovery phrase").click();
+    await device
+      .getByLabel("Your recovery phrase")
+      .fill((await first.locator(".word-list li").allInnerTexts()).join(" "));
     await device.locator("iframe").first().waitFor({ state: "detached" });
-    await button(device, "Find my coins").click();
-    await device.getByRole("link", { name: "Return" }).click();
-    await button(device, "Play on here").click();
+    await button(device, "Restore account").click();
+    await device.getByRole("link", { name: "Return to game" }).click();
+    await button(device, "Continue on this device").click();
     await mark(device, 8);
     await mark(bob, 1);
-    await see(ada, "You went on playing on another device.");
+    await see(ada, "You continued this game on another device.");
     await picture(ada, "elsewhere");
-    await button(ada, "Play on here").click();
-    await see(device, "You went on playing on another device.");
+    await button(ada, "Continue on this device").click();
+    await see(device, "You continued this game on another device.");
     await mark(ada, 2);
     await theirs(bob, "Row 1, column 3");
   });
@@ -111,9 +113,9 @@ describe("A player in trouble", () => {
     await button(bob.page, "Stop waiting").click();
     await see(bob.page.locator("header"), /^1 BNB$/);
     await bob.page.goto(link.replace("-3600", "-61"));
-    await see(bob.page, "This invitation is for a table that this site does not offer.");
+    await see(bob.page, "This invitation is for a table that this site does not support.");
     await bob.page.goto("/table/4000000000");
-    await see(bob.page, "This table is over.");
+    await see(bob.page, "This game has ended.");
   });
 
   it("practises until somebody comes, and no tap of that practice becomes a move", async () => {
@@ -121,7 +123,7 @@ describe("A player in trouble", () => {
     for (const { page } of [ada, bob]) await chooseTable(page, "tic-tac-toe", true);
     await pressAsPlayer(ada.page, "Play now", false);
     await see(ada.page, "Looking for an opponent…");
-    await boardOf(ada.page).getByRole("button", { name: "Row 2, column 2: free" }).click();
+    await boardOf(ada.page).getByRole("button", { name: "Row 2, column 2: empty" }).click();
     await boardOf(ada.page)
       .getByRole("button", { name: /: theirs$/ })
       .waitFor();

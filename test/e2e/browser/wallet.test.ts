@@ -32,7 +32,7 @@ import { chooseTable, invite } from "./table";
 
 const [SIGN, SEND] = ["eth_signTypedData_v4", "eth_sendTransaction"];
 const MARKUP = "<img src=x onerror=alert(1)>";
-const LOCK = /^Lock 1 BNB until \d+ \w+ \d{4}$/;
+const LOCK = /^Stake 1 BNB until \d+ \w+ \d{4}$/;
 
 /** Replaces each text by an element, as Chrome's translation does. */
 const TRANSLATE = `for (const parent of document.querySelectorAll("body :not(option)"))
@@ -105,7 +105,7 @@ describe("A holder with an installed wallet", () => {
   const fillSend = async (asset: string, to: string, amount: string, on = page): Promise<void> => {
     await open(on, "Wallet", "Send");
     await on.getByRole("combobox", { name: "Asset" }).selectOption({ label: asset });
-    await on.getByLabel("Receiver").fill(to);
+    await on.getByLabel("Recipient").fill(to);
     await on.getByLabel("Amount").fill(amount);
   };
 
@@ -138,7 +138,7 @@ describe("A holder with an installed wallet", () => {
     await button(page, MARKUP).waitFor();
     during("eth_requestAccounts", () => Promise.reject({ code: 4001 }));
     await button(page, "Second").click();
-    await see(page, "You declined in your wallet.");
+    await see(page, "You rejected the request in your wallet.");
     wallet.onPrompt = () => undefined;
     await button(page, "Second").click();
     await see(page, wallet.key.address);
@@ -149,7 +149,7 @@ describe("A holder with an installed wallet", () => {
 
   it("is told why core nodes are closed, has the chain added, and pledges once by a double click", async () => {
     await open(page, "Earn", "Nodes");
-    await see(page, "Core nodes open once 4 cellular nodes have been pledged.");
+    await see(page, "Core nodes open once 4 cellular nodes have been staked.");
     await button(page, LOCK).dblclick();
     await confirm(page);
     await position(page, "Cellular node").waitFor();
@@ -166,9 +166,9 @@ describe("A holder with an installed wallet", () => {
     expect(await accountOf(page)).to.equal(key.address);
     Object.assign(wallet, { isLocked: false, key: Wallet.createRandom() });
     await wallet.emit("accountsChanged");
-    await see(page, "You have nothing locked");
+    await see(page, "You have nothing staked");
     await button(page, LOCK).click();
-    await see(page, "You have 0 BNB on Home, and need 1 BNB more.");
+    await see(page, "Insufficient balance on Home. You have 0 BNB and need 1 BNB more.");
     wallet.key = key;
     await wallet.emit("accountsChanged");
     await position(page, "Cellular node").waitFor();
@@ -178,12 +178,12 @@ describe("A holder with an installed wallet", () => {
   it("declines a transaction, and loses the wallet in the midst of the next", async () => {
     during(SEND, () => Promise.reject({ code: 4001 }));
     await pay(button(page, LOCK));
-    await see(page, "You declined in your wallet. Nothing was sent.");
+    await see(page, "You rejected the request in your wallet. Nothing was sent.");
     during(SEND, () => Promise.reject({ code: 4900 }));
     await pay(button(page, LOCK));
-    await see(page, "your wallet has not said whether it sent this.");
+    await see(page, "your wallet has not confirmed whether it sent this.");
     await button(page, LOCK).click();
-    await see(page, "Your wallet has not answered about");
+    await see(page, "Your wallet has not responded to");
     expect(signings()).to.deep.equal([SEND, SEND]);
     await button(page, "Stop waiting").click();
   });
@@ -193,14 +193,14 @@ describe("A holder with an installed wallet", () => {
     const tab = await person.context.newPage();
     await tab.goto("/earn/nodes");
     await pay(button(tab, LOCK));
-    await see(page, "sent, and not in a block yet.");
+    await see(page, "pending. If it takes too long");
     await tab.close();
     await page.reload();
-    await see(page, "sent, and not in a block yet.");
+    await see(page, "pending. If it takes too long");
     await (
       await signed
     )();
-    await see(page, /Lock 1 BNB until .*: done\./);
+    await see(page, /Stake 1 BNB until .*: confirmed\./);
     await position(page, "Cellular node").nth(1).waitFor();
   });
 
@@ -220,48 +220,48 @@ describe("A holder with an installed wallet", () => {
     await page.keyboard.press("Enter");
     await confirmByKeys();
     await position(page, "Cellular node").nth(2).waitFor();
-    await tabTo(page.getByRole("link", { name: "Pledge COS" }));
+    await tabTo(page.getByRole("link", { name: "Stake COS" }));
     await page.keyboard.press("Enter");
-    await page.getByLabel("COS to lock").waitFor();
-    await tabTo(page.getByLabel("COS to lock"));
+    await page.getByLabel("COS to stake").waitFor();
+    await tabTo(page.getByLabel("COS to stake"));
     await page.keyboard.type("250\n");
     await confirmByKeys();
-    await position(page, /Pledge \d+: 250 COS/).waitFor();
+    await position(page, /Stake \d+: 250 COS/).waitFor();
     expect(signings()).to.deep.equal([SEND, SIGN, SEND]);
   });
 
   it("reads on button and review what it has typed last, also on a page that the browser has translated", async () => {
-    await page.getByLabel("COS to lock").fill("100");
-    await button(page, /^Lock 100 COS/).waitFor();
+    await page.getByLabel("COS to stake").fill("100");
+    await button(page, /^Stake 100 COS/).waitFor();
     await page.evaluate(TRANSLATE);
-    await page.getByLabel("COS to lock").fill("900");
-    await button(page, /^Lock 900 COS/).click();
+    await page.getByLabel("COS to stake").fill("900");
+    await button(page, /^Stake 900 COS/).click();
     await page.getByRole("dialog").waitFor();
     await page.evaluate(TRANSLATE);
     expect(await page.locator('dialog dd[translate="no"]').first().innerText()).to.equal("900 COS");
     await audit(page, "review-desktop");
     await page.keyboard.press("Escape");
     await page.getByRole("dialog").waitFor({ state: "detached" });
-    expect([signings(), await page.getByLabel("COS to lock").inputValue()]).to.deep.equal([[], "900"]);
+    expect([signings(), await page.getByLabel("COS to stake").inputValue()]).to.deep.equal([[], "900"]);
     await page.reload();
   });
 
   it("leaves a pledge for its cooldown; delegates, and undelegates", async () => {
-    await act(button(page, "Leave, and wait 10 minutes"));
-    await see(position(page, /Pledge \d+: 250 COS/), "Locked until");
+    await act(button(page, "Unstake (wait 10 minutes)"));
+    await see(position(page, /Stake \d+: 250 COS/), "Locked until");
     await delegate(page, "300");
-    await act(button(page, "Undelegate, and wait 15 days"));
-    await see(position(page, "300 COS leaving"), "It can still be slashed");
+    await act(button(page, "Undelegate (wait 15 days)"));
+    await see(position(page, "300 COS unbonding"), "It can still be slashed");
     expect(signings()).to.deep.equal([SEND, SIGN, SEND, SEND]);
   });
 
   it("deposits to layer 2 and starts the way out, which has a date", async () => {
     await act(await fillBridge(page, "COS: Home → Layer 2", "20"));
-    await balance(page, "Ready to play").getByText("20 COS").waitFor(SLOW);
+    await balance(page, "Game balance").getByText("20 COS").waitFor(SLOW);
     const exit = await fillBridge(page, "COS: Layer 2 → Home", "5");
     await see(page, /^Around \d+ \w+ \d{4}/);
     await act(exit);
-    await position(page, "Cash-out of 5 COS").waitFor();
+    await position(page, "Withdrawal of 5 COS").waitFor();
   });
 
   it("is not asked to sign for a paused counterpart, above the limit, or with a frozen account", async () => {
@@ -271,18 +271,18 @@ describe("A holder with an installed wallet", () => {
     restore = () => limit("1000000");
     await Promise.all([limit("5"), mined(gold.home.frozen(wallet.key.address, parseEther("60")))]);
     for (const [token, amount, words] of [
-      ["FROST", "1", "It would fail on Remote. The token is paused"],
-      ["GOLD", "6", "It would fail on Remote. The amount exceeds the bridge's current limit."],
+      ["FROST", "1", "This transfer would fail on Remote. The token is paused"],
+      ["GOLD", "6", "This transfer would fail on Remote. The amount exceeds the bridge's current limit."],
       ["GOLD", "41", "Part of the balance is frozen"],
-      ["GOLD", "1,500", "A comma can mean two things."],
+      ["GOLD", "1,500", "The comma is ambiguous."],
     ] as const) {
       await (await fillBridge(page, `${token}: Home → Remote`, amount)).click();
       await see(page.getByRole("alert"), words);
     }
-    await page.getByLabel("Receiver").fill(`${local.network.home.deployment.liveness?.target}`);
+    await page.getByLabel("Recipient").fill(`${local.network.home.deployment.liveness?.target}`);
     await page.getByLabel("Amount").fill("1");
-    await see(page, "The receiver is a contract that Remote does not have.");
-    await page.getByLabel("Receiver").clear();
+    await see(page, "The recipient is a contract that does not exist on Remote.");
+    await page.getByLabel("Recipient").clear();
     expect(wallet.prompts).to.deep.equal([]);
   });
 
@@ -307,7 +307,7 @@ describe("A holder with an installed wallet", () => {
       });
     });
     const send = await fillBridge(page, "GOLD: Home → Remote", "3");
-    await see(page, "This token needs more gas than most");
+    await see(page, "This token needs extra gas");
     await sendAcross(send);
     await page.unrouteAll({ behavior: "wait" });
     const { gateway } = local.network.home.deployment;
@@ -321,12 +321,12 @@ describe("A holder with an installed wallet", () => {
     await see(balance(page, "On Remote"), "10 ETH");
     await page.route("**/rpc/31338", (route) => route.abort());
     await fillSend("GOLD on Home", friend, "2");
-    await see(page, "60 GOLD of it is frozen or bound");
+    await see(page, "60 GOLD is frozen or non-transferable");
     await act(button(page, "Send 2 GOLD"));
     expect(await local.tokens.gold.home.balanceOf(friend)).to.equal(parseEther("2"));
     await open(page, "Wallet");
     await region(page, "Activity").getByText("you sent 2 GOLD to another account").waitFor(SLOW);
-    await see(page, "Remote does not answer. These figures are from");
+    await see(page, "Remote is not responding. Showing data from");
     await see(balance(page, "On Remote"), "10 ETH");
     await page.unrouteAll();
   });
@@ -342,10 +342,10 @@ describe("A holder with an installed wallet", () => {
     await invite(page, "tic-tac-toe");
     expect([signings(), await accountOf(page)]).to.deep.equal([[SIGN], wallet.key.address]);
     await page.goto("/account");
-    await see(page, "It may stake 0.5 BNB more");
+    await see(page, "Can wager 0.5 BNB more");
     await expectAccessible(page);
     await act(button(page, "Revoke"));
-    await see(page, "No device may play for you yet.");
+    await see(page, "No devices are authorized to play for you.");
   });
 
   it("pays for a passkey's account on a site without a faucet, and gets its coins and items at last", async () => {
@@ -359,20 +359,20 @@ describe("A holder with an installed wallet", () => {
     await button(own, "Play now").click();
     // The news that coins are missing arrives in the midst of a click.
     const pressed = own
-      .getByRole("link", { name: "Add coins" })
+      .getByRole("link", { name: "Add funds" })
       .hover()
       .then(() => own.mouse.down());
     await own.route("**/rollup/games", (route) => pressed.then(() => route.continue()));
-    await Promise.all([button(own, "I am new here").click(), pressed]);
-    await region(own, "Play a person").getByRole("alert").waitFor();
+    await Promise.all([button(own, "Create account").click(), pressed]);
+    await region(own, "Play online").getByRole("alert").waitFor();
     await own.mouse.up();
     await own.getByRole("img", { name: "Your address as a QR code" }).waitFor();
     await expectAccessible(own);
     await button(own, "Second").click();
     await own.getByLabel("Amount").fill("1");
-    await see(own, /^You have \d/);
-    await act(button(own, "Make 1 BNB ready to play"));
-    await balance(own, "Ready to play").getByText("1 BNB").waitFor(SLOW);
+    await see(own, /^Balance: \d/);
+    await act(button(own, "Deposit 1 BNB"));
+    await balance(own, "Game balance").getByText("1 BNB").waitFor(SLOW);
     const items = giveItems(await accountOf(own));
     await invite(own, "tic-tac-toe");
 
@@ -381,20 +381,20 @@ describe("A holder with an installed wallet", () => {
     await own.route("**/rollup/transactions", (route) => route.fetch().then(() => route.abort()), { times: 1 });
     await own.getByLabel("Amount").fill("0.1");
     await pay(button(own, /^Send/));
-    await see(own, "This may have been sent.");
+    await see(own, "This transaction may have been sent.");
     expect(await own.getByLabel("Amount").inputValue()).to.equal("");
     await items;
     await open(own, "Wallet");
-    for (const place of ["On Home", "Ready to play"])
-      await balance(own, place).getByText("2 item 1 of game").waitFor(SLOW);
+    for (const place of ["On Home", "Game balance"])
+      await balance(own, place).getByText("2 × Item #1 (game").waitFor(SLOW);
     await own.goto("/account");
     await act(button(own, "Second"));
     await context.unrouteAll({ behavior: "ignoreErrors" });
     await guest.leave();
     await open(page, "Wallet");
-    await see(balance(page, "Ready to play"), /^2 BNB/);
-    for (const place of ["On Home", "Ready to play"])
-      await balance(page, place).getByText("2 item 1 of game").waitFor(SLOW);
+    await see(balance(page, "Game balance"), /^2 BNB/);
+    for (const place of ["On Home", "Game balance"])
+      await balance(page, place).getByText("2 × Item #1 (game").waitFor(SLOW);
   });
 
   it("can use each page at 200 % zoom with reduced motion, and a token's name with markup stays text", async () => {
@@ -408,8 +408,8 @@ describe("A holder with an installed wallet", () => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.setViewportSize({ width: 640, height: 450 });
     for (const [path, text] of [
-      ["/earn", "Yours"],
-      ["/wallet/bridge", "Usually takes"],
+      ["/earn", "Your positions"],
+      ["/wallet/bridge", "Estimated time"],
       ["/wallet", `100 ${MARKUP}`],
     ] as const) {
       await page.goto(path);
@@ -423,12 +423,12 @@ describe("A holder with an installed wallet", () => {
 
   it("pays no fee that was raised between quote and signature, and sends at the new one", async () => {
     const send = await fillBridge(page, "COS: Home → Remote", "30");
-    await see(page, "Tried on both chains: they accept it now.");
+    await see(page, "Simulation passed on both chains.");
     await see(page, /^about \d+ (second|minute)s?$/);
     restore = resetFee;
     during(SEND, raiseFee);
     await pay(send);
-    await page.getByRole("alert").getByText("The fee has changed since it was shown.").waitFor(SLOW);
+    await page.getByRole("alert").getByText("does not match the current bridge fee").waitFor(SLOW);
     wallet.onPrompt = () => undefined;
     await see(page, "0.0001 BNB");
     await sendAcross(send);

@@ -64,7 +64,7 @@ async function fill(page: Page, from: string, to: string, amount: string, receiv
   await whileWatching(page, items.waitFor(SLOW));
   expect(await items.locator("option").count(), "no bound item is offered").to.equal(1);
   await page.getByLabel("Amount").fill(amount);
-  await page.getByLabel("Receiver").fill(receiver);
+  await page.getByLabel("Recipient").fill(receiver);
   return button(page, `Send to ${to}`);
 }
 
@@ -78,10 +78,10 @@ describe("An item", () => {
       const send = await fill(page, "Home", "Remote", "2");
       await audit(page, "items-bridge");
       await pay(send);
-      await see(page.getByRole("dialog"), /2 item 2 of game \d+ on Remote/);
+      await see(page.getByRole("dialog"), /2 × Item #2 \(game \d+\) on Remote/);
       await picture(page, "items-review");
       await confirm(page);
-      await position(page, /^2 item.*to Remote/).waitFor(SLOW);
+      await position(page, /^2 × Item.*to Remote/).waitFor(SLOW);
 
       // The receiver becomes a contract after the page has tried the delivery.
       const receiver = getCreateAddress({ from: await stranger.getAddress(), nonce: 0 });
@@ -91,20 +91,20 @@ describe("An item", () => {
       await confirm(page);
       await page.waitForURL(/\/wallet$/);
       await (await fill(page, "Home", "Remote", "1", receiver)).click();
-      await see(page, "The receiver does not accept items.");
+      await see(page, "The recipient cannot receive items.");
 
       await open(page, "Wallet");
-      await whileWatching(page, balance(page, "On Remote").getByText("2 item 2").waitFor(SLOW));
+      await whileWatching(page, balance(page, "On Remote").getByText("2 × Item #2").waitFor(SLOW));
       await sendAcross(await fill(page, "Remote", "Home", "2"));
-      await whileWatching(page, button(page, /^Reclaim 1 item/).waitFor(SLOW));
+      await whileWatching(page, button(page, /^Reclaim 1 × Item/).waitFor(SLOW));
       await audit(page, "items-wallet");
-      await link(page.locator(".positions"), /^1 item/).click();
+      await link(page.locator(".positions"), /^1 × Item/).click();
       await link(page, /^1 × item #?2\b.* \(?game \d+\)?$/i).waitFor(SLOW);
       await whileWatching(page, button(page, "Reclaim tokens").waitFor(SLOW));
       await picture(page, "items-message");
       await page.goto("/wallet");
-      await act(button(page, /^Reclaim 1 item/));
-      await whileWatching(page, balance(page, "On Home").getByText("5 item 2").waitFor(SLOW));
+      await act(button(page, /^Reclaim 1 × Item/));
+      await whileWatching(page, balance(page, "On Home").getByText("5 × Item #2").waitFor(SLOW));
       expect(await network.home.deployment.games?.assets.balanceOf(holder, id)).to.equal(5n);
       await leave();
     } finally {

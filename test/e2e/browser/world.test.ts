@@ -158,9 +158,9 @@ describe("The world", () => {
     await button(ada, "More").click();
     await button(ada, "Sell").click();
     await ada.getByLabel("Price").fill("0.5");
-    await button(ada, "Go on").click();
+    await button(ada, "Continue").click();
     // The market's approval, and the offer.
-    for (const title of [/^Let the market/, /^Sell Parcel 0, 1 for/])
+    for (const title of [/^Approve the marketplace/, /^Sell Parcel 0, 1 for/])
       await button(ada.getByRole("dialog", { name: title }), "Confirm").click();
     await ada.getByRole("dialog").waitFor({ state: "detached" });
     await travel(bob, 0, 0);

@@ -73,11 +73,11 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await position(page, "40 GOLD to Remote").waitFor();
     await expectAccessible(page);
     await open(page, "Earn", "Nodes");
-    await act(button(page, /^Lock 1 BNB/));
+    await act(button(page, /^Stake 1 BNB/));
     const isOpen = await local.network.home.deployment.nodeStaking?.coreOpen();
-    await see(region(page, "Core node"), isOpen ? "Lock 100 BNB" : "Core nodes open once");
+    await see(region(page, "Core node"), isOpen ? "Stake 100 BNB" : "Core nodes open once");
     await delegate(page, "1000", (await local.network.home.deployment.validatorRegistry?.operators())?.[0]);
-    await position(page, "1,000 COS with validator").waitFor();
+    await position(page, "1,000 COS delegated to").waitFor();
     await expectAccessible(page);
   });
 
@@ -112,7 +112,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     // Leaves the sequencer a batch of the old time.
     await page.request.post("/sponsor/fund", { data: { address } });
     await page.goto("/account");
-    await act(button(page, "Let two years pass"));
+    await act(button(page, "Skip 2 years"));
     await open(page, "Earn");
     const closed = await liveness.queryFilter(liveness.filters.PeriodClosed(), paused);
     const paying = closed.find(({ args }) => args.period > periodBefore + A_DAY_OF_PERIODS && args.signed.length > 0);
@@ -122,21 +122,21 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await act(button(node, /^Claim/));
     await act(button(page, "Settle past weeks"));
     const before = await home.provider.getBalance(address);
-    await act(button(page, /^Collect [\d.]+ BNB$/));
+    await act(button(page, /^Claim [\d.]+ BNB$/));
     expect((await home.provider.getBalance(address)) > before).to.equal(true);
-    await see(region(page, "Everybody together").locator("div", { hasText: "revenue" }), /BNB$/);
-    await act(button(node, /^Lock again until/));
+    await see(region(page, "Network totals").locator("div", { hasText: "revenue" }), /BNB$/);
+    await act(button(node, /^Restake until/));
     await see(node, "Locked until");
-    await act(button(position(page, "with validator"), /^Claim/));
+    await act(button(position(page, "delegated to"), /^Claim/));
     await act(button(page, /^Undelegate/));
     await open(page, "Wallet");
-    await see(balance(page, "Ready to play"), /^1 BNB/);
+    await see(balance(page, "Game balance"), /^1 BNB/);
     await see(region(page, "Activity"), "+1 BNB");
   });
 
   it("lets two more years pass, withdraws the node, and still brings the token back and plays on layer 2", async () => {
     await page.goto("/account");
-    await act(button(page, "Let two years pass"));
+    await act(button(page, "Skip 2 years"));
     await open(page, "Earn");
     const { provider } = local.network.home;
     const before = await provider.getBalance(address);
@@ -190,9 +190,9 @@ describe("A newcomer with nothing but a phone's browser", () => {
     const slashing = home.deployment.slashing!.connect(home.account(ACCOUNTS.bob));
     await (await slashing.proveMessages(target, signed(id("one")), signed(id("other")), AMPLE_GAS)).wait();
     await open(page, "Earn");
-    await see(position(page, "800 COS leaving"), "This validator was slashed by 20 %");
+    await see(position(page, "800 COS unbonding"), "This validator has been slashed by 20 %");
     await act(button(page, "Withdraw 800 COS"));
-    await position(page, "leaving").waitFor({ state: "detached" });
+    await position(page, "unbonding").waitFor({ state: "detached" });
   });
 
   it("finds the slash in the explorer, with both headers that the validator signed", async () => {

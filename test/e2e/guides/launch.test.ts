@@ -155,12 +155,12 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     await until("the site behind Caddy", async () => (await ada.goto("/"))?.ok() === true, START_MS);
     await meet(ada, bob, "liars-dice");
     await playDice([ada, bob]);
-    await ada.getByText(/^You staked/).waitFor();
+    await ada.getByText(/^You wagered/).waitFor();
     const receiver = Wallet.createRandom().address;
     const [, promised] = await cashOut(ada, receiver);
     const began = performance.now();
     await ada.getByText("Paid", { exact: true }).waitFor(SLOW);
-    console.log(`      from "Cash out" to coins on layer 1: ${Math.round((performance.now() - began) / 1_000)} s`);
+    console.log(`      from "Withdraw" to coins on layer 1: ${Math.round((performance.now() - began) / 1_000)} s`);
     await expectAccessible(ada);
     expect(await provider.getBalance(receiver)).to.equal(promised);
   });
@@ -197,7 +197,7 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
       [ada, 2],
     ] as const)
       await mark(page, cell);
-    await ada.getByText("You staked 0.001 tBNB, and got 0.002 tBNB.").waitFor();
+    await ada.getByText("You wagered 0.001 tBNB and received 0.002 tBNB.").waitFor();
 
     // A service that dies is started again. Meanwhile the second site's sponsor takes the lease back.
     doomed = startSecond();

@@ -4,6 +4,7 @@ import {
   amountText,
   amountTextUp,
   exactAmount,
+  exactText,
   formatDecimal,
   parseAmount,
   parseAmountOrZero,
@@ -36,6 +37,11 @@ describe("A holder's amount", () => {
       const unit = { ...COS, decimals };
       expect([amountText(amount, unit), amountTextUp(amount, unit)]).to.deep.equal([`${down} COS`, `${up} COS`]);
     }
+  });
+
+  it("is written as a quantity of an item", () => {
+    const sword = { symbol: "Sword", decimals: 0, isItem: true };
+    expect([amountText(1_200n, sword), exactText(1n, sword)]).to.deep.equal(["1,200 × Sword", "1 × Sword"]);
   });
 
   it("is refused if it is none, or could mean two things", () => {

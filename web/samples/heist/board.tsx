@@ -24,17 +24,17 @@ mount(heist, simpleHeist, ({ table, view, choices, choose }) => {
     (side, at) => `${names[at]} ${side.score}; ${say("thieves", "盗贼")} ${strengths(side)}.`,
   );
   const taker = names[own.last > other.last ? 0 : 1];
-  const whose = table.seat === null ? taker?.toLowerCase() : own.last > other.last ? "yours" : "theirs";
+  const outcome = table.seat !== null && own.last > other.last ? "you win" : `${taker?.toLowerCase()} wins`;
   const last =
     own.last === other.last
-      ? say(`${own.last} against ${other.last}: a tie. `, `${own.last} 对 ${other.last}，平手。`)
-      : say(`${own.last} against ${other.last}: ${whose}. `, `${own.last} 对 ${other.last}，${taker}得手。`);
+      ? say(`${own.last} vs. ${other.last}: tie. `, `${own.last} 对 ${other.last}，平手。`)
+      : say(`${own.last} vs. ${other.last}: ${outcome}. `, `${own.last} 对 ${other.last}，${taker}得手。`);
   return (
     <div class="heist">
       <div class="stage" ref={stage} role="img" aria-label={scene.join(" ")} />
       <p aria-live="polite">
         {own.last > 0 && last}
-        {table.shares === null && say(`Who goes for ${view.loot}?`, `派谁去夺这 ${view.loot} 点？`)}
+        {table.shares === null && say(`Next safe: ${view.loot}.`, `派谁去夺这 ${view.loot} 点？`)}
       </p>
       {table.seat !== null && table.shares === null && (
         <div class="crew">

@@ -79,8 +79,8 @@ function Board(props: Props) {
         )}
       </p>
       <p class="bids">
-        {say(`${total} dice in all`, `共 ${total} 颗骰子`)}
-        {earlier.length > 0 && ` · ${say("before", "之前")}: ${earlier.join(", ")}`}
+        {say(`${total} dice in play`, `共 ${total} 颗骰子`)}
+        {earlier.length > 0 && ` · ${say("earlier bids", "之前")}: ${earlier.join(", ")}`}
       </p>
       {own.length > 0 && <Bidding key={`${round} ${bid?.quantity} ${bid?.face}`} {...props} own={own} total={total} />}
     </div>
@@ -94,22 +94,21 @@ function Showdown({
 }: Pick<Props, "table"> & { readonly showdown: LiarsDiceShowdown; next(): void }) {
   const { hands, quantity, face, bidder, loser } = showdown;
   const [found, name] = [hands.flat().filter((die) => die === face).length, nameOf(loser, table)];
-  const loses =
-    loser === table.seat ? "You lose a die." : name === "Them" ? "They lose a die." : `${name} loses a die.`;
+  const loses = loser === table.seat ? "You lose a die." : `${name} loses a die.`;
   return (
     <div class="liars-dice">
       <Cups table={table} hands={hands} showdown={showdown} />
       <div role="status">
         <p>
-          {say("The doubted bid, ", "被质疑的叫点，")}
+          {say("Challenged bid by ", "被开的叫点，")}
           {nameOf(bidder, table).toLowerCase()}
           {say(": ", "：")}
           {quantity} × <Die face={face} />
         </p>
         <p class="verdict">
           {found < quantity
-            ? say(`Only ${found}.`, `只有 ${found} 颗。`)
-            : say(`There are ${found}.`, `确有 ${found} 颗。`)}{" "}
+            ? say(`A bluff: ${found} on the table.`, `只有 ${found} 颗。`)
+            : say(`The bid holds: ${found} on the table.`, `确有 ${found} 颗。`)}{" "}
           {say(loses, `${name}失去一颗骰子。`)}
         </p>
       </div>
@@ -169,7 +168,7 @@ function Bidding({
           +
         </button>
         <button disabled={!choices.includes("doubt")} onClick={() => choose("doubt")}>
-          {say("Doubt it", "质疑")}
+          {say("Liar!", "开")}
         </button>
       </div>
     </>

@@ -34,8 +34,8 @@ mount(rockPaperScissors, simpleRockPaperScissors, ({ table, view, seen, choices,
   const words = hands && [own, 1 - own].map((player) => wordFor(hands[player] as Choice));
   const verdict =
     winner === undefined
-      ? say("a draw", "平局")
-      : say(`a point for ${nameOf(winner, table).toLowerCase()}`, `${nameOf(winner, table)}得分`);
+      ? say("draw", "平局")
+      : say(`point to ${nameOf(winner, table).toLowerCase()}`, `${nameOf(winner, table)}得分`);
   return (
     <div class="hands">
       <p>{say(`Round ${round} of ${view.rounds}`, `第 ${round} 局，共 ${view.rounds} 局`)}</p>
@@ -50,7 +50,7 @@ mount(rockPaperScissors, simpleRockPaperScissors, ({ table, view, seen, choices,
       </div>
       <p aria-live="polite">
         {words
-          ? say(`${words[0]} against ${words[1]?.toLowerCase()}: ${verdict}`, `${words.join("对")}：${verdict}`)
+          ? say(`${words[0]} vs. ${words[1]?.toLowerCase()}: ${verdict}`, `${words.join("对")}：${verdict}`)
           : "\u00a0"}
       </p>
       {table.seat !== null && table.shares === null && (

@@ -21,7 +21,7 @@ export const say = (english: string, chinese: string): string =>
 /** Names a seat as the player at `seat` would. */
 export function nameOf(player: number, { seat, seats }: BoardTable): string {
   if (player === seat) return say("You", "你");
-  return seats === 2 && seat !== null ? say("Them", "对方") : say(`Player ${player + 1}`, `玩家 ${player + 1}`);
+  return seats === 2 && seat !== null ? say("Opponent", "对方") : say(`Player ${player + 1}`, `玩家 ${player + 1}`);
 }
 
 /** Draws each table by a component, and makes the moves that need no person. */
@@ -35,7 +35,7 @@ export function mount<View, Choice>(
     document.documentElement.lang = table.language;
     moveUnasked(game, table, bot).catch(() => {
       const text = say(
-        "You chose on another device. Only there it can be shown.",
+        "You made this move on another device. Reveal it from that device.",
         "你的选择是在另一台设备上做出的，只能在那里揭示。",
       );
       render(<p role="alert">{text}</p>, document.body);

@@ -10,8 +10,8 @@ const Mark = ({ player }: { readonly player: number }) => (
 );
 
 function holderOf(mark: number | undefined, seat: number | null): string {
-  if (mark === undefined) return say("free", "空");
-  if (seat === null) return mark === 0 ? say("cross", "叉") : say("ring", "圈");
+  if (mark === undefined) return say("empty", "空");
+  if (seat === null) return mark === 0 ? say("X", "叉") : say("O", "圈");
   return mark === seat ? say("yours", "你的") : say("theirs", "对方的");
 }
 

@@ -26,7 +26,7 @@ export function SiteFrame({ children, title, ...link }: FrameProps) {
     <>
       <Title text={title} {...link} />
       <Starting />
-      {site === undefined && readyNetwork() !== undefined && <p>{t("This site is for playing only.")}</p>}
+      {site === undefined && readyNetwork() !== undefined && <p>{t("This site only offers games.")}</p>}
       {user && <Unfinished key={user.address} user={user} />}
       {site && <div key={site.network.id}>{children}</div>}
     </>
@@ -39,7 +39,7 @@ export function AccountFrame({ Content, ...frame }: FrameProps & { readonly Cont
   return (
     <SiteFrame {...frame}>
       {user === undefined ? (
-        <Empty text={t("Nobody is signed in here. If you have been here before, your coins are waiting.")}>
+        <Empty text={t("Sign in to see your balance, or create an account.")}>
           <SignInButton />
         </Empty>
       ) : (
@@ -50,5 +50,5 @@ export function AccountFrame({ Content, ...frame }: FrameProps & { readonly Cont
 }
 
 export const SignInButton = () => (
-  <ActionForm look="primary" label={t("Sign in, or begin")} action={async () => void (await requireAccount())} />
+  <ActionForm look="primary" label={t("Sign in or sign up")} action={async () => void (await requireAccount())} />
 );

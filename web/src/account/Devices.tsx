@@ -22,16 +22,16 @@ export function Devices({ user }: AccountProps) {
   return (
     <Section title={t("Devices and keys")}>
       <p class="muted">
-        {t("Each key plays for you within its budget. Revoke the key of a device that you have lost.")}
+        {t("Each key can play for you within its spending limit. If you lose a device, revoke its key.")}
       </p>
       <Age of={query} source={t("Layer 2")} />
-      {keys?.length === 0 && <p>{t("No device may play for you yet.")}</p>}
+      {keys?.length === 0 && <p>{t("No devices are authorized to play for you.")}</p>}
       <ul class="rows">
         {keys?.map(({ address: key, account, budget, asset, expiry, gameId }) => {
           const [amount, day] = [amountText(budget, unitOf(site, asset)), dayText(expiry)];
           const revoke = async (): Promise<string> => {
             await (await l2Account(user, account)).revokeKey(key);
-            return t("The key is revoked");
+            return t("Key revoked");
           };
           return (
             <Row
@@ -39,7 +39,7 @@ export function Devices({ user }: AccountProps) {
               title={
                 gameId !== 0n ? <GameName id={Number(gameId)} /> : key === own ? t("This browser") : t("Another device")
               }
-              detail={t("It may stake {amount} more, until {day}.", { amount, day })}
+              detail={t("Can wager {amount} more until {day}.", { amount, day })}
             >
               <ActionForm label={t("Revoke")} action={revoke} />
             </Row>

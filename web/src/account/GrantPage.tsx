@@ -17,12 +17,12 @@ import { AccountFrame, type AccountProps } from "./AccountFrame";
 
 const DAY_SECONDS = 86_400;
 const REJECTIONS: Readonly<Record<string, string>> = {
-  FOREIGN_KEY: t("This game asks for a key that is not its own. Nothing was granted."),
-  NO_FREE_SLOT: t("Your account has four keys already. Revoke one on its page."),
+  FOREIGN_KEY: t("This game requested a key that does not belong to it. No access was granted."),
+  NO_FREE_SLOT: t("Your account already has the maximum of four keys. Revoke one on the Account page."),
 };
 
 /** The page that `cos-gamenet bridge` links to: it grants a program's key one game, a budget and a day. */
-export const GrantPage = () => <AccountFrame title={t("Let a program play")} back="/account" Content={Grant} />;
+export const GrantPage = () => <AccountFrame title={t("Authorize a game client")} back="/account" Content={Grant} />;
 
 function Grant({ user }: AccountProps) {
   const { key = "", game: path = "0" } = useLocation().query;
@@ -35,27 +35,29 @@ function Grant({ user }: AccountProps) {
     const expiry = await after(site.server, DAY_SECONDS);
     await review({
       ...{
-        title: t("Let a program play {name}", { name }),
+        title: t("Authorize a client to play {name}", { name }),
         to: key,
         when: t("Until {time}.", { time: momentText(expiry) }),
       },
-      leaves: t("at most {amount}", { amount: exactText(budget, nativeToken()) }),
-      warning: t("Confirm only if a program on your own device has shown this link. It can lose the whole budget."),
+      leaves: t("up to {amount}", { amount: exactText(budget, nativeToken()) }),
+      warning: t(
+        "Confirm only if this link came from a game client on your own device. The client can lose the entire spending limit.",
+      ),
     });
     const owner = { address, signer: () => l2Signer(user) };
     await grantGameKey(site.server, site.network, owner, { key, expiry, budget, gameId: game.id }).catch((cause) => {
       const sentence = REJECTIONS[cause.code];
       throw sentence === undefined ? cause : new UserFacingError(dynamicCode(cause.code), sentence, { cause });
     });
-    return t("The program may play now");
+    return t("Game client authorized");
   };
   return (
     <div class="column">
-      <ActionForm look="primary" label={t("Allow it for a day")} action={action}>
+      <ActionForm look="primary" label={t("Authorize for 1 day")} action={action}>
         <Terms of={{ [t("Game")]: name }} />
         {game.isListed && (
           <AmountField
-            label={t("Budget for stakes; empty for free tables only")}
+            label={t("Spending limit (leave empty for free games only)")}
             value={typed}
             unit={nativeToken()}
             held={undefined}

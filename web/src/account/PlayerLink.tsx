@@ -9,7 +9,7 @@ import { isSameAddress } from "../ui/text";
 export function nameOf(owner: string): string {
   if (isSameAddress(remembered.value?.address, owner)) return t("You");
   const name = knownName(owner) ?? owner.slice(0, 6);
-  return readyNetwork()?.bots?.includes(owner) ? t("Program {name}", { name }) : name;
+  return readyNetwork()?.bots?.includes(owner) ? t("Bot {name}", { name }) : name;
 }
 
 export const PlayerLink = ({ owner }: { readonly owner: string }) => (

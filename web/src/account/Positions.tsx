@@ -48,7 +48,7 @@ export function Positions({ rows, now = 0n }: PositionsProps) {
               <progress
                 max={Number(lock.until - lock.from)}
                 value={Number(now - lock.from)}
-                aria-label={t("Time passed: {title}", { title })}
+                aria-label={t("Time elapsed: {title}", { title })}
               />
               <span>{dayText(lock.from)}</span>
               <span>{dayText(lock.until)}</span>

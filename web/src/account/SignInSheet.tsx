@@ -38,7 +38,10 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
   const find = async (): Promise<void> => {
     const secret = await askPasskey(passkeyDomain());
     if (secret === undefined)
-      throw new UserFacingError("NO_SECRET", t("That passkey gives no key on this device. Use your twelve words."));
+      throw new UserFacingError(
+        "NO_SECRET",
+        t("That passkey cannot unlock an account on this device. Use your recovery phrase instead."),
+      );
     await signInByPasskey(secret);
   };
   const create = async (): Promise<void> => {
@@ -47,7 +50,7 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
   };
   return (
     <div class="stack" aria-busy={isBusy}>
-      <p>{t("Have you been here before, also on another device? Then your coins are waiting.")}</p>
+      <p>{t("Already have an account? Sign in from any device.")}</p>
       {hasPasskeys() && <button onClick={() => run(find)}>{t("Use my passkey")}</button>}
       {/* Words are never typed on a page with a board. The sheet stays open over the next page. */}
       <a
@@ -56,21 +59,21 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
         href={document.querySelector("iframe") ? "/account" : location.href}
         onClick={() => go("known words")}
       >
-        {t("Use my twelve words")}
+        {t("Use my recovery phrase")}
       </a>
       <button class="primary" onClick={() => run(create)}>
-        {t("I am new here")}
+        {t("Create account")}
       </button>
       {hasPasskeys() && (
-        <p class="muted">{t("Your device asks twice: to make a passkey, and to see that it works.")}</p>
+        <p class="muted">{t("Your device will prompt you twice: to create a passkey, then to test it.")}</p>
       )}
       <Failure problem={problem} />
       {problem !== undefined && (
         <button class="plain" onClick={() => go("new words")}>
-          {t("Begin without a passkey")}
+          {t("Continue without a passkey")}
         </button>
       )}
-      {site && <p>{t("Or with a wallet:")}</p>}
+      {site && <p>{t("Or connect a wallet:")}</p>}
       {site && <WalletPicker site={site} use={({ address }, wallet) => remember({ address, wallet })} />}
     </div>
   );
@@ -79,8 +82,8 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
 function KnownWords() {
   const words = useSignal("");
   return (
-    <ActionForm look="primary" label={t("Find my coins")} action={() => signInByWords(words.value)}>
-      <TextArea label={t("Your twelve words")} value={words} />
+    <ActionForm look="primary" label={t("Restore account")} action={() => signInByWords(words.value)}>
+      <TextArea label={t("Your recovery phrase")} value={words} />
     </ActionForm>
   );
 }
@@ -98,7 +101,7 @@ function NewWords() {
     if (typed[0] !== list[first] || typed[1] !== list[second])
       throw new UserFacingError(
         "RECOVERY_PHRASE_MISMATCH",
-        t("These are other words. See all twelve again, and correct your sheet."),
+        t("Those words do not match. View the recovery phrase again and check your copy."),
       );
     await signInByWords(words);
   };
@@ -107,23 +110,23 @@ function NewWords() {
       <div class="stack">
         <p>
           {t(
-            "Without a passkey, these twelve words are your key. Write them on paper: whoever has them has your coins.",
+            "This is your recovery phrase. Write down the 12 words and keep them secret. Anyone who has them can take your funds.",
           )}
         </p>
         <WordList words={words} />
         <button class="primary" onClick={() => (isWritten.value = true)}>
-          {t("I have written them down")}
+          {t("I wrote it down")}
         </button>
       </div>
     );
   }
   return (
     <ActionForm look="primary" label={t("Finish")} action={finish}>
-      <TextField label={t("Word {first} on your sheet", { first: first + 1 })} value={one} />
-      <TextField label={t("Word {second} on your sheet", { second: second + 1 })} value={other} />
+      <TextField label={t("Word #{first}", { first: first + 1 })} value={one} />
+      <TextField label={t("Word #{second}", { second: second + 1 })} value={other} />
       <p>
         <button type="button" class="plain" onClick={() => (isWritten.value = false)}>
-          {t("See the words again")}
+          {t("View the phrase again")}
         </button>
       </p>
     </ActionForm>

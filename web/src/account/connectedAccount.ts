@@ -21,7 +21,7 @@ export const connectedAccount = computed(() => {
 /** Returns the holder, and asks a visitor to sign in first. Rejects with `CANCELLED`. */
 export async function requireAccount(): Promise<ConnectedAccount> {
   if (remembered.value === undefined) await (await import("./SignInSheet")).signIn();
-  if (connectedAccount.value === undefined) throw new UserFacingError("NO_SITE", t("This site is for playing only."));
+  if (connectedAccount.value === undefined) throw new UserFacingError("NO_SITE", t("This site only offers games."));
   return connectedAccount.value;
 }
 
@@ -34,7 +34,7 @@ function walletOf(site: Site, { wallet: id }: Remembered): Wallet {
     if (choice !== undefined) return choice.open();
     throw new UserFacingError(
       "NO_WALLET",
-      t("This account’s wallet is not in this browser. Switch it on, and try again."),
+      t("This account’s wallet was not found in this browser. Enable it and try again."),
     );
   };
   return {

@@ -17,7 +17,10 @@ export function walletSecret(user: ConnectedAccount): OwnerSecret {
   const sign = async (data: TypedData): Promise<Signature> => {
     const signature = await signTyped(user, user.site.home, data);
     if (/^0x\w{128,130}$/.test(signature)) return Signature.from(signature);
-    throw new UserFacingError("NO_KEY", t("An account that is a contract has no secret for this. Sign in with a key."));
+    throw new UserFacingError(
+      "NO_KEY",
+      t("Smart contract accounts cannot use this feature. Sign in with a passkey or a regular wallet."),
+    );
   };
   return {
     material: async (data) => (await sign(data)).compactSerialized,

@@ -66,14 +66,16 @@ export async function becomePlayer(settings: TableSettings, signal: AbortSignal)
   if (game === undefined) throw new ServerError("NO_GAME");
   const [pot = 0n] = paidOf(stake, game.rakeBps, [10_000n, ...Array<bigint>(settings.seats - 1).fill(0n)]);
   const [amount, whole] = [exactText(stake, nativeToken()), money(BUDGET_STAKES * stake)];
-  const grant = t("You also allow this browser to stake {whole} in all.", { whole });
+  const grant = t("You also authorize this browser to wager up to {whole} in total.", { whole });
   await review({
     title: t("Play for {amount}", { amount }),
     leaves: amount,
     arrives: t("{pot} if you win", { pot: exactText(pot, nativeToken()) }),
-    when: `${t("Once all players are here.")} ${(known?.budget ?? 0n) < stake ? grant : ""}`,
+    when: `${t("When all players have joined.")} ${(known?.budget ?? 0n) < stake ? grant : ""}`,
     fee:
-      game.rakeBps === 0 ? t("None") : t("The studio keeps {share} of the pot.", { share: percentText(game.rakeBps) }),
+      game.rakeBps === 0
+        ? t("None")
+        : t("The developer keeps {share} of the pot.", { share: percentText(game.rakeBps) }),
   });
   return enter(server, ready, owner, store, stake);
 }

@@ -19,7 +19,7 @@ export function AccountBar() {
     return (
       <div class="account" data-account={address}>
         {standing !== undefined && (
-          <a class="button" href="/wallet" translate={false} title={t("Ready to play")}>
+          <a class="button" href="/wallet" translate={false} title={t("Game balance")}>
             <Icon name="play" />
             {amountText(standing.nativeBalance, nativeToken())}
           </a>
@@ -42,7 +42,7 @@ export function AccountBar() {
   return (
     <div class="account">
       <button disabled={!readyNetwork()} onClick={() => (hasFailed.value ? location.reload() : void open())}>
-        {hasFailed.value ? t("No connection: reload") : t("Sign in")}
+        {hasFailed.value ? t("Offline: reload") : t("Sign in")}
       </button>
     </div>
   );

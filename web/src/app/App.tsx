@@ -95,9 +95,7 @@ function Shell() {
       </header>
       {isUnavailable.value && (
         <p class="halt" role="alert">
-          {t(
-            "This site’s server does not answer. Your coins and moves are kept, and this page connects again by itself.",
-          )}
+          {t("This site’s server is not responding. Your funds and moves are safe. Reconnecting…")}
         </p>
       )}
       {network.value?.state === "ready" && <Halts />}
@@ -120,7 +118,7 @@ function Footer() {
   return (
     <footer>
       <span>
-        {now?.name} {now?.state === "ready" && now.isTestnet && t("(coins here are for trying, and worth nothing)")}
+        {now?.name} {now?.state === "ready" && now.isTestnet && t("(testnet: funds have no value)")}
       </span>
       <a href="/explorer/roles">{t("Risks")}</a>
       <a href="/explorer/operations">{t("Status")}</a>
@@ -146,14 +144,14 @@ function Boundary({ children }: { readonly children: ComponentChildren }) {
   if (error === undefined) return <>{children}</>;
   return (
     <section role="alert">
-      <h1>{t("This page has failed.")}</h1>
+      <h1>{t("Something went wrong")}</h1>
       <p>
-        {t("Your coins and moves are kept. If it fails again, tell the site’s operator: {error}", {
+        {t("Your funds and moves are safe. If this happens again, tell the site operator: {error}", {
           error: String(error).slice(0, 200),
         })}
       </p>
       <button class="primary" onClick={() => location.reload()}>
-        {t("Load it again")}
+        {t("Reload")}
       </button>
     </section>
   );

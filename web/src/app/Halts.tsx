@@ -9,8 +9,8 @@ export function Halts() {
   const [error] = useErrorBoundary() as [unknown, unknown];
   if (error === undefined) return <FirstHalt />;
   return (
-    <aside class="halt" aria-label={t("Index")}>
-      {t("This site’s index gives unreadable answers, so a halt would not be shown here. Tell the site’s operator.")}
+    <aside class="halt" aria-label={t("Indexer")}>
+      {t("The indexer is sending invalid data, so outage alerts are unavailable. Tell the site operator.")}
     </aside>
   );
 }
@@ -23,7 +23,7 @@ function FirstHalt() {
     <aside class="halt" aria-label={t("Halted")}>
       <strong lang="en">{first.what}.</strong> {t(first.meaning)}{" "}
       {first.since !== undefined && t("Since {time}.", { time: momentText(first.since) })}{" "}
-      {failure !== undefined && t("Last known at {time}.", { time: momentText(at) })}{" "}
+      {failure !== undefined && t("Last checked {time}.", { time: momentText(at) })}{" "}
       <a href="/explorer/operations">{more.length > 0 ? t("{count} more", { count: more.length }) : t("Details")}</a>
     </aside>
   );

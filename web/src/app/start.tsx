@@ -7,9 +7,9 @@ import { APPS } from "./apps";
 
 /** Names what this browser lacks, which would otherwise look like a failure of the server. */
 function obstacle(): string | undefined {
-  if (!isSecureContext) return t("Open this site by https://: browsers keep keys only there.");
+  if (!isSecureContext) return t("Open this site over https://. Browsers need it to store keys.");
   if ("timeout" in AbortSignal && "locks" in navigator) return undefined;
-  return t("This browser is too old for these pages. Update it; on an iPhone, update iOS.");
+  return t("This browser is too old. Update it, or update iOS on an iPhone.");
 }
 
 installApps(APPS);

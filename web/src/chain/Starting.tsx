@@ -11,9 +11,9 @@ export function Starting() {
     <section class="starting" role="status">
       <p>
         <strong>{t("The {name} is starting.", { name: now.name })}</strong>{" "}
-        {next && t("Now: {name}.", { name: next.name })} {t("You can practise meanwhile.")}
+        {next && t("Current step: {name}.", { name: next.name })} {t("You can practise while you wait.")}
       </p>
-      <progress max={now.steps.length} value={done} aria-label={t("Start of the network")} />
+      <progress max={now.steps.length} value={done} aria-label={t("Network startup")} />
     </section>
   );
 }

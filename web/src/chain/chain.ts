@@ -70,7 +70,7 @@ export async function requireOnBoth(origin: Chain, target: Chain, receiver: stri
 
 /** Says that the receiver of a transfer is a contract that does not exist on the target chain. */
 export const receiverMissingText = (target: Chain): string =>
-  t("The receiver is a contract that {name} does not have.", { name: target.name });
+  t("The recipient is a contract that does not exist on {name}.", { name: target.name });
 
 /** Executes a call without sending it, and returns its result or its gas. Throws Reverted. */
 export async function simulate(

@@ -4,66 +4,63 @@ import { t } from "../ui/language";
 
 /** A sentence for players about each error code of layer 2, the SDK and this site's server: cause and remedy. */
 const SENTENCES: Readonly<Record<string, string>> = {
-  SERVER_UNAVAILABLE: t("The server does not answer. Nothing is lost: try again in a moment."),
-  UPSTREAM_UNAVAILABLE: t("The game server does not answer. Nothing is lost: try again in a moment."),
-  RPC_UNAVAILABLE: t("The blockchain’s server does not answer. Nothing is lost: try again in a moment."),
-  SEQUENCER_UNAVAILABLE: t("The game server does not answer. Nothing is lost: try again in a moment."),
+  SERVER_UNAVAILABLE: t("The server is not responding. Try again in a moment."),
+  UPSTREAM_UNAVAILABLE: t("The game server is not responding. Your funds are safe. Try again in a moment."),
+  RPC_UNAVAILABLE: t("The blockchain node is not responding. Your funds are safe. Try again in a moment."),
+  SEQUENCER_UNAVAILABLE: t("The game server is not responding. Your funds are safe. Try again in a moment."),
   BUSY: t("The game server is starting or busy. Try again in a moment."),
-  RATE_LIMITED: t("That was a lot at once. Wait a few seconds and try again."),
-  STILL_SEATED: t("You still sit at a table. Finish it first: what you chose in secret is kept in this browser alone."),
-  NOT_DELIVERABLE: t("It cannot be delivered now: somebody was faster, or it waits for something else."),
-  NOT_A_FEE: t("Give an amount such as 0.0001, with at most twelve decimals."),
-  NO_GAME: t("This game is not on this network yet."),
-  NOBODY_SAT: t("The others did not sit down. Your stake comes back within a minute."),
-  TOO_SLOW: t("Your seat was not taken in time. Check your connection, and try again."),
-  REPLACED: t("You are waiting for a table in another tab now."),
-  NO_MARKET: t("This item has no market on layer 2 yet. Its studio can open one."),
-  BAD_ORDER: t("The market does not take this offer yet. Try again in a moment."),
-  TOO_MANY_ORDERS: t("You have twenty offers already. End one first."),
-  NO_ITEM: t("That item is not in the account that plays. Choose none, or another."),
-  FILES_UNAVAILABLE: t("The server of the games’ boards does not answer. Try again in a moment."),
-  NO_FUNDS: t("You have no coins here. Add some in your wallet."),
-  SPONSOR_UNAVAILABLE: t("The service that opens accounts and gives coins does not answer. Try again in a moment."),
+  RATE_LIMITED: t("Too many requests. Wait a few seconds and try again."),
+  STILL_SEATED: t(
+    "You have a game in progress. Finish it first, because your hidden moves are stored only in this browser.",
+  ),
+  NOT_DELIVERABLE: t(
+    "This message cannot be delivered now. It was already delivered, or is waiting for an earlier step.",
+  ),
+  NOT_A_FEE: t("Enter an amount such as 0.0001, with up to 12 decimal places."),
+  NO_GAME: t("This game is not available on this network yet."),
+  NOBODY_SAT: t("The other players did not join. Your wager will be refunded within a minute."),
+  TOO_SLOW: t("Joining the game timed out. Check your connection and try again."),
+  REPLACED: t("You are now waiting for a game in another tab."),
+  NO_MARKET: t("This item cannot be traded on layer 2 until its developer opens a market for it."),
+  BAD_ORDER: t("The marketplace cannot accept this listing yet. Try again in a moment."),
+  TOO_MANY_ORDERS: t("You already have the maximum of 20 listings. Cancel one first."),
+  NO_ITEM: t("That item is not in your game account. Choose another item, or play without one."),
+  FILES_UNAVAILABLE: t("The server that hosts the games is not responding. Try again in a moment."),
+  NO_FUNDS: t("You have no funds here. Make a deposit from the Wallet page."),
+  SPONSOR_UNAVAILABLE: t("The account service is not responding. Try again in a moment."),
   SPONSOR_BALANCE_LOW: t(
-    "This site has run out of coins for its guests. Tell its operator, or add your own in your wallet.",
+    "This site has run out of funds for new players. Tell the site operator, or deposit your own.",
   ),
-  BUDGET_SPENT: t(
-    "This site has spent today’s budget for guests. Come back tomorrow, or add your own coins in your wallet.",
-  ),
-  IP_RATE_LIMITED: t(
-    "Your network has had its share for today. Come back tomorrow, or add your own coins in your wallet.",
-  ),
-  WRONG_PHASE: t("Somebody was faster: this seat is taken."),
-  UNKNOWN_LEAF: t("This table is not there any more."),
-  UNKNOWN_L2_LEAF: t("This table is not there any more."),
-  UNDERFUNDED: t("Too few of your coins are ready to play. Press Add in your wallet."),
-  TERMS_CHANGED: t("This table is played for something else than was shown. Nothing was paid."),
-  RULES_REJECTED: t("The rules do not allow this move."),
-  WRONG_TIME: t("It is too late for this table, or games are halted. Choose a game again."),
-  GAME_RETIRED: t("This game takes no new stakes."),
-  OVER_BUDGET: t("This browser has used up its budget. Press the button again to renew it."),
-  FORGED: t("The game server does not accept this browser’s key. Load the page again."),
-  KEY_EXPIRED: t("You have not played here for a while. Press the button again."),
-  NONCE_WENT_BACK: t("The game server has forgotten what you signed last. Load the page again to go on."),
+  BUDGET_SPENT: t("This site has used today’s budget for new players. Try again tomorrow, or deposit your own funds."),
+  IP_RATE_LIMITED: t("Your IP address has reached today’s limit. Try again tomorrow, or deposit your own funds."),
+  WRONG_PHASE: t("Another player has already taken this seat."),
+  UNKNOWN_LEAF: t("This table no longer exists."),
+  UNKNOWN_L2_LEAF: t("This table no longer exists."),
+  UNDERFUNDED: t("Your game balance is too low. Make a deposit from the Wallet page."),
+  TERMS_CHANGED: t("This table’s wager or settings differ from what was shown. You were not charged."),
+  RULES_REJECTED: t("That move is not allowed."),
+  WRONG_TIME: t("This table has expired, or games are paused. Choose a game again."),
+  GAME_RETIRED: t("This game no longer accepts wagers."),
+  OVER_BUDGET: t("This browser has reached its spending limit. Try again to renew it."),
+  FORGED: t("The game server rejected this browser’s key. Reload the page."),
+  KEY_EXPIRED: t("Your session has expired. Try again to renew it."),
+  NONCE_WENT_BACK: t("The game server has no record of your last action. Reload the page to continue."),
   NONCE_MOVED: t(
-    "The game server did not confirm your last attempt, but may have carried it out. Nothing more was signed. Look at your coins and tables before you try again.",
+    "The game server did not confirm your last action, but may have processed it. Nothing else was signed. Check your balance and games before you try again.",
   ),
   KEY_MISMATCH: t(
-    "That is not the key of your coins. Use the passkey that you began with; or sign out, and sign in with your twelve words.",
+    "That key belongs to a different account. Use your original passkey, or sign out and sign in with your recovery phrase.",
   ),
-  BAD_WORDS: t("These are not your twelve words in their order. Compare each one with your sheet."),
+  BAD_WORDS: t("Invalid recovery phrase. Check the spelling and order of all 12 words."),
 };
 
 /** Explains an error in a sentence for players. */
 export function formatError(error: unknown): string {
   if (error instanceof DOMException && error.name === "NotAllowedError")
-    return t("You closed the passkey’s window, or this device has no passkey for this site.");
+    return t("The passkey prompt was cancelled, or this device has no passkey for this site.");
   if (error instanceof DOMException && error.name === "SecurityError")
-    return t("This site’s passkeys belong to another domain than this page has. Tell the site’s operator.");
-  return (
-    SENTENCES[codeOf(error) ?? ""] ??
-    t("Something went wrong here. Load the page again; your coins and moves are kept.")
-  );
+    return t("This site’s passkeys are configured for a different domain. Tell the site operator.");
+  return SENTENCES[codeOf(error) ?? ""] ?? t("Something went wrong. Your funds and moves are safe. Reload the page.");
 }
 
 /** Returns the innermost error code in a chain of causes. */

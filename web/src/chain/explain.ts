@@ -4,7 +4,7 @@ import { revertIn, type Reverted } from "./reverted";
 import { RpcError } from "./rpc";
 import { t } from "../ui/language";
 
-const UNAVAILABLE = t("The server does not answer. Nothing is lost: try again in a moment.");
+const UNAVAILABLE = t("The server is not responding. Try again in a moment.");
 
 const capitalized = (clause: string): string => clause.charAt(0).toUpperCase() + clause.slice(1);
 
@@ -29,7 +29,7 @@ export async function explain(error: unknown): Promise<string> {
   }
   if (error instanceof UserFacingError) return error.message;
   if (error instanceof RpcError)
-    return t("The blockchain’s server refuses: {message}", { message: error.message.slice(0, 200) });
+    return t("The blockchain node returned an error: {message}", { message: error.message.slice(0, 200) });
   return import("./errorMessages").then(
     ({ formatError }) => formatError(error),
     () => UNAVAILABLE,

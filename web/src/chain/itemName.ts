@@ -3,6 +3,13 @@ import { equipmentId, readAssetId } from "../../../protocol/game/assetId";
 import { ask, type Server } from "../../../sdk/site/server";
 import { appsOn, type Home } from "./webApps";
 import { i18n, t } from "../ui/language";
+import type { Unit } from "../ui/text";
+
+/** The parts of a site that are needed to name an item. */
+interface ItemSite {
+  readonly server: Server;
+  readonly home: Home;
+}
 
 const listedGames = new WeakMap<Server, Promise<readonly HostedGame[]>>();
 
@@ -22,10 +29,7 @@ function gamesOf(server: Server): Promise<readonly HostedGame[]> {
  * Names an item by its game's manifest, by the application that issued it, or else by its id. Only listed games count,
  * because anyone can publish a game with an item called "BNB".
  */
-export async function itemName(
-  { server, home }: { readonly server: Server; readonly home: Home },
-  id: bigint,
-): Promise<string> {
+export async function itemName({ server, home }: ItemSite, id: bigint): Promise<string> {
   for (const { id: gameId, manifest } of await gamesOf(server)) {
     const item = manifest.items.find(({ number }) => equipmentId(gameId, number) === id);
     if (item === undefined) continue;
@@ -36,11 +40,18 @@ export async function itemName(
   return (await Promise.all(names.map((name) => name.catch(() => undefined)))).find(Boolean) ?? nameById(id);
 }
 
+/** Returns the unit in which quantities of an item are shown. */
+export const itemUnit = async (site: ItemSite, id: bigint): Promise<Unit> => ({
+  symbol: await itemName(site, id),
+  decimals: 0,
+  isItem: true,
+});
+
 function nameById(id: bigint): string {
   const item = readAssetId(id);
-  if (item === undefined) return t("item {id}", { id });
-  const { kind, number, serial, gameId: game } = item;
+  if (item === undefined) return t("Item {id}", { id });
+  const { number, serial, gameId: game } = item;
   return item.unique
-    ? t("{kind} {number} no. {serial} of game {game}", { kind, number, serial, game })
-    : t("{kind} {number} of game {game}", { kind, number, game });
+    ? t("Item #{number}, no. {serial} (game {game})", { number, serial, game })
+    : t("Item #{number} (game {game})", { number, game });
 }

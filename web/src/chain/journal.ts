@@ -76,10 +76,13 @@ export class Journal {
     if (open === undefined) return;
     const sentence =
       open.state === "asked"
-        ? t("Your wallet has not answered about “{label}”. Look into it; if it sent nothing, press “Stop waiting”.", {
-            label: open.label,
-          })
-        : t("“{label}” is still on its way. Wait for it.", { label: open.label });
+        ? t(
+            "Your wallet has not responded to “{label}”. Check its activity. If it sent nothing, select “Stop waiting”.",
+            {
+              label: open.label,
+            },
+          )
+        : t("“{label}” is still pending. Wait for it to finish.", { label: open.label });
     throw new UserFacingError("STILL_OPEN", sentence);
   }
 

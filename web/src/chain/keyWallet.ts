@@ -53,7 +53,7 @@ export function keyWallet(site: Site, owner: Owner): Wallet {
           return send(site.chain(Number(request.chainId)), owner, request);
         }
         default:
-          throw new UserFacingError("UNSUPPORTED", t("This key cannot do that."));
+          throw new UserFacingError("UNSUPPORTED", t("This account does not support that action."));
       }
     },
   };
@@ -72,7 +72,7 @@ async function send(
   if (BigInt(gas) * BigInt(gasPrice) > MAX_FEE_WEI) {
     throw new UserFacingError(
       "GAS_PRICE_TOO_HIGH",
-      t("Gas is unusually expensive now. Nothing was sent: try again later."),
+      t("Gas fees are unusually high, so nothing was sent. Try again later."),
     );
   }
   const transaction = Transaction.from({
@@ -89,9 +89,12 @@ async function send(
   await rpc("eth_sendRawTransaction", transaction.serialized).catch((cause: unknown) => {
     // Without an answer its hash will show. A refusal proves nothing either: the endpoint has the signed transaction.
     if (!(cause instanceof RpcError)) return;
-    const sentence = t("The chain’s server refuses it ({message}), but may still have sent it.", {
-      message: cause.message.slice(0, 200),
-    });
+    const sentence = t(
+      "The blockchain node returned an error ({message}), but the transaction may still have been sent.",
+      {
+        message: cause.message.slice(0, 200),
+      },
+    );
     throw new UserFacingError("WALLET_FAILED", sentence, { cause });
   });
   return transaction.hash as string;

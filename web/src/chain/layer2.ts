@@ -15,7 +15,7 @@ import { Journal } from "./journal";
 import { Reverted } from "./reverted";
 import { nativeTokenOf, type Site, type Token } from "./site";
 import { balanceOf, spend } from "./spend";
-import { amountText, durationText, exactText, type Unit } from "../ui/text";
+import { amountText, amountTextUp, durationText, exactText, type Unit } from "../ui/text";
 import { requireFunds, type ConnectedAccount } from "./transact";
 import { signTyped } from "./wallet";
 import { t } from "../ui/language";
@@ -76,7 +76,10 @@ export async function l2Account(user: ConnectedAccount, index: number): Promise<
 /** Throws for an account that could not sign on layer 2. */
 export async function requireKey(site: Site, account: string): Promise<void> {
   if (!(await isContract(site.home, account))) return;
-  throw new UserFacingError("NOT_A_RECEIVER", t("That account is a contract, which cannot sign on layer 2."));
+  throw new UserFacingError(
+    "NOT_A_RECEIVER",
+    t("That account is a smart contract, which cannot sign layer 2 transactions."),
+  );
 }
 
 const challengeText = ({ network }: Site): string => durationText(BigInt(network.challengeSeconds));
@@ -112,17 +115,17 @@ export async function deposit(
   const value = fee + (token.address === ZeroAddress ? amount : 0n);
   const call = vaultOf(site).call("deposit", [asset, amount, to, balance], value);
   const terms = {
-    arrives: t("{amount}, ready to play", { amount: exactText(amount, token) }),
+    arrives: t("{amount} in your game balance", { amount: exactText(amount, token) }),
     to,
-    when: t("Within about a minute. Cashing out later can take {site}.", { site: challengeText(site) }),
-    fee: t("at most {amount}", { amount: amountText(fee, nativeTokenOf(site.home)) }),
+    when: t("In about a minute. Withdrawing later can take up to {site}.", { site: challengeText(site) }),
+    fee: t("up to {amount}", { amount: amountTextUp(fee, nativeTokenOf(site.home)) }),
   };
   const entry = await spend(user, {
     token,
     amount,
     call,
     terms,
-    label: t("Make {amount} ready to play", { amount: amountText(amount, token) }),
+    label: t("Deposit {what}", { what: amountText(amount, token) }),
   });
   // The receiver's page shows it as on its way.
   if (to !== address) new Journal(user.store, site.network.id, to).put(entry);
@@ -147,7 +150,7 @@ export async function takeFrom(
 /** Turns a failure into `MAYBE_SENT` if its transaction was signed: that may have arrived although the answer did not. */
 export function asMaybeSent(cause: unknown): unknown {
   if (!(cause instanceof SdkError) || cause.code === "L2_REJECTED" || cause.context.hash === undefined) return cause;
-  const sentence = t("This may have been sent. Look at your balance before you send it again.");
+  const sentence = t("This transaction may have been sent. Check your balance before you send it again.");
   return new UserFacingError("MAYBE_SENT", sentence, { cause });
 }
 
@@ -164,7 +167,7 @@ export async function inParts(
       const sent = amountText(totalOf(parts.slice(0, count)), unit);
       throw new UserFacingError(
         "PARTLY_SENT",
-        t("{sent} was sent, and the rest failed. Look at your balance.", { sent }),
+        t("{sent} was sent, but the rest failed. Check your balance.", { sent }),
         {
           cause,
         },

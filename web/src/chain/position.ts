@@ -5,7 +5,12 @@ export interface Amount extends Unit {
   readonly amount: bigint;
 }
 
-export const amountOf = (amount: bigint, { symbol, decimals }: Unit): Amount => ({ amount, symbol, decimals });
+export const amountOf = (amount: bigint, { symbol, decimals, isItem }: Unit): Amount => ({
+  amount,
+  symbol,
+  decimals,
+  ...(isItem && { isItem }),
+});
 
 /** Something of a holder that is locked, on its way, or waits to be taken. */
 export interface Position {

@@ -10,9 +10,9 @@ import { nameServiceOn } from "./webApps";
 /** Parses a typed receiver. Refuses the zero address, tokens and this network's contracts, which would keep what they get. */
 export function parseReceiver({ tokens, contracts, chains, network }: Site, text: string): string {
   const typed = text.trim();
-  if (typed === "") throw new UserFacingError("NOT_AN_ADDRESS", t("Give a name or an address."));
+  if (typed === "") throw new UserFacingError("NOT_AN_ADDRESS", t("Enter a name or address."));
   if (!typed.startsWith("0x") || !isAddress(typed)) {
-    throw new UserFacingError("NOT_AN_ADDRESS", t("That is not an address, or it has a typing error. Copy it again."));
+    throw new UserFacingError("NOT_AN_ADDRESS", t("Invalid address. Check it for typos, or copy it again."));
   }
   const known = [
     ...tokens.flatMap(({ address, exchange }) => [address, exchange]),
@@ -21,7 +21,10 @@ export function parseReceiver({ tokens, contracts, chains, network }: Site, text
     network.rollup,
   ];
   if (known.some((address) => isSameAddress(address, typed))) {
-    throw new UserFacingError("NOT_A_RECEIVER", t("That address is no person’s: what you send there would be lost."));
+    throw new UserFacingError(
+      "NOT_A_RECEIVER",
+      t("That address cannot receive funds. Anything sent to it would be lost."),
+    );
   }
   return getAddress(typed);
 }
@@ -47,7 +50,7 @@ export async function resolveAccount(site: Site, text: string, shown?: Account):
   if (name === undefined) return { address: parseReceiver(site, text) };
   const holder = await resolver.ownerOf(site, name);
   if (holder === undefined)
-    throw new UserFacingError("UNKNOWN_NAME", t("Nobody has the name {name}.", { name: names.format(name) }));
+    throw new UserFacingError("UNKNOWN_NAME", t("The name {name} is not registered.", { name: names.format(name) }));
   if (shown !== undefined && shown.address !== holder) throw nameMoved(names.format(name));
   return { address: parseReceiver(site, holder), name };
 }
@@ -55,7 +58,7 @@ export async function resolveAccount(site: Site, text: string, shown?: Account):
 const nameMoved = (name: string): UserFacingError =>
   new UserFacingError(
     "NAME_MOVED",
-    t("{name} has just changed hands. Nothing was signed: ask whom you mean before you go on.", { name }),
+    t("{name} has just changed owner, so nothing was signed. Check with the recipient before you continue.", { name }),
   );
 
 /** Returns a holder whose reviews show the receiver's name, and refuse it if it has changed hands when they are confirmed. */

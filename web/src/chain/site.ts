@@ -60,7 +60,7 @@ export class Site {
   chain(chainId: number): Chain {
     const found = this.chains.find((chain) => chain.chainId === chainId);
     if (found === undefined)
-      throw new UserFacingError("UNKNOWN_CHAIN", t("This site does not serve chain {chainId}.", { chainId }));
+      throw new UserFacingError("UNKNOWN_CHAIN", t("This site does not support chain {chainId}.", { chainId }));
     return found;
   }
 

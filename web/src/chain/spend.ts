@@ -80,7 +80,7 @@ export async function spend(user: ConnectedAccount, given: Spending): Promise<En
     if (error.code !== "PROPOSED") throw error;
     throw new UserFacingError(
       "PROPOSED",
-      t("Your account’s owners must sign the approval first. Then send this again."),
+      t("Your account’s owners must sign the approval first. Try again once they have."),
     );
   });
   return transact(reviewed, spending);

@@ -19,10 +19,10 @@ export const stakeText = ({ stake }: { readonly stake: string | bigint }): strin
 
 /** Says what a table's clock means. */
 export function clockText(settings: Pick<TableSettings, "moveSeconds"> & { readonly stake: string | bigint }): string {
-  if (!isFast(settings)) return t("Protected: an hour for each move. The game server cannot take your stake.");
+  if (!isFast(settings)) return t("Protected: 1 hour per move. The game server cannot take your wager.");
   return BigInt(settings.stake) === 0n
-    ? t("A minute for each move.")
-    : t("Fast: a minute for each move. You trust the game server with this one stake.");
+    ? t("1 minute per move.")
+    : t("Fast: 1 minute per move. You trust the game server with this wager only.");
 }
 
 /** Returns the secret of a new invitation. */

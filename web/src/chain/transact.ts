@@ -7,7 +7,7 @@ import { askedOf, type RpcTransaction } from "./outcome";
 import { Reverted } from "./reverted";
 import type { Review, Reviewer } from "../ui/review";
 import { nativeTokenOf, type Site } from "./site";
-import { amountText, exactText, type Unit } from "../ui/text";
+import { amountText, amountTextUp, exactText, type Unit } from "../ui/text";
 import { askWallet, prepareWallet, type WalletAccount } from "./wallet";
 import { t } from "../ui/language";
 
@@ -43,12 +43,17 @@ export function connectAccount(
 /** Throws `TOO_LITTLE` unless `held` covers `needed`. */
 export function requireFunds(held: bigint, needed: bigint, unit: Unit, place: string, purpose?: string): void {
   if (held >= needed) return;
-  const [has, lacks] = [amountText(held, unit), amountText(needed - held, unit)];
+  const [has, lacks] = [amountText(held, unit), amountTextUp(needed - held, unit)];
   throw new UserFacingError(
     "TOO_LITTLE",
     purpose
-      ? t("You have {has} on {place}, and need {lacks} more {purpose}.", { has, place, lacks, purpose })
-      : t("You have {has} on {place}, and need {lacks} more.", { has, place, lacks }),
+      ? t("Insufficient balance on {place}. You have {has} and need {lacks} more {purpose}.", {
+          has,
+          place,
+          lacks,
+          purpose,
+        })
+      : t("Insufficient balance on {place}. You have {has} and need {lacks} more.", { has, place, lacks }),
   );
 }
 
@@ -95,7 +100,7 @@ export async function transact(user: ConnectedAccount, { label, call, terms }: A
   if (!isHexString(hash, 32))
     throw new UserFacingError(
       "WALLET_FAILED",
-      t("Your wallet has named no transaction. Look into it before you try again."),
+      t("Your wallet did not return a transaction hash. Check its activity before you try again."),
     );
 
   const entry = await outcomeOf(user, journal.put({ ...asked, state: "sent", hash }));
@@ -117,15 +122,20 @@ export async function reviewSteps(user: ConnectedAccount, terms: Review): Promis
 const REPLACED = [
   "REPLACED",
   t(
-    "This transaction was replaced or given up, and may have been made. Look into your wallet before you send it again.",
+    "This transaction was replaced or is no longer tracked, but it may have gone through. Check your wallet before you send it again.",
   ),
 ] as const;
 const UNFINISHED: Readonly<Record<string, readonly [code: UserFacingErrorCode, sentence: string]>> = {
   proposed: [
     "PROPOSED",
-    t("Your account’s owners must sign this now. It is made once they have; do not send it again."),
+    t(
+      "Your account’s owners must now sign this transaction. It will go through once they do, so do not send it again.",
+    ),
   ],
-  cancelled: ["WALLET_CANCELLED", t("You cancelled it in your wallet. Only that cost gas.")],
+  cancelled: [
+    "WALLET_CANCELLED",
+    t("You cancelled the transaction in your wallet. You paid only the gas fee for cancelling."),
+  ],
 };
 
 async function outcomeOf({ journal, site }: ConnectedAccount, sent: Entry): Promise<Entry | undefined> {
@@ -146,12 +156,12 @@ async function failureOf(chain: Chain, { gas = 0n, ...call }: Call, from: string
   ]);
   if (reason instanceof Reverted) return reason;
   if (sent === null || BigInt(sent.gas) >= gas)
-    return new UserFacingError("FAILED", t("The transaction failed. It cost only its gas."));
+    return new UserFacingError("FAILED", t("The transaction failed. You paid only the gas fee."));
   const lowered = BigInt(sent.gas);
   return new UserFacingError(
     "GAS_LOWERED",
     t(
-      "Your wallet lowered the gas limit to {lowered}, and the transaction failed. It cost only its gas. Send it again with a limit of {gas}.",
+      "The transaction failed because your wallet lowered the gas limit to {lowered}. You paid only the gas fee. Send it again with a gas limit of {gas}.",
       { lowered, gas },
     ),
   );

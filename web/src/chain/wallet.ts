@@ -46,12 +46,15 @@ export async function prepareWallet({ wallet, address }: WalletAccount, chain: C
   if (!(await isThere())) {
     await switchChain(wallet, chain);
     if (!(await isThere()))
-      throw new UserFacingError("OTHER_CHAIN", t("Choose {name} in your wallet, and try again.", { name: chain.name }));
+      throw new UserFacingError(
+        "OTHER_CHAIN",
+        t("Switch to {name} in your wallet and try again.", { name: chain.name }),
+      );
   }
   const [selected] = await askWallet<readonly string[]>(wallet, "eth_accounts");
   if (selected === undefined) throw new UserFacingError(...LOCKED);
   if (!isSameAddress(selected, address)) {
-    throw new UserFacingError("ACCOUNT_CHANGED", t("Your wallet has changed to another account. Nothing was sent."));
+    throw new UserFacingError("ACCOUNT_CHANGED", t("Your wallet switched to another account. Nothing was sent."));
   }
 }
 

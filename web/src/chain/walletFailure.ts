@@ -1,11 +1,11 @@
 import { UserFacingError, type UserFacingErrorCode } from "../ui/userFacingError";
 import { t } from "../ui/language";
 
-const DECLINED = ["DECLINED", t("You declined in your wallet. Nothing was sent.")] as const;
-export const LOCKED = ["WALLET_LOCKED", t("Your wallet is locked. Unlock it, and try again.")] as const;
-const UNSUPPORTED = ["UNSUPPORTED", t("Your wallet cannot do this.")] as const;
-const NOT_ADDED = ["CHAIN_NOT_ADDED", t("Your wallet does not know this chain.")] as const;
-const BUSY = ["WALLET_BUSY", t("Your wallet already waits for an answer. Open it.")] as const;
+const DECLINED = ["DECLINED", t("You rejected the request in your wallet. Nothing was sent.")] as const;
+export const LOCKED = ["WALLET_LOCKED", t("Your wallet is locked. Unlock it and try again.")] as const;
+const UNSUPPORTED = ["UNSUPPORTED", t("Your wallet does not support this action.")] as const;
+const NOT_ADDED = ["CHAIN_NOT_ADDED", t("This network has not been added to your wallet.")] as const;
+const BUSY = ["WALLET_BUSY", t("Your wallet already has a pending request. Open it to continue.")] as const;
 
 /** Failures by the codes of EIP-1193, EIP-1474, EIP-3326, WalletConnect (5000) and ethers. */
 const BY_CODE: ReadonlyMap<string, readonly [UserFacingErrorCode, string]> = new Map<
@@ -58,7 +58,7 @@ export function walletFailure(cause: unknown): UserFacingError {
   const words = texts[0]?.slice(0, MAX_MESSAGE_LENGTH);
   const sentence =
     words === undefined
-      ? t("Your wallet failed or went away. Look into it before you try again.")
-      : t("Your wallet says: “{words}” Look into it before you try again.", { words });
+      ? t("Your wallet failed or disconnected. Check its activity before you try again.")
+      : t("Your wallet returned an error: “{words}” Check its activity before you try again.", { words });
   return new UserFacingError("WALLET_FAILED", sentence, { cause });
 }

@@ -28,7 +28,7 @@ export function Lazy<Props extends object>({ load, props, isQuiet }: LazyProps<P
   if (page.value === "failed") {
     return (
       <p class="problem" role="alert">
-        {t("This page did not load. Check your connection, then")}{" "}
+        {t("This page failed to load. Check your connection, then")}{" "}
         <button onClick={() => location.reload()}>{t("try again")}</button>
       </p>
     );

@@ -1,6 +1,6 @@
 import { t } from "./language";
 
-export function NoSuchPage({ title = t("There is no such page.") }: { readonly title?: string }) {
+export function NoSuchPage({ title = t("Page not found") }: { readonly title?: string }) {
   return (
     <section>
       <h1>{title}</h1>

@@ -1,18 +1,18 @@
 import type { Review, Reviewer } from "./review";
 import { showSheet } from "./Sheet";
-import { amountText } from "./text";
+import { amountTextUp } from "./text";
 import { useArmed } from "./useArmed";
 import { t } from "./language";
 
 const ROWS = {
   effect: t("Effect"),
   leaves: t("You pay"),
-  arrives: t("Arrives"),
+  arrives: t("Amount received"),
   name: t("Name"),
   to: t("To"),
   when: t("When"),
   fee: t("Fee"),
-  gas: t("Gas, at most"),
+  gas: t("Max gas fee"),
 } as const satisfies Omit<Record<keyof Review, string>, "title" | "warning">;
 
 /** Shows the sheet that comes before every payment. */
@@ -20,7 +20,7 @@ export const review: Reviewer = (terms) => showSheet(terms.title, (done) => <Con
 
 function Content({ terms, confirm }: { readonly terms: Review; readonly confirm: () => void }) {
   const isArmed = useArmed();
-  const texts = { ...terms, gas: terms.gas && amountText(terms.gas.wei, terms.gas.nativeToken) };
+  const texts = { ...terms, gas: terms.gas && amountTextUp(terms.gas.wei, terms.gas.nativeToken) };
   const rows = (Object.keys(ROWS) as (keyof typeof ROWS)[]).filter((row) => texts[row] !== undefined);
   return (
     <>

@@ -5,6 +5,6 @@ import { t } from "./language";
 export const StatementField = ({ label, value }: { readonly label: string; readonly value: Signal<string> }) => (
   <>
     <TextArea label={label} value={value} rows={4} />
-    <p class="muted">{t("This text is public for ever. Write no personal data.")}</p>
+    <p class="muted">{t("This text will be public permanently. Do not include personal information.")}</p>
   </>
 );

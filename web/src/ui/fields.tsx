@@ -83,7 +83,7 @@ export function AmountField({ label, value, unit, held, max = held }: AmountProp
   return (
     <div class="amount-field">
       <DecimalField label={label} value={value} />
-      <small key={amount}>{amount && t("You have {amount}", { amount })}</small>
+      <small key={amount}>{amount && t("Balance: {amount}", { amount })}</small>
       <button type="button" disabled={!max} onClick={() => (value.value = exactAmount(max ?? 0n, unit))}>
         {t("Max")}
       </button>

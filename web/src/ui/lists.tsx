@@ -13,7 +13,7 @@ export function ListState({ of }: { readonly of: Listed }) {
   return (
     <>
       <Age of={of} />
-      {of.value.rows.length === 0 && !of.value.next && <p class="muted">{t("None so far.")}</p>}
+      {of.value.rows.length === 0 && !of.value.next && <p class="muted">{t("Nothing here yet.")}</p>}
     </>
   );
 }
@@ -31,6 +31,6 @@ export const NextPage = ({ next }: { readonly next: string | undefined }) =>
 export const Pager = ({ before, next }: { readonly before: Signal<string>; readonly next: string | undefined }) =>
   next || before.value ? (
     <button onClick={() => (before.value = next ? `&before=${next}` : "")}>
-      {next ? t("Earlier ones") : t("Latest ones")}
+      {next ? t("Show older") : t("Show latest")}
     </button>
   ) : null;

@@ -98,7 +98,7 @@ export type Columns<Value> = Readonly<Record<string, (row: Value) => ComponentCh
 
 /** A table; on a phone each row is a card. */
 export function Table<Value>({ rows, columns }: { readonly rows: readonly Value[]; readonly columns: Columns<Value> }) {
-  if (rows.length === 0) return <p class="muted">{t("None so far.")}</p>;
+  if (rows.length === 0) return <p class="muted">{t("Nothing here yet.")}</p>;
   return (
     <table>
       <thead>
@@ -149,8 +149,8 @@ export function Age({ of: { at, failure }, source = t("This site’s server") }:
   return (
     <p class="problem" role="alert">
       {time === undefined
-        ? t("{source} does not answer. Nothing is lost: this page tries again by itself.", { source })
-        : t("{source} does not answer. These figures are from {time}.", { source, time })}
+        ? t("{source} is not responding. Retrying automatically.", { source })
+        : t("{source} is not responding. Showing data from {time}.", { source, time })}
     </p>
   );
 }

@@ -1,9 +1,11 @@
 import { UserFacingError } from "./userFacingError";
-import { i18n, t } from "./language";
+import { i18n, plural, t } from "./language";
 
 export interface Unit {
   readonly symbol: string;
   readonly decimals: number;
+  /** True if `symbol` is the name of an item. Its amounts are written as "2 × Sword". */
+  readonly isItem?: boolean | undefined;
 }
 
 export const DAY_SECONDS = 86_400n;
@@ -25,11 +27,13 @@ export function formatDecimal(amount: bigint, unit: Unit): string {
   return `${BigInt(whole).toLocaleString("en")}${fraction === "" ? "" : `.${fraction}`}`;
 }
 
+const withSymbol = (digits: string, { symbol, isItem }: Unit): string => `${digits}${isItem ? " ×" : ""} ${symbol}`;
+
 /** Formats an amount with all its digits and its symbol. Use it where the user approves or copies an exact amount. */
-export const exactText = (amount: bigint, unit: Unit): string => `${exactAmount(amount, unit)} ${unit.symbol}`;
+export const exactText = (amount: bigint, unit: Unit): string => withSymbol(exactAmount(amount, unit), unit);
 
 /** Formats an amount with its symbol, rounded down. Use it for balances, history and minimums ("at least"). */
-export const amountText = (amount: bigint, unit: Unit): string => `${formatDecimal(amount, unit)} ${unit.symbol}`;
+export const amountText = (amount: bigint, unit: Unit): string => withSymbol(formatDecimal(amount, unit), unit);
 
 /** Like `amountText`, but rounded up. Use it for maximums ("up to") and shortfalls, which must not be understated. */
 export function amountTextUp(amount: bigint, unit: Unit): string {
@@ -51,18 +55,21 @@ export function parseAmount(text: string, { decimals }: Unit): bigint {
     const [thousands, fraction] = [typed.replaceAll(",", ""), `${typed}0`];
     const remedy =
       typed.split(",").length === 2
-        ? t("A comma can mean two things. Type {thousands}, or {fraction} if that is a decimal comma.", {
+        ? t("The comma is ambiguous. Enter {thousands}, or {fraction} if you meant a decimal.", {
             thousands,
             fraction,
           })
-        : t("A comma can mean two things. Type {thousands}.", { thousands });
+        : t("The comma is ambiguous. Enter {thousands}.", { thousands });
     throw new UserFacingError("BAD_AMOUNT", remedy);
   }
   const [, whole = "", fraction = ""] = /^(\d{0,20})(?:[.,](\d*))?$/.exec(typed) ?? [];
   if (fraction.length > decimals)
-    throw new UserFacingError("BAD_AMOUNT", t("Give at most {decimals} decimals.", { decimals }));
+    throw new UserFacingError(
+      "BAD_AMOUNT",
+      plural(decimals, "Use at most {count} decimal place.", "Use at most {count} decimal places."),
+    );
   const amount = BigInt(whole + fraction.padEnd(decimals, "0"));
-  if (amount === 0n) throw new UserFacingError("BAD_AMOUNT", t("Give an amount above 0, such as 12.5."));
+  if (amount === 0n) throw new UserFacingError("BAD_AMOUNT", t("Enter an amount above 0, such as 12.5."));
   return amount;
 }
 

@@ -32,9 +32,9 @@ describe("A holder who governs", () => {
     const { closed } = await delegation!.poolOf(home.account(ACCOUNTS.operators + 3));
     const [validator, rules] = [home.account(ACCOUNTS.operators + (closed ? 2 : 3)), parameters.apps.governance!];
     await delegate(page, "9000", await validator.getAddress());
-    await link(page.getByRole("main"), "Pledge COS").click();
-    await page.getByLabel("COS to lock").fill("1000");
-    await act(button(page, /^Lock/));
+    await link(page.getByRole("main"), "Stake COS").click();
+    await page.getByLabel("COS to stake").fill("1000");
+    await act(button(page, /^Stake/));
     await passSeconds(2n);
 
     await open(page, "Earn", "Vote");

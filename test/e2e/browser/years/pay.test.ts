@@ -23,7 +23,7 @@ describe("A customer", () => {
       const [customer] = await Promise.all([
         useWallet(payer),
         seed("mining"),
-        shop.goto("/wallet").then(() => pressAsPlayer(shop, "Sign in, or begin", false)),
+        shop.goto("/wallet").then(() => pressAsPlayer(shop, "Sign in or sign up", false)),
       ]);
       const payee = await accountOf(shop);
       await open(shop, "Wallet", "Pay");

@@ -13,13 +13,13 @@ const POLLS_PER_PROPOSAL = 40;
 const SLOW_MS = 20_000;
 
 const ENTRY_STATES: Readonly<Record<Entry["state"], string>> = {
-  asked: t("your wallet has not said whether it sent this. Look into it."),
-  sent: t("sent, and not in a block yet. If it stays so, speed it up in your wallet."),
-  proposed: t("it waits for the signatures of your account’s owners."),
-  done: t("done."),
-  failed: t("failed. It cost only its gas."),
+  asked: t("your wallet has not confirmed whether it sent this. Check its activity."),
+  sent: t("pending. If it takes too long, speed it up in your wallet."),
+  proposed: t("waiting for your account’s owners to sign."),
+  done: t("confirmed."),
+  failed: t("failed. You paid only the gas fee."),
   cancelled: t("cancelled in your wallet."),
-  replaced: t("your wallet has sent a transaction since, maybe this one. The figures here show what it did."),
+  replaced: t("your wallet has since sent a transaction, which may be this one. Check your balances."),
 };
 
 /** Follows the transactions that no button waits for, such as those of a closed tab, and shows how they end. */

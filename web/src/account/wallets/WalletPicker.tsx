@@ -38,7 +38,7 @@ export function WalletPicker({ site, use }: PickerProps) {
           </p>
           <p>
             {t(
-              "Some wallets’ own browsers add their script in a way that this site forbids, because it guards keys. Then begin without the wallet, and send coins from it to your new address.",
+              "To protect your keys, this site blocks the scripts that some in-app wallet browsers inject. If your wallet is affected, create an account here and send funds to its address.",
             )}
           </p>
         </details>

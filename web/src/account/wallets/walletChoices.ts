@@ -32,7 +32,7 @@ dispatchEvent(new Event("eip6963:requestProvider"));
 export function installedWallets(): readonly WalletChoice[] {
   const { ethereum } = globalThis as { readonly ethereum?: Wallet };
   if (announced.value.length > 0 || ethereum === undefined) return announced.value;
-  return [{ id: "injected", name: t("This browser’s wallet"), provider: ethereum, open: async () => ethereum }];
+  return [{ id: "injected", name: t("Browser wallet"), provider: ethereum, open: async () => ethereum }];
 }
 
 /** Returns the installed wallets, and on local chains the test wallet. */

@@ -42,7 +42,7 @@ const pageOf = (Offer: ComponentType<ViewProps>) => () => (
     <Tabs
       label={t("Earn")}
       of={{
-        "/earn": t("Pledge COS"),
+        "/earn": t("Stake COS"),
         "/earn/nodes": t("Nodes"),
         "/earn/validators": t("Validators"),
         ...appLinks("earn"),
@@ -71,7 +71,7 @@ function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentT
         <section class="note">
           <p>
             {t(
-              "Many positions have ended. Somebody has to update their pool before it takes pledges and pays rewards.",
+              "Many positions have expired. The pool must be updated before it accepts stakes or pays rewards. Anyone can update it.",
             )}
           </p>
           <Send action={update} />
@@ -83,12 +83,12 @@ function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentT
         </div>
         <div>
           {address !== undefined && view.address === address && (
-            <Section title={t("Yours")}>
+            <Section title={t("Your positions")}>
               {!isComplete && (
-                <p class="note">{t("The index does not answer in full, so older positions may be missing here.")}</p>
+                <p class="note">{t("The indexer’s data is incomplete, so older positions may be missing.")}</p>
               )}
               {isComplete && rows.length === 0 && (
-                <p class="muted">{t("You have nothing locked, and nothing to claim.")}</p>
+                <p class="muted">{t("You have nothing staked and nothing to claim.")}</p>
               )}
               <Positions rows={rows} now={view.now} />
             </Section>
@@ -107,13 +107,13 @@ function Totals({ site, view }: ViewProps) {
   });
   const bonds = view.delegation.validators.reduce((sum, { bond }) => sum + bond, 0n);
   return (
-    <Section title={t("Everybody together")}>
+    <Section title={t("Network totals")}>
       <Terms
         of={{
-          [t("Locked in nodes")]: amountText(view.nodePool.locked, nativeTokenOf(site.home)),
-          [t("Pledged")]: amountText(view.cos.pool.locked, site.cos),
-          [t("Bonded with validators")]: amountText(bonds, site.cos),
-          [t("Games’ revenue shared so far")]: revenue === undefined ? "…" : revenue.join(" · ") || t("None yet"),
+          [t("Staked in nodes")]: amountText(view.nodePool.locked, nativeTokenOf(site.home)),
+          [t("COS staked")]: amountText(view.cos.pool.locked, site.cos),
+          [t("Delegated to validators")]: amountText(bonds, site.cos),
+          [t("Game revenue shared")]: revenue === undefined ? "…" : revenue.join(" · ") || t("None yet"),
         }}
       />
     </Section>
@@ -131,9 +131,9 @@ function Formula({ site: { cos }, pool, stake }: { readonly site: Site; readonly
   const limit = "floorWeight" in pool.cap ? formatDecimal(pool.cap.floorWeight, cos) : percentText(pool.cap.yearlyBps);
   return (
     <details class="formula">
-      <summary>{t("How this is computed")}</summary>
+      <summary>{t("How rewards are calculated")}</summary>
       <p key={`${reward} ${own}`}>
-        {t("The pool’s {paid} a day × your weight {own} ÷ all weights {all} = {reward} a day.", {
+        {t("Pool rewards of {paid} per day × your weight {own} ÷ total weight {all} = {reward} per day.", {
           paid,
           own,
           all,
@@ -142,16 +142,18 @@ function Formula({ site: { cos }, pool, stake }: { readonly site: Site; readonly
       </p>
       <p>
         {"floorWeight" in pool.cap
-          ? t("Below a weight of {limit} the pool pays only that part of its funds.", { limit })
+          ? t("While the total weight is below {limit}, the pool pays proportionally less than its full rate.", {
+              limit,
+            })
           : t(
-              "The whole pool pays at most {limit} a year of its COS. Longer terms get a larger part of that, so one rate can be higher; alone in the pool, all terms get the same.",
+              "The pool pays up to {limit} per year on all staked COS. Longer lock periods earn a larger share, so your APR can be higher. If you are the only staker, every lock period earns the same APR.",
               { limit },
             )}{" "}
         {pool.now < pool.fundedUntil
           ? t("Rewards are funded until {day}.", { day })
-          : t("Rewards are not funded at present.")}
+          : t("Rewards are not currently funded.")}
       </p>
-      <p>{t("The rate changes when others pledge. A share of the games’ revenue comes on top.")}</p>
+      <p>{t("The rate changes as others stake. You also earn a share of game revenue.")}</p>
     </details>
   );
 }
@@ -163,14 +165,14 @@ function Nodes({ site, view: { nodes, nodePool } }: ViewProps) {
       <p class="price">{amountText(stake.amount, nativeTokenOf(site.home))}</p>
       <Terms
         of={{
-          [t("Earns a year, now")]: amountText(YEAR_DAYS * dailyReward(nodePool, stake), site.cos),
-          [t("Places left")]: `${remaining} / ${cap}`,
+          [t("Est. yearly reward")]: amountText(YEAR_DAYS * dailyReward(nodePool, stake), site.cos),
+          [t("Nodes available")]: `${remaining} / ${cap}`,
         }}
       />
-      <p>{t("You cannot leave early. The reward is paid at the end.")}</p>
+      <p>{t("No early withdrawal. Rewards are paid at the end.")}</p>
       {obstacle === undefined ? <Send action={action} /> : <p class="note">{obstacle}</p>}
       <p class="muted">
-        {t("A node is a deposit that earns COS and a share of the games’ revenue. You run no computer.")}
+        {t("A node is a stake that earns COS and a share of game revenue. There is no software to run.")}
       </p>
       <Formula site={site} pool={nodePool} stake={stake} />
     </section>
@@ -187,21 +189,21 @@ function CosForm({ site, view }: ViewProps) {
   const stakeOf = ({ multiplierBps }: LockPeriod): Stake => ({ amount, weight: (amount * multiplierBps) / BPS });
   const yearly = (each: LockPeriod): bigint => YEAR_DAYS * dailyReward(pool, stakeOf(each));
   const options = terms.map((each) => {
-    const length = each.seconds === 0n ? t("Until I leave") : durationText(each.seconds);
+    const length = each.seconds === 0n ? t("Flexible") : durationText(each.seconds);
     const rate = percentText((BPS * yearly(each)) / amount);
-    return [`${each.index}`, t("{length}: {rate} a year", { length, rate })] as const;
+    return [`${each.index}`, t("{length}: {rate} APR", { length, rate })] as const;
   });
   const action = async (): Promise<string> => (await spend(await requireAccount(), pledge())).label;
   const wait = durationText(cooldownSeconds);
   return (
-    <section class="panel" aria-label={t("Pledge COS")}>
-      <ActionForm look="primary" clears={typed} label={valid?.label ?? t("Lock COS")} action={action}>
-        <AmountField label={t("COS to lock")} value={typed} unit={site.cos} held={view.cosHeld} />
-        <SelectField label={t("Term")} value={chosen} options={options} />
+    <section class="panel" aria-label={t("Stake COS")}>
+      <ActionForm look="primary" clears={typed} label={valid?.label ?? t("Stake COS")} action={action}>
+        <AmountField label={t("COS to stake")} value={typed} unit={site.cos} held={view.cosHeld} />
+        <SelectField label={t("Lock period")} value={chosen} options={options} />
         <Terms
           of={{
-            [t("Yearly rate, now")]: percentText((BPS * yearly(term)) / amount),
-            [term.seconds === 0n ? t("Earns a year, now") : t("Earns in this term, at that rate")]: valid
+            [t("Current APR")]: percentText((BPS * yearly(term)) / amount),
+            [term.seconds === 0n ? t("Est. yearly reward") : t("Est. total reward")]: valid
               ? amountText((yearly(term) * (term.seconds || YEAR_SECONDS)) / YEAR_SECONDS, site.cos)
               : "–",
           }}
@@ -209,12 +211,12 @@ function CosForm({ site, view }: ViewProps) {
       </ActionForm>
       <p class="muted">
         {term.seconds === 0n
-          ? t("After leaving you wait {wait}. The reward is paid at the end.", { wait })
-          : t("You cannot leave early. The reward is paid at the end.")}
+          ? t("Unstaking takes {wait}. Rewards are paid at the end.", { wait })
+          : t("No early withdrawal. Rewards are paid at the end.")}
       </p>
       <p class="muted">
         {t(
-          "COS is this network’s token: nodes earn it, and others can send it to you. A pledge takes at least {least}, for which the rates are shown until you type an amount.",
+          "COS is this network’s token. You can earn it with a node or receive it from others. The minimum stake is {least}, and rates are shown for that amount until you enter one.",
           { least: amountText(minimum, site.cos) },
         )}
       </p>
@@ -240,7 +242,13 @@ function DelegationForm({ site, view }: ViewProps) {
   return (
     <section class="panel" aria-label={t("Delegate COS")}>
       <ActionForm look="primary" clears={typed} label={ifValid(spending)?.label ?? t("Delegate COS")} action={action}>
-        <small>{t("Choose one of {count} validators, highest rate first", { count: open.length })}</small>
+        <small>
+          {plural(
+            open.length,
+            "Choose a validator ({count} available)",
+            "Choose from {count} validators, highest APR first",
+          )}
+        </small>
         <div class="choices" role="radiogroup" aria-label={t("Validator")}>
           {open
             .toSorted((a, b) => Number(b.yearlyBps - a.yearlyBps))
@@ -256,11 +264,11 @@ function DelegationForm({ site, view }: ViewProps) {
             ))}
         </div>
         <AmountField label={t("COS to delegate")} value={typed} unit={site.cos} held={view.cosHeld} />
-        <Terms of={{ [t("You can lose")]: percentText(2_000) }} />
+        <Terms of={{ [t("Slashing risk")]: percentText(2_000) }} />
       </ActionForm>
       <p class="muted">
         {t(
-          "You share the validator’s rewards, and its risk: you lose 20 % if it signs something false, and 0.01 % if it stays away. Leaving takes {wait}, in which that risk remains.",
+          "You share the validator’s rewards and risks. You lose 20% if it signs invalid data, and 0.01% for downtime. Undelegating takes {wait}, and you can still be slashed during that time.",
           { wait },
         )}
       </p>
@@ -283,16 +291,16 @@ function Candidate({ site, validator, indexed }: CandidateProps) {
   const { checked = 0, missed = 0, publicUrl = "" } = indexed ?? {};
   const uptime = percentText(Math.floor((Number(BPS) * (checked - missed)) / checked));
   const facts = [
-    t("commission {commission}, never above {most}", { commission, most: max }),
-    t("bond {bond}", { bond }),
-    checked > 0 && t("signed {attendance}", { attendance: uptime }),
-    slashedBps > 0n && t("slashed by {slashed}", { slashed }),
+    t("{commission} commission (max {most})", { commission, most: max }),
+    t("{bond} bonded", { bond }),
+    checked > 0 && t("{attendance} uptime", { attendance: uptime }),
+    slashedBps > 0n && t("{slashed} slashed", { slashed }),
     ifValid(() => new URL(publicUrl).host),
   ];
   return (
     <>
       <AccountName address={address} />
-      <strong>{isActive ? t("{rate} a year", { rate }) : t("No seat")}</strong>
+      <strong>{isActive ? t("{rate} APR", { rate }) : t("Inactive")}</strong>
       <small>{facts.filter(Boolean).join(" · ")}</small>
     </>
   );

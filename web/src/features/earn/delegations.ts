@@ -61,7 +61,9 @@ export function delegation(site: Site, validator: string, amount: bigint): Spend
     label: t("Delegate {amount}", { amount: amountText(amount, site.cos) }),
     terms: {
       to: validator,
-      when: t("Bonded until you leave, and have waited. You lose 20 % if the validator signs something false."),
+      when: t(
+        "Locked until you undelegate and the unbonding period ends. You lose 20% if the validator signs invalid data.",
+      ),
     },
     call: callOn(site.home, client.prepareDelegate(validator, amount)),
     withPermit: (permit) => callOn(site.home, client.prepareDelegate(validator, amount, permit)),
@@ -90,13 +92,13 @@ export function delegationsOf(
         label: t("Withdraw {amount}", { amount: cos(amount) }),
         call: callOn(site.home, client.prepareWithdraw(address, id, account)),
       };
-      const waiting = t("It can still be slashed, and is free on {time}.", { time: momentText(until) });
+      const waiting = t("It can still be slashed. You can withdraw it on {time}.", { time: momentText(until) });
       return [
         {
           key: `unbonding-${address}-${id}`,
           account: address,
-          title: t("{amount} leaving {address}", { amount: cos(amount), address: shortHex(address) }),
-          state: slashed + (now < until ? waiting : t("The wait is over.")),
+          title: t("{amount} unbonding from {address}", { amount: cos(amount), address: shortHex(address) }),
+          state: slashed + (now < until ? waiting : t("Ready to withdraw.")),
           holds: amountOf(amount, site.cos),
           lock: { from: until - offer.unbondingSeconds, until },
           action: now < until ? undefined : action,
@@ -105,17 +107,17 @@ export function delegationsOf(
     });
     if (shares === 0n && reward === 0n) return leaving;
     const earning = isActive
-      ? t("It earns {percent} a year at present.", { percent: percentText(yearlyBps) })
-      : t("It earns nothing: the validator has no seat.");
-    const label = t("Undelegate, and wait {duration}", { duration: durationText(offer.unbondingSeconds) });
+      ? t("Currently earning {percent} APR.", { percent: percentText(yearlyBps) })
+      : t("Not earning, because the validator is not in the active set.");
+    const label = t("Undelegate (wait {duration})", { duration: durationText(offer.unbondingSeconds) });
     const bonded: Position = {
       key: `bond-${address}`,
       account: address,
       title:
         shares === 0n
           ? t("Reward from validator {address}", { address: shortHex(address) })
-          : t("{amount} with validator {address}", { amount: cos(bond), address: shortHex(address) }),
-      state: shares === 0n ? t("Earned before you left.") : slashed + earning,
+          : t("{amount} delegated to {address}", { amount: cos(bond), address: shortHex(address) }),
+      state: shares === 0n ? t("Earned before you undelegated.") : slashed + earning,
       holds: amountOf(bond, site.cos),
       action:
         reward === 0n

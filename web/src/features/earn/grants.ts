@@ -27,8 +27,8 @@ export function vestingsOf(site: Site, account: string, now: bigint): Promise<re
       holds: amountOf(held, site.cos),
       state:
         now < cliff
-          ? t("The first part is free on {day}.", { day: dayText(cliff) })
-          : t("All is free from {day} on.", { day: dayText(until) }),
+          ? t("Starts unlocking on {day}.", { day: dayText(cliff) })
+          : t("Fully unlocked on {day}.", { day: dayText(until) }),
       lock: { from, until },
       action: due === 0n ? undefined : { label: t("Release {amount}", { amount: amountText(due, site.cos) }), call },
     };

@@ -92,9 +92,10 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
     );
     const closed = isOpen
       ? undefined
-      : t("Core nodes open once {opensAt} cellular nodes have been pledged.", { opensAt });
-    const full = remaining > 0n ? undefined : t("Every place is taken. One is free again when a node is withdrawn.");
-    const label = t("Lock {amount} until {day}", {
+      : t("Core nodes open once {opensAt} cellular nodes have been staked.", { opensAt });
+    const full =
+      remaining > 0n ? undefined : t("All nodes are taken. One becomes available when another is withdrawn.");
+    const label = t("Stake {amount} until {day}", {
       amount: amountText(price, nativeTokenOf(site.home)),
       day: dayText(now + lockSeconds),
     });
@@ -103,7 +104,7 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
     const action = {
       label,
       call,
-      terms: { when: t("Locked until {day}. You cannot leave early.", { day: dayText(now + lockSeconds) }) },
+      terms: { when: t("Locked until {day}. No early withdrawal.", { day: dayText(now + lockSeconds) }) },
     };
     return {
       name,
@@ -145,13 +146,13 @@ export function cosPledge(
     amount,
     label:
       term.seconds === 0n
-        ? t("Lock {amount} until I leave", { amount: amountText(amount, cos) })
-        : t("Lock {amount} until {day}", { amount: amountText(amount, cos), day: dayText(pool.now + term.seconds) }),
+        ? t("Stake {amount} (flexible)", { amount: amountText(amount, cos) })
+        : t("Stake {amount} until {day}", { amount: amountText(amount, cos), day: dayText(pool.now + term.seconds) }),
     terms: {
       when:
         term.seconds === 0n
-          ? t("Free {duration} after you leave.", { duration: durationText(cooldownSeconds) })
-          : t("Locked until {day}. You cannot leave early.", { day: dayText(pool.now + term.seconds) }),
+          ? t("You can withdraw {duration} after you unstake.", { duration: durationText(cooldownSeconds) })
+          : t("Locked until {day}. No early withdrawal.", { day: dayText(pool.now + term.seconds) }),
     },
     call: callOn(site.home, client.prepareStake(term, amount, { rewardsUntil })),
     withPermit: (permit) => callOn(site.home, client.prepareStake(term, amount, { rewardsUntil, permit })),

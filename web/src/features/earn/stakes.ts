@@ -86,12 +86,14 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
   );
   const sentences = [
     isSlashed &&
-      t("Slashed: its validator signed something false, and the {coin} is lost.", { coin: site.home.nativeSymbol }),
+      t("Slashed: this node’s validator signed invalid data, and the staked {coin} was lost.", {
+        coin: site.home.nativeSymbol,
+      }),
     principal > 0n && lockText(isNode, now, freeAt),
     reward > 0n &&
       (isClaimable
-        ? t("It has earned {earned}.", { earned })
-        : t("It has earned about {earned}, paid at its end.", { earned })),
+        ? t("Earned {earned}.", { earned })
+        : t("Earned about {earned} so far, paid when the stake ends.", { earned })),
   ];
   const until = freeAt === NEVER ? end : freeAt;
   return [
@@ -108,8 +110,8 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
 }
 
 function lockText(isNode: boolean, now: bigint, freeAt: bigint): string {
-  if (freeAt === NEVER) return isNode ? t("Locked while it is a validator’s deposit.") : t("Earns until you leave.");
-  return now < freeAt ? t("Locked until {time}.", { time: momentText(freeAt) }) : t("The lock is over.");
+  if (freeAt === NEVER) return isNode ? t("Locked as validator collateral.") : t("Earns rewards until you unstake.");
+  return now < freeAt ? t("Locked until {time}.", { time: momentText(freeAt) }) : t("The lock period has ended.");
 }
 
 /** Estimates a reward: the contract's figure is as old as the pool's last transaction. */
@@ -123,7 +125,7 @@ async function accrued(pool: Pool, { id, start, end, weight, isSettled }: StakeP
 
 function revenueOf(site: Site, pool: Pool, account: string, numbers: readonly bigint[]): Promise<readonly Position[]> {
   const splitter = site.contract("RevenueSplitter", REVENUE_SPLITTER);
-  const [index, name] = pool.kind === "node" ? [0, t("node")] : [1, t("pledge")];
+  const [index, name] = pool.kind === "node" ? [0, t("node")] : [1, t("stake")];
   return gather(pool.update === undefined ? site.tokensOn(site.home) : [], async (token) => {
     if ((await splitter.read("outstanding", [token.address])) === 0n) return [];
     return gather(numbers, async (number): Promise<readonly Position[]> => {
@@ -131,23 +133,23 @@ function revenueOf(site: Site, pool: Pool, account: string, numbers: readonly bi
       const due = await splitter.read("claim", args, account).catch(asReverted);
       const names = {
         key: `revenue-${args.join()}`,
-        title: t("Revenue in {symbol} of {name} {number}", { symbol: token.symbol, name, number }),
+        title: t("{symbol} revenue from {name} {number}", { symbol: token.symbol, name, number }),
       };
       if (typeof due === "bigint") {
         const action = {
-          label: t("Collect {amount}", { amount: amountText(due, token) }),
+          label: t("Claim {amount}", { amount: amountText(due, token) }),
           call: splitter.call("claim", args),
         };
-        return [{ ...names, state: t("Your share of what the games have earned."), action }];
+        return [{ ...names, state: t("Your share of game revenue."), action }];
       }
       if (due.code === "NothingOwed") return [];
       if (due.code !== "EpochsOpen")
-        return [{ ...names, state: t("It cannot be paid now. {message}", { message: await explain(due) }) }];
+        return [{ ...names, state: t("This cannot be claimed right now. {message}", { message: await explain(due) }) }];
       const call = splitter.call("closeEpoch", [index, token.address, WEEKS_AT_ONCE]);
       return [
         {
           ...names,
-          state: t("Your share shows once past weeks are settled."),
+          state: t("Your share will appear once past weeks are settled."),
           action: { label: t("Settle past weeks"), call },
         },
       ];

@@ -7,7 +7,7 @@ import type { Message } from "../../../../sdk/chat/messages";
 import { sharedIn } from "../attachments/sharedFile";
 import { accountText } from "../../account/knownNames";
 import { NoSuchPage } from "../../ui/NoSuchPage";
-import { t } from "../../ui/language";
+import { plural, t } from "../../ui/language";
 import { Empty, Title } from "../../ui/parts";
 import { momentText } from "../../ui/text";
 import { Failure } from "../../chain/useAction";
@@ -77,7 +77,7 @@ function Conversation(props: ConversationProps) {
       {/* Reversed, so that the browser keeps the end in sight. */}
       <div class="chat-log" role="log" aria-label={t("Chat")} tabIndex={0}>
         <div>
-          {chat.hasEarlier && <Act label={t("Earlier messages")} action={() => chat.loadEarlier()} />}
+          {chat.hasEarlier && <Act label={t("Load earlier messages")} action={() => chat.loadEarlier()} />}
           {messages.map((message) => (
             <Bubble key={message.id} message={message} isOwn={message.from === chat.key} hasName={team !== undefined} />
           ))}
@@ -85,10 +85,14 @@ function Conversation(props: ConversationProps) {
       </div>
       <Write max={CHAT_LIMITS.text} send={send} />
       <Failure
-        problem={missed.value > 0 ? t("Members who did not get that: {count}", { count: missed.value }) : undefined}
+        problem={
+          missed.value > 0
+            ? plural(missed.value, "Not delivered to {count} member", "Not delivered to {count} members")
+            : undefined
+        }
       />
       <div class="row">
-        <Act label={t("Invite to a table")} action={invite} />
+        <Act label={t("Invite to a game")} action={invite} />
         {team && <TeamLinks chat={chat} team={team} />}
         <Membership {...props} leave={() => route("/friends")} />
       </div>
@@ -122,7 +126,7 @@ function TeamLinks({ chat, team }: { readonly chat: ChatProps["chat"]; readonly 
 
 function Membership({ chat, conversation, team, leave }: ConversationProps & { leave(): void }) {
   const block = () => chat.block(conversation).then(leave);
-  if (team !== undefined && team.creator !== chat.key) return <Act label={t("Leave the team")} action={block} />;
+  if (team !== undefined && team.creator !== chat.key) return <Act label={t("Leave team")} action={block} />;
   return team === undefined ? (
     <>
       <Act label={t("Remove friend")} action={() => chat.dismiss(conversation).then(leave)} />
@@ -130,8 +134,8 @@ function Membership({ chat, conversation, team, leave }: ConversationProps & { l
     </>
   ) : (
     <>
-      <Act label={t("Change the team")} action={() => editTeam(chat, team)} />
-      <Act label={t("End the team")} action={() => chat.endTeam(team.id).then(leave)} />
+      <Act label={t("Edit team")} action={() => editTeam(chat, team)} />
+      <Act label={t("Delete team")} action={() => chat.endTeam(team.id).then(leave)} />
     </>
   );
 }
@@ -156,14 +160,14 @@ function Bubble({ message: { from, text, time, purpose }, isOwn, hasName }: Bubb
         </span>
       )}
       {purpose === "request" ? (
-        <em>{t("Let us be friends.")}</em>
+        <em>{t("Friend request")}</em>
       ) : INVITATION.test(path) ? (
-        <a href={path}>{t("Come to my table")}</a>
+        <a href={path}>{t("Join my game")}</a>
       ) : appLabel ? (
         <a href={path}>{appLabel}</a>
       ) : file ? (
         <Act
-          label={t("Save the private file")}
+          label={t("Download private file")}
           action={async () => (await import("../attachments/saveFile")).saveShared(file)}
         />
       ) : (

@@ -16,7 +16,7 @@ export function FriendButtons({ owner }: { readonly owner: string }) {
     <div class="actions">
       <ActionForm label={t("Add friend")} action={explained(add)} />
       <a class="button" href={href}>
-        {t("Write a message")}
+        {t("Send message")}
       </a>
     </div>
   );

@@ -3,7 +3,7 @@ import { useEffect } from "preact/hooks";
 import { currentSite } from "../../chain/currentSite";
 import { UserFacingError } from "../../ui/userFacingError";
 import { TextField } from "../../ui/fields";
-import { t } from "../../ui/language";
+import { plural, t } from "../../ui/language";
 import { Row, Section, Title } from "../../ui/parts";
 import { ActionForm } from "../../chain/useAction";
 import { remembered } from "../../account/remembered";
@@ -60,12 +60,12 @@ function Add({ chat }: ChatProps) {
     const [site, { resolveAccount }] = [currentSite.value, await import("../../chain/receiver")];
     const text = typed.value.trim();
     if (site === undefined && !/^0x[0-9a-f]{40}$/i.test(text))
-      throw new UserFacingError("NO_SITE", t("This site is for playing only."));
+      throw new UserFacingError("NO_SITE", t("This site only offers games."));
     await chat.befriend(site === undefined ? text : (await resolveAccount(site, text)).address);
   };
   return (
     <ActionForm look="primary" clears={typed} label={t("Add friend")} action={explained(add)}>
-      <TextField label={t("A friend’s name or address")} value={typed} />
+      <TextField label={t("Friend’s name or address")} value={typed} />
     </ActionForm>
   );
 }
@@ -86,7 +86,7 @@ function Conversations() {
   return (
     <>
       <Section title={t("Your friends")}>
-        {entries.friends.length === 0 && <p class="muted">{t("None so far.")}</p>}
+        {entries.friends.length === 0 && <p class="muted">{t("Nothing here yet.")}</p>}
         <ul class="rows">
           {entries.friends.map((key) => (
             <Row key={key} title={link(key)} detail={stateText(key)}>
@@ -105,15 +105,15 @@ function Conversations() {
                   <bdi>{name}</bdi>
                 </a>
               }
-              detail={t("{count} members", { count: members.length })}
+              detail={plural(members.length, "{count} member", "{count} members")}
             >
               {unreadBadge(id)}
             </Row>
           ))}
         </ul>
         <div class="row">
-          <Act label={t("Found a team")} action={() => editTeam(chat)} />
-          {chat.hasEarlier && <Act label={t("Look for older requests")} action={() => chat.loadEarlier()} />}
+          <Act label={t("Create team")} action={() => editTeam(chat)} />
+          {chat.hasEarlier && <Act label={t("Load older requests")} action={() => chat.loadEarlier()} />}
         </div>
       </Section>
     </>
@@ -124,10 +124,14 @@ function Blocked() {
   const chat = currentChat();
   if (chat === undefined || chat.lists.entries.blocked.length === 0) return null;
   return (
-    <Section title={t("Blocked and left")}>
+    <Section title={t("Blocked players and teams you left")}>
       <ul class="rows">
         {chat.lists.entries.blocked.map((entry) => (
-          <Row key={entry} title={<Person of={entry.slice(0, 64)} />} detail={entry.includes("-") && t("Their team")}>
+          <Row
+            key={entry}
+            title={<Person of={entry.slice(0, 64)} />}
+            detail={entry.includes("-") && t("Team created by this player")}
+          >
             <Act label={t("Undo")} action={() => chat.block(entry, false)} />
           </Row>
         ))}
@@ -145,11 +149,13 @@ function Export() {
   return (
     <details class="formula" onToggle={() => (nsec.value = undefined)}>
       <summary>{t("Use another Nostr app")}</summary>
-      <p>{t("Whoever has your chat key reads your messages and writes as you. It cannot move coins.")}</p>
+      <p>
+        {t("Anyone with your chat key can read your messages and send messages as you. The key cannot move funds.")}
+      </p>
       <p>
         <code>{`${location.origin.replace("http", "ws")}/nostr`}</code>
       </p>
-      {nsec.value ? <code translate={false}>{nsec.value}</code> : <Act label={t("Show my chat key")} action={show} />}
+      {nsec.value ? <code translate={false}>{nsec.value}</code> : <Act label={t("Show chat key")} action={show} />}
     </details>
   );
 }

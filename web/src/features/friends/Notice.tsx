@@ -1,6 +1,6 @@
 import "./friends.css";
 import { useLocation } from "preact-iso/router";
-import { t } from "../../ui/language";
+import { plural } from "../../ui/language";
 import { unread } from "./session";
 
 /** Tells of new messages on any page, and keeps the player online. */
@@ -10,7 +10,7 @@ export function Notice() {
     <div class="chat-news" aria-live="polite">
       {count > 0 && !path.startsWith("/friends") && (
         <a key={count} class="chat-notice" href="/friends">
-          {t("New messages: {count}", { count })}
+          {plural(count, "{count} new message", "{count} new messages")}
         </a>
       )}
     </div>

@@ -94,7 +94,7 @@ function Talk({ chat, talk, revision, done }: TalkProps) {
   const blocked = (revision.value >= 0 && currentChat()?.lists.entries.blocked) || [];
   const keys = [...talk.neighbours.keys()].filter((key) => !blocked.includes(key));
   const say = async (said: Parameters<TableTalk["say"]>[0]): Promise<void> => {
-    if (!(await talk.say(said))) throw new UserFacingError("UNHEARD", t("Nobody else at this table has chat on."));
+    if (!(await talk.say(said))) throw new UserFacingError("UNHEARD", t("Nobody else at this table has enabled chat."));
   };
   const allow = (allows: boolean): void => void talk.allow(allows).catch(ignore);
   return (
@@ -116,7 +116,7 @@ function Talk({ chat, talk, revision, done }: TalkProps) {
       {keys.some((key) => !chat.lists.trusts(key)) && (
         <label class="check">
           <input type="checkbox" checked={talk.allows} onChange={({ currentTarget }) => allow(currentTarget.checked)} />
-          {t("Allow text from players who allow it too")}
+          {t("Allow typed messages with players who also allow them")}
         </label>
       )}
       {keys.some((key) => talk.takesText(key)) && <Write max={MAX_CHAT_LENGTH} send={(text) => say({ text })} />}

@@ -3,17 +3,17 @@ import { UserFacingError } from "../../ui/userFacingError";
 import { t } from "../../ui/language";
 
 const SENTENCES: Readonly<Record<ChatError["code"], string>> = {
-  UNAVAILABLE: t("The chat server does not answer. Try again in a moment."),
-  LIMITED: t("That was a lot at once. Wait a minute and try again."),
-  FULL: t("This player has too many messages from strangers. Ask them to add you."),
-  NO_CHAT: t("This player has not turned chat on. Ask them to open Friends."),
+  UNAVAILABLE: t("The chat server is not responding. Try again in a moment."),
+  LIMITED: t("Too many requests. Wait a minute and try again."),
+  FULL: t("This player has too many pending requests. Ask them to add you."),
+  NO_CHAT: t("This player has not enabled chat. Ask them to open the Friends page."),
   OWN_ACCOUNT: t("That is your own account."),
-  LIST_FULL: t("This list has 100 entries. Remove one first."),
-  BAD_TEXT: t("Write something, or make it shorter."),
-  BAD_TEAM: t("Give a name of at most 40 characters, and choose one to nine friends."),
-  TOO_MANY_TEAMS: t("You have founded ten teams. End one first."),
+  LIST_FULL: t("This list is limited to 100 entries. Remove one first."),
+  BAD_TEXT: t("Your message is empty or too long."),
+  BAD_TEAM: t("Enter a name of up to 40 characters and choose 1 to 9 friends."),
+  TOO_MANY_TEAMS: t("You have created the maximum of 10 teams. Delete one first."),
   NOT_A_MEMBER: t("You are not in this team."),
-  REJECTED: t("The chat server refuses this. Check this device’s clock, and load the page again."),
+  REJECTED: t("The chat server rejected the request. Check your device’s clock and reload the page."),
 };
 
 /** Returns an action that explains the errors of chat. */

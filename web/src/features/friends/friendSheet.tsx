@@ -11,7 +11,7 @@ export const sendToFriend = (title: string, note: string, text: string): Promise
     const friends = chat.lists.entries.friends.filter((key) => chat.friendStates.get(key) !== "none");
     await showSheet(title, (done) => (
       <>
-        <p>{friends.length === 0 ? t("Add a friend first, under Friends.") : note}</p>
+        <p>{friends.length === 0 ? t("Add a friend on the Friends page first.") : note}</p>
         <ul class="rows">
           {friends.map((key) => (
             <li key={key}>

@@ -16,14 +16,14 @@ export async function chooseTable(players: number): Promise<string> {
       .map((terms) => ({ game, seats: terms.seats, path: invitationPath(game, newRoom(), terms) })),
   );
   let chosen = "";
-  await showSheet(t("Invite to a table"), (done) => (
+  await showSheet(t("Invite to a game"), (done) => (
     <div class="stack">
       {tables.map(({ game, seats, path }) => (
         <button key={path} onClick={() => ((chosen = path), done())}>
-          {t("{game}, for {seats}", { game: localize(game.manifest).name, seats })}
+          {t("{game} ({seats} players)", { game: localize(game.manifest).name, seats })}
         </button>
       ))}
-      <p class="muted">{t("These tables are free. For a stake, invite from the game’s page.")}</p>
+      <p class="muted">{t("These games are free. To play for a wager, send an invitation from the game’s page.")}</p>
     </div>
   ));
   return chosen;

@@ -45,8 +45,8 @@ function TurnOn() {
     });
   };
   return (
-    <Empty text={t("Only you and your friends can read your messages. This site sees who writes to whom.")}>
-      <ActionForm look="primary" label={t("Turn chat on")} action={action} />
+    <Empty text={t("Messages are end-to-end encrypted. This site can see who messages whom, but not the content.")}>
+      <ActionForm look="primary" label={t("Enable chat")} action={action} />
       <Failure problem={failure.value} />
     </Empty>
   );
@@ -93,7 +93,7 @@ export function Write({ max, send }: WriteProps) {
         onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
       />
       <button class="primary" aria-busy={isBusy}>
-        {t("Say")}
+        {t("Send")}
       </button>
       <Failure problem={problem} />
     </form>
@@ -103,5 +103,7 @@ export function Write({ max, send }: WriteProps) {
 /** Says if a friend is online, or has not accepted. */
 export function stateText(key: string): string {
   const state = currentChat()?.friendStates.get(key);
-  return state === undefined ? "" : { online: t("Online"), offline: t("Offline"), none: t("Has not added you") }[state];
+  return state === undefined
+    ? ""
+    : { online: t("Online"), offline: t("Offline"), none: t("Has not added you yet") }[state];
 }

@@ -10,7 +10,7 @@ import { explained } from "./errorMessages";
 
 /** Asks for the name and the members of a new team, or of an own one. Rejects with `CANCELLED`. */
 export const editTeam = (chat: Chat, team?: Team): Promise<void> =>
-  showSheet(team ? t("Change the team") : t("Found a team"), (done) => <TeamForm {...{ chat, team, done }} />);
+  showSheet(team ? t("Edit team") : t("Create team"), (done) => <TeamForm {...{ chat, team, done }} />);
 
 function TeamForm({ chat, team, done }: ChatProps & { readonly team: Team | undefined; done(): void }) {
   const present = team?.members.filter((key) => key !== chat.key) ?? [];
@@ -21,8 +21,8 @@ function TeamForm({ chat, team, done }: ChatProps & { readonly team: Team | unde
   const friends = chat.lists.entries.friends.filter((key) => chat.friendStates.get(key) !== "none");
   const save = explained(() => chat.saveTeam(name.value, chosen.value, team?.id).then(done));
   return (
-    <ActionForm look="primary" label={t("Save the team")} action={save}>
-      <TextField label={t("Name of the team")} value={name} />
+    <ActionForm look="primary" label={t("Save team")} action={save}>
+      <TextField label={t("Team name")} value={name} />
       <div class="choices chat-members" role="group" aria-label={t("Members")}>
         {[...new Set([...present, ...friends])].map((key) => (
           <label key={key}>

@@ -1,7 +1,7 @@
 import type { DueVotes } from "../../../../protocol/apps/governance/governanceApi";
 import { ask } from "../../../../sdk/site/server";
 import type { WebApp } from "../../chain/webApps";
-import { t } from "../../ui/language";
+import { plural, t } from "../../ui/language";
 
 /** Proposals, votes, parameters and grants. */
 export const GOVERNANCE_APP: WebApp = {
@@ -18,7 +18,7 @@ export const GOVERNANCE_APP: WebApp = {
   reminder: {
     href: "/govern",
     read: (server, account) => ask<DueVotes>(server, `/api/voters/${account}`),
-    label: (votes) => t("Votes that wait for you: {votes}", { votes }),
+    label: (votes) => plural(votes, "{count} proposal needs your vote", "{count} proposals need your vote"),
   },
   explorer: async () => (await import("./explorer")).EXPLORER,
 };

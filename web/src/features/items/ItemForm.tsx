@@ -10,7 +10,7 @@ import { useCachedQuery } from "../../chain/queries";
 import { AmountField, SelectField, Terms } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { Age, Empty, Skeleton } from "../../ui/parts";
-import { amountText, parseAmount } from "../../ui/text";
+import { amountTextUp, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { itemsOf, type ItemBalance } from "../wallet/assets";
 import { bridgeItem, itemFee } from "./itemBridgeTransfer";
@@ -30,17 +30,18 @@ export function ItemForm({ user, route }: ItemProps) {
       {found === undefined && query.failure === undefined && <Skeleton />}
       {items.length > 0 && <Choice user={user} route={route} items={items} fee={fee} />}
       {found?.isComplete && items.length === 0 && (
-        <Empty text={t("You have no item on {name} that can cross.", { name: from.name })}>
-          {from === site.home && <a href="/market">{t("Take items out of layer 2 in the market")}</a>}
+        <Empty text={t("You have no items on {name} that can be bridged.", { name: from.name })}>
+          {from === site.home && <a href="/market">{t("Withdraw items from layer 2 on the Market page")}</a>}
         </Empty>
       )}
       {found?.isComplete === false && (
-        <p class="note">{t("The index does not answer in full, so you may have more than is listed here.")}</p>
+        <p class="note">{t("The indexer’s data is incomplete, so some of your assets may be missing.")}</p>
       )}
       <Age of={query} source={from.name} />
       <p class="verdict muted">
-        {from === site.home && `${t("Bound and worn items stay. Games do not see an item until it is back.")} `}
-        {t("If the other chain refuses it, you reclaim the item in your wallet. The fee is spent.")}
+        {from === site.home &&
+          `${t("Soulbound and equipped items cannot be bridged. Games cannot use an item until you bridge it back.")} `}
+        {t("If the transfer fails, you can reclaim your item on the Wallet page. The fee is not refunded.")}
       </p>
     </>
   );
@@ -76,11 +77,11 @@ function Choice({
       <SelectField label={t("Item")} value={chosen} options={items.map(({ id, symbol }) => [id, symbol])} />
       <AmountField label={t("Amount")} value={typed} unit={{ symbol: "", decimals: 0 }} held={item?.free} />
       <AccountField
-        label={t("Receiver on {chain}", { chain })}
+        label={t("Recipient on {chain}", { chain })}
         of={receiver}
-        placeholder={t("Leave empty for your own address")}
+        placeholder={t("Leave empty to use your own address")}
       />
-      <Terms of={{ [t("Fee, beside gas")]: amountText(fee, nativeTokenOf(route.from)) }} />
+      <Terms of={{ [t("Fee (excl. gas)")]: amountTextUp(fee, nativeTokenOf(route.from)) }} />
     </ActionForm>
   );
 }

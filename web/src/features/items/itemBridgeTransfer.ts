@@ -12,9 +12,9 @@ import { explain } from "../../chain/explain";
 import { asReverted } from "../../chain/reverted";
 import { nativeTokenOf } from "../../chain/site";
 import { transact, type ConnectedAccount } from "../../chain/transact";
-import { t } from "../../ui/language";
+import { plural, t } from "../../ui/language";
 import { amountText, exactText, isSameAddress } from "../../ui/text";
-import { itemName } from "../../chain/itemName";
+import { itemUnit } from "../../chain/itemName";
 import { requireOpenLane } from "../wallet/bridge/bridgeTransfer";
 import { messageProgress } from "../wallet/bridge/progress";
 import type { ItemRoute } from "../../chain/webApps";
@@ -34,8 +34,6 @@ const endOn = (chain: Chain) =>
     GATEWAY,
   ]);
 
-const unitOf = async ({ site }: ConnectedAccount, id: bigint) => ({ symbol: await itemName(site, id), decimals: 0 });
-
 export const itemFee = ({ from, to }: ItemRoute): Promise<bigint> => endOn(from).read("fee", [to.chainId, ITEM_GAS]);
 
 /** Refuses a transfer that would not arrive now. Throws UserFacingError. */
@@ -45,7 +43,7 @@ async function checkItemBridgeTransfer(
 ): Promise<void> {
   const [source, target, { name }] = [endOn(from), endOn(to), to];
   if (!isSameAddress(await source.read("counterpartOn", [to.chainId]), target.address))
-    throw new UserFacingError("ItemChainNotLinked", t("The bridge for items to {name} is not open.", { name }));
+    throw new UserFacingError("ItemChainNotLinked", t("The item bridge to {name} is not open.", { name }));
   const [{ capacity }, { available }] = await Promise.all([
     source.read("inboundLimit", [to.chainId, id]),
     target.read("inboundLimit", [from.chainId, id]),
@@ -55,7 +53,11 @@ async function checkItemBridgeTransfer(
   if (amount > max)
     throw new UserFacingError(
       "ItemLimitExceeded",
-      t("At most {most} pieces may cross now. The limit refills within a day.", { most: max }),
+      plural(
+        max,
+        "You can bridge up to {count} item right now. The limit refills within a day.",
+        "You can bridge up to {count} items right now. The limit refills within a day.",
+      ),
     );
   const delivery = itemDelivery(BigInt(from.chainId), source.address, { from: sender, to: receiver, id, amount });
   await simulate(to, { ...target.call("receiveMessage", delivery), gas: ITEM_GAS }, to.gateway).catch(
@@ -64,9 +66,9 @@ async function checkItemBridgeTransfer(
       // Only the receiver's hook fails without a known error.
       const reason =
         code === "ERC1155InvalidReceiver" || code === "REVERTED"
-          ? t("The receiver does not accept items.")
+          ? t("The recipient cannot receive items.")
           : await explain(error);
-      throw new UserFacingError(code, t("It would fail on {name}. {reason}", { name, reason }));
+      throw new UserFacingError(code, t("This transfer would fail on {name}. {reason}", { name, reason }));
     },
   );
 }
@@ -78,17 +80,17 @@ export async function bridgeItem(user: ConnectedAccount, transfer: ItemBridgeTra
   const [end, assets] = [endOn(from), site.contract("GameAssets", GAME_ASSETS)];
   if (from === site.home && !(await assets.read("isApprovedForAll", [address, end.address]))) {
     const call = assets.call("setApprovalForAll", [end.address, true]);
-    await transact(user, { label: t("Let the bridge take the items that you send it"), call });
+    await transact(user, { label: t("Approve the bridge to transfer your items"), call });
   }
-  const placeholders = { amount: exactText(amount, await unitOf(user, id)), name: to.name };
+  const placeholders = { amount: exactText(amount, await itemUnit(site, id)), name: to.name };
   await transact(user, {
     label: t("Send {amount} to {name}", placeholders),
     terms: {
       leaves: placeholders.amount,
       arrives: t("{amount} on {name}", placeholders),
       to: receiver,
-      when: t("Once the validators have signed and delivered it."),
-      fee: amountText(fee, nativeTokenOf(from)),
+      when: t("After the validators sign and deliver the transfer."),
+      fee: exactText(fee, nativeTokenOf(from)),
     },
     call: end.call("send", [to.chainId, receiver, id, amount, 0, ITEM_GAS], fee),
   });
@@ -111,7 +113,7 @@ export function itemBridgeTransfersOf(
       site.chains.find(({ chainId }) => chainId === Number(dataSlice(sendId, at, at + 8))),
     );
     if (!from || !to || (age > 0 && site.finished.has(sendId))) return [];
-    const placeholders = { amount: amountText(BigInt(amount), await unitOf(user, BigInt(id))), name: to.name };
+    const placeholders = { amount: amountText(BigInt(amount), await itemUnit(site, BigInt(id))), name: to.name };
     // The chain confirms the index's word: a transfer that is invented or reclaimed has no record.
     const record = [sendId, address, to.chainId, BigInt(id), BigInt(amount)] as const;
     const [isRecorded, progress] = await Promise.all([
@@ -121,7 +123,7 @@ export function itemBridgeTransfersOf(
     if (progress?.isFinished) site.finished.add(sendId);
     if (!isRecorded || (age > 0 && progress?.isFinished)) return [];
     const failure = {
-      state: t("It failed on {name}. Reclaim your items: only the fee is spent.", placeholders),
+      state: t("The transfer failed on {name}. You can reclaim your items, but not the fee.", placeholders),
       action: {
         label: t("Reclaim {amount}", placeholders),
         call: endOn(from).call("reclaim", [...record, address]),

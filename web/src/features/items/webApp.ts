@@ -7,7 +7,7 @@ const bridgedItems = () => import("./bridgedItems");
 export const ITEMS_APP: WebApp = {
   contract: "ItemLockbox",
   wallet: {
-    pending: { name: t("The bridge for items"), read: async (user) => (await bridgedItems()).itemsInTransit(user) },
+    pending: { name: t("The item bridge"), read: async (user) => (await bridgedItems()).itemsInTransit(user) },
     remoteItems: {
       contractOn: ({ optional }) => optional?.BridgedItems,
       idsOf: async (site, account) => (await bridgedItems()).bridgedItemIds(site, account),

@@ -37,7 +37,11 @@ function Logins({ user }: AccountProps) {
     <>
       {known === undefined ? (
         <ActionForm look="primary" label={t("Show my logins")} action={show}>
-          <p>{t("Only you can see and change your logins and bindings, so your key signs for it.")}</p>
+          <p>
+            {t(
+              "Sign a message to prove that you own this account. Only you can view and change your logins and linked accounts.",
+            )}
+          </p>
         </ActionForm>
       ) : (
         <>
@@ -52,13 +56,13 @@ function Logins({ user }: AccountProps) {
 }
 
 const Live = ({ logins, proof }: Shown) => (
-  <Section title={t("Logins at games")}>
-    <p class="muted">{t("A login tells a game who you are, for an hour. It moves no coins.")}</p>
-    {logins.length === 0 && <p>{t("You are logged in at no game.")}</p>}
+  <Section title={t("Active game logins")}>
+    <p class="muted">{t("A login identifies you to a game for one hour. It cannot move funds.")}</p>
+    {logins.length === 0 && <p>{t("You are not logged in to any games.")}</p>}
     <ul class="rows">
       {logins.map(({ id, game, at }) => (
         <Row key={id} title={<GameName id={game} />} detail={momentText(at)}>
-          <ActionForm label={t("End the login")} action={() => change(proof, { end: id })} />
+          <ActionForm label={t("Log out")} action={() => change(proof, { end: id })} />
         </Row>
       ))}
     </ul>
@@ -72,21 +76,21 @@ function Bindings({ bindings, proof }: Shown) {
   // The first request finds an expired signature before the player leaves.
   const bind = (provider: (typeof providers)[number]) => change(proof).then(() => visitProvider({ provider, proof }));
   return (
-    <Section title={t("Bound accounts")}>
+    <Section title={t("Linked accounts")}>
       <p class="muted">
-        {t("A bound account logs you in at games. It cannot sign, and cannot bring back a lost key.")}
+        {t("A linked account can log you in to games. It cannot sign transactions or recover a lost key.")}
       </p>
       <ul class="rows">
         {providers.map((provider) => (
           <Row
             key={provider}
             title={PROVIDER_NAMES[provider]}
-            detail={bindings.includes(provider) ? t("Bound") : t("Not bound")}
+            detail={bindings.includes(provider) ? t("Linked") : t("Not linked")}
           >
             {bindings.includes(provider) ? (
-              <ActionForm label={t("Unbind")} action={() => change(proof, { unbind: provider })} />
+              <ActionForm label={t("Unlink")} action={() => change(proof, { unbind: provider })} />
             ) : (
-              <ActionForm label={t("Bind")} action={() => bind(provider)} />
+              <ActionForm label={t("Link account")} action={() => bind(provider)} />
             )}
           </Row>
         ))}
@@ -98,14 +102,14 @@ function Bindings({ bindings, proof }: Shown) {
 function History({ log }: Shown) {
   const file = `data:application/json,${encodeURIComponent(JSON.stringify(log, null, 2))}`;
   return (
-    <Section title={t("The last 90 days")}>
+    <Section title={t("Last 90 days")}>
       <ul class="rows">
         {log.slice(0, LISTED).map((entry, at) => (
           <Row key={at} title={sentenceOf(entry)} detail={momentText(entry.at)} />
         ))}
       </ul>
       <a href={file} download="logins.json">
-        {t("Export the whole log")}
+        {t("Export full history")}
       </a>
     </Section>
   );
@@ -113,8 +117,8 @@ function History({ log }: Shown) {
 
 function sentenceOf({ event, game = 0, origin = "", provider: name }: LogEntry): string {
   const provider = name && PROVIDER_NAMES[name];
-  if (event === "ended") return t("Login at game {game} ended", { game });
-  if (provider === undefined) return t("Logged in at {origin} with your key", { origin });
-  if (event === "login") return t("Logged in at {origin} with {provider}", { origin, provider });
-  return event === "bound" ? t("{provider} bound", { provider }) : t("{provider} unbound", { provider });
+  if (event === "ended") return t("Logged out of game {game}", { game });
+  if (provider === undefined) return t("Logged in to {origin} with your key", { origin });
+  if (event === "login") return t("Logged in to {origin} with {provider}", { origin, provider });
+  return event === "bound" ? t("{provider} linked", { provider }) : t("{provider} unlinked", { provider });
 }

@@ -49,13 +49,17 @@ function Checked() {
     !game?.manifest.redirects?.includes(redirect) ||
     new URL(redirect).origin === location.origin
   )
-    return <Failure problem={t("This link does not lead back to a page that the game names. Do not trust it.")} />;
+    return <Failure problem={t("This link redirects to a page that the game has not registered. Do not trust it.")} />;
   const [{ origin }, budget] = [new URL(redirect), asked.get("budget") ?? "0"];
   if (key !== null && !(isAddress(key) && /^\d{1,24}$/.test(budget)))
-    return <Failure problem={t("This game’s request is faulty. Tell its studio.")} />;
+    return <Failure problem={t("This game’s login request is invalid. Contact its developer.")} />;
   if (key !== null && !hasComeFrom(origin))
     return (
-      <Failure problem={t("This link asks for a key, but you have not come from {origin}. Begin there.", { origin })} />
+      <Failure
+        problem={t("This link requests a key, but you did not come from {origin}. Start the login from there.", {
+          origin,
+        })}
+      />
     );
   return (
     <Question
@@ -85,12 +89,12 @@ function Question({ request }: { readonly request: Request }) {
   const providers = key !== null || demandsKey(query) || isFaulty ? [] : (greeting?.providers ?? []);
   return (
     <div class="column stack">
-      <Terms of={{ [t("Game")]: localize(game.manifest).name, [t("Its page")]: origin, ...account }} />
+      <Terms of={{ [t("Game")]: localize(game.manifest).name, [t("Website")]: origin, ...account }} />
       {!game.isListed && (
-        <p class="muted">{t("This site has not listed this game. Anyone can publish one, under any name.")}</p>
+        <p class="muted">{t("This game is not listed on this site. Anyone can publish a game under any name.")}</p>
       )}
       {isFaulty ? (
-        <Failure problem={t("This game’s request is faulty. Tell its studio.")} />
+        <Failure problem={t("This game’s login request is invalid. Contact its developer.")} />
       ) : (
         <ByKey request={request} />
       )}
@@ -102,7 +106,7 @@ function Question({ request }: { readonly request: Request }) {
         />
       ))}
       <a href={rejection || wayBack(query, `?${new URLSearchParams(declined)}`)}>
-        {t("Back to the game without a login")}
+        {t("Return to the game without logging in")}
       </a>
     </div>
   );
@@ -121,10 +125,10 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
     const expiry = key === null ? 0n : await after(site.server, GAME_KEY_SECONDS);
     if (budget > 0n) {
       await review({
-        ...{ title: t("Let {name} stake your coins", { name: localize(game.manifest).name }), to: origin },
-        leaves: t("at most {amount}", { amount: exactText(budget, nativeToken()) }),
+        ...{ title: t("Allow {name} to wager your funds", { name: localize(game.manifest).name }), to: origin },
+        leaves: t("up to {amount}", { amount: exactText(budget, nativeToken()) }),
         when: t("Until {time}.", { time: momentText(expiry) }),
-        warning: t("The game’s page can lose this whole budget, and nothing else."),
+        warning: t("The game can lose up to this spending limit. It cannot access your other funds."),
       });
     }
     const { proof, owner } = await prove(user, query);
@@ -140,15 +144,15 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
     <>
       <p>
         {key === null
-          ? t("The game learns your address. It cannot move your coins.")
-          : t("The game learns your address, and may play this game for you for {time}.", {
+          ? t("The game will see your address. It cannot move your funds.")
+          : t("The game will see your address and can play this game on your behalf for {time}.", {
               time: durationText(GAME_KEY_SECONDS),
             })}
       </p>
-      <ActionForm look="primary" label={user ? t("Log in") : t("Sign in, or begin")} action={logIn}>
+      <ActionForm look="primary" label={user ? t("Log in") : t("Sign in or sign up")} action={logIn}>
         {asked > 0n && (
           <AmountField
-            label={t("Budget for stakes; empty for free tables only")}
+            label={t("Spending limit (leave empty for free games only)")}
             value={typed}
             unit={nativeToken()}
             held={undefined}

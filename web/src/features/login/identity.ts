@@ -21,14 +21,14 @@ import { l2Signer } from "../../chain/layer2";
 export const PROVIDER_NAMES: Readonly<Record<ProviderName, string>> = { google: "Google", apple: "Apple" };
 
 const SENTENCES: Readonly<Record<string, string>> = {
-  IDENTITY_UNAVAILABLE: t("The server of logins does not answer. Try again in a moment."),
-  BAD_PROOF: t("The signature has expired, or is not your account’s. Try again."),
-  REQUEST_REJECTED: t("This game’s request is faulty. Tell its studio."),
-  PROVIDER_REJECTED: t("The provider has not confirmed your login. Begin again."),
-  NOT_BOUND: t("That account is bound to no player. Bind it on your account’s page first."),
-  ALREADY_BOUND: t("That account is bound already, or you have bound another one. Unbind it first."),
-  FOREIGN_KEY: t("This game asks for a key that is not its own. Nothing was granted."),
-  NO_FREE_SLOT: t("Your account has four keys already. Revoke one below."),
+  IDENTITY_UNAVAILABLE: t("The login server is not responding. Try again in a moment."),
+  BAD_PROOF: t("The signature has expired or is from another account. Try again."),
+  REQUEST_REJECTED: t("This game’s login request is invalid. Contact its developer."),
+  PROVIDER_REJECTED: t("The provider did not confirm your login. Start again."),
+  NOT_BOUND: t("That account is not linked to a player. Link it from the Account page first."),
+  ALREADY_BOUND: t("That account is already linked, or you have linked a different one. Unlink it first."),
+  FOREIGN_KEY: t("This game requested a key that does not belong to it. No access was granted."),
+  NO_FREE_SLOT: t("Your account already has the maximum of four keys. Revoke one below."),
 };
 
 /** Throws an error of a login in a player's words, and any other as it is. */

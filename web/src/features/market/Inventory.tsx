@@ -29,7 +29,7 @@ export function Inventory({ owner, games, actions }: InventoryProps) {
   );
   return (
     tiles.length > 0 && (
-      <Section title={t("Shelf")}>
+      <Section title={t("Inventory")}>
         <ul class="games">{tiles}</ul>
       </Section>
     )

@@ -39,7 +39,7 @@ function OneGame({ path }: { readonly path: string }) {
   if (value === undefined) return failure ? <Market games={[]} /> : <Skeleton />;
   return (
     <>
-      {!value.isListed && <p class="note">{t("This site has not tried this game. Its items may be worth nothing.")}</p>}
+      {!value.isListed && <p class="note">{t("This site has not reviewed this game. Its items may be worthless.")}</p>}
       <Market games={[value]} />
     </>
   );
@@ -47,7 +47,7 @@ function OneGame({ path }: { readonly path: string }) {
 
 function Market({ games }: { readonly games: readonly HostedGame[] }) {
   const [catalogue, user] = [games.flatMap(catalogueOf), connectedAccount.value];
-  if (catalogue.length === 0) return <Empty text={t("No items are sold here yet.")} />;
+  if (catalogue.length === 0) return <Empty text={t("No items for sale yet.")} />;
   return (
     <>
       <Section title={t("Shop")}>
@@ -86,9 +86,8 @@ function Cheapest({ catalogueItem }: { readonly catalogueItem: CatalogueItem }) 
     (each) => sells(each, catalogueItem) && !isSameAddress(connectedAccount.value?.address, each.order.maker),
   );
   const [price, chain] = [BigInt(signed?.order.unitPrice ?? 0), requireNetwork().onchain?.chains[0]?.name ?? ""];
-  if (value === undefined && signed === undefined)
-    return failure ? <p>{t("Its price is not known now.")}</p> : <Skeleton />;
-  if (offered === undefined && signed === undefined) return <p>{t("Nobody offers it now.")}</p>;
+  if (value === undefined && signed === undefined) return failure ? <p>{t("Price unavailable")}</p> : <Skeleton />;
+  if (offered === undefined && signed === undefined) return <p>{t("No listings")}</p>;
   const buttons = [
     offered && (
       <ActionForm
@@ -96,7 +95,7 @@ function Cheapest({ catalogueItem }: { readonly catalogueItem: CatalogueItem }) 
         look="primary"
         label={t("Buy for {price}", { price: money(offered.offer.price) })}
         action={async () =>
-          buy(await requireAccount(), offered, name).then(() => t("{name} is on your shelf", { name }))
+          buy(await requireAccount(), offered, name).then(() => t("{name} added to your inventory", { name }))
         }
       />
     ),
@@ -120,13 +119,13 @@ function Owned({
   const out = () => takeOut(user, item, name).then(() => t("{what} is on its way", { what: name }));
   return amount > 0n && until > chainSeconds(requireNetwork()) ? (
     <ActionForm
-      label={t("End the offer of {price}", { price: money(price) })}
-      action={() => offer(user, item, 0n, name).then(() => t("The offer has ended"))}
+      label={t("Cancel listing ({price})", { price: money(price) })}
+      action={() => offer(user, item, 0n, name).then(() => t("Listing cancelled"))}
     />
   ) : (
     <>
       <Sell name={name} sell={(wanted) => offer(user, item, wanted, name)} />
-      <ActionForm look="plain" label={t("Move to {chain}", { chain: user.site.home.name })} action={out} />
+      <ActionForm look="plain" label={t("Withdraw to {chain}", { chain: user.site.home.name })} action={out} />
     </>
   );
 }
@@ -150,12 +149,12 @@ function OnLayer1({ user, catalogue }: AccountProps & { readonly catalogue: read
     const ends = (orders ?? [])
       .filter((each) => sells(each, catalogueItem))
       .map((each) => {
-        const label = t("End the offer of {price}", { price: money(BigInt(each.order.unitPrice)) });
+        const label = t("Cancel listing ({price})", { price: money(BigInt(each.order.unitPrice)) });
         return (
           <ActionForm
             key={each.hash}
             label={label}
-            action={() => cancel(user, each, label).then(() => t("The offer has ended"))}
+            action={() => cancel(user, each, label).then(() => t("Listing cancelled"))}
           />
         );
       });
@@ -163,7 +162,9 @@ function OnLayer1({ user, catalogue }: AccountProps & { readonly catalogue: read
       ? []
       : [
           <Tile key={`${catalogueItem.id}`} catalogueItem={catalogueItem}>
-            {amount > 0n && <ActionForm label={t("Make {what} ready to play", { what: amount })} action={action} />}
+            {amount > 0n && (
+              <ActionForm label={t("Deposit {what}", { what: `${amount} × ${catalogueItem.name}` })} action={action} />
+            )}
             {ends}
             {ends.length < amount && (
               <Sell name={catalogueItem.name} sell={(price) => list(user, catalogueItem, price)} />

@@ -13,14 +13,14 @@ export function Sell({ name, sell }: { readonly name: string; readonly sell: (pr
     await showSheet(t("Sell {name}", { name }), (done) => (
       <ActionForm
         look="primary"
-        label={t("Go on")}
+        label={t("Continue")}
         action={async () => void (parseAmount(typed.value, nativeToken()) && done())}
       >
         <AmountField label={t("Price")} value={typed} unit={nativeToken()} held={undefined} />
       </ActionForm>
     ));
     await sell(parseAmount(typed.value, nativeToken()));
-    return t("{name} is offered", { name });
+    return t("{name} listed for sale", { name });
   };
   return <ActionForm label={t("Sell")} action={action} />;
 }

@@ -37,7 +37,10 @@ export async function list(
 ): Promise<void> {
   const [{ site, address: maker, review }, market] = [user, marketOf(user)];
   if (await isContract(site.home, maker))
-    throw new UserFacingError("NO_KEY", t("This site shows no signed offers of contract accounts, such as a Safe."));
+    throw new UserFacingError(
+      "NO_KEY",
+      t("Smart contract accounts, such as a Safe, cannot create listings on this site."),
+    );
   const now = await after(site.server, 0);
   const expiry = now + BigInt(OFFER_SECONDS);
   const order = await market.createOrder({ side: "ask", maker, id, amount: 1n, unitPrice, expiry }, now).catch(
@@ -48,14 +51,16 @@ export async function list(
   const [approval, { proceeds }] = await Promise.all([market.fund(order), market.proceeds(order)]);
   if (approval !== undefined)
     await transact(user, {
-      label: t("Let the market deliver the items that you sell"),
+      label: t("Approve the marketplace to transfer your items"),
       call: callOn(site.home, approval),
     });
   const [fee, nativeToken] = [unitPrice - proceeds, nativeTokenOf(site.home)];
   await review({
     title: t("Sell {name} for {price}", { name, price: exactText(unitPrice, nativeToken) }),
     ...{ leaves: `1 × ${name}`, arrives: exactText(proceeds, nativeToken), fee: exactText(fee, nativeToken) },
-    when: t("Once somebody buys it, until {time}. You collect the coins in your wallet.", { time: momentText(expiry) }),
+    when: t("When it sells. The listing expires on {time}. Withdraw the proceeds from the Wallet page.", {
+      time: momentText(expiry),
+    }),
   });
   const signature = await signTyped(user, site.home, market.typedData(order));
   await ask(

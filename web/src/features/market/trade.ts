@@ -8,7 +8,7 @@ import { UserFacingError } from "../../ui/userFacingError";
 import { nativeTokenOf } from "../../chain/site";
 import { requireFunds, transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
-import { exactText, momentText, percentText } from "../../ui/text";
+import { amountTextUp, exactText, momentText, percentText } from "../../ui/text";
 import { accountsOf, asMaybeSent, balancesIn, depositFee, l2Account, sequencerOf, vaultOf } from "../../chain/layer2";
 
 const BUY_SECONDS = 120;
@@ -47,12 +47,12 @@ export async function buy(user: ConnectedAccount, item: Offered, name: string): 
     title: t("Buy {name}", { name }),
     leaves: exactText(price, nativeToken),
     arrives: `1 × ${name}`,
-    when: t("At once, on layer 2."),
+    when: t("Instantly, on layer 2."),
     fee: t("None"),
   });
   const now = await sequencerOf(site).leaf(item.index);
   if (balance === undefined || now?.kind !== "Item" || now.offer?.price !== price || now.offer.amount === 0n)
-    throw new UserFacingError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
+    throw new UserFacingError("OFFER_CHANGED", t("This listing has changed or was sold. You were not charged."));
   const account = await l2Account(user, balance.account);
   const into = (await account.items()).leaves.find((leaf) => leaf.kind === "Item" && leaf.id === item.id)?.index;
   await orMaybeSent(
@@ -78,7 +78,7 @@ export async function offer(user: ConnectedAccount, item: Item, price: bigint, n
       title: t("Sell {name} for {price}", { name, price: exactText(price, nativeToken) }),
       leaves: `1 × ${name}`,
       arrives: exactText(left, nativeToken),
-      when: t("Once somebody buys it, until {time}.", { time: momentText(until) }),
+      when: t("When it sells. The listing expires on {time}.", { time: momentText(until) }),
       fee: percentText(market.royaltyBps + market.feeBps),
     });
   }
@@ -95,11 +95,11 @@ export async function takeOut(user: ConnectedAccount, item: Item, name: string):
   const { site, review, address } = user;
   const time = momentText(await after(site.server, site.network.challengeSeconds));
   await review({
-    title: t("Move {name} to {chain}", { name, chain: site.home.name }),
+    title: t("Withdraw {name} to {chain}", { name, chain: site.home.name }),
     leaves: `1 × ${name}`,
     to: address,
-    when: t("Around {time}. It cannot be called back.", { time }),
-    fee: t("You collect it in your wallet, for gas."),
+    when: t("Around {time}. This cannot be undone.", { time }),
+    fee: t("You pay gas to claim it on the Wallet page."),
   });
   await orMaybeSent((await l2Account(user, item.account)).withdrawItem(item, 1n));
 }
@@ -115,17 +115,17 @@ async function approveItems(user: ConnectedAccount, operator: string, label: str
 export async function bringIn(user: ConnectedAccount, id: bigint, amount: bigint, name: string): Promise<void> {
   const { site, address } = user;
   const vault = vaultOf(site);
-  await approveItems(user, vault.address, t("Let layer 2 take the items that you send it"));
+  await approveItems(user, vault.address, t("Approve the layer 2 vault to transfer your items"));
   const [[balance], fee] = await Promise.all([
     accountsOf(site, address).then((all) => balancesIn(all, 0)),
     depositFee(site),
   ]);
   await transact(user, {
-    label: t("Make {what} ready to play", { what: name }),
+    label: t("Deposit {what}", { what: name }),
     call: vault.call("depositItems", [id, amount, address, balance?.account ?? 0], fee),
     terms: {
       leaves: `${amount} × ${name}`,
-      fee: t("at most {amount}", { amount: exactText(fee, nativeTokenOf(site.home)) }),
+      fee: t("up to {amount}", { amount: amountTextUp(fee, nativeTokenOf(site.home)) }),
     },
   });
 }

@@ -43,7 +43,7 @@ function Rows({ game, owner }: QuestListProps) {
     if (reward === undefined || !(isClaimed || (game.isListed && isOpen(quest)))) return [];
     const until = countsUntil(quest);
     const state = isDone
-      ? t("Done. The reward comes once your games are final.")
+      ? t("Completed. You will get the reward once your games are finalized.")
       : until < Date.now() / 1_000 + FAR_SECONDS && t("Games count until {time}.", { time: momentText(until) });
     const counts = steps.map(([name, done, wanted]) => `${name} ${Math.min(done, wanted)}/${wanted}`);
     return [
@@ -57,7 +57,7 @@ function Rows({ game, owner }: QuestListProps) {
     ];
   });
   return rows.length + named.length === 0 ? null : (
-    <Section title={t("Quests of {name}", { name: localize(game.manifest).name })}>
+    <Section title={t("{name} quests", { name: localize(game.manifest).name })}>
       <ul class="rows">
         {rows}
         {named.map(({ name, line }, bit) => (

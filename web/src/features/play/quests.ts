@@ -37,7 +37,7 @@ export function useCounting(
         });
     };
     count().catch(
-      () => (problem.value = t("This game did not count for quests: the site could not sponsor it today.")),
+      () => (problem.value = t("This game did not count toward quests, because the site could not sponsor it today.")),
     );
   }, [seat]);
   return problem.value;

@@ -12,8 +12,8 @@ export const POLLS_APP: WebApp = {
   parentTab: "/earn",
   links: ({ StakeGovernor }) => ({ [StakeGovernor ? "governance" : "earn"]: { "/polls": t("Polls") } }),
   chat: {
-    teamLinks: (team, members) => ({ [`/polls/new?team=${team}&members=${members.join()}`]: t("Ask the team") }),
-    labelOf: (path) => (/^\/polls\/0x[0-9a-f]{64}$/.test(path) ? t("Take part in my secret poll") : undefined),
+    teamLinks: (team, members) => ({ [`/polls/new?team=${team}&members=${members.join()}`]: t("Poll the team") }),
+    labelOf: (path) => (/^\/polls\/0x[0-9a-f]{64}$/.test(path) ? t("Join my anonymous poll") : undefined),
   },
   explorer: async () => (await import("./explorer")).EXPLORER,
 };

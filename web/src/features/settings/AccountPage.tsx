@@ -17,7 +17,7 @@ import { SiteFrame } from "../../account/AccountFrame";
 import { forgetPlayer } from "../../account/player";
 import { Recovery } from "./Recovery";
 import { remembered, type Remembered } from "../../account/remembered";
-import { t } from "../../ui/language";
+import { plural, t } from "../../ui/language";
 import { useReminders } from "../../account/reminders";
 import { currentNameService } from "../../chain/deployedApps";
 
@@ -40,7 +40,7 @@ export function AccountPage() {
             <a href={`/players/${user.address}`}>{t("My ratings, items and games")}</a>
           </p>
           <p>
-            <a href="/account/logins">{t("My logins at games, Google and Apple")}</a>
+            <a href="/account/logins">{t("My game logins and linked accounts")}</a>
           </p>
           {names && (
             <p>
@@ -66,10 +66,12 @@ async function signOut({ address, passkey, wallet }: Remembered): Promise<void> 
     await showSheet(t("Sign out"), (done) => (
       <>
         <p>
-          {t("This deletes your twelve words from this browser. Without your sheet, your coins are lost for good.")}
+          {t(
+            "Signing out deletes your recovery phrase from this browser. Without a backup, you will lose your funds permanently.",
+          )}
         </p>
         <button class="primary" onClick={done}>
-          {t("I have my sheet")}
+          {t("I have a backup")}
         </button>
       </>
     ));
@@ -79,7 +81,7 @@ async function signOut({ address, passkey, wallet }: Remembered): Promise<void> 
 
 function Settings() {
   const [tongue, colours] = [useSignal(language()), useSignal(theme())];
-  const themes = Object.entries({ "": t("As this device"), light: t("Light"), dark: t("Dark") });
+  const themes = Object.entries({ "": t("System"), light: t("Light"), dark: t("Dark") });
   return (
     <Section title={t("Settings")}>
       <div class="pair">
@@ -98,15 +100,17 @@ function Clock({ site }: { readonly site: Site }) {
   const pass = (days: number) => async (): Promise<string> => {
     await passDays(site, days);
     await refreshNetwork();
-    return t("{days} days have passed", { days });
+    return plural(days, "{count} day has passed", "{count} days have passed");
   };
   const day = dayText(chainSeconds(requireNetwork()));
   return (
-    <Section title={t("This machine’s chains")}>
-      <p class="muted">{t("Here it is {day}. Time passes for everybody, and ends running games.", { day })}</p>
+    <Section title={t("Local test chains")}>
+      <p class="muted">
+        {t("The date on these chains is {day}. Skipping ahead affects all users and ends any running games.", { day })}
+      </p>
       <div class="row">
-        <ActionForm label={t("Let 15 days pass")} action={pass(15)} />
-        <ActionForm label={t("Let two years pass")} action={pass(730)} />
+        <ActionForm label={t("Skip 15 days")} action={pass(15)} />
+        <ActionForm label={t("Skip 2 years")} action={pass(730)} />
       </div>
     </Section>
   );

@@ -21,26 +21,28 @@ export function Recovery({ site, account }: { readonly site: Site; readonly acco
   const show = async (): Promise<void> => void (words.value = await ownWords(account).words());
   return (
     <>
-      <Section title={t("Keep your key")}>
+      <Section title={t("Back up your account")}>
         <p>
           {account.passkey
             ? t(
-                "Your passkey is your key. These twelve words are the same key on paper: whoever has them has your coins.",
+                "Your passkey controls this account. The recovery phrase is its backup, and anyone who has it can take your funds.",
               )
-            : t("This browser and your sheet of twelve words are your key: whoever has one has your coins.")}
+            : t(
+                "Your recovery phrase is stored in this browser. Anyone who has the phrase or access to this browser can take your funds.",
+              )}
         </p>
         {words.value === undefined ? (
-          <ActionForm label={t("Show my twelve words")} action={show} />
+          <ActionForm label={t("Show recovery phrase")} action={show} />
         ) : (
           <>
             <div class="panel sheet">
-              <h3>{t("Recovery sheet for {host}", { host: location.host })}</h3>
+              <h3>{t("Recovery phrase for {host}", { host: location.host })}</h3>
               <p>
                 <code>{account.address}</code>
               </p>
               <WordList words={words.value} />
               <p>
-                {t("To come back, sign in with these words at {origin}, or type them into a wallet.", {
+                {t("To restore your account, enter this phrase at {origin} or import it into a wallet.", {
                   origin: location.origin,
                 })}
               </p>
@@ -54,7 +56,7 @@ export function Recovery({ site, account }: { readonly site: Site; readonly acco
       </Section>
       <Section title={t("Move everything to a wallet")}>
         <p class="muted">
-          {t("Pledges, stakes at tables and payouts on their way stay with this key, so keep its words.")}
+          {t("Staked funds, active wagers and pending withdrawals stay in this account, so keep your recovery phrase.")}
         </p>
         <WalletPicker site={site} use={({ address }) => move(site, account, address)} />
       </Section>
@@ -65,12 +67,12 @@ export function Recovery({ site, account }: { readonly site: Site; readonly acco
 async function move(site: Site, account: Remembered, to: string): Promise<string> {
   const { address } = account;
   if (to === address)
-    throw new UserFacingError("NOT_A_RECEIVER", t("That wallet has this very key. Nothing needs to move."));
+    throw new UserFacingError("NOT_A_RECEIVER", t("That wallet uses this same account, so there is nothing to move."));
   await review({
     title: t("Move everything"),
-    leaves: t("All coins, tokens and items of {address}", { address }),
+    leaves: t("All tokens and items in {address}", { address }),
     to,
-    when: t("At once. Each transfer on a chain costs gas."),
+    when: t("Immediately. Each on-chain transfer costs gas."),
   });
   // One prompt for all signatures.
   const secret = await ownWords(account).unlock();
@@ -79,10 +81,13 @@ async function move(site: Site, account: Remembered, to: string): Promise<string
   const moves = placesOf(site).map(({ name, read }) =>
     read(address).then(
       (found) => moveAll(from, to, found),
-      () => [t("all on {name}, which does not answer", { name })],
+      () => [t("everything on {name}, which is not responding", { name })],
     ),
   );
   const left = (await Promise.all(moves)).flat().join("; ");
-  if (left === "") return t("Everything has moved");
-  throw new UserFacingError("LEFT_BEHIND", t("This key still has {left}. Send these singly, to see why.", { left }));
+  if (left === "") return t("All assets moved");
+  throw new UserFacingError(
+    "LEFT_BEHIND",
+    t("This account still holds {left}. Send each one separately to see why it failed.", { left }),
+  );
 }

@@ -19,8 +19,8 @@ const GREATER = /^ItemRe(ceived|claimed)$/;
 function ownSentence(event: IndexedEvent, address: string): string | undefined {
   const [{ name, args }, table] = [event, event.args.session];
   if (/^Session(Open|Join)$/.test(name) && isSameAddress((args.seats as string[] | undefined)?.at(-1), address))
-    return t("You sat down at table {table}", { table });
-  return name === "SessionSettle" && !gainsOf(event, address) ? t("Table {table} ended", { table }) : undefined;
+    return t("You joined table {table}", { table });
+  return name === "SessionSettle" && !gainsOf(event, address) ? t("Game at table {table} ended", { table }) : undefined;
 }
 
 const pageOf = ({ chainId, transaction, args: { sessionId } }: IndexedEvent): string =>
@@ -44,7 +44,7 @@ export function Activity({ user: { site, address } }: AccountProps) {
   return (
     <Section title={t("Activity")}>
       {value?.isComplete && events.size === 0 && (
-        <p class="muted">{t("Nothing yet. What you do shows here once it is final.")}</p>
+        <p class="muted">{t("No activity yet. Transactions appear here once they are finalized.")}</p>
       )}
       <ul class="rows activity">
         {[...events.values()].slice(0, SHOWN).map((event) => (
@@ -59,7 +59,7 @@ export function Activity({ user: { site, address } }: AccountProps) {
           </Row>
         ))}
       </ul>
-      {value && <a href={`/explorer/addresses/${address}`}>{t("The whole history")}</a>}
+      {value && <a href={`/explorer/addresses/${address}`}>{t("View full history")}</a>}
     </Section>
   );
 }

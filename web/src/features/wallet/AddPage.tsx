@@ -19,7 +19,7 @@ import { t } from "../../ui/language";
 /** No event tells that coins have arrived at an address. */
 const ARRIVAL_MS = 8_000;
 
-export const AddPage = () => <AccountFrame title={t("Add coins")} back="/wallet" Content={Add} />;
+export const AddPage = () => <AccountFrame title={t("Deposit")} back="/wallet" Content={Add} />;
 
 function Add({ user }: AccountProps) {
   const { site, address, store, review } = user;
@@ -32,19 +32,19 @@ function Add({ user }: AccountProps) {
   if (token === undefined || (held.value ?? held.failure) === undefined) return <Skeleton />;
   const requestTestFunds = async (): Promise<string> => {
     await (site.isLocal ? askFaucet(site, address) : requestFunds(site.server, address));
-    return t("Test coins are here");
+    return t("Test funds received");
   };
   return (
     <div class="column">
       {(held.value ?? 0n) > 0n && (
-        <Section title={t("{amount} has arrived on {chain}", { amount: amountText(held.value ?? 0n, token), chain })}>
+        <Section title={t("{amount} received on {chain}", { amount: amountText(held.value ?? 0n, token), chain })}>
           <DepositForm user={user} token={token} receiver={address} />
         </Section>
       )}
-      <Section title={t("By address")}>
+      <Section title={t("Your deposit address")}>
         <p class="note">
           {t(
-            "Send {coin} to this address from an exchange or a wallet, on {chain} and on no other network. When it has arrived, make it ready to play here.",
+            "Send {coin} to this address from an exchange or wallet. Use only the {chain} network. When it arrives, deposit it to your game balance here.",
             { coin, chain },
           )}
         </p>
@@ -54,7 +54,7 @@ function Add({ user }: AccountProps) {
             <code>{address}</code>
             <ActionForm
               look={held.value ? undefined : "primary"}
-              label={t("Copy my address")}
+              label={t("Copy address")}
               action={() => navigator.clipboard.writeText(address).then(() => t("Copied"))}
             />
           </div>
@@ -76,8 +76,8 @@ function Add({ user }: AccountProps) {
         </Section>
       )}
       {site.network.isTestnet && (
-        <Section title={t("For trying")}>
-          <ActionForm label={t("Get test coins")} action={requestTestFunds} />
+        <Section title={t("Testnet faucet")}>
+          <ActionForm label={t("Get test funds")} action={requestTestFunds} />
         </Section>
       )}
     </div>

@@ -14,7 +14,7 @@ import { cashOut, exitTerms, forceOut, maxInstantWithdrawal } from "./exits";
 import { accountsOf, balancesIn, totalOf } from "../../chain/layer2";
 import { t } from "../../ui/language";
 
-export const CashOutPage = () => <AccountFrame title={t("Cash out")} back="/wallet" Content={CashOut} />;
+export const CashOutPage = () => <AccountFrame title={t("Withdraw")} back="/wallet" Content={CashOut} />;
 
 function CashOut({ user }: AccountProps) {
   const token = user.site.tokens.find(({ asset }) => asset === 0);
@@ -31,7 +31,7 @@ export function CashOutForm({ user, token }: AccountProps & { readonly token: To
   const amount = ifValid(() => parseAmount(typed.value, token));
   const terms = accounts && amount !== undefined ? exitTerms(site, token, [amount], max) : undefined;
   const what = amount === undefined ? token.symbol : amountText(amount, token);
-  const [label, chain] = [t("Cash out {what}", { what }), site.home.name];
+  const [label, chain] = [t("Withdraw {what}", { what }), site.home.name];
   const hasWallet = remembered.value?.wallet !== undefined;
   const action = async (): Promise<string> => {
     const [wanted, to] = [parseAmount(typed.value, token), await receiver.resolve()];
@@ -42,7 +42,7 @@ export function CashOutForm({ user, token }: AccountProps & { readonly token: To
   const force = async (): Promise<string> => {
     const to = await receiver.resolve();
     await forceOut(payingTo(user, to), token, to.address);
-    return t("It is on its way");
+    return t("Withdrawal submitted");
   };
   return (
     <>
@@ -54,13 +54,13 @@ export function CashOutForm({ user, token }: AccountProps & { readonly token: To
           held={accounts && totalOf(balancesIn(accounts, token.asset))}
         />
         <AccountField
-          label={t("Receiver on {chain}", { chain })}
+          label={t("Recipient on {chain}", { chain })}
           of={receiver}
-          placeholder={hasWallet ? t("Leave empty for your own address") : t("An exchange’s or a wallet’s address")}
+          placeholder={hasWallet ? t("Leave empty to use your own address") : t("Exchange or wallet address")}
         />
         <Terms
           of={{
-            [t("Arrives")]: terms?.arrives ?? "–",
+            [t("Amount received")]: terms?.arrives ?? "–",
             [t("Fee")]: terms?.fee ?? "–",
             [t("When")]: terms?.when ?? "–",
           }}
@@ -68,14 +68,14 @@ export function CashOutForm({ user, token }: AccountProps & { readonly token: To
         <Age of={query} source={t("Layer 2")} />
       </ActionForm>
       <details class="formula" open={query.failure !== undefined}>
-        <summary>{t("If the game server fails you")}</summary>
+        <summary>{t("If the game server blocks your withdrawal")}</summary>
         <p>
           {t(
-            "This takes out your balance as the last batch on {chain} shows it; of several, the largest. The game server cannot refuse that.",
+            "A forced withdrawal goes through {chain}, so the game server cannot block it. It withdraws your entire balance as of the last posted batch. If you have several balances, it withdraws the largest.",
             { chain },
           )}
         </p>
-        <ActionForm label={t("Cash out through the blockchain")} action={force} />
+        <ActionForm label={t("Force withdrawal")} action={force} />
       </details>
     </>
   );

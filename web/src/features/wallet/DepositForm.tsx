@@ -7,7 +7,7 @@ import { balanceOf } from "../../chain/spend";
 import { useCachedQuery } from "../../chain/queries";
 import { AmountField, Terms } from "../../ui/fields";
 import { Age } from "../../ui/parts";
-import { amountText, ifValid, parseAmount } from "../../ui/text";
+import { amountText, amountTextUp, ifValid, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { deposit, depositFee } from "../../chain/layer2";
 import { t } from "../../ui/language";
@@ -31,12 +31,15 @@ export function DepositForm({ user, token, receiver = user.address }: DepositPro
   const reserved = token.asset === 0 ? (fee ?? 0n) + RESERVED_GAS * BigInt(gasPrice) : 0n;
   const amount = ifValid(() => amountText(parseAmount(typed.value, token), token));
   const what = amount ?? token.symbol;
-  const label = t("Make {what} ready to play", { what });
+  const label = t("Deposit {what}", { what });
   const action = async (): Promise<string> => {
-    if (fee === undefined) throw new UserFacingError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
+    if (fee === undefined) throw new UserFacingError("NO_QUOTE", t("The fee is still loading. Try again in a moment."));
     const wanted = parseAmount(typed.value, token);
     if (token.asset === 0 && held !== undefined && wanted <= held && wanted + fee > held)
-      throw new UserFacingError("TOO_LITTLE", t("The fee comes on top. Press Max for all that is left beside it."));
+      throw new UserFacingError(
+        "TOO_LITTLE",
+        t("Your balance does not cover this amount plus the fee. Select Max to deposit as much as possible."),
+      );
     await deposit(user, token, wanted, fee, receiver);
     if (location.pathname.startsWith("/wallet")) route("/wallet");
     return t("{what} is on its way", { what });
@@ -47,14 +50,12 @@ export function DepositForm({ user, token, receiver = user.address }: DepositPro
       <AmountField label={t("Amount")} value={typed} unit={token} held={held} max={max} />
       <Terms
         of={{
-          [t("Ready to play")]: amount ?? "–",
-          [t("Fee beside gas, at most")]: fee === undefined ? "…" : amountText(fee, nativeTokenOf(site.home)),
+          [t("Amount received")]: amount ?? "–",
+          [t("Max fee (excl. gas)")]: fee === undefined ? "…" : amountTextUp(fee, nativeTokenOf(site.home)),
         }}
       />
       <Age of={query} source={site.home.name} />
-      {token.asset !== 0 && (
-        <p class="muted">{t("This takes two transactions: you approve the amount, then you send it.")}</p>
-      )}
+      {token.asset !== 0 && <p class="muted">{t("This takes two transactions: an approval, then the deposit.")}</p>}
     </ActionForm>
   );
 }

@@ -27,10 +27,10 @@ function Send({ user }: AccountProps) {
   const options = held.map(({ key, symbol, place }) => [key, t("{symbol} on {place}", { symbol, place })] as const);
   if (asset === undefined) {
     return (
-      <Empty text={t("There is nothing to send here.")}>
+      <Empty text={t("You have no assets to send.")}>
         {ages}
         <a class="button primary" href="/wallet/add">
-          {t("Add")}
+          {t("Deposit")}
         </a>
       </Empty>
     );
@@ -51,9 +51,9 @@ function Send({ user }: AccountProps) {
     <div class="column">
       <ActionForm look="primary" clears={typed} label={t("Send {what}", { what })} action={action}>
         <SelectField label={t("Asset")} value={chosen} options={options} />
-        <AccountField label={t("Receiver on {place}", { place })} of={receiver} />
+        <AccountField label={t("Recipient on {place}", { place })} of={receiver} />
         <AmountField label={t("Amount")} value={typed} unit={asset} held={all} max={free} />
-        {free < all && <p class="muted">{t("{frozen} of it is frozen or bound.", { frozen })}</p>}
+        {free < all && <p class="muted">{t("{frozen} is frozen or non-transferable.", { frozen })}</p>}
       </ActionForm>
       {ages}
     </div>

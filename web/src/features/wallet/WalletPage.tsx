@@ -96,7 +96,7 @@ function Wallet({ user }: AccountProps) {
   return (
     <div class="column">
       <section class="total" aria-label={t("Total")}>
-        <small>{isWhole || !isShown ? t("All that you have") : t("You have at least")}</small>
+        <small>{isWhole || !isShown ? t("Total balance") : t("Total balance (at least)")}</small>
         <strong translate={false}>{isShown ? total : <Skeleton />}</strong>
         <span translate={false}>{isShown && others && `+ ${others}`}</span>
       </section>
@@ -112,7 +112,7 @@ function Wallet({ user }: AccountProps) {
             {places.map(({ name, isLayer2, value }) => (
               <Balance
                 user={user}
-                title={isLayer2 ? t("Ready to play") : t("On {name}", { name })}
+                title={isLayer2 ? t("Game balance") : t("On {name}", { name })}
                 amounts={value?.rows}
               />
             ))}
@@ -123,7 +123,7 @@ function Wallet({ user }: AccountProps) {
           </ul>
           <Positions rows={due} now={now} />
           {results.some(({ value }) => value?.isComplete === false) && (
-            <p class="note">{t("The index does not answer in full, so you may have more than is listed here.")}</p>
+            <p class="note">{t("The indexer’s data is incomplete, so some of your assets may be missing.")}</p>
           )}
           <Lazy load={activity} props={{ user }} />
         </>
@@ -134,10 +134,10 @@ function Wallet({ user }: AccountProps) {
 
 function Actions({ user }: AccountProps) {
   const actions = Object.entries({
-    "/wallet/add": t("Add"),
+    "/wallet/add": t("Deposit"),
     "/wallet/send": t("Send"),
     "/wallet/bridge": t("Bridge"),
-    "/wallet/cash-out": t("Cash out"),
+    "/wallet/cash-out": t("Withdraw"),
     ...menuLinks(user.site.home, "wallet"),
   });
   return (
@@ -163,7 +163,7 @@ function Arrived({ user, places }: AccountProps & { readonly places: ReturnType<
   return (
     <p class="note">
       <a href="/wallet/add">
-        {t("{amount} has arrived. Make it ready to play.", { amount: amountText(home, nativeToken) })}
+        {t("You received {amount}. Deposit it to your game balance.", { amount: amountText(home, nativeToken) })}
       </a>
     </p>
   );

@@ -4,7 +4,7 @@ import { QSC } from "../../../../protocol/abi/qsc";
 import { Contract, requireOnBoth, type Chain } from "../../chain/chain";
 import { eventsOf, type Found } from "../../chain/events";
 import { UserFacingError } from "../../ui/userFacingError";
-import { itemName } from "../../chain/itemName";
+import { itemUnit } from "../../chain/itemName";
 import { gather } from "../../chain/position";
 import type { Site } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
@@ -34,7 +34,7 @@ export interface WalletAsset extends Unit {
 
 const paymentOf = (amount: bigint, unit: Unit, to: string, { name }: Chain): Omit<Action, "call"> => ({
   label: t("Send {amount} to {address}", { amount: amountText(amount, unit), address: shortHex(to) }),
-  terms: { leaves: exactText(amount, unit), to, when: t("At once, on {name}.", { name }) },
+  terms: { leaves: exactText(amount, unit), to, when: t("Immediately, on {name}.", { name }) },
 });
 
 async function requireReceiver(site: Site, chain: Chain, to: string): Promise<void> {
@@ -111,7 +111,7 @@ export async function itemsOf(site: Site, chain: Chain, account: string): Promis
     const amount = await assets.read("balanceOf", [account, BigInt(id)]);
     if (amount === 0n) return [];
     const free = isHome ? await assets.read("transferableOf", [account, BigInt(id)]) : amount;
-    const unit = { symbol: await itemName(site, BigInt(id)), decimals: 0 };
+    const unit = await itemUnit(site, BigInt(id));
     const send: WalletAsset["send"] = async (user, to, wanted) => {
       await requireReceiver(site, chain, to);
       const quantity = wanted === "all" ? free : wanted;

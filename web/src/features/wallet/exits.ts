@@ -38,9 +38,9 @@ export function exitTerms(site: Site, token: Token, parts: readonly bigint[], ma
     fee: isFast
       ? fee
       : sum(fees) === 0n
-        ? t("None, or gas if you collect it yourself")
-        : t("{fee}, only if it is paid earlier", { fee }),
-    when: isFast ? t("Within a minute") : t("Around {time}. It cannot be called back.", { time }),
+        ? t("None, or gas if you claim it yourself")
+        : t("{fee}, only if paid out early", { fee }),
+    when: isFast ? t("Within a minute") : t("Around {time}. This cannot be undone.", { time }),
   };
 }
 
@@ -53,7 +53,7 @@ async function reviewExit(
 ) {
   const what = amountText(sum(parts), token);
   await review({
-    title: t("Cash out {what}", { what }),
+    title: t("Withdraw {what}", { what }),
     leaves: exactText(sum(parts), token),
     to,
     ...exitTerms(site, token, parts, max),
@@ -86,7 +86,7 @@ export async function cashOut(user: ConnectedAccount, token: Token, amount: bigi
     throw new UserFacingError(
       "FORCED",
       t(
-        "The game server did not take your withdrawal. This site sends it through the blockchain instead, which takes longer.",
+        "The game server did not confirm your withdrawal, so this site is sending it on-chain instead. This takes longer.",
       ),
     );
 }
@@ -105,7 +105,8 @@ export async function forceOut(user: ConnectedAccount, token: Token, to: string)
   const { site, address } = user;
   const posted = new PostedApi(site.server);
   const [balance] = balancesIn(await posted.accountsOf(address), token.asset);
-  if (!balance?.amount) throw new UserFacingError("TOO_LITTLE", t("The last batch shows nothing of this as yours."));
+  if (!balance?.amount)
+    throw new UserFacingError("TOO_LITTLE", t("You have no balance of this token in the last posted batch."));
   const { index: from, amount, asset } = balance;
   await reviewExit(user, token, [amount], to, 0n);
   const withdrawal = {
@@ -121,13 +122,10 @@ export async function forceOut(user: ConnectedAccount, token: Token, to: string)
   if (rejection === undefined) return;
   // A second entry for the same nonce would cost its price, and do nothing.
   if (rejection === "FORCE_ALREADY_PENDING" || rejection === "NOT_APPLICABLE")
-    throw new UserFacingError(
-      rejection,
-      t("An earlier transaction of yours is still on its way. Try again after the next batch."),
-    );
+    throw new UserFacingError(rejection, t("You have an earlier transaction pending. Try again after the next batch."));
   const price = PRICE_MARGIN * (await rollupOf(site).read("forcePrice", [signed]));
   await transact(user, {
-    label: t("Cash out through the blockchain"),
+    label: t("Force withdrawal"),
     call: rollupOf(site).call("force", [signed], price),
   });
 }

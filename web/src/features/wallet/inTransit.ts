@@ -32,7 +32,7 @@ export async function inTransit(user: ConnectedAccount): Promise<readonly Positi
       {
         key: id,
         title: t("Deposit of {amount}", { amount }),
-        state: t("Paid in. It is ready to play in a moment."),
+        state: t("Confirmed. It will be in your game balance shortly."),
         holds,
         isMoving: true,
       },
@@ -50,7 +50,7 @@ async function exitPosition(user: ConnectedAccount, exit: AnyExit): Promise<read
       : `${exit.amount} × ${await itemName(site, exit.id)}`;
   const names = {
     key: `exit-${exit.index}`,
-    title: t("Cash-out of {amount}", { amount }),
+    title: t("Withdrawal of {amount}", { amount }),
     link: `/explorer/leaves/${exit.index}`,
   };
   if (await isPaid(site, exit))
@@ -67,7 +67,7 @@ async function exitPosition(user: ConnectedAccount, exit: AnyExit): Promise<read
 async function paidState(site: Site, exit: AnyExit): Promise<string> {
   const isNative = exit.kind === "Exit" && exit.asset === 0;
   if (!isNative || (await vaultOf(site).read("owed", [exit.receiver, ZeroAddress])) === 0n) return t("Paid");
-  return t("This receiver has refused a payment, and must withdraw it from the vault.");
+  return t("The recipient rejected the payment and must withdraw it from the vault.");
 }
 
 /** True if layer 1 has paid an exit's receiver, by a claim or by an advance. */
@@ -95,15 +95,15 @@ async function exitState(
       label: t("Claim {amount}", { amount }),
       call: vaultOf(site).call("claimExit", [final.batch, final]),
     };
-    return { state: t("Ready to be collected. It is paid to {receiver}, and to nobody else.", { receiver }), action };
+    return { state: t("Ready to claim. It can be paid only to {receiver}.", { receiver }), action };
   }
   // Proofs are of the newest batch: the first one seen gives the date.
   const key = `exit:${site.network.id}:${leaf}`;
   const postedAt = store.getItem(key) ?? (await api.proof(leaf, "posted"))?.batch.postedAt;
-  if (postedAt === undefined) return { state: t("On its way, also with this page closed."), isMoving: true };
+  if (postedAt === undefined) return { state: t("Processing. You can close this page."), isMoving: true };
   store.setItem(key, `${postedAt}`);
   const [from, until] = [BigInt(postedAt), BigInt(postedAt) + BigInt(site.network.challengeSeconds)];
   const isMoving = exit.kind === "Exit" && exit.fee > 0n && chainSeconds(site.network) < from + FILL_SECONDS;
   const time = momentText(until);
-  return { state: t("On its way. It is due by {time}.", { time }), lock: { from, until }, isMoving };
+  return { state: t("Processing. Expected by {time}.", { time }), lock: { from, until }, isMoving };
 }

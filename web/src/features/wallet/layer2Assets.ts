@@ -3,7 +3,7 @@ import { firstItems, type LeafNamed } from "../../../../sdk/layer2/sequencerApi"
 import type { WalletAsset } from "./assets";
 import type { Found } from "../../chain/events";
 import { UserFacingError } from "../../ui/userFacingError";
-import { itemName } from "../../chain/itemName";
+import { itemUnit } from "../../chain/itemName";
 import {
   accountsOf,
   asMaybeSent,
@@ -52,9 +52,9 @@ function reviewTransfer(
 ): Promise<void> {
   const title = t("Send {amount} to {address}", { amount: amountText(amount, unit), address: shortHex(to) });
   const warning = t(
-    "This address has never been used here. An exchange would not see the coins: use Cash out for one.",
+    "This address has never been used on layer 2. Exchanges cannot receive layer 2 transfers, so use Withdraw to send to one.",
   );
-  const terms = { title, leaves: exactText(amount, unit), to, when: t("At once, on layer 2."), fee: t("None") };
+  const terms = { title, leaves: exactText(amount, unit), to, when: t("Instantly, on layer 2."), fee: t("None") };
   return review({ ...terms, ...(isNew && { warning }) });
 }
 
@@ -78,11 +78,14 @@ function payableParts(part: Balance): readonly Balance[] {
 
 async function itemOf(site: Site, item: LeafNamed<"Item">): Promise<WalletAsset> {
   const { index, id, amount } = item;
-  const unit = { symbol: await itemName(site, id), decimals: 0 };
+  const unit = await itemUnit(site, id);
   const send: WalletAsset["send"] = async (user, owner, wanted) => {
     const [[to]] = await Promise.all([accountsOf(user.site, owner), requireKey(user.site, owner)]);
     if (to === undefined)
-      throw new UserFacingError("NO_ACCOUNT", t("The receiver has no account on layer 2. Send a coin first."));
+      throw new UserFacingError(
+        "NO_ACCOUNT",
+        t("The recipient has no layer 2 account yet. Send them some funds first to create one."),
+      );
     const quantity = wanted === "all" ? amount : wanted;
     await reviewTransfer(user, quantity, unit, owner);
     const client = await l2Account(user, item.account);

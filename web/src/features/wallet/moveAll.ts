@@ -13,7 +13,7 @@ export async function moveAll(
   to: string,
   { rows, isComplete }: Found<WalletAsset>,
 ): Promise<readonly string[]> {
-  const left = isComplete ? [] : [t("whatever cannot be listed now")];
+  const left = isComplete ? [] : [t("any assets that could not be loaded")];
   const held = rows.filter(({ amount }) => amount > 0n);
   for (const each of [...held.filter(({ paysGas }) => !paysGas), ...held.filter(({ paysGas }) => paysGas)]) {
     const stays = each.free === 0n || (each.paysGas && left.length > 0);

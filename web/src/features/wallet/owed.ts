@@ -11,16 +11,16 @@ import { t } from "../../ui/language";
 export async function owedOn(site: Site, chain: Chain, account: string): Promise<readonly Position[]> {
   const [nativeToken, all, { contracts }] = [[nativeTokenOf(chain)], site.tokensOn(chain), site];
   const payers: (readonly [address: string, tokens: readonly Token[], reason: string])[] = [
-    [chain.gateway, nativeToken, t("Fees of messages that you delivered.")],
+    [chain.gateway, nativeToken, t("Fees you earned by delivering messages.")],
   ];
   if (chain === site.home) {
     payers.push(
-      [contracts.GameEngine, all, t("From games on the chain.")],
-      [contracts.StateChannels, all, t("From games in channels.")],
-      [contracts.Marketplace, all, t("From the market.")],
-      [contracts.RevenueSplitter, all, t("Revenue of your games.")],
-      [contracts.RollupVault, all, t("From layer 2: the payment did not reach you.")],
-      [site.network.rollup, nativeToken, t("Reward for proving a batch false.")],
+      [contracts.GameEngine, all, t("Payouts from on-chain games.")],
+      [contracts.StateChannels, all, t("Payouts from state channel games.")],
+      [contracts.Marketplace, all, t("Proceeds from the marketplace.")],
+      [contracts.RevenueSplitter, all, t("Revenue from your games.")],
+      [contracts.RollupVault, all, t("A layer 2 withdrawal that could not be delivered to you.")],
+      [site.network.rollup, nativeToken, t("Reward for challenging an invalid batch.")],
     );
   }
   const amounts = gather(payers, ([address, tokens, state]) =>
@@ -58,6 +58,13 @@ async function owedItems(site: Site, account: string): Promise<readonly Position
     const action = { label: t("Withdraw {title}", { title }), call: vault.call("withdrawOwedItems", [id, account]) };
     return amount === 0n
       ? []
-      : [{ key: `owed-${id}`, title, state: t("From layer 2: the transfer did not reach you."), action }];
+      : [
+          {
+            key: `owed-${id}`,
+            title,
+            state: t("A layer 2 item withdrawal that could not be delivered to you."),
+            action,
+          },
+        ];
   });
 }

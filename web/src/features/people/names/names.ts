@@ -10,9 +10,9 @@ import type { Site } from "../../../chain/site";
 import type { NameResolver } from "../../../chain/webApps";
 
 const FAULTS = {
-  length: t("A name has 3 to 32 characters."),
-  hyphen: t("A hyphen stands only between two letters or digits."),
-  address: t("A name cannot begin with 0x, as addresses do."),
+  length: t("Names must be 3 to 32 characters long."),
+  hyphen: t("A hyphen must be between two letters or digits."),
+  address: t("Names cannot start with 0x."),
 };
 
 /** Throws UserFacingError `NOT_A_NAME` unless a label is valid. */
@@ -25,8 +25,11 @@ function requireLabel(label: string): void {
   throw new UserFacingError(
     "NOT_A_NAME",
     fault.kind === "foreign"
-      ? t("“{character}” ({code}) is none of a to z, even if it looks so. Type the name yourself.", { character, code })
-      : t("A name has only a to z, digits and hyphens, and no “{character}”.", { character }),
+      ? t(
+          "“{character}” ({code}) is not a letter from a to z, even if it looks like one. Type the name instead of pasting it.",
+          { character, code },
+        )
+      : t("Names cannot contain “{character}”. Use only a to z, digits and hyphens.", { character }),
   );
 }
 
@@ -46,10 +49,10 @@ export async function holderOfName(site: Site, name: string): Promise<string | u
 /** Returns a warning if the index knows an older name that looks like this one, or does not answer. */
 export async function likenessOf({ server }: Site, name: string): Promise<string | undefined> {
   const found = await ask<IndexedName>(server, `/api/names/${name}`).catch(() => undefined);
-  if (found === undefined) return t("Look-alike names could not be checked. Read this one letter by letter.");
+  if (found === undefined) return t("Could not check for look-alike names. Check the spelling carefully.");
   if (found.resembles === undefined) return undefined;
   const [given, older] = [shownName(name), shownName(found.resembles)];
-  return t("{given} looks like the older name {older}. Read it letter by letter.", { given, older });
+  return t("{given} looks like the older name {older}. Check the spelling carefully.", { given, older });
 }
 
 export const NAME_RESOLVER: NameResolver = {

@@ -51,7 +51,7 @@ export function BoardFrame({ board, position, earlier, play, isBot = false }: Bo
     <div class={isBot ? "bot" : "board"} ref={box} aria-hidden={isBot} inert={isBot}>
       {hasEscaped.value && (
         <p class="problem" role="alert">
-          {t("This board tried to leave its frame, and was closed.")}
+          {t("This game tried to navigate away and was closed.")}
         </p>
       )}
     </div>
@@ -60,5 +60,5 @@ export function BoardFrame({ board, position, earlier, play, isBot = false }: Bo
 
 /** Stands below each board that takes input. */
 export const BoardNotice = () => (
-  <small>{t("The board is the studio’s. Never type your twelve words on this page.")}</small>
+  <small>{t("Games run their developer’s code. Never enter your recovery phrase here.")}</small>
 );

@@ -36,16 +36,15 @@ function Round({ game: { code, callGas, manifest }, again }: { readonly game: Ga
     };
     start().catch(() => (shown.value = "failed"));
   }, []);
-  if (shown.value === "failed")
-    return <p class="problem">{t("The practice board did not load. Load the page again.")}</p>;
+  if (shown.value === "failed") return <p class="problem">{t("The practice game failed to load. Reload the page.")}</p>;
   const { positions = [], turn = 0n } = shown.value ?? {};
   const shares = positions[0]?.shares;
   const isTheirs = turn > 0n && turn < seats;
   return (
     <>
       <p class="turn" role="status" ref={shares ? scrollIntoView : null}>
-        {shares ? ending(shares) : isTheirs ? t("Practice: the program thinks") : t("Practice: your move")}
-        {shares && <button onClick={again}>{t("Again")}</button>}
+        {shares ? ending(shares) : isTheirs ? t("Practice: the bot is thinking") : t("Practice: your move")}
+        {shares && <button onClick={again}>{t("Play again")}</button>}
       </p>
       {Array.from({ length: seats }, (_, seat) => (
         <BoardFrame
@@ -63,6 +62,6 @@ function Round({ game: { code, callGas, manifest }, again }: { readonly game: Ga
 const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: "nearest" });
 
 function ending([own = 0, ...others]: readonly number[]): string {
-  if (own === Math.max(...others)) return t("A draw");
-  return own > Math.max(...others) ? t("You beat the program") : t("The program wins");
+  if (own === Math.max(...others)) return t("Draw");
+  return own > Math.max(...others) ? t("You beat the bot") : t("The bot wins");
 }

@@ -36,7 +36,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
     return <Waiting seeking={seeking} link={link} />;
   }
   if (room && offered && !settings)
-    return <p class="problem">{t("This invitation is for a table that this site does not offer.")}</p>;
+    return <p class="problem">{t("This invitation is for a table that this site does not support.")}</p>;
   const isReady = settings !== undefined && settings.gameId !== 0 && readyNetwork() !== undefined && !isBusy;
   const seek =
     (name?: string, joins = false) =>
@@ -56,7 +56,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
       ) : (
         <>
           <Pills
-            label={t("Stake")}
+            label={t("Wager")}
             value={chosen}
             selected={settings && keyOf(settings)}
             of={offered?.map((each) => [keyOf(each), labelOf(each, offered, waiting)]) ?? []}
@@ -67,7 +67,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
       {game.manifest.items.length > 0 && <Equip game={game} value={item} />}
       <div class="actions">
         <button class="primary" disabled={!isReady} onClick={seek(room)}>
-          {isBusy ? t("One moment…") : room ? t("Take the seat") : t("Play now")}
+          {isBusy ? t("One moment…") : room ? t("Join game") : t("Play now")}
         </button>
         {!room && (
           <button disabled={!isReady} onClick={seek(newRoom())}>
@@ -77,14 +77,14 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
       </div>
       {!room && settings?.stake === "0" && tournamentOf(game.id)?.isRunning && (
         <button class="plain" disabled={!isReady} onClick={seek(undefined, true)}>
-          {t("Join the tournament")}
+          {t("Join tournament")}
         </button>
       )}
       {/* Above the failure, which may come a moment later and would move it from under a finger. */}
       <AddFunds stake={BigInt(settings?.stake ?? 0)} />
       <Failure problem={seeking.problem} />
       <p class="muted clock-text">{settings && clockText(settings)}</p>
-      {!game.isListed && <p class="note">{t("This site has not tried this game, so it is played without stakes.")}</p>}
+      {!game.isListed && <p class="note">{t("This site has not reviewed this game, so wagers are disabled.")}</p>}
       <Starting />
     </>
   );
@@ -107,7 +107,7 @@ function AddFunds({ stake }: { readonly stake: bigint }) {
   if (readyNetwork()?.isTestnet !== false || nativeBalance === undefined || nativeBalance >= stake) return null;
   return (
     <a class="button primary" href="/wallet/add">
-      {t("Add coins")}
+      {t("Add funds")}
     </a>
   );
 }

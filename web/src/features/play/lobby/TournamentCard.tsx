@@ -1,6 +1,6 @@
 import type { Score } from "../../../../../protocol/api/indexerApi";
 import { useApi } from "../../../chain/queries";
-import { t } from "../../../ui/language";
+import { plural, t } from "../../../ui/language";
 import { Row, Section } from "../../../ui/parts";
 import { momentText } from "../../../ui/text";
 import { PlayerLink } from "../../../account/PlayerLink";
@@ -15,7 +15,7 @@ export function TournamentCard({ gameId }: { readonly gameId: number }) {
     <Section title={t("Tournament")}>
       <p>
         {t(
-          "From {from} to {until}, at free tables: two points for a win, one for a draw. The same opponent counts three times a day.",
+          "Runs from {from} to {until} at free tables. A win scores 2 points and a draw scores 1. Up to 3 games per day against the same opponent count.",
           { from, until },
         )}
       </p>
@@ -27,7 +27,7 @@ export function TournamentCard({ gameId }: { readonly gameId: number }) {
 const Scores = ({ path }: { readonly path: string }) => (
   <ol class="rows">
     {useApi<Score[]>(path).value?.map(({ owner, points, games }) => (
-      <Row key={owner} title={<PlayerLink owner={owner} />} detail={t("Games: {games}", { games })}>
+      <Row key={owner} title={<PlayerLink owner={owner} />} detail={plural(games, "{count} game", "{count} games")}>
         <strong>{points}</strong>
       </Row>
     ))}

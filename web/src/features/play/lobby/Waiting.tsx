@@ -28,11 +28,7 @@ export function Waiting({
   return (
     <>
       <h2 aria-live="polite">
-        {stage === "sitting"
-          ? t("Everybody is here. Sitting down…")
-          : stage === "offline"
-            ? t("Connecting again…")
-            : waiting}
+        {stage === "sitting" ? t("All players found. Joining…") : stage === "offline" ? t("Reconnecting…") : waiting}
       </h2>
       {link !== undefined && (
         <p class="link">
@@ -44,7 +40,7 @@ export function Waiting({
       <div class="actions">
         {link !== undefined && (
           <button class="primary" onClick={() => attempt.run(() => share(link))}>
-            {isCopied.value ? t("Copied") : t("Share the link")}
+            {isCopied.value ? t("Copied") : t("Share link")}
           </button>
         )}
         <button disabled={stage === "sitting"} onClick={cancel}>
@@ -54,7 +50,7 @@ export function Waiting({
       <Failure problem={attempt.problem} />
       <p class="muted">
         {ticket && `${stakeText(ticket)} · ${clockText(ticket)} `}
-        {t("Keep this page open. Nothing is staked until everybody is here.")}
+        {t("Keep this page open. You are not charged until all players have joined.")}
       </p>
       {link && chatNote() !== null && <Lazy isQuiet load={inviteFriends} props={{ link }} />}
     </>

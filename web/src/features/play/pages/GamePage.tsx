@@ -26,7 +26,7 @@ export function GamePage({ id }: { readonly id: string }) {
     <>
       <Title text={localize(manifest).name} back="/" />
       <div class="two game">
-        <section class="seat-card" aria-label={t("Play a person")}>
+        <section class="seat-card" aria-label={t("Play online")}>
           <SeatCard game={game} />
         </section>
         {manifest.practice ? (
@@ -48,8 +48,8 @@ export function GamePage({ id }: { readonly id: string }) {
 function Ranking({ game }: { readonly game: GameWithRules }) {
   const rows = useApi<Page<Rating>>(`/games/${game.id}/ranking?limit=10`, () => undefined).value?.rows;
   return (
-    <Section title={t("Ranking")}>
-      {rows?.length === 0 && <p class="muted">{t("Play ten different opponents to be the first one here.")}</p>}
+    <Section title={t("Leaderboard")}>
+      {rows?.length === 0 && <p class="muted">{t("Nobody is ranked yet. Play 10 different opponents to qualify.")}</p>}
       <ol class="rows">
         {rows?.map(({ owner, rating, games, wins }) => (
           <Row key={owner} title={<PlayerLink owner={owner} />} detail={t("{wins} of {games} won", { wins, games })}>

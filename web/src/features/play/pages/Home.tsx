@@ -10,7 +10,7 @@ export function Home() {
   return (
     <>
       <h1>{t("Play for fun, or for coins")}</h1>
-      <p class="lead">{t("No gas, and nothing to install. Each game’s rules are a contract that nobody can bend.")}</p>
+      <p class="lead">{t("No gas, nothing to install. Smart contracts enforce the rules.")}</p>
       <Age of={games} />
       <ul class="games">
         {games.value?.map(({ id, path, manifest }) => {
@@ -30,21 +30,21 @@ export function Home() {
       </ul>
       <Starting />
       <section class="how">
-        <h2>{t("Three steps")}</h2>
+        <h2>{t("How it works")}</h2>
         <ol>
           <li>
-            {rich("{strong} A passkey or your wallet is your key. This site never gets it.", {
-              strong: <strong>{t("Sit down.")}</strong>,
+            {rich("{strong} Use a passkey or wallet. This site never gets your key.", {
+              strong: <strong>{t("Sign in.")}</strong>,
             })}
           </li>
           <li>
-            {rich("{strong} Or the lobby finds an opponent of your strength.", {
-              strong: <strong>{t("Send the link.")}</strong>,
+            {rich("{strong} Or get matched with a player at your level.", {
+              strong: <strong>{t("Invite a friend.")}</strong>,
             })}
           </li>
           <li>
-            {rich("{strong} The winner has the pot at once, and cashes out to any address.", {
-              strong: <strong>{t("Take it home.")}</strong>,
+            {rich("{strong} Winnings are paid instantly. Withdraw to any address.", {
+              strong: <strong>{t("Win the pot.")}</strong>,
             })}
           </li>
         </ol>

@@ -40,9 +40,9 @@ function Profile({ owner }: { readonly owner: string }) {
         </a>
       </p>
       <Lazy isQuiet load={friendButtons} props={{ owner }} />
-      <Age of={player} source={t("The index")} />
+      <Age of={player} source={t("The indexer")} />
       <Section title={t("Ratings")}>
-        {results?.length === 0 && <p class="muted">{t("No game has been posted yet.")}</p>}
+        {results?.length === 0 && <p class="muted">{t("No games recorded yet.")}</p>}
         <ul class="rows">
           {player.value?.ratings.map(({ gameId, rating, wins, games }) => (
             <Row
@@ -66,7 +66,7 @@ function Profile({ owner }: { readonly owner: string }) {
           {results?.map(({ table, gameId, seats, shares, paid, stake, asset, time }) => {
             const seat = seats.indexOf(owner);
             const gain = asset === 0 ? BigInt(paid[seat] ?? 0) - BigInt(stake) : 0n;
-            const place = { won: t("Won"), drawn: t("Drawn"), lost: t("Defeat") }[placeOf(shares, seat)];
+            const place = { won: t("Victory"), drawn: t("Draw"), lost: t("Defeat") }[placeOf(shares, seat)];
             const others = seats
               .filter((each) => each !== owner)
               .map(nameOf)

@@ -40,19 +40,19 @@ export function Ending({ game, result, seat, isPaid, isFresh = false }: EndingPr
     place === "won"
       ? t("You won.")
       : winner < 0 && place !== "lost"
-        ? t("A draw.")
+        ? t("Draw.")
         : winner < 0
           ? t("You lost.")
           : t("{name} won.", { name: nameOf(seats[winner] ?? "") });
   const [amount, staked] = [money(BigInt(paid[seat ?? Math.max(winner, 0)] ?? 0)), money(BigInt(stake))];
   const payment =
     seat === undefined
-      ? t("{amount} was paid, for a stake of {staked}.", { amount, staked })
-      : t("You staked {staked}, and got {amount}.", { amount, staked });
+      ? t("The payout was {amount} on a wager of {staked}.", { amount, staked })
+      : t("You wagered {staked} and received {amount}.", { amount, staked });
   return (
     <section class="ending" role="status">
       <h2>{title}</h2>
-      {stake !== "0" && <p key={isPaid}>{isPaid ? payment : t("The pot is being paid…")}</p>}
+      {stake !== "0" && <p key={isPaid}>{isPaid ? payment : t("Paying out the pot…")}</p>}
       <div class="actions">
         {seat !== undefined && isPaid && <Rematch game={game} result={result} isFresh={isFresh} />}
         <a class="button" href={backPath(game)}>
@@ -92,7 +92,7 @@ function Rematch({
     return (
       <>
         <button aria-busy onClick={leave}>
-          {t("Leave the tournament")}
+          {t("Leave tournament")}
         </button>
         <Failure problem={seeking.problem} />
       </>
@@ -103,7 +103,7 @@ function Rematch({
     <>
       {seeking.stage === undefined ? (
         <button class="primary" disabled={!isArmed || seeking.isBusy} onClick={() => seeking.seek(ticket, item)}>
-          {isAsked ? t("Accept the rematch") : t("Rematch")}
+          {isAsked ? t("Accept rematch") : t("Rematch")}
         </button>
       ) : (
         <button aria-busy onClick={seeking.cancel}>

@@ -21,13 +21,13 @@ export function FinishedTable({ name }: { readonly name: string }) {
   if (failure === undefined) return <Skeleton />;
   return (
     <section>
-      <h1>{t("This table is over.")}</h1>
-      <p>{t("If its game has just ended, the result appears here within a minute.")}</p>
+      <h1>{t("This game has ended.")}</h1>
+      <p>{t("If it just ended, the result will appear here within a minute.")}</p>
       <a class="button primary" href="/">
         {t("Choose a game")}
       </a>
       <p>
-        <a href={`/explorer/tables/${Number.parseInt(name)}`}>{t("See how games at this table ended")}</a>
+        <a href={`/explorer/tables/${Number.parseInt(name)}`}>{t("View past results at this table")}</a>
       </p>
     </section>
   );

@@ -66,7 +66,7 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
       />
       {!isArmed && (
         <p class="greeting" role="status">
-          <strong>{t("You play {names}", { names: others.join(", ") })}</strong>
+          <strong>{t("Playing against {names}", { names: others.join(", ") })}</strong>
           {stake === 0n ? t("Free") : t("{amount} each", { amount: stakeText(session) })}
         </p>
       )}
@@ -122,9 +122,9 @@ function boardOf(session: L2Session, { manifest, listedBoard }: GameWithRules): 
 function resign(table: Table): void {
   showSheet(t("Resign"), (done) => (
     <>
-      <p>{t("You lose this game, and your stake if it has one.")}</p>
+      <p>{t("You will lose this game and any wager.")}</p>
       <button class="primary" onClick={done}>
-        {t("I resign")}
+        {t("Yes, resign")}
       </button>
     </>
   )).then(
@@ -141,7 +141,7 @@ function Trouble({ view, table }: { readonly view: TableView; readonly table: Ta
       {unavailableSince !== undefined && !isUnavailable.value && (
         <Failure
           problem={t(
-            "The game server has not answered since {time}. Your coins and moves are kept; this page goes on by itself.",
+            "The game server has not responded since {time}. Your funds and moves are safe, and the game will resume automatically.",
             { time: timeText(unavailableSince / 1_000) },
           )}
         />
@@ -149,16 +149,19 @@ function Trouble({ view, table }: { readonly view: TableView; readonly table: Ta
       {differs && (
         <Failure
           problem={t(
-            "The game server shows another table than the blockchain has. This page goes by the blockchain, and sends your moves there.",
+            "The game server’s state of this table differs from the blockchain’s. This page is following the blockchain and sending your moves there.",
           )}
         />
       )}
       {isSending && forcing === undefined && (unavailableSince ?? delay ?? rejection) !== undefined && (
-        <button onClick={() => table?.forceNow()}>{t("Send my move through the blockchain")}</button>
+        <button onClick={() => table?.forceNow()}>{t("Send my move on-chain")}</button>
       )}
       {isElsewhere && phase === "playing" && session && (
-        <ActionForm label={t("Play on here")} action={() => playOnHere(session).then(() => location.reload())}>
-          <Failure problem={t("You went on playing on another device.")} />
+        <ActionForm
+          label={t("Continue on this device")}
+          action={() => playOnHere(session).then(() => location.reload())}
+        >
+          <Failure problem={t("You continued this game on another device.")} />
         </ActionForm>
       )}
     </>

@@ -21,7 +21,7 @@ export function OpenTable({ index }: { readonly index: number }) {
     return session && { session, game: await readGame(session.game.gameId) };
   });
   return value === undefined ? (
-    <Line href={`/table/${index}`} text={t("You still sit at table {table}.", { table: index })} />
+    <Line href={`/table/${index}`} text={t("You have a game in progress at table {table}.", { table: index })} />
   ) : (
     <Turn {...value} />
   );
@@ -36,7 +36,7 @@ export function HiddenTable({ name }: { readonly name: string }) {
     return session !== undefined && sits === true && tableName(session) === name;
   };
   return useCachedQuery(`hidden table ${name}`, read, { everyMs: () => MINUTE_MS }).value === true ? (
-    <Line href={`/table/${name}`} text={t("You still sit at table {table}.", { table: index })} />
+    <Line href={`/table/${name}`} text={t("You have a game in progress at table {table}.", { table: index })} />
   ) : null;
 }
 
@@ -45,7 +45,7 @@ function Turn({ game, session }: { readonly game: GameWithRules; readonly sessio
   const seat = seatOf(session, remembered.value?.address)?.player ?? -1;
   const [{ name }, isDue] = [localize(game.manifest), view?.phase === "playing" && view.due.includes(seat)];
   useTurnAlert(isDue, name);
-  const text = isDue ? t("Your move at {name}", { name }) : t("You still play {name}.", { name });
+  const text = isDue ? t("Your move in {name}", { name }) : t("Your {name} game is in progress.", { name });
   return (
     <Line href={`/table/${tableName(session)}`} text={text} deadline={isDue ? view?.session?.deadline : undefined} />
   );
@@ -64,7 +64,7 @@ const Line = ({
     <strong key={text}>{text}</strong>
     {deadline !== undefined && <Clock deadline={deadline} />}
     <a class="button primary" href={href}>
-      {t("Return")}
+      {t("Return to game")}
     </a>
   </p>
 );

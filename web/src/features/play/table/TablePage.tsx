@@ -50,38 +50,42 @@ function AtTable({ name }: { readonly name: string }) {
   const { scene, enter, refresh } = useScene(name);
   switch (scene.kind) {
     case "loading":
-      return <p class="muted">{t("Looking at the table…")}</p>;
+      return <p class="muted">{t("Loading the table…")}</p>;
     case "live":
       return <LiveTable {...scene} />;
     case "over":
       return <FinishedTable name={name} />;
     case "elsewhere":
       return (
-        <Notice title={t("You sit here in another tab.")}>
+        <Notice title={t("This game is open in another tab.")}>
           <ActionForm look="primary" label={t("Play in this tab")} action={() => enter(scene, true)} />
         </Notice>
       );
     case "locked":
       return (
-        <Notice title={t("You sit at this table.")}>
+        <Notice title={t("You are playing at this table.")}>
           <p>
             {t(
-              "The seat is not with this browser. Move it here, and the game goes on. A choice that you made in secret can be shown only where you made it.",
+              "You joined this game on another device. You can continue here, but a hidden move can be revealed only on the device where you made it.",
             )}
           </p>
-          <ActionForm look="primary" label={t("Play on here")} action={() => playOnHere(scene.session).then(refresh)} />
+          <ActionForm
+            look="primary"
+            label={t("Continue on this device")}
+            action={() => playOnHere(scene.session).then(refresh)}
+          />
         </Notice>
       );
     case "foreign":
       return (
-        <Notice title={t("This site cannot show this table.")}>
-          <p>{t("It has no board for its game, or the table is not played for coins.")}</p>
+        <Notice title={t("This site cannot display this table.")}>
+          <p>{t("Its game has no board on this site, or its wager is in an unsupported token.")}</p>
         </Notice>
       );
     case "failed":
       return (
-        <Notice title={t("This table does not open yet.")}>
-          <p>{t("{why} This page tries again by itself.", { why: scene.why })}</p>
+        <Notice title={t("Could not open this table.")}>
+          <p>{t("{why} Retrying automatically.", { why: scene.why })}</p>
         </Notice>
       );
   }

@@ -5,9 +5,9 @@ import { t } from "../../../ui/language";
 
 /** Reasons why a move waits, by layer 2's code. */
 const DELAYS: Readonly<Record<string, string>> = {
-  RATE_LIMITED: t("the game server limits how fast you may play"),
+  RATE_LIMITED: t("you are moving faster than the game server allows"),
   BUSY: t("the game server is busy"),
-  WRONG_TIME: t("games are halted, or this one has run out of time"),
+  WRONG_TIME: t("games are paused, or this game has run out of time"),
 };
 
 /** Returns the seconds until a deadline by the chain's clock. */
@@ -36,19 +36,21 @@ export function turnOf({
   seat,
   due,
 }: TableView): string {
-  if (awaitsCertificate) return t("Your secret is shown once the validators have certified both choices.");
-  if (forcing === "accepted") return t("The game server does not take your move, so it goes through the blockchain.");
+  if (awaitsCertificate) return t("Your hidden move will be revealed once the validators have certified both moves.");
+  if (forcing === "accepted") return t("The game server did not accept your move, so it is being sent on-chain.");
   if (forcing === "rejected")
-    return t("Your move waits: neither the game server nor the blockchain takes it yet. Keep this page open.");
+    return t("Neither the game server nor the blockchain has accepted your move yet. Keep this page open.");
   if ((delay ?? rejection) !== undefined && isSending) {
-    const reason = DELAYS[delay ?? ""] ?? t("the game server has refused it");
-    return t("Your move waits: {reason}. Keep this page open: it tries again.", { reason });
+    const reason = DELAYS[delay ?? ""] ?? t("the game server rejected it");
+    return t("Your move is delayed because {reason}. Keep this page open while it retries.", { reason });
   }
   if (isSending) return t("Sending your move…");
-  if (seat === undefined) return t("You are watching.");
+  if (seat === undefined) return t("You are spectating.");
   const isLate = secondsUntil(session?.deadline ?? 0n) < 0;
   if (!due.includes(seat))
-    return isLate ? t("Their move is overdue. It counts until they are timed out") : t("Their move");
-  if (isLate) return t("Your move, at once: it is overdue, and counts only until you are timed out");
-  return session?.extensions ? t("Your move, with time given again") : t("Your move");
+    return isLate
+      ? t("Your opponent is out of time, but can still move until the timeout is claimed")
+      : t("Waiting for opponent");
+  if (isLate) return t("You are out of time. Move now, before the timeout is claimed");
+  return session?.extensions ? t("Your move (clock restarted)") : t("Your move");
 }

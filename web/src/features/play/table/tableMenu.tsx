@@ -19,11 +19,9 @@ export function showMenu(
       <p>{clockText(settings)}</p>
       <div class="actions">
         <Switches />
-        {reload && (
-          <button onClick={() => [reload, done].forEach((step) => step())}>{t("Load the board again")}</button>
-        )}
+        {reload && <button onClick={() => [reload, done].forEach((step) => step())}>{t("Reload board")}</button>}
       </div>
-      <p class="muted">{t("Anybody can watch by this page’s link.")}</p>
+      <p class="muted">{t("Anyone with this page’s link can watch.")}</p>
       <BoardNotice />
     </>
   )).catch(() => undefined);
@@ -36,7 +34,7 @@ function Switches() {
       <button onClick={() => mute(!isMuted.value)}>{isMuted.value ? t("Turn sound on") : t("Turn sound off")}</button>
       {permission.value === "default" && (
         <button onClick={async () => (permission.value = await Notification.requestPermission())}>
-          {t("Notify me of my turn")}
+          {t("Notify me on my turn")}
         </button>
       )}
     </>

@@ -15,7 +15,7 @@ import { useCachedQuery } from "../../../chain/queries";
 import { AmountField, SelectField, Terms } from "../../../ui/fields";
 import { Icon } from "../../../ui/Icon";
 import { Age } from "../../../ui/parts";
-import { amountText, durationText, ifValid, parseAmount } from "../../../ui/text";
+import { amountText, amountTextUp, durationText, ifValid, parseAmount } from "../../../ui/text";
 import { ActionForm } from "../../../chain/useAction";
 import { checkBridgeTransfer, bridgeToken, quote, type BridgeTransfer } from "./bridgeTransfer";
 import { routesOf, type Route } from "./progress";
@@ -91,7 +91,7 @@ function Bridge({ user }: AccountProps) {
     <div class="column">
       <div class="pair way">
         <SelectField label={t("From")} value={from} options={optionsOf(ways.map((way) => way.from))} />
-        <button aria-label={t("The other way")} onClick={() => ([from.value, to.value] = [to.value, from.value])}>
+        <button aria-label={t("Switch direction")} onClick={() => ([from.value, to.value] = [to.value, from.value])}>
           <Icon name="swap" />
         </button>
         <SelectField label={t("To")} value={to} options={optionsOf(leaving.map((way) => way.to))} />
@@ -121,7 +121,7 @@ function BridgeForm({ user, route, name }: AccountProps & { readonly route: Rout
   const seconds = useCachedQuery(`time ${name}`, () => bridgeSeconds(site, from.chain.chainId, to.chain.chainId)).value;
   const transfer = ({ address: target }: Account): BridgeTransfer => {
     if (quoted === undefined)
-      throw new UserFacingError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
+      throw new UserFacingError("NO_QUOTE", t("The fee is still loading. Try again in a moment."));
     return { ...route, receiver: target, amount: parseAmount(typed.value, from), ...quoted };
   };
   const valid = ifValid(() => receiver.account && transfer(receiver.account));
@@ -140,18 +140,16 @@ function BridgeForm({ user, route, name }: AccountProps & { readonly route: Rout
       <ActionForm look="primary" clears={typed} label={t("Send {what} to {chain}", { what, chain })} action={action}>
         <AmountField label={t("Amount")} value={typed} unit={from} held={held} />
         <AccountField
-          label={t("Receiver on {chain}", { chain })}
+          label={t("Recipient on {chain}", { chain })}
           of={receiver}
-          placeholder={t("Leave empty for your own address")}
+          placeholder={t("Leave empty to use your own address")}
         />
         <Terms
           of={{
-            [t("Arrives")]: valid ? amountText(valid.amount, to) : "–",
-            [t("Fee, beside gas")]: price ? amountText(price.fee, nativeTokenOf(from.chain)) : "…",
-            [t("Usually takes")]:
-              seconds === undefined
-                ? t("Not measured yet")
-                : t("about {duration}", { duration: durationText(seconds) }),
+            [t("Amount received")]: valid ? amountText(valid.amount, to) : "–",
+            [t("Fee (excl. gas)")]: price ? amountTextUp(price.fee, nativeTokenOf(from.chain)) : "…",
+            [t("Estimated time")]:
+              seconds === undefined ? t("No data yet") : t("about {duration}", { duration: durationText(seconds) }),
           }}
         />
       </ActionForm>
@@ -160,8 +158,8 @@ function BridgeForm({ user, route, name }: AccountProps & { readonly route: Rout
         <span key={tried?.verdict}>
           {tried?.verdict ??
             (isLimited
-              ? t("At most {amount} may cross now.", { amount: amountText(quoted.available, to) })
-              : t("If the other chain refuses it, you reclaim the tokens in your wallet. The fee is spent."))}
+              ? t("You can bridge up to {amount} right now.", { amount: amountText(quoted.available, to) })
+              : t("If the transfer fails, you can reclaim your tokens on the Wallet page. The fee is not refunded."))}
         </span>
       </p>
     </>
@@ -177,8 +175,8 @@ async function simulateBridgeTransfer(
     const price = await checkBridgeTransfer(sender, transfer);
     const verdict =
       price.gasLimit > transfer.gasLimit
-        ? t("This token needs more gas than most: the fee includes it.")
-        : t("Tried on both chains: they accept it now.");
+        ? t("This token needs extra gas, which is included in the fee.")
+        : t("Simulation passed on both chains.");
     return { verdict, price };
   } catch (error) {
     return { verdict: await explain(error) };

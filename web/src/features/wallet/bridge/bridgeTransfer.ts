@@ -31,8 +31,8 @@ function spendingOf(transfer: BridgeTransfer): Spending {
     terms: {
       arrives: t("{amount} on {name}", { amount: exactText(amount, to), name: to.chain.name }),
       to: receiver,
-      when: t("Once the validators have signed and delivered it."),
-      fee: amountText(fee, nativeTokenOf(from.chain)),
+      when: t("After the validators sign and deliver the transfer."),
+      fee: exactText(fee, nativeTokenOf(from.chain)),
     },
     call: callOn(from.chain, bridge.transfer(chainId, transfer)),
     withPermit: (permit) => callOn(from.chain, bridge.transfer(chainId, transfer, permit)),
@@ -61,7 +61,7 @@ export async function requireOpenLane(from: Chain, to: Chain, receiver: string):
 const rewordedLaneError = (to: Chain) =>
   reworded({
     RECEIVER_NOT_DEPLOYED: receiverMissingText(to),
-    SIGNERS_EXPIRED: t("{name} accepts no messages until its signers are renewed.", { name: to.name }),
+    SIGNERS_EXPIRED: t("{name} cannot accept messages until its validator set is updated.", { name: to.name }),
   });
 
 /** Rethrows an error. If it says that the target chain would reject the transfer, the new message gives the reason. */
@@ -70,14 +70,17 @@ async function rethrowDeliveryError(transfer: BridgeTransfer, error: unknown): P
   const [{ to }, rejection] = [transfer, asReverted(error.cause)];
   const waiting = rejection.code === "InboundLimitExceeded" ? await waitingLimit(transfer) : undefined;
   const reason = waiting ?? (await explain(rejection));
-  throw new UserFacingError(rejection.code, t("It would fail on {name}. {reason}", { name: to.chain.name, reason }));
+  throw new UserFacingError(
+    rejection.code,
+    t("This transfer would fail on {name}. {reason}", { name: to.chain.name, reason }),
+  );
 }
 
 /** Says when the target's next limit begins, if the present one never admits the amount: a new link has none. */
 async function waitingLimit({ from, to, amount }: BridgeTransfer): Promise<string | undefined> {
   const { capacity, next } = await bridgeOf(to).inboundLimit(BigInt(from.chain.chainId));
   if (next === undefined || amount <= capacity) return undefined;
-  return t("That is more than may cross now. From {time} on, up to {amount} may cross.", {
+  return t("This amount exceeds the current bridge limit. From {time}, the limit is {amount}.", {
     time: momentText(next.from),
     amount: amountText(next.capacity, to),
   });
@@ -90,12 +93,12 @@ export async function bridgeToken(user: ConnectedAccount, transfer: BridgeTransf
     const chain = transfer.to.chain.name;
     throw new UserFacingError(
       "MORE_GAS",
-      t("This transfer needs more gas on {chain}. Your tokens have not moved: look at the new fee, and send again.", {
+      t("This transfer needs more gas on {chain}, so nothing was sent. Review the new fee and try again.", {
         chain,
       }),
     );
   }
   const [sent] = sentBy(user.site, await spend(user, spendingOf(transfer)));
-  if (sent === undefined) throw new UserFacingError("FAILED", t("Your wallet’s transaction has sent no tokens."));
+  if (sent === undefined) throw new UserFacingError("FAILED", t("Your wallet’s transaction did not send any tokens."));
   return sent.id;
 }

@@ -99,11 +99,13 @@ type Progress = Pick<Position, "state" | "action" | "isMoving"> & {
 export async function messageProgress(from: Chain, to: Chain, id: string): Promise<Progress | undefined> {
   const status = await gatewayOf(from).progress(id, gatewayOf(to));
   if (status === "succeeded") return { state: t("Arrived."), isFinished: true };
-  if (status === "unknown") return { state: t("{name} does not show it now.", { name: from.name }) };
+  if (status === "unknown")
+    return { state: t("This transfer cannot be found on {name} right now.", { name: from.name }) };
   if (status === "delivered")
-    return { state: t("Delivered. The result is on its way back."), isDelivered: true, isMoving: true };
-  if (status === "paused") return { state: t("It waits: messages are paused."), isMoving: false };
-  if (status === "inTransit") return { state: t("On its way: the validators sign and deliver it."), isMoving: true };
+    return { state: t("Delivered. Waiting for confirmation."), isDelivered: true, isMoving: true };
+  if (status === "paused") return { state: t("On hold: the bridge is paused."), isMoving: false };
+  if (status === "inTransit")
+    return { state: t("Pending: waiting for the validators to sign and deliver it."), isMoving: true };
   return undefined;
 }
 
@@ -112,13 +114,13 @@ export async function progressOf({ from, to }: Route, id: string): Promise<Progr
   const progress = await messageProgress(from.chain, to.chain, id);
   if (progress !== undefined) return progress;
   const { amount } = await bridgeOf(from).refund(id);
-  if (amount === 0n) return { state: t("It failed, and you have it back."), isFinished: true };
+  if (amount === 0n) return { state: t("The transfer failed and was refunded."), isFinished: true };
   const action = {
     label: t("Reclaim {amount}", { amount: amountText(amount, from) }),
     call: callOn(from.chain, bridgeOf(from).reclaim(id)),
   };
   return {
-    state: t("It failed on {name}. Reclaim your tokens: only the fee is spent.", { name: to.chain.name }),
+    state: t("The transfer failed on {name}. You can reclaim your tokens, but not the fee.", { name: to.chain.name }),
     action,
   };
 }
