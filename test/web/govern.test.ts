@@ -116,7 +116,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
       ).to.deep.equal([]);
     }
     const values = await Promise.all(PARAMETERS.map((parameter) => parameter.read(scene.site)));
-    expect(values.map(({ settings }) => settings[0]?.value).slice(0, 1)).to.deep.equal(["2.5 %"]);
+    expect(values.map(({ settings }) => settings[0]?.value).slice(0, 1)).to.deep.equal(["2.5%"]);
     expect(values.at(-1)?.settings.map(({ fields }) => fields?.phase)).to.deep.equal([
       undefined,
       "1",
@@ -180,7 +180,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     });
     expect(await codeOf(vote({ ...user, address: STRANGER }, await read(), "for", ""))).to.equal("NoVotes");
     await vote(user, await read(), "for", "");
-    expect(reviews.at(-1)?.effect).to.equal("Set the marketplace fee to 3 %");
+    expect(reviews.at(-1)?.effect).to.equal("Set the marketplace fee to 3%");
     expect([(await read()).votes, await due(user.address)]).to.deep.equal([[cos(3_000), cos(11_000), 0n], 0]);
 
     await setBalance(KEEPER.address, cos(1));

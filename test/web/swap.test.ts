@@ -100,7 +100,7 @@ describe("A swap", () => {
   it("warns of a price impact above 3 %, which the task refuses unless it is told", async () => {
     const { trade, BNB, COS, reviews, file } = await setup();
     expect(await trade(BNB, COS, 3n * ONE)).to.equal(outOf(3n * ONE, 100n, 1_000n));
-    expect(reviews[0]?.warning).to.contain("3.2 %");
+    expect(reviews[0]?.warning).to.contain("3.2%");
     expect(await errorMessageOf(run(file, "swap", { sell: "COS", buy: "BNB", amount: "50" }))).to.contain(
       "--high-impact",
     );

@@ -159,7 +159,7 @@ describe("Two people without a wallet", () => {
   it("see their games again, move by move and with their ratings", async () => {
     const page = await bob.context.newPage();
     await page.goto(replays[1] ?? "");
-    await page.getByText("gets 100 % of the pot").waitFor(SLOW);
+    await page.getByText("gets 100% of the pot").waitFor(SLOW);
     await page.getByRole("slider").fill("4");
     await boardOf(page)
       .getByText(/^(Rock vs. paper|Paper vs. rock): point to player/)

@@ -190,7 +190,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     const slashing = home.deployment.slashing!.connect(home.account(ACCOUNTS.bob));
     await (await slashing.proveMessages(target, signed(id("one")), signed(id("other")), AMPLE_GAS)).wait();
     await open(page, "Earn");
-    await see(position(page, "800 COS unbonding"), "This validator has been slashed by 20 %");
+    await see(position(page, "800 COS unbonding"), "This validator has been slashed by 20%");
     await act(button(page, "Withdraw 800 COS"));
     await position(page, "unbonding").waitFor({ state: "detached" });
   });

@@ -97,7 +97,7 @@ export function durationText(seconds: Seconds): string {
   return count.toLocaleString(i18n.locale, { style: "unit", unit, unitDisplay: "long" });
 }
 
-export const percentText = (bps: bigint | number): string => `${(Number(bps) / 100).toLocaleString("en")} %`;
+export const percentText = (bps: bigint | number): string => `${(Number(bps) / 100).toLocaleString("en")}%`;
 
 export const shortHex = (hex: string): string => (hex.length > 20 ? `${hex.slice(0, 8)}…${hex.slice(-6)}` : hex);
 

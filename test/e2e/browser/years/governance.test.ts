@@ -41,7 +41,7 @@ describe("A holder who governs", () => {
     await see(region(page, "Your voting power"), "10,000 COS");
     await audit(page, "govern-overview");
     await link(page, "Parameters").click();
-    await see(region(page, "Marketplace fee"), "2.5 %");
+    await see(region(page, "Marketplace fee"), "2.5%");
     await audit(page, "govern-parameters");
     await link(region(page, "Marketplace fee"), "Propose").click();
     await page.getByLabel("Fee in %").fill("1.5");
@@ -59,7 +59,7 @@ describe("A holder who governs", () => {
     await page.getByLabel("Title").fill("A lower fee, and a grant");
     await audit(page, "govern-propose");
     await pay(button(page, "Propose"));
-    await region(page, "Proposed actions").getByText("Set the marketplace fee to 1.5 %").waitFor(SLOW);
+    await region(page, "Proposed actions").getByText("Set the marketplace fee to 1.5%").waitFor(SLOW);
 
     const id = page.url().split("/").at(-1) ?? "";
     await passSeconds(rules.votingDelaySeconds + 1n);

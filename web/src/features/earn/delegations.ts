@@ -85,7 +85,7 @@ export function delegationsOf(
     const slashed =
       slashedBps === 0n
         ? ""
-        : `${t("This validator was slashed by {percent} in all.", { percent: percentText(slashedBps) })} `;
+        : `${t("This validator has been slashed by {percent} in total.", { percent: percentText(slashedBps) })} `;
     const leaving = unbondings.flatMap(({ id, amount, readyAt: until }): readonly Position[] => {
       if (amount === 0n) return [];
       const action = {

@@ -47,7 +47,7 @@ export async function readPool(site: Site, kind: Pool["kind"], now: bigint): Pro
   const [state, cap] = await Promise.all([client.state(), client.rewardCap()]);
   const { rewardRate: rate, paidRate, fundedUntil, totalWeight: weight, totalStaked: locked, syncedAt } = state;
   const update = state.needsUpdate
-    ? { label: t("Update the pool"), call: callOn(site.home, client.prepareUpdate()) }
+    ? { label: t("Update pool"), call: callOn(site.home, client.prepareUpdate()) }
     : undefined;
   return { kind, client, now, rate, paidRate, cap, fundedUntil, weight, locked, syncedAt, update };
 }
@@ -139,7 +139,7 @@ export function cosPledge(
 ): Spending {
   const [{ cos }, client] = [site, site.client(COSStakingClient)];
   if (amount < minimum)
-    throw new UserFacingError("BAD_AMOUNT", t("A pledge is at least {amount}.", { amount: amountText(minimum, cos) }));
+    throw new UserFacingError("BAD_AMOUNT", t("The minimum stake is {amount}.", { amount: amountText(minimum, cos) }));
   const rewardsUntil = pool.fundedUntil;
   return {
     token: cos,

@@ -56,7 +56,7 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
   const [position, nodeState, name, waitSeconds] = await Promise.all([
     client.position(number),
     isNode ? nodes.stateOf(number) : undefined,
-    isNode ? nodes.kindOf(number).then((kind) => NODE_NAMES[NODE_KINDS.indexOf(kind)]) : t("Pledge"),
+    isNode ? nodes.kindOf(number).then((kind) => NODE_NAMES[NODE_KINDS.indexOf(kind)]) : t("Stake"),
     isNode ? nodes.lockSeconds() : pledges.cooldownSeconds(),
   ]);
   const { principal, end, withdrawableAt: freeAt } = position;
@@ -77,11 +77,11 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
     t("Withdraw {held}", { held }),
     client.prepareWithdraw(number, account),
   );
-  const renewal = t("Lock again until {day}", { day: dayText(now + waitSeconds) });
+  const renewal = t("Restake until {day}", { day: dayText(now + waitSeconds) });
   const renew = act(nodeState === "held" && now >= end, renewal, nodes.prepareRenew(number, pool.fundedUntil));
   const leave = act(
     end === NEVER,
-    t("Leave, and wait {duration}", { duration: durationText(waitSeconds) }),
+    t("Unstake (wait {duration})", { duration: durationText(waitSeconds) }),
     pledges.prepareUnstake(number),
   );
   const sentences = [

@@ -56,7 +56,7 @@ export const PARAMETERS: readonly Parameter[] = [
         fields: {},
       };
       return {
-        bounds: t("The shares add up to 100 %. Each game keeps the split that applied when it was registered."),
+        bounds: t("The shares add up to 100%. Each game keeps the split that applied when it was registered."),
         settings: [setting],
       };
     },

@@ -61,7 +61,7 @@ function Campaign({ user, mining }: AccountProps & { readonly mining: Mining }) 
       </ul>
       <p>
         {t(
-          "Accounts that lock {symbol} share 80 % of each day’s commission, paid out over the next day. The operator receives the rest.",
+          "Accounts that lock {symbol} share 80% of each day’s commission, paid out over the next day. The operator receives the rest.",
           { symbol },
         )}
       </p>

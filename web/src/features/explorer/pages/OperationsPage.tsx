@@ -64,7 +64,7 @@ export function OperationsPage() {
               columns={{
                 [t("Type")]: ({ subject }) => subject,
                 [t("Parties")]: ({ parties }) => parties,
-                [t("Largest share")]: ({ largestBps }) => `${largestBps / 100} %`,
+                [t("Largest share")]: ({ largestBps }) => `${largestBps / 100}%`,
                 [t("Needed for over 1/3")]: ({ third }) => third,
                 [t("Needed for 2/3")]: ({ twoThirds }) => twoThirds,
               }}

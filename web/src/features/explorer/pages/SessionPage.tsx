@@ -115,7 +115,7 @@ function Frames(game: ToldGame) {
                 t("Player {index}", { index: index + 1 }),
                 <>
                   <Address id={owner} />{" "}
-                  {shares && t("gets {share} % of the pot", { share: (shares[index] ?? 0) / 100 })}
+                  {shares && t("gets {share}% of the pot", { share: (shares[index] ?? 0) / 100 })}
                 </>,
               ]),
             ),

@@ -28,7 +28,7 @@ export function ValidatorsPage() {
                 [t("Signer")]: ({ signer }) => <Address id={signer} />,
                 [t("Collateral")]: ({ deposit }) => roundedAmountOf(deposit, nativeTokenOn()),
                 [t("Delegated")]: ({ bond }) => roundedAmountOf(bond, COS),
-                [t("Commission")]: ({ commissionBps }) => `${commissionBps / 100} %`,
+                [t("Commission")]: ({ commissionBps }) => `${commissionBps / 100}%`,
                 [t("Uptime")]: ({ checked, missed }) =>
                   checked === 0
                     ? t("not checked yet")

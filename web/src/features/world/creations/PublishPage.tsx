@@ -111,7 +111,7 @@ function Form({ user }: AccountProps) {
       <SelectField
         label={t("Royalty on resales")}
         value={royalty}
-        options={[0, 250, 500, 1_000].map((bps) => [`${bps}`, `${bps / 100} %`])}
+        options={[0, 250, 500, 1_000].map((bps) => [`${bps}`, `${bps / 100}%`])}
       />
       <CheckField label={t("Non-transferable")} value={bound} />
       {kind === "model" && (
