@@ -26,7 +26,7 @@ import { ActionForm } from "../../chain/useAction";
 import { delegation, type Validator } from "./delegations";
 import { readPledges, type PledgeView } from "./pledgeView";
 import { BPS, YEAR_SECONDS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake } from "./pools";
-import { t } from "../../ui/language";
+import { plural, t } from "../../ui/language";
 import { AccountName } from "../../account/AccountName";
 import { appLinks } from "../../chain/deployedApps";
 
