@@ -21,11 +21,9 @@ import { Waiting } from "./Waiting";
 export function SeatCard({ game }: { readonly game: HostedGame }) {
   const { room, table = "" } = useLocation().query;
   const sizes = game.manifest.tables.map(({ seats }) => `${seats}`);
-  const [seats, chosen, item] = [
-    useSignal(room ? `${Number.parseInt(table)}` : (sizes[0] as string)),
-    useSignal(table),
-    useSignal("0"),
-  ];
+  const seats = useSignal(room ? `${Number.parseInt(table)}` : (sizes[0] as string));
+  const chosen = useSignal(table);
+  const item = useSignal("0");
   const [offered, seeking, waiting] = [useOffered(game, Number(seats.value)), useSeeking(), useWaiting(game.id)];
   // The clock runs from the last seat on.
   useEffect(() => void (seeking.stage && import("../table/TablePage").catch(() => undefined)), [seeking.stage]);
