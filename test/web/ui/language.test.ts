@@ -6,13 +6,17 @@ import { CONDITIONS } from "../../../services/indexer/api/queries/conditions";
 import { plural, rich, setLanguage, t } from "../../../web/src/ui/language";
 import { dayText, durationText } from "../../../web/src/ui/text";
 import { SOURCES, findTexts } from "../../support/web/texts";
+import { applicationOf } from "../../../tools/lint/applications";
 
 const placeholdersOf = (text: string): string => [...new Set(text.match(/\{\w+\}/g))].sort().join();
 
 describe("The pages' texts", () => {
-  const chinese = readdirSync(SOURCES, { recursive: true, encoding: "utf8" })
-    .filter((file) => file.endsWith("zh.json"))
-    .flatMap((file) => Object.entries(JSON.parse(readFileSync(join(SOURCES, file), "utf8")) as Record<string, string>));
+  const catalogues = readdirSync(SOURCES, { recursive: true, encoding: "utf8" }).filter((file) =>
+    file.endsWith("zh.json"),
+  );
+  const translationsIn = (file: string) =>
+    Object.entries(JSON.parse(readFileSync(join(SOURCES, file), "utf8")) as Record<string, string>);
+  const chinese = catalogues.flatMap(translationsIn);
   afterEach(() => setLanguage("en-GB", {}));
 
   it("are all in Chinese, once and with their placeholders, and none stands bare in markup", () => {
@@ -34,6 +38,19 @@ describe("The pages' texts", () => {
     ).to.deep.equal([]);
     expect(chinese.filter(([id, text]) => placeholdersOf(id) !== placeholdersOf(text))).to.deep.equal([]);
     expect(bare.filter(([file]) => !file.endsWith("ComponentsPage.tsx"))).to.deep.equal([]);
+  });
+
+  it("are translated in an application's folder exactly if only that application uses them", () => {
+    const ownerOf = (file: string): string => applicationOf(`web/src/${file}`) ?? "core";
+    const owners = new Map<string, string>();
+    for (const [file, text] of findTexts().marked)
+      owners.set(text, (owners.get(text) ?? ownerOf(file)) === ownerOf(file) ? ownerOf(file) : "core");
+    const misplaced = catalogues.flatMap((file) =>
+      translationsIn(file)
+        .filter(([text]) => (owners.get(text) ?? ownerOf(file)) !== ownerOf(file))
+        .map(([text]) => `${file} has a text of ${owners.get(text)}: ${text}`),
+    );
+    expect(misplaced).to.deep.equal([]);
   });
 
   it("show an escape in a stranger's value as it was written", () => {
