@@ -13,7 +13,7 @@ describe("The page Files", () => {
     try {
       await useWallet(page);
       await page.goto("/files");
-      await link(page, "Pledge COS").click();
+      await link(page, "Stake COS").click();
       await page.getByLabel("COS to stake").fill("100");
       await act(button(page, /^Stake \d/));
       await page.goto("/files");

@@ -99,7 +99,7 @@ describe("An item", () => {
       await whileWatching(page, button(page, /^Reclaim 1 × Item/).waitFor(SLOW));
       await audit(page, "items-wallet");
       await link(page.locator(".positions"), /^1 × Item/).click();
-      await link(page, /^1 × item #?2\b.* \(?game \d+\)?$/i).waitFor(SLOW);
+      await link(page, /^1 × Item #2 \(game \d+\)$/).waitFor(SLOW);
       await whileWatching(page, button(page, "Reclaim tokens").waitFor(SLOW));
       await picture(page, "items-message");
       await page.goto("/wallet");

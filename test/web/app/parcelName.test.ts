@@ -3,6 +3,7 @@ import { assetId } from "../../../protocol/game/assetId";
 import type { Server } from "../../../sdk/site/server";
 import { installApps, installedApps } from "../../../web/src/chain/webApps";
 import { itemName } from "../../../web/src/chain/itemName";
+import { EXPLORER } from "../../../web/src/features/world/explorer";
 import { WORLD_APP } from "../../../web/src/features/world/webApp";
 
 const PARCEL = assetId({ gameId: 1n, kind: "item", unique: true, bound: false, number: 1n, serial: 16n });
@@ -18,7 +19,7 @@ describe("The name of a parcel", () => {
   let previous: ReturnType<typeof installedApps>;
   before(() => {
     previous = installedApps();
-    installApps([WORLD_APP]);
+    installApps([{ ...WORLD_APP, explorer: async () => EXPLORER }]);
   });
   after(() => installApps(previous));
 

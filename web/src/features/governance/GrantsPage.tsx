@@ -52,7 +52,7 @@ function Grants({ site }: SiteProps) {
         </a>
       </Section>
       <Section title={t("Paid grants")}>
-        {grants?.length === 0 && <p class="muted">{t("None so far.")}</p>}
+        {grants?.length === 0 && <p class="muted">{t("Nothing here yet.")}</p>}
         <ul class="rows">
           {grants?.map(({ key, time, receiver, amount, vestingSeconds, purpose, due, call }) => (
             <Row
@@ -66,7 +66,7 @@ function Grants({ site }: SiteProps) {
                 <>
                   <bdi class="statement">{purpose.slice(0, 500)}</bdi> · {dayText(time)}
                   {vestingSeconds !== "0" &&
-                    ` · ${t("All is free from {day} on.", { day: dayText(time + Number(vestingSeconds)) })}`}
+                    ` · ${t("Fully unlocked on {day}.", { day: dayText(time + Number(vestingSeconds)) })}`}
                 </>
               }
             >

@@ -69,7 +69,7 @@ function History({ site, parameter }: Props) {
   return (
     <>
       <Age of={query} />
-      {rows?.length === 0 && <p class="muted">{t("None so far.")}</p>}
+      {rows?.length === 0 && <p class="muted">{t("Nothing here yet.")}</p>}
       <ul class="rows">
         {rows?.map(({ key, time, transaction, args }) => (
           <Row

@@ -153,7 +153,7 @@ function Received({ user: { site, address } }: AccountProps) {
       {(result.value?.next || minAmount.value !== "0") && (
         <SelectField label={t("Minimum amount")} value={minAmount} options={options} />
       )}
-      {result.value?.rows.length === 0 && <p>{t("None so far.")}</p>}
+      {result.value?.rows.length === 0 && <p>{t("Nothing here yet.")}</p>}
       <ul class="rows">
         {result.value?.rows.map(({ key, transaction, amount, time }) => (
           <Row
@@ -163,8 +163,8 @@ function Received({ user: { site, address } }: AccountProps) {
           />
         ))}
       </ul>
-      <Age of={result} source={t("The index")} />
-      <a href={`/explorer/addresses/${address}`}>{t("The whole history")}</a>
+      <Age of={result} source={t("The indexer")} />
+      <a href={`/explorer/addresses/${address}`}>{t("View full history")}</a>
     </Section>
   );
 }

@@ -30,7 +30,7 @@ const RECOUNTS_MS = [0, 500, 1_500];
 const REVERTS: readonly UserFacingErrorCode[] = ["TagUsed", "SeatNotOpen", "WrongPollStage"];
 const REJECTIONS: Sentences = {
   OVERTAKEN: t("This stage of the poll has ended."),
-  RATE_LIMITED: t("That was a lot at once. Wait a few seconds and try again."),
+  RATE_LIMITED: t("Too many requests. Wait a few seconds and try again."),
 };
 const KEEPER_FAILURES: Readonly<Record<string, string>> = {
   NOT_FOUND: t("This site has no keeper to submit votes. Vote on another site, or ask the operator to run one."),

@@ -37,7 +37,7 @@ function Swap({ user }: AccountProps) {
       <div class="pair way of-two">
         <SelectField label={t("You sell")} value={sold} options={optionsOf(tokens)} />
         <button
-          aria-label={t("The other way")}
+          aria-label={t("Switch direction")}
           onClick={() => ([sold.value, bought.value] = [to.address, from.address])}
         >
           <Icon name="swap" />

@@ -40,7 +40,7 @@ export async function buyCreation(user: ConnectedAccount, id: bigint, name: stri
   if (price === 0n)
     throw new UserFacingError("NOT_FOR_SALE", t("The creator is not selling this here. Check the marketplace."));
   if (shown !== undefined && price > shown)
-    throw new UserFacingError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
+    throw new UserFacingError("OFFER_CHANGED", t("This listing has changed or was sold. You were not charged."));
   await requireUnblocked(site, id);
   await spend(user, {
     ...{ label: t("Buy {name}", { name }), token: site.cos, amount: price },

@@ -177,7 +177,7 @@ function Own({ user, shown }: AccountProps & { readonly shown: string }) {
           <Held key={name} {...{ user, name, shown }} />
         ))}
       </ul>
-      <Age of={query} source={t("The index")} />
+      <Age of={query} source={t("The indexer")} />
       {query.value?.next && <p class="muted">{t("You own more names. Search above to find one.")}</p>}
       {shown !== "" && <ActionForm look="plain" label={label} action={hide} />}
     </Section>

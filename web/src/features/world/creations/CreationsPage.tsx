@@ -77,7 +77,7 @@ function Lists({ site }: { readonly site: Site }) {
         {rows === undefined ? (
           <Skeleton />
         ) : rows.length === 0 ? (
-          <Empty text={t("None so far.")} />
+          <Empty text={t("Nothing here yet.")} />
         ) : (
           <ul class="games">
             {rows.map((each) => (
@@ -189,7 +189,7 @@ function Price({ site, listed: { id, price } }: { readonly site: Site; readonly 
     await showSheet(t("Change price"), (done) => (
       <ActionForm
         look="primary"
-        label={t("Go on")}
+        label={t("Continue")}
         action={async () => void (parseAmount(typed.value, site.cos) && done())}
       >
         <AmountField label={t("Price in COS")} value={typed} unit={site.cos} held={undefined} />

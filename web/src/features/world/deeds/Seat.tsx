@@ -21,7 +21,7 @@ export function Seat({ spot, onEnd }: SeatProps) {
       {game ? (
         <Waiting game={game} room={spot.room} />
       ) : failure ? (
-        <p>{t("This site cannot show this table.")}</p>
+        <p>{t("This site cannot display this table.")}</p>
       ) : (
         <Skeleton />
       )}
@@ -40,13 +40,13 @@ function Waiting({ game, room }: { readonly game: HostedGame; readonly room: str
       <h2>{localize(game.manifest).name}</h2>
       <p aria-live="polite" key={stage}>
         {stage === "sitting"
-          ? t("Everybody is here. Sitting down…")
+          ? t("All players found. Joining…")
           : isBusy && t("This game is free and starts when another player sits down.")}
       </p>
       <Failure problem={problem} />
       {terms && !isBusy && (
         <button class="primary" onClick={sit}>
-          {t("Take the seat")}
+          {t("Join game")}
         </button>
       )}
       <a class="button" href={`/play/${game.path}`}>

@@ -80,7 +80,7 @@ function Sale({
   const [order] = found.asks;
   if (order === undefined)
     return <Sell name={name} sell={(price) => list(user, { id: found.id, name }, price).then(done)} />;
-  const label = t("End the offer of {price}", { price: money(BigInt(order.order.unitPrice)) });
+  const label = t("Cancel listing ({price})", { price: money(BigInt(order.order.unitPrice)) });
   return <ActionForm label={label} action={() => cancel(user, order, label).then(done)} />;
 }
 

@@ -36,7 +36,7 @@ export async function buyParcel({ land }: World): Promise<string> {
   const [{ id }, name] = [await parcelOn(user.site, cell), parcelName(cell)];
   const [[order]] = await Promise.all([asksOf(user.site, id), requireUnblocked(user.site, id)]);
   if (order === undefined)
-    throw new UserFacingError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
+    throw new UserFacingError("OFFER_CHANGED", t("This listing has changed or was sold. You were not charged."));
   await fill(user, order, name);
   return t("{name} is yours", { name });
 }

@@ -36,7 +36,7 @@ function Files({ user }: AccountProps) {
           )}
         >
           <a class="button primary" href="/earn">
-            {t("Pledge COS")}
+            {t("Stake COS")}
           </a>
         </Empty>
       ) : (
