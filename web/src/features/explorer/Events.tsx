@@ -71,6 +71,12 @@ export function Values({ of, chainId, isWhole = false }: ValuesProps) {
   );
 }
 
+/** Links to the applications' pages that an event concerns. */
+const SubjectLinks = ({ event }: { readonly event: IndexedEvent }) =>
+  explorerExtensions()
+    .flatMap(({ subjectOf }) => subjectOf?.(event) ?? [])
+    .map(({ kind, id }) => <Link to={kind} id={id} />);
+
 interface EventsProps {
   readonly title: string;
   readonly filter: string;
@@ -114,11 +120,7 @@ export function Events({ title, filter, isWhole = false }: EventsProps) {
                   {t("Replay")}
                 </Link>
               )}
-              {explorerExtensions()
-                .flatMap(({ subjectOf }) => subjectOf?.(event) ?? [])
-                .map(({ kind, id }) => (
-                  <Link to={kind} id={id} />
-                ))}
+              <SubjectLinks event={event} />
             </div>
             <details open={isWhole}>
               <summary>{t("Raw data")}</summary>
