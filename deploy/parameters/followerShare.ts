@@ -47,7 +47,7 @@ export function requireFollowable(
     throw new DeploymentError(
       `would let batches use ${share.toPrecision(3)} of a follower's time, according to ` +
         `tools/bench/results/layer2.json. The limit is ${MAX_SHARE}. ` +
-        "Raise this rate in deploy/parameters/layer2.ts.",
+        `${part === "rules" ? "Lower gasPerMicro" : "Raise this rate"} in deploy/parameters/layer2.ts.`,
       { key: `rates.${part}` },
     );
   }

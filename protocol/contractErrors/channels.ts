@@ -9,7 +9,7 @@ export const CHANNEL_ERRORS: ErrorCatalogue = {
   ],
   DepositMissing: ["a participant's deposit is 0", "set a deposit above 0 for every participant"],
   DepositsTooLarge: ["the total deposit exceeds the maximum for a channel", "deposit less"],
-  ChallengeTimeOutOfRange: ["the challenge period is out of range", "use a period from 5 minutes to 30 days"],
+  ChallengeTimeOutOfRange: ["the challenge period is out of range", "use a period from 5 minutes to 3 days"],
   LifeOutOfRange: [
     "the maximum duration of on-chain play (lifeSeconds) is out of range",
     "allow enough time for the moves, up to 365 days",

@@ -8,7 +8,7 @@ import { STATE_CHANNELS, type StateChannelsAbi } from "../../protocol/abi/stateC
 import { revertName, revertOf, type RevertName } from "../../runtime/chain/callResult";
 import { isPhase, type ChannelView } from "./channelView";
 import type { EmitWatchtower } from "./watchtowerEvents";
-import { MAX_CACHE_ENTRIES, viewChannel, type WatchedChain } from "./submissions";
+import { MAX_RESPONSES, viewChannel, type WatchedChain } from "./submissions";
 
 /** Most channels polled per step, and concurrently. */
 const CHANNELS_PER_STEP = 128;
@@ -136,7 +136,7 @@ export class ChannelGuard {
     const { chainId } = this.chain;
     const { channelId, version } = channel;
     if (this.responding.has(channelId)) return;
-    if (channel.responses >= MAX_CACHE_ENTRIES) {
+    if (channel.responses >= MAX_RESPONSES) {
       emit({ kind: "response_rejected", chainId, channelId, version, reason: "RESPONSE_LIMIT_REACHED" });
       return;
     }

@@ -25,7 +25,7 @@ const MAX_CHANNELS = 10_000;
  * Maximum responses per channel. An honest player needs two, if its newest state arrives after the first response.
  * Without a limit, colluding participants could have any number of states answered at this operator's cost.
  */
-export const MAX_CACHE_ENTRIES = 3;
+export const MAX_RESPONSES = 3;
 
 /** The `StateChannels` contract of one chain. */
 export interface WatchedChain {
@@ -122,7 +122,7 @@ export class Submissions {
         `The watchtower already has version ${known.version} of this channel.`,
       );
     }
-    if (known !== undefined && known.responses >= MAX_CACHE_ENTRIES) {
+    if (known !== undefined && known.responses >= MAX_RESPONSES) {
       const message =
         `The watchtower has already responded ${known.responses} times for this channel. Respond to further ` +
         `challenges yourself.`;

@@ -69,9 +69,9 @@ export interface Seeking {
  * @example
  * ```ts
  * const game = await ask<GameWithRules>(server, `/games/${gameId}`);
- * const [free] = tablesOffered(game, 2, { most: 0n, fast: 0n });
+ * const [free] = tablesOffered(game, 2, { max: 0n, fast: 0n });
  * if (free === undefined) throw new Error("This game has no table for two players.");
- * const session = await findTable({ server, guest: player, wish: free, signal });
+ * const session = await findTable({ server, player, ticket: free, signal });
  * ```
  */
 export async function findTable(seeking: Seeking): Promise<SessionId | undefined> {

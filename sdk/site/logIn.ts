@@ -72,7 +72,7 @@ interface Pending {
  * ```ts
  * const server = { origin: "https://play.example", fetcher: fetch };
  * const login = await logIn(server, { gameId: 7 });
- * if (login !== undefined) console.log(`Signed in as ${login.guest.address}`);
+ * if (login !== undefined) console.log(`Signed in as ${login.player.address}`);
  * ```
  */
 export async function logIn(server: Server, options: LoginOptions): Promise<Login | undefined> {

@@ -117,7 +117,7 @@ export interface TableOptions {
  * @example
  * ```ts
  * const forcing = forcingAt(server, network, session);
- * const table = new Table({ api: player.api, guest: player, session, rules, store, forcing, onView: render });
+ * const table = new Table({ api: player.api, player, session, rules, store, forcing, onView: render });
  * button.onclick = () => table.play({ move: "0x04" });
  * await watch(server, table, session, signal);
  * ```

@@ -1,4 +1,3 @@
-import type { ComponentType } from "preact";
 import type { IndexedEvent, Match, Supply, WholeMessage } from "../../../protocol/api/indexerApi";
 import type { ListedChain, OptionalContracts } from "../../../protocol/api/onchainConfig";
 import type { Server } from "../../../sdk/site/server";
@@ -9,8 +8,14 @@ import type { Amount, Position } from "./position";
 import type { Site } from "./site";
 import type { ConnectedAccount } from "./transact";
 
+/**
+ * A Preact function component. Preact's own type would add the DOM's globals to the type check of the servers, which
+ * includes this file through the tests.
+ */
+export type Component<Props> = (props: Props) => object | string | number | bigint | boolean | null | undefined;
+
 /** Loads the code of a component. */
-export type LoadComponent<Props> = () => Promise<ComponentType<Props>>;
+export type LoadComponent<Props> = () => Promise<Component<Props>>;
 
 /** Loads a page. Its `id` is the parameter of its path, or empty if the path has none. */
 export type LoadPage = LoadComponent<{ readonly id: string }>;

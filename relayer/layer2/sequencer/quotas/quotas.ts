@@ -81,7 +81,7 @@ export class Quotas {
     const { signerPercent, ipPercent } = this.terms;
     const personal: Quota[] = [[`address ${source}`, (ipPercent * WHOLE_CLOCK) / 100]];
     if (signer !== undefined) personal.push([`signer ${signer}`, (signerPercent * WHOLE_CLOCK) / 100]);
-    if (seat !== undefined && this.enterActiveSet(seat)) return { by: "seat", personal };
+    if (seat !== undefined && this.takeSeatMove(seat)) return { by: "seat", personal };
     if (personal.some((quota) => this.owes(quota))) return undefined;
     const stake = own.find((quota) => this.has(quota));
     if (stake !== undefined) return { by: "stake", personal, shared: stake };
@@ -132,7 +132,7 @@ export class Quotas {
     return this.has(FREE) && this.postedUntil <= this.clock.monotonic() ? { by: "free", personal } : undefined;
   }
 
-  private enterActiveSet({ key, everyMs }: NonNullable<Payer["seat"]>): boolean {
+  private takeSeatMove({ key, everyMs }: NonNullable<Payer["seat"]>): boolean {
     const now = this.clock.monotonic();
     if (now < (this.seats.get(key) ?? -Infinity) + everyMs) return false;
     this.seats.set(key, now);
