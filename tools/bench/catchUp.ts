@@ -9,7 +9,7 @@ import { readArguments } from "../arguments";
 const BLOCKS_PER_DAY = 192_000n;
 const RANGES = [1_000, 5_000] as const;
 /** Latency of `eth_getLogs` over the internet. */
-const RESPONSE_TIMEOUT_MS = 100;
+const LATENCY_MS = 100;
 /** Simulated rate limit: all endpoints refuse for 0.3 s every 10 s. */
 const REJECTION = { milliseconds: 300, everyMs: 10_000 } as const;
 
@@ -21,13 +21,13 @@ async function main(): Promise<void> {
     const { questions, rejected, seconds } = await catchUp(store, {
       shape,
       range,
-      queryTimeoutMs: RESPONSE_TIMEOUT_MS,
+      queryTimeoutMs: LATENCY_MS,
       rejection: REJECTION,
     });
     await store.close();
     console.log(
       `${days} days are ${shape.blocks} blocks; by ${range}: ${questions} questions, ${rejected} of them refused, ` +
-        `${Math.round(seconds / 60)} min at ${RESPONSE_TIMEOUT_MS} ms an answer`,
+        `${Math.round(seconds / 60)} min at ${LATENCY_MS} ms an answer`,
     );
   }
 }

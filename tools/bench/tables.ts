@@ -135,7 +135,7 @@ async function inTurns(what: string, work: (table: number) => Promise<unknown>):
 }
 
 /** Microseconds of the work clock that the posted batches have taken. */
-async function creationOf({ network }: Playground, server: Server): Promise<number> {
+async function chargedMicrosOf({ network }: Playground, server: Server): Promise<number> {
   const { gas } = await network.home.deployment.rollup!.rollup.rateLimitState();
   let micros = Number(gas / WORK_RATES.gasPerMicro);
   for (let before: string | undefined = ""; before !== undefined;) {
@@ -181,7 +181,7 @@ async function measure(local: Playground) {
       endings.push(each.ended);
   });
   await delay(4 * MOVE_MS);
-  const [worked, from] = [await creationOf(local, server), performance.now()];
+  const [worked, from] = [await chargedMicrosOf(local, server), performance.now()];
   const times = (await Promise.all(pairs.map((pair, table) => play(pair, from + (MOVE_MS * table) / TABLES)))).flat();
   const seconds = (performance.now() - from) / 1_000;
   await Promise.race([Promise.all(endings), delay(LOST_MS)]);
@@ -192,7 +192,7 @@ async function measure(local: Playground) {
     ...{ tables: TABLES, moves: times.length, seconds: Math.round(seconds), lostMoves: times.length - arrived.length },
     ...{ moveP50Ms: Math.round(percentile(arrived, 50)), moveP95Ms: Math.round(percentile(arrived, 95)) },
     requestsPerGame: percentile(requests, 50),
-    rateLimitShare: Number((((await creationOf(local, server)) - worked) / seconds / 1e6).toFixed(3)),
+    rateLimitShare: Number((((await chargedMicrosOf(local, server)) - worked) / seconds / 1e6).toFixed(3)),
   };
 }
 

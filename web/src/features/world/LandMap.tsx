@@ -7,7 +7,7 @@ import type { World } from "./world";
 
 /** Parcels from the map's middle to its edge; the list of places reaches farther. */
 const RADIUS = 5;
-const MAX_NODE_CAP = 100;
+const MAX_PLACES = 100;
 
 const KINDS = {
   built: t("Built"),
@@ -69,7 +69,7 @@ export function LandMap({ world, onTravel }: { readonly world: World; readonly o
         </ul>
       </div>
       <ul class="places" aria-label={t("Places")}>
-        {[{ x: 0, y: 0, isForSale: false }, ...places.slice(0, MAX_NODE_CAP)].map((cell) => (
+        {[{ x: 0, y: 0, isForSale: false }, ...places.slice(0, MAX_PLACES)].map((cell) => (
           <li key={keyOf(cell)}>
             <button onClick={go(cell)}>
               <bdi>{nameOf(cell)}</bdi>{" "}
