@@ -50,17 +50,20 @@ export type ExpectedStateByEvent<Context = unknown> = {
 /** A deployed chain, as an application's checks see it. */
 export interface DeployedChain {
   readonly addresses: Addresses;
-  /** Connects to the deployed contract that a row declares. */
+  /** Connects to the deployed contract that a row of the contract table declares. */
   connect<Contract>(row: { readonly type: ContractType<Contract> }): Promise<Contract>;
 }
 
 /** Everything that a deployment needs to know about an optional application. */
 export interface Application<Parameters = object> {
-  /** The name in the `APPS` setting, and of the application's folder in every layer. */
+  /**
+   * The application's name. It is used in the `APPS` setting, and for the application's folder in every layer of the
+   * repository.
+   */
   readonly name: string;
   /** True if the application also works without the home chain's contracts. */
   readonly supportsRemoteChains?: boolean;
-  /** The settings that `read` reads. */
+  /** The names of the environment variables that `read` uses. */
   readonly keys: readonly string[];
   /** Returns the setting that has no default, if there is one. `APPS=all` skips the application while it is unset. */
   requiredKey?(isHome: boolean): string | undefined;

@@ -6,7 +6,7 @@ export interface ContractType<Contract> {
   readonly contract?: Contract;
 }
 
-/** Fills the `type` column of a row, as in `typechain<Gateway>()`. */
+/** Fills the `type` field of a row in a contract table, as in `typechain<Gateway>()`. */
 export const typechain = <Contract>(): ContractType<Contract> => ({});
 
 /** What constructor arguments can depend on, apart from parameters and addresses. */

@@ -24,7 +24,7 @@ export type QualifiedName = `${string}:${string}`;
 
 export const CONTRACT_NAMES = Object.keys(CONTRACTS) as readonly ContractName[];
 
-/** Returns the name under which a row is listed. */
+/** Returns the name of the contract that a row of the contract table declares. */
 export function nameOf(row: object): ContractName {
   const name = CONTRACT_NAMES.find((each) => CONTRACTS[each] === row);
   if (name === undefined) throw new TypeError("This row is not in the contract table.");
@@ -36,7 +36,7 @@ export function sourceOf(name: ContractName): string {
   return CONTRACTS[name].source;
 }
 
-/** The name that the compiler knows: that of the source file. */
+/** Returns a contract's name in Solidity, which is the name of its source file without the extension. */
 export function compiledName(name: ContractName): string {
   return basename(sourceOf(name), ".sol");
 }
@@ -45,14 +45,14 @@ export interface ContractArtifact {
   readonly abi: InterfaceAbi;
   /** Creation code without constructor arguments. */
   readonly bytecode: string;
-  /** Code that the chain will have, immutables zero. */
+  /** The runtime bytecode, with zeros in place of immutable values. */
   readonly deployedBytecode?: string;
 }
 
 /** Loads a compiled contract by its name. */
 export type ArtifactSource = (name: ContractName) => Promise<ContractArtifact>;
 
-/** Artifacts of the build, read without Hardhat. */
+/** Returns a function that reads contract artifacts from the build directory, without loading Hardhat. */
 export function buildArtifacts(root = resolve(__dirname, "../artifacts")): ArtifactSource {
   const known = new Map<ContractName, Promise<ContractArtifact>>();
   const read = async (name: ContractName): Promise<ContractArtifact> => {
@@ -70,10 +70,12 @@ export function buildArtifacts(root = resolve(__dirname, "../artifacts")): Artif
   };
 }
 
-/** By the text of their ABI. */
+/** Caches parsed interfaces by the JSON text of their ABI. */
 const INTERFACES = new Map<string, Interface>();
 
-/** Parses an ABI, once per process: that takes milliseconds, and a deployment needs each one many times. */
+/**
+ * Parses an ABI and caches the result. Parsing takes milliseconds, and a deployment needs each interface many times.
+ */
 export function interfaceOf(abi: InterfaceAbi): Interface {
   const text = JSON.stringify(abi);
   const known = INTERFACES.get(text) ?? new Interface(abi);

@@ -286,7 +286,7 @@ export const CORE_CONTRACTS = {
     type: typechain<Typechain.CertificateSlashing>(),
     ...withParameters("rollup", ({ ValidatorRegistry, Rollup }) => [ValidatorRegistry, Rollup]),
   },
-  // Quests count sessions of the engine and of layer 2, so they come after both.
+  // `GameQuests` counts game sessions played in `GameEngine` and on layer 2, so it is created after both.
   GameQuests: {
     source: "contracts/game/GameQuests.sol",
     type: typechain<Typechain.GameQuests>(),

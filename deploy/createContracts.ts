@@ -44,7 +44,7 @@ export async function createContracts(run: Run): Promise<void> {
   }
 }
 
-/** Lists the constructor arguments whose recorded values differ from those of the parameters now. */
+/** Describes each constructor argument whose value in the deployment file differs from its current value. */
 async function changedArguments(
   run: Run,
   name: ContractName,

@@ -64,7 +64,10 @@ async function grantContractRoles(run: Run): Promise<void> {
   await multicall(run, step, calls);
 }
 
-/** Approves the release schedule to draw its budget from the ecosystem vault, while the deployer still can. */
+/**
+ * Approves `ReleaseSchedule` to spend its budget from the ecosystem vault. This must happen while the deployer is still
+ * allowed to call the vault.
+ */
 async function approveBudget(run: Run): Promise<void> {
   const { token } = run.options.parameters;
   if (token === undefined) return;

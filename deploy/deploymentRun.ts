@@ -15,7 +15,7 @@ export interface DeploymentEvent {
   readonly phase: "done" | "sending" | "mined" | "recorded";
   readonly transaction?: string;
   readonly gasUsed?: bigint;
-  /** Wei. */
+  /** The fee that the transaction paid, in wei. */
   readonly fee?: bigint;
 }
 
@@ -26,10 +26,10 @@ export interface DeploymentOptions {
   readonly deploymentStore: DeploymentStore;
   /** Defaults to the artifacts of the current build. */
   readonly artifacts?: ArtifactSource;
-  /** Stored with each contract in the deployment file. */
+  /** Returns the compiler version and Git commit of a contract, which are stored with it in the deployment file. */
   readonly origin?: (name: ContractName) => Promise<Origin>;
   readonly observe?: (event: DeploymentEvent) => void | Promise<void>;
-  /** Gas price that each transaction offers; the signer decides where absent. */
+  /** Returns the gas fees to offer for each transaction. If omitted, the signer chooses them. */
   readonly fees?: () => Promise<Fees>;
 }
 
@@ -110,7 +110,10 @@ export class Run {
     }
   }
 
-  /** @param done Returns true if someone else has completed the step, in which case a failure is ignored. */
+  /**
+   * Sends the transaction of one deployment step, and waits for its confirmations.
+   * @param done Returns true if someone else has completed the step, in which case a failure is ignored.
+   */
   async send(
     step: string,
     transaction: { to: string; data: string },

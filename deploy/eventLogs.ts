@@ -1,15 +1,24 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { isError, type Provider } from "ethers";
 
-/** Endpoints differ in how many blocks they answer `eth_getLogs` for. One that refuses so few serves no logs of that time. */
+/**
+ * The smallest block range to request with `eth_getLogs`. RPC endpoints have different range limits, but one that
+ * rejects a range this small is assumed not to serve logs for those blocks at all.
+ */
 const MIN_LOG_WINDOW = 500;
-/** Refusals in a row of the smallest window: a busy endpoint refuses that, too, but not for so long. */
+/**
+ * The number of consecutive failures with the smallest range after which the search gives up. An overloaded RPC
+ * endpoint can reject that range too, but usually not this often.
+ */
 const MIN_WINDOW_ATTEMPTS = 4;
 const PAUSE_MS = 500;
-/** Answers in a row after which twice as many blocks are asked for again. */
+/** The number of consecutive successful requests after which the block range is doubled. */
 const SUCCESSES_TO_WIDEN = 8;
 
-/** All events since a block, in as few questions as the endpoint takes; undefined where it does not serve the logs. */
+/**
+ * Returns all events from block `first` to the latest block, using the largest block ranges that the RPC endpoint
+ * accepts. Returns undefined if the endpoint does not serve the logs.
+ */
 export async function eventsSince<Event>(
   provider: Pick<Provider, "getBlockNumber">,
   first: number,

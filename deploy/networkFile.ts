@@ -54,13 +54,13 @@ export const NETWORK_KEYS: readonly string[] = [
 export interface Override {
   readonly key: string;
   readonly value: string;
-  /** Empty where the file leaves it to a default. */
+  /** The value in the network file, or an empty string if the file does not set it. */
   readonly inFile: string;
 }
 
 export interface NetworkSettings {
   readonly settings: Environment;
-  /** The file that they come from; undefined where the network has none. */
+  /** The path of the network file, or undefined if the network has none. */
   readonly file: string | undefined;
   readonly overridden: readonly Override[];
 }

@@ -13,7 +13,7 @@ export interface ValidatorContracts {
   readonly nodeStaking: ContractTypes["NodeStaking"] | undefined;
 }
 
-/** `NodeKind.Core` of the nodes. */
+/** The value of `NodeKind.Core` in `NodeStaking`. A core node is the BNB stake that a validator needs as collateral. */
 export const CORE_NODE = 1n;
 
 /** A validator's maximum commission, maximum change per update and initial commission, in basis points. */
@@ -35,11 +35,11 @@ export interface OperatorRegistration {
   readonly operator: Signer;
   /** The validator's signing key. */
   readonly attester: BaseWallet;
-  /** Account that receives payments; the operator's own by default. */
+  /** The account that receives the validator's payments. Defaults to the operator's account. */
   readonly payout?: string;
-  /** URL of its attestation endpoint. */
+  /** The public URL at which the validator's relayer serves its signatures. */
   readonly publicUrl: string;
-  /** The operator's existing core node. By default, a new one is staked. */
+  /** The position ID of the operator's existing core node. By default, a new core node is staked. */
   readonly position?: bigint;
   readonly commission?: CommissionTerms;
 }
@@ -68,7 +68,7 @@ export async function registerOperator(
   return sent.wait();
 }
 
-/** Signs the signing key's consent to be registered to `account`. */
+/** Returns a signature with which the signing key `attester` consents to being registered to the operator `account`. */
 export async function consentOf(registry: Registry, account: string, attester: BaseWallet): Promise<string> {
   const digest = await registry.signerClaimDigest(account, attester.address);
   return new SigningKey(attester.privateKey).sign(digest).compactSerialized;
@@ -87,7 +87,10 @@ async function pledgeCoreNode(nodes: ContractTypes["NodeStaking"], operator: Sig
   throw new DeploymentError(`The staking transaction ${sent.hash} did not open a core node.`);
 }
 
-/** Publishes the registered operators' keys as the home gateway's next epoch. Anyone can do this. */
+/**
+ * Publishes the registered operators' signing keys as the next epoch (signer set) of the home chain's gateway. Anyone
+ * can do this.
+ */
 export async function publishEpoch(registry: Registry, caller: Signer): Promise<Rotation> {
   const sent = await registry.connect(caller).publishEpoch();
   await sent.wait();
@@ -96,10 +99,13 @@ export async function publishEpoch(registry: Registry, caller: Signer): Promise<
   return { epoch, validUntil, signers: [...signers] };
 }
 
-/** Longest validity that a gateway takes. */
+/** The longest time for which a gateway allows an epoch to be valid. */
 const MAX_VALIDITY_SECONDS = 7n * 86_400n;
 
-/** Returns an epoch that a remote chain can start with, even if its clock is behind the home chain's. */
+/**
+ * Returns the epoch with which a remote chain's gateway can be deployed. The expiry is capped at the maximum validity
+ * period, because the remote chain's clock may be behind the home chain's.
+ */
 export async function genesisOf(epoch: Rotation, business: Provider): Promise<Rotation> {
   const now = BigInt((await business.getBlock("latest"))?.timestamp ?? 0);
   const latest = now + MAX_VALIDITY_SECONDS;

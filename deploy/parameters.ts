@@ -21,7 +21,7 @@ import {
   type RegistryParameters,
 } from "./parameters/validators";
 
-/** Default of `DEPLOYMENT_SALT`. */
+/** The default value of `DEPLOYMENT_SALT`. */
 export const DEFAULT_SALT = "gamenet";
 
 /** Everything that a deployment on one chain depends on, apart from the compiled contracts and the deployer. */
@@ -34,13 +34,13 @@ const NO_GENESIS: Rotation = { epoch: 0n, validUntil: 0n, signers: [] };
 
 const LOCAL = {
   salt: id(DEFAULT_SALT),
-  // Four tolerate one faulty signer: a quorum is three.
+  // Four signers can tolerate one faulty signer, because the quorum is three.
   minSigners: 4n,
-  // Short enough to watch, long enough that two rotations never overlap.
+  // These times are short enough to observe, and long enough that two signer rotations never overlap.
   rotationDelay: 20n,
   overlap: 10n,
   allowEoaMultisig: true,
-  // Real delays, so that whatever needs the multisig is exercised with them.
+  // The delays are short but not zero, so that multisig operations are exercised with a real delay.
   delays: { admin: MINUTE, lanes: MINUTE, timelock: MINUTE },
   confirmations: 1,
   pollMs: 20,
@@ -49,13 +49,13 @@ const LOCAL = {
 const LIVE = {
   salt: id(DEFAULT_SALT),
   minSigners: 4n,
-  // Half of what the registry keeps between two sets, so that no honest rotation ever waits.
+  // This is half of the registry's minimum time between two signer sets, so it never delays an honest rotation.
   rotationDelay: 6n * HOUR,
-  // Headers that were signed just before a rotation still arrive.
+  // The overlap leaves time to deliver lane headers that were signed just before a rotation.
   overlap: HOUR,
-  // Whoever disagrees with a change of roles has two days to leave, with a new lane one.
+  // Users who disagree with a change have two days to leave before roles change, and one day before a new lane opens.
   delays: { admin: 2n * DAY, lanes: DAY, timelock: 2n * DAY },
-  // Beyond BSC's fast finality.
+  // Five blocks are more than BSC's fast finality needs.
   confirmations: 5,
   pollMs: 500,
 } as const;
@@ -67,17 +67,17 @@ export interface LocalChoice {
   readonly multisig: string;
   readonly guardian: string;
   readonly network?: string;
-  /** The home chain's operators, or a business chain's first signer set. */
+  /** The initial validator operators for the home chain, or the initial signer set for a remote chain. */
   readonly genesis: { readonly operators: readonly string[] } | Rotation;
   readonly lanes?: readonly LaneParameters[];
   readonly salt?: string;
-  /** Unix seconds from which vesting counts. */
+  /** The Unix time, in seconds, at which vesting starts. */
   readonly start?: bigint;
-  /** Account that may post batches of layer 2 at any time; none where absent. */
+  /** The account that can post layer 2 batches at any time. If omitted, no sequencer is admitted. */
   readonly sequencer?: string;
 }
 
-/** Values for a chain on this machine. */
+/** Returns the deployment parameters for a local development chain. */
 export function localParameters(choice: LocalChoice): DeploymentParameters {
   const { genesis, multisig } = choice;
   const home = "operators" in genesis;
@@ -104,7 +104,10 @@ export function localParameters(choice: LocalChoice): DeploymentParameters {
   };
 }
 
-/** Values for a public chain: what differs between deployments comes from the environment. */
+/**
+ * Returns the deployment parameters for a public chain. Values that differ between deployments are read from the
+ * environment.
+ */
 export function liveParameters(network: string, chainId: bigint, environment: Environment): DeploymentParameters {
   const read = new EnvironmentReader(environment);
   const home = read.flag("HOME_CHAIN", network !== "custom");
@@ -145,7 +148,7 @@ function withUsualBond(
   return read.optional("SEQUENCER_BOND") === undefined ? { ...rollup, bond: corePriceOf(nodes) } : rollup;
 }
 
-/** Accounts of a local node that play the parts which nobody named. */
+/** The accounts of a local development node that are used for roles that the environment does not assign. */
 export interface LocalAccounts {
   readonly multisig: string;
   readonly guardian: string;
@@ -153,7 +156,10 @@ export interface LocalAccounts {
   readonly sequencer: string;
 }
 
-/** The parameters of a Hardhat network: local values for local chains, all else from the environment. */
+/**
+ * Returns the deployment parameters for a Hardhat network. A local chain gets the local defaults, and any other chain
+ * gets its values from the environment.
+ */
 export function parametersOf(
   network: string,
   chainId: bigint,

@@ -24,17 +24,19 @@ export interface PreflightOptions {
   readonly provider: Provider;
   readonly parameters: DeploymentParameters;
   readonly artifacts?: ArtifactSource;
-  /** Gas price that each transaction will offer; the endpoint's suggestion where absent. */
+  /** Returns the gas fees that each transaction will offer. Defaults to the RPC endpoint's suggestion. */
   readonly fees?: () => Promise<Fees>;
 }
 
-/** Contracts, gas and cost of a run that has not begun. */
+/**
+ * The plan for a deployment run that has not started yet: which contracts are missing, and the estimated gas and cost.
+ */
 export interface Preflight {
   readonly missing: readonly ContractName[];
   readonly present: readonly ContractName[];
   /** Upper bound on the gas. Unused gas is not charged. */
   readonly gas: bigint;
-  /** Likely gas. */
+  /** The gas that the run is likely to use. */
   readonly expectedGas: bigint;
   /** Maximum gas price, in wei. */
   readonly gasPrice: bigint;
@@ -45,17 +47,17 @@ export interface Preflight {
   readonly balance: bigint;
 }
 
-/** EIP-170 and EIP-3860. */
+/** The size limits for runtime code (EIP-170) and creation code (EIP-3860). */
 const MAX_CODE_BYTES = 24_576;
 const MAX_INIT_CODE_BYTES = 49_152;
 
-/** Seconds: `Quorum.MAX_VALIDITY`. */
+/** The longest time for which an epoch can be valid, in seconds. Mirrors `Quorum.MAX_VALIDITY`. */
 const MAX_VALIDITY = 7n * DAY;
 
 /** Gas budget for setting up roles, the release budget and layer 2, and for the handover. */
 const STEPS_GAS = 4_000_000n;
 const LANE_GAS = 400_000n;
-/** The gas that those steps used when measured. */
+/** The measured gas use of the setup steps on the home chain and on a remote chain, and of opening one lane. */
 const HOME_STEPS_GAS = 2_465_000n;
 const BUSINESS_STEPS_GAS = 826_000n;
 const LANE_MEASURED_GAS = 280_000n;

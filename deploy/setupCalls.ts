@@ -46,7 +46,10 @@ export async function missingWires({
     .map(({ target, data }) => manager.interface.encodeFunctionData("execute", [target, data]));
 }
 
-/** Function roles, labels, guardians and members that the chain does not have yet. */
+/**
+ * Returns the `AccessManager` calls that set the function roles, labels, guardians and members that are still missing
+ * on chain.
+ */
 export async function missingGrants(
   { accessManager: manager, deploymentFile, parameters, artifacts }: Setup,
   roles: readonly RoleDefinition[],

@@ -69,7 +69,7 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   }
 }
 
-/** Warnings about a live deployment: settings that may be intended, but that the deployer should know of. */
+/** Returns warnings for a live deployment, about settings that may be intentional but are risky. */
 export function cautionsOf(parameters: DeploymentParameters): readonly string[] {
   const { live, multisig, guardian, registry, minSigners } = parameters;
   if (!live) return [];

@@ -5,16 +5,25 @@ import { interfaceOf, type ArtifactSource, type ContractName } from "./contracts
 import { finding, type Finding } from "./finding";
 import type { DeploymentFile } from "./deploymentFile/deploymentFile";
 
-/** A function that tells a contract, once, which later contracts it obeys. */
+/**
+ * A wire: a setter that is called once to give a contract the addresses of later-deployed contracts whose calls it
+ * trusts.
+ */
 interface WireOf<Name extends ContractName> {
   readonly contract: Name;
   readonly setter: FunctionName<DeployedAbis[Name]>;
-  /** The setter's arguments in order, by the getters that return them. */
+  /**
+   * The contracts that are passed to the setter, in argument order. Each is keyed by the getter that returns its
+   * address.
+   */
   readonly peers: Readonly<Partial<Record<FunctionName<DeployedAbis[Name]>, ContractName>>>;
 }
 type Wire = { [Name in ContractName]: WireOf<Name> }[ContractName];
 
-/** Authority over signer sets, nodes and bonds. It is no role, so ADMIN can neither grant nor revoke it. */
+/**
+ * The wires that grant authority over signer sets, BNB stakes and delegations. They are not roles, so ADMIN can neither
+ * grant nor revoke this authority once it is set.
+ */
 const WIRES: readonly Wire[] = [
   { contract: "Gateway", setter: "setRegistry", peers: { registry: "ValidatorRegistry" } },
   { contract: "NodeStaking", setter: "setRegistry", peers: { registry: "ValidatorRegistry" } },
@@ -28,14 +37,17 @@ const WIRES: readonly Wire[] = [
   },
 ];
 
-/** A wire as a chain has it, and the call that sets it. */
+/** The findings for one wire on chain, and the call that sets the wire. */
 export interface WireState {
   readonly findings: readonly Finding[];
   readonly target: string;
   readonly data: string;
 }
 
-/** Reads the wires of the recorded contracts. A peer that the chain does not have is expected to be zero. */
+/**
+ * Reads the wires of the contracts in the deployment file. If a peer contract is not deployed on this chain, its
+ * address is expected to be zero.
+ */
 export function readWiring(
   { contracts }: DeploymentFile,
   provider: Provider,

@@ -13,7 +13,7 @@ import { seedPools } from "./apps/swap/seedPools";
 import { seedTown } from "./apps/world/seedTown";
 import type { LocalApplication } from "./seeding";
 
-/** The optional applications of `npm start`, in the order in which they get their examples. */
+/** The optional applications that `npm start` deploys, in the order in which they are seeded with example data. */
 export const LOCAL_APPLICATIONS: readonly LocalApplication[] = [
   { name: "world", seed: ({ site }) => seedTown(site), isConcurrent: true },
   { name: "people", sponsorSettings: { domain: DOMAIN }, seed: giveDomain, isConcurrent: true },

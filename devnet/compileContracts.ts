@@ -5,7 +5,7 @@ import { endWithParent } from "./endWithParent";
 
 const REPOSITORY = resolve(__dirname, "..");
 
-/** Compiles the contracts if necessary, and prints the progress; throws if they do not compile. */
+/** Compiles the contracts if necessary, and prints the progress. Throws if compilation fails. */
 export async function compileContracts(): Promise<void> {
   const child = spawn(process.execPath, [require.resolve("hardhat/internal/cli/cli"), "compile", "--quiet"], {
     cwd: REPOSITORY,

@@ -3,10 +3,10 @@ import type { Deployment } from "../deploy/deployment";
 import { airdropFile } from "../protocol/token/airdropList";
 
 const FUNDED_SECONDS = 10 * 365 * 86_400;
-/** 0.125 COS a second for each pool. */
+/** The reward budget of each staking pool, which works out to 0.125 COS per second. */
 const POOL_FUNDS = parseEther("39420000");
 const FAUCET_FUNDS = parseEther("100000000");
-/** Fixed, because an estimate in the second of a token's last checkpoint is too low. */
+/** A fixed gas limit. A gas estimate is too low if it is made in the same second as a token's last checkpoint. */
 export const AMPLE_GAS = { gasLimit: 600_000n } as const;
 
 /** The local airdrop, for accounts 8 and 9 of the development mnemonic. */
@@ -17,7 +17,10 @@ export const LOCAL_AIRDROP = airdropFile(
   })),
 );
 
-/** Funds both pools and the faucet, and opens an airdrop. The deployer does it before the hand-over, without a delay. */
+/**
+ * Funds both staking pools and the faucet, and opens an airdrop. The deployer does this before the handover, so no
+ * delay applies.
+ */
 export async function fundEconomy({ token, nodeStaking, cosStaking }: Deployment, faucet: string): Promise<void> {
   if (!token || !nodeStaking || !cosStaking) throw new Error("not the home chain");
   const { cos, ecosystemVault, airdropVault, airdrop } = token;

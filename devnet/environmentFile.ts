@@ -1,7 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** Writes what another terminal has to know, for `. environment.sh` there; returns the file's path. */
+/**
+ * Writes environment variables to `environment.sh`, so that another terminal can source them. Returns the file's path.
+ */
 export function writeEnvironment(directory: string, variables: Readonly<Record<string, string>>): string {
   const quoted = (value: string): string => `'${value.replaceAll("'", `'\\''`)}'`;
   const lines = Object.entries(variables).map(([key, value]) => `export ${key}=${quoted(value)}\n`);

@@ -29,10 +29,13 @@ export interface ChainOptions {
   readonly blockTime: number;
   /**
    * Runs the home chain on anvil instead of Hardhat's node, for tests and benchmarks that need reorgs or blobs. Anvil
-   * writes its whole state to disk for every block, so it is not suitable for a network that keeps running.
+   * writes its whole state to disk for every block, so it is not suitable for a long-running network.
    */
   readonly useAnvil?: boolean;
-  /** Blocks behind the home chain's head with available state. Default 128, as on BSC. */
+  /**
+   * The number of blocks before the home chain's latest one whose state can still be queried. Defaults to 128, as on
+   * BSC.
+   */
   readonly retainedStates?: number;
 }
 

@@ -19,7 +19,10 @@ export interface LocalOperator {
   readonly peers: readonly string[];
 }
 
-/** Writes the keystores of new operators. @param first Index of the first one's account in the mnemonic. */
+/**
+ * Creates the keys of new operators and writes their keystores.
+ * @param first The index of the first operator's account in the development mnemonic.
+ */
 export async function makeOperators(directory: string, operators: number, first: number): Promise<LocalOperator[]> {
   const ports = await Promise.all(Array.from({ length: operators }, freePort));
   const urls = ports.map((port) => `http://127.0.0.1:${port}`);
@@ -61,7 +64,10 @@ export interface RelayerPlace {
   readonly place: ProcessPlace;
 }
 
-/** Returns one process per operator, and the further ones of the first operator if it has a shared database. */
+/**
+ * Lists the relayer processes to start, one for each operator. If `postgres` is set, the first operator also gets a
+ * second relayer and an API-only process, which share that database.
+ */
 export async function relayerPlaces(
   operators: readonly LocalOperator[],
   postgres: string | undefined,
@@ -79,7 +85,7 @@ export async function relayerPlaces(
     { operator: shared, isResponsive: false, place: first },
     ...places.slice(1),
     { operator: shared, isResponsive: false, place: await another("second") },
-    // It has the operator's public endpoint, and serves signatures that the other processes wrote.
+    // The API-only process uses the operator's public URL, and serves the signatures that the other processes wrote.
     { operator: shared, isResponsive: true, place: shared },
   ];
 }

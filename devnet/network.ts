@@ -37,8 +37,8 @@ export interface LocalChains {
 /** Both chains before any relayer runs. Each transaction is mined at once. */
 export interface DeployedNetwork extends LocalChains {
   /**
-   * Starts the relayers, and the sequencer if requested: layer 2 takes no deposit or listing before. From then on blocks
-   * are mined on a timer only.
+   * Starts the relayers, and the sequencer if requested. Layer 2 accepts no deposits or listings before this. From then
+   * on, blocks are only mined on a timer.
    */
   start(): Promise<LocalNetwork>;
   stop(): Promise<void>;
@@ -47,14 +47,17 @@ export interface DeployedNetwork extends LocalChains {
 export interface LocalNetwork extends LocalChains {
   /** One relayer per operator. */
   readonly relayers: readonly RelayerProcess[];
-  /** Set if the first operator has a shared database: its second relayer, and the API process of both. */
+  /**
+   * The first operator's second relayer. Both this and `responding`, the API-only process that serves both relayers'
+   * data, are set only if that operator uses a shared database.
+   */
   readonly second: RelayerProcess | undefined;
   readonly responding: RelayerProcess | undefined;
   /** Layer 2's sequencer, if requested. */
   readonly sequencer: RelayerProcess | undefined;
-  /** URL of that one, or of a site's. */
+  /** The URL of the standalone sequencer, or of a site's sequencer. */
   readonly sequencerUrl: string | undefined;
-  /** File with environment variables that tell tasks where this network is. */
+  /** The path of a file with the environment variables that point Hardhat tasks at this network. */
   readonly environment: string;
   stop(): Promise<void>;
 }
@@ -64,15 +67,18 @@ export interface LocalNetworkOptions extends ChainOptions {
   readonly directory: string;
   readonly operators: number;
   readonly onProgress: (line: string) => void;
-  /** Set to run a sequencer; the operators certify its batches, and the first one challenges them. Default false. */
+  /**
+   * Set to true to run a sequencer. All operators certify its batches, and the first operator also acts as the
+   * challenger. Defaults to false.
+   */
   readonly layer2?: boolean;
   /** Games whose players the sequencer sponsors. Default none. */
   readonly sponsored?: readonly number[];
-  /** Challenge window of a batch. Default 60. */
+  /** The challenge period of a batch, in seconds. Defaults to 60. */
   readonly challengeSeconds?: number;
   /** Interval at which processes poll a chain. Default: the time between two blocks, as on BSC. */
   readonly pollMs?: number;
-  /** Returns a process's endpoints of a chain. Default: the chain's node itself. */
+  /** Returns the RPC URLs that a process uses for a chain. Defaults to the URL of the chain's node. */
   readonly endpointsOf?: (process: string, chain: Pick<LocalChain, "name" | "node">) => Promise<readonly string[]>;
   /** Module that every relayer loads first, see `ProcessPlace`. Default none. */
   readonly preload?: string;
@@ -81,11 +87,11 @@ export interface LocalNetworkOptions extends ChainOptions {
   /** The compiled contracts. Default: the last build. */
   readonly artifacts?: ArtifactSource;
   /**
-   * Port of a site's sequencer, in the place of `layer2`. Bond and sample games are left to that site, and all operators
-   * certify and challenge.
+   * The port of a site's sequencer. Use this instead of `layer2` if a site runs the sequencer. The site then pays the
+   * sequencer bond and deploys the sample games, and all operators certify and challenge batches.
    */
   readonly sitePort?: number;
-  /** Set to fund pools, airdrop and faucet (`fundEconomy`). Default false. */
+  /** Set to true to fund the staking pools, the airdrop and the faucet with `fundEconomy`. Defaults to false. */
   readonly isFunded?: boolean;
   /** The optional applications to deploy. Default: all those that need no setup. */
   readonly apps?: readonly AppSetup[];
@@ -96,13 +102,13 @@ export interface AppSetup {
   readonly name: ApplicationName;
   /** Creates the third-party contracts that the application needs, and returns its parameters for the home chain. */
   homeParameters?(signer: Signer): Promise<AppParameters>;
-  /** Returns its parameters for the remote chain, if they depend on the home chain's deployment. */
+  /** Returns the application's parameters for the remote chain, if they depend on the home chain's deployment. */
   remoteParameters?(home: DeploymentFile): AppParameters;
   /** Runs on the home chain once the lane is open, while the deployer can still call restricted functions. */
   beforeHandover?(options: DeploymentOptions, home: Deployment, remote: DeploymentFile): Promise<void>;
 }
 
-/** Endpoint of API-only processes, which never call a chain. */
+/** A placeholder RPC URL for API-only processes, which never call a chain. */
 const NOWHERE = "http://127.0.0.1:9";
 const SEQUENCER_START_MS = 180_000;
 const SEQUENCER_LOOK_MS = 100;
@@ -122,7 +128,7 @@ export const ACCOUNTS = {
   faucet: 19,
 } as const;
 
-/** Path of a chain's record. */
+/** Returns the path of a chain's deployment file. */
 const deploymentPathOf = (directory: string, { name }: { readonly name: string }): string =>
   resolve(directory, `${name}.json`);
 
@@ -168,7 +174,7 @@ export async function deployLocalNetwork(options: LocalNetworkOptions): Promise<
         const { sitePort } = options;
         const sequencerUrl = sitePort === undefined ? processes.sequencer?.url : `http://127.0.0.1:${sitePort}`;
         const environment = writeEnvironment(directory, environmentOf(directory, chains, sequencerUrl));
-        // Its ports are other programs' from then on.
+        // Delete the file on shutdown, because other programs may then reuse the ports in it.
         stops.push(() => rm(environment, { force: true }));
         return { ...chains, ...processes, sequencerUrl, environment, stop };
       });
@@ -296,7 +302,7 @@ async function chooseApps(
   return apps;
 }
 
-/** Pays the sequencer's bond, from the account admitted at the hand-over. */
+/** Pays the sequencer bond from the account that was admitted as the sequencer at the handover. */
 async function payBond({ rollup }: Deployment, sequencer: Signer): Promise<void> {
   if (rollup === undefined) throw new Error("the home chain has no rollup");
   const value = await rollup.rollup.BOND();
@@ -324,7 +330,10 @@ async function startSequencer(
   return startRelayerProcess(stringify(yaml), { name: "sequencer", url, directory: folder });
 }
 
-/** So that tasks find the home chain and layer 2 by `--network localhost`, and the other chain by `--network custom`. */
+/**
+ * Returns the environment variables that let Hardhat tasks reach the home chain and layer 2 with `--network localhost`,
+ * and the remote chain with `--network custom`.
+ */
 function environmentOf(
   directory: string,
   { home, remote }: LocalChains,
@@ -369,7 +378,7 @@ function rollupFile({ blockTime, pollMs = 1_000 * blockTime }: LocalNetworkOptio
   return { pollMs };
 }
 
-/** Writes the YAML file that an operator would write by hand. */
+/** Returns a relayer's YAML configuration, as an operator would write it by hand. */
 async function configure(
   { operator, isResponsive, place }: RelayerPlace,
   home: LocalChain,
@@ -388,7 +397,7 @@ async function configure(
     api: { host: "127.0.0.1", port: Number(new URL(place.url).port), publicUrl: operator.url },
   };
   if (isResponsive) return stringify(common);
-  // With a site, as in the file that `relayer init` writes.
+  // With a site, use the same roles and peer settings that `relayer init` writes.
   const hasSite = options.sitePort !== undefined;
   const passwordFile = join(operator.directory, "password");
   return stringify({

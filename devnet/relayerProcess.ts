@@ -11,7 +11,7 @@ export interface ProcessPlace {
   readonly name: string;
   readonly url: string;
   readonly directory: string;
-  /** Module loaded before the program, in each thread; it finds the process's folder in PROCESS_DIRECTORY. */
+  /** A module that each thread loads before the program. It can read the process's folder from `PROCESS_DIRECTORY`. */
   readonly preload?: string | undefined;
 }
 
@@ -21,16 +21,16 @@ export interface RelayerProcess {
   readonly url: string;
   /** Path of its configuration file. */
   readonly config: string;
-  /** Starts it again after `stop` or `kill`; resolves when it answers. */
+  /** Restarts the process after `stop` or `kill`. Resolves once its health check succeeds. */
   start(): Promise<void>;
-  /** Stops it gracefully, and kills it after ten seconds. */
+  /** Stops the process gracefully, and kills it if it has not exited after ten seconds. */
   stop(): Promise<void>;
-  /** Kills it at once, as a power loss would. */
+  /** Kills the process immediately, as a power failure would. */
   kill(): Promise<void>;
-  /** Pauses or resumes it; without effect if it does not run. Windows does not support this. */
+  /** Pauses or resumes the process. This has no effect if it is not running, and is not supported on Windows. */
   signal(name: "SIGSTOP" | "SIGCONT"): void;
   isRunning(): boolean;
-  /** Folder with its log. */
+  /** The folder that contains the process's log. */
   readonly directory: string;
 }
 
@@ -40,7 +40,9 @@ const HEALTH_POLL_MS = 250;
 const STOP_TIMEOUT_MS = 10_000;
 const REPOSITORY = resolve(__dirname, "..");
 
-/** Runs the built relayer or site; writes its configuration and log into the process's folder. */
+/**
+ * Starts the built relayer or site as a child process. Its configuration and log are written to the process's folder.
+ */
 export async function startRelayerProcess(
   yaml: string,
   operator: ProcessPlace,
@@ -88,7 +90,7 @@ async function run(
   died: () => void,
 ): Promise<Running> {
   const logPath = join(directory, "relayer.log");
-  // Threads load what this variable names, too. Setting it also hides that the parent runs inside Hardhat.
+  // Worker threads also load the modules in `NODE_OPTIONS`. Overriding it drops any options inherited from Hardhat.
   const NODE_OPTIONS = preload === undefined ? "" : `--require tsx/cjs --require ${JSON.stringify(preload)}`;
   const child = spawn(process.execPath, args, {
     cwd: REPOSITORY,
@@ -128,7 +130,7 @@ async function run(
       if (!ended()) {
         const exited = once(child, "exit");
         child.kill(signal);
-        // A paused process handles no other signal.
+        // Resume the process, because it cannot handle the signal while it is paused.
         if (process.platform !== "win32") child.kill("SIGCONT");
         const kill = setTimeout(() => child.kill("SIGKILL"), STOP_TIMEOUT_MS);
         await exited;

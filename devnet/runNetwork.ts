@@ -23,9 +23,12 @@ import { onScreen, renderView } from "./traffic/view";
 const DATA = resolve(__dirname, "../.data");
 const ROUND = { fromHome: 6, fromRemote: 4 } as const;
 const TIMEOUT_MS = 90_000;
-/** Time in which the live traffic shows what the network does. Afterwards it leaves the machine to the players. */
+/**
+ * The length of the opening phase, in which frequent demo traffic shows what the network does. The traffic then slows
+ * down to leave the CPU to players.
+ */
 const OPENING_MS = 60_000;
-/** Pauses between two rounds, during the opening and after it. */
+/** The pause between two rounds of demo traffic, during the opening phase and after it. */
 const TRAFFIC_MS = [3_000, 300_000] as const;
 const VIEW_MS = process.stdout.isTTY ? ([500, 3_000] as const) : ([5_000, 5_000] as const);
 
@@ -39,9 +42,11 @@ export interface RunOptions {
   readonly onReady: () => void;
 }
 
-/** Starts the network of `npm start` behind its front, sends traffic through it, and stops it. */
+/**
+ * Starts the `npm start` network behind its local proxy (`front`), sends demo traffic through it, and finally stops it.
+ */
 export async function runNetwork({ once, name, front, onReady }: RunOptions, signal: AbortSignal): Promise<void> {
-  // Hashing is a sixth of the deployment's computing time.
+  // Hashing accounts for a sixth of the deployment's CPU time.
   await useFastKeccak();
   const artifacts = (): Promise<ArtifactSource> =>
     presentArtifacts(buildArtifacts(), async (reason) => {
@@ -70,13 +75,16 @@ export async function runNetwork({ once, name, front, onReady }: RunOptions, sig
   }
 }
 
-/** Runs one round: an exchange, a failing one, and one back; then checks each figure of the summary. */
+/**
+ * Runs one round of demo traffic, with bridge transfers to the remote chain, one transfer that fails, and transfers
+ * back. It then checks the results and prints a summary.
+ */
 async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
   const { home, remote } = network;
   const exchanges: Exchange[] = [];
   const observer = new Observer(network, exchanges);
   const supplies = await SupplyObserver.start(network, [tokens.gold, tokens.frost]);
-  // Runs beside the messages, because the challenge window takes longest.
+  // Play on layer 2 in parallel with the bridge transfers, because its challenge period takes the longest.
   const layer2 = playOnLayer2(network, webApp.url, say, signal);
   layer2.catch(() => undefined);
   await playBotMatch(webApp.url);
@@ -138,7 +146,7 @@ async function runLive(network: LocalNetwork, webApp: Front, tokens: LocalTokens
   const supplies = await SupplyObserver.start(network, [tokens.gold, tokens.frost]);
   let activity = "a game begins";
   const restsFrom = performance.now() + OPENING_MS;
-  /** Repeats an action and ignores failures, which happen on a busy machine and must not end the players' network. */
+  /** Repeats an action and ignores failures. They happen on a busy machine, and must not stop the network. */
   const repeat = async (
     action: (count: number) => Promise<void>,
     [opening, resting]: readonly [number, number],

@@ -9,7 +9,10 @@ const FOLDERS = {
   CompatibilityFallbackHandler: "handler/",
 } as const satisfies Record<keyof typeof SAFE_CONTRACTS, string>;
 
-/** Writes the code of Safe's contracts to the addresses that they have on BSC. It takes no transaction and no block. */
+/**
+ * Sets the code of Safe's contracts at the addresses that they have on BSC. This needs no transaction and mines no
+ * block.
+ */
 export async function placeSafeContracts(rpc: (method: string, params: unknown[]) => Promise<unknown>): Promise<void> {
   for (const name of Object.keys(FOLDERS) as (keyof typeof FOLDERS)[]) {
     const text = await readFile(require.resolve(`${ARTIFACTS}/${FOLDERS[name]}${name}.sol/${name}.json`), "utf8");

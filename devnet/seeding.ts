@@ -14,7 +14,9 @@ export interface Seeding {
   fund(address: string): Promise<void>;
   /** Resolves once this many seconds have passed on the home chain. */
   pass(seconds: bigint): Promise<void>;
-  /** Resolves once another application has its examples. That application's seed must be concurrent. */
+  /**
+   * Resolves once another application has been seeded with its example data. That application must set `isConcurrent`.
+   */
   seed(name: ApplicationName): Promise<void>;
 }
 

@@ -1,6 +1,6 @@
 import { LOCAL } from "./differences";
 
-/** The network's part of the sequencer's configuration. */
+/** The parts of the sequencer's configuration that depend on the local network. */
 export interface SequencerFileOptions {
   readonly chain: Record<string, unknown>;
   readonly rollup: Record<string, unknown>;
@@ -11,7 +11,7 @@ export interface SequencerFileOptions {
   readonly peers: readonly string[];
 }
 
-/** Returns the configuration of a sequencer without a site, for tests and tools that stop or disturb it. */
+/** Returns the configuration of a standalone sequencer without a site, for tests and tools that stop or disrupt it. */
 export function sequencerFile({ chain, rollup, sponsored, privateKey, port, peers }: SequencerFileOptions): object {
   return {
     operator: "sequencer",

@@ -4,8 +4,9 @@ import { say } from "./say";
 import { startFront } from "./site/front";
 
 /**
- * Entry point of `npm start`: two chains with all contracts, four relayers, traffic both ways. `--once` runs one round,
- * prints a JSON summary as the last line, and exits with 0 only if all of it was seen on the chains.
+ * The options of `npm start`, which runs two chains with all contracts, four relayers and demo traffic in both
+ * directions. With `--once`, it runs one round of traffic and prints a JSON summary as the last line. It then exits
+ * with 0 only if every expected result was observed on chain.
  */
 
 interface Options {
@@ -25,12 +26,12 @@ runAndExit(async (signal) => {
     .option("--name <name>", "folder in .data for the network's keys, databases and logs", folderName, "local")
     .parse()
     .opts<Options>();
-  // During the start there is nothing to drain: exiting ends all processes.
+  // There is nothing to shut down gracefully during startup, and exiting kills all child processes.
   const quit = (): never => process.exit(INTERRUPTED);
   signal.addEventListener("abort", quit);
   const front = await startFront();
   say(`Open ${front.url} to play: in this browser, and in a private window as somebody else`);
-  // Loading the rest takes a moment, so the address is shown first.
+  // Loading the remaining modules takes a moment, so the URL is printed first.
   const { runNetwork } = await import("./runNetwork");
   try {
     await runNetwork({ once, name, front, onReady: () => signal.removeEventListener("abort", quit) }, signal);

@@ -2,14 +2,14 @@ import { ContractFactory, ZeroAddress, parseEther } from "ethers";
 import { connect, type ArtifactSource, type ContractTypes } from "../deploy/contracts";
 import { ACCOUNTS, type LocalChain, type LocalChains } from "./network";
 
-/** A QSC at home and its counterpart away, linked to each other. */
+/** A bridgeable token (QSC) on the home chain and its linked counterpart on the remote chain. */
 export interface LinkedToken {
   readonly symbol: string;
   readonly home: ContractTypes["QSC"];
   readonly remote: ContractTypes["QSC"];
 }
 
-/** COS, its lockbox, and its counterpart away. */
+/** The COS token, its lockbox on the home chain, and its counterpart on the remote chain. */
 export interface LockedToken {
   readonly home: ContractTypes["COSToken"];
   readonly lockbox: ContractTypes["Lockbox"];
@@ -18,9 +18,9 @@ export interface LockedToken {
 
 /** The tokens of `npm start`. */
 export interface LocalTokens {
-  /** Token exchanged between the chains. */
+  /** A token that the demo traffic bridges between the chains. */
   readonly gold: LinkedToken;
-  /** Token with a paused counterpart: exchanges fail there and are reclaimed. */
+  /** A token whose remote counterpart is paused, so that its bridge transfers fail and are reclaimed. */
   readonly frost: LinkedToken;
   readonly cos: LockedToken;
 }
@@ -28,12 +28,12 @@ export interface LocalTokens {
 const YEAR_SECONDS = 31_536_000;
 // No delay: links and role changes take effect at once.
 const ADMIN_DELAY_SECONDS = 0;
-/** Daily limit of tokens released by each chain: all of them. */
+/** The daily limit on inbound bridge transfers for each chain. It equals the entire supply of a demo token. */
 const INBOUND = { capacity: parseEther("1000000"), window: 86_400 } as const;
 
 /**
- * Certifies the issuer on both chains, creates the token at home (with all supply for alice) and away, and links the
- * two.
+ * Creates a bridgeable token on both chains and links the two contracts. It certifies the issuer on each chain first,
+ * and gives the entire supply to alice on the home chain.
  */
 export async function createLinkedToken(network: LocalChains, symbol: string, name: string): Promise<LinkedToken> {
   const { home, remote } = network;
@@ -58,7 +58,7 @@ export async function createLocalTokens(chains: LocalChains): Promise<LocalToken
 async function lockCos({ home, remote, artifacts }: LocalChains): Promise<LockedToken> {
   const { token, gateway } = home.deployment;
   if (token === undefined) throw new Error("the home chain has no COS");
-  // The symbol COS stays free for the reader of docs/bridge.md.
+  // Use WCOS, so that the symbol COS stays available to readers who follow docs/bridge.md.
   const counterpart = await createToken(remote, BigInt(home.node.chainId), "WCOS", "Locked COS", artifacts);
   const issuer = home.account(ACCOUNTS.issuer);
   const roles = { admin: issuer, adminDelay: ADMIN_DELAY_SECONDS, pauser: issuer, linker: issuer };

@@ -1,37 +1,38 @@
-/** Constants of public chains by chain id, and of all chains with BSC's rules. */
+/** The constants of a public chain that follows BSC's rules. */
 
 interface PublicChain {
-  /** Minimum gas price in wei: validators' pools reject a transaction below it. */
+  /** The minimum gas price, in wei. Validators' transaction pools reject anything below it. */
   readonly defaultMinGasPrice: bigint;
 }
 
-/** BSC and its testnet. */
+/** The constants of BSC and its testnet, by chain ID. */
 const BSC: ReadonlyMap<bigint, PublicChain> = new Map([
   [56n, { defaultMinGasPrice: 50_000_000n }],
   [97n, { defaultMinGasPrice: 100_000_000n }],
 ]);
 
-/** Gas limit of one transaction (EIP-7825, in force on BSC). */
+/** The maximum gas limit of a transaction (EIP-7825, which is active on BSC). */
 export const MAX_TRANSACTION_GAS = 1n << 24n;
 
 /** Largest transaction that nodes accept, in bytes (geth, BSC). */
 export const MAX_TRANSACTION_BYTES = 131_072;
 
 /**
- * The usual deterministic deployment proxy, at the same address on every public chain. Salt and creation code decide
- * the address, so that a deployment which was interrupted at any instruction finds what it has created.
+ * The standard deterministic deployment proxy, which has the same address on every public chain. A contract's address
+ * depends only on its salt and creation code, so a deployment that was interrupted at any point can find the contracts
+ * that it already created.
  */
 export const CREATE2_PROXY = "0x4e59b44847b379578588920cA78FbF26c0B4956C";
 
 /** True for chains whose headers carry validator votes (BEP-126). */
 export const isBsc = (chainId: bigint): boolean => BSC.has(chainId);
 
-/** Chain ids that no public chain uses. */
+/** Returns true for the chain IDs of local development chains, which no public chain uses. */
 export const isLocalChain = (chainId: bigint): boolean =>
   chainId === 1_337n || (chainId >= 31_337n && chainId <= 31_399n);
 
-/** True for chains whose coins are worth nothing: BSC's testnet and local ones. */
+/** Returns true for chains whose native token has no value, which are BSC's testnet and local chains. */
 export const isTestChain = (chainId: bigint): boolean => chainId === 97n || isLocalChain(chainId);
 
-/** Minimum gas price of a chain in wei; 0 if unknown. */
+/** Returns a chain's minimum gas price in wei, or 0 if the chain is unknown. */
 export const defaultMinGasPrice = (chainId: bigint): bigint => BSC.get(chainId)?.defaultMinGasPrice ?? 0n;

@@ -1,6 +1,9 @@
 import type { Abis } from "./abi/all";
 
-/** The types of each ABI by the name in a deployment record, which differs for contracts that are deployed more than once. */
+/**
+ * The ABI types of the contracts, keyed by their names in a deployment file. A contract that is deployed more than once
+ * has a different name there for each instance.
+ */
 export interface DeployedAbis extends Abis {
   EcosystemVault: Abis["Vault"];
   AirdropVault: Abis["Vault"];

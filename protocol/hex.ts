@@ -13,8 +13,8 @@ function worthOf(text: string, at: number): number {
 }
 
 /**
- * Decodes hex such as `0x04ff`; throws a RangeError otherwise. Uses a table, as does {@link bytesToHex}: ethers'
- * `getBytes` and `hexlify` would take as long per state as the signatures.
+ * Decodes a hex string such as `0x04ff`, and throws a `RangeError` if it is invalid. Like {@link bytesToHex}, it uses a
+ * lookup table, because ethers' `getBytes` and `hexlify` would take as much time per state as the signatures do.
  */
 export function hexToBytes(text: string): Uint8Array {
   const length = (text.length - 2) / 2;
@@ -31,8 +31,9 @@ export function hexToBytes(text: string): Uint8Array {
 }
 
 /**
- * True for whole bytes in hex, such as `0x04ff`. The time is linear for any length: strangers fill some of these texts.
- * A repeated group, as in `([0-9a-f]{2})*`, would need stack for each byte and throw a RangeError from 5 MB on.
+ * Returns true if the text is 0x-prefixed hex with a whole number of bytes, such as `0x04ff`. It runs in linear time
+ * for any length, because some inputs come from untrusted clients. A repeated group such as `([0-9a-f]{2})*` would use
+ * stack space for each byte, and throw a `RangeError` for inputs of 5 MB or more.
  */
 export function isHexBytes(text: string): boolean {
   return text.length % 2 === 0 && /^0x[0-9a-f]*$/i.test(text);

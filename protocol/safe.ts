@@ -9,10 +9,13 @@ export const SAFE_CONTRACTS = {
   CompatibilityFallbackHandler: "0xfd0732Dc9E303f09fCEf3a7388Ad10A83459Ec99",
 } as const;
 
-/** Head and end of a Safe's lists. */
+/** The sentinel address that marks the start and end of a Safe's linked lists of owners and modules. */
 export const SENTINEL = "0x0000000000000000000000000000000000000001";
 
-/** Fields of a Safe's transaction for EIP-712, in their order. Its domain has chain and contract only. */
+/**
+ * The EIP-712 fields of a Safe transaction, in order. A Safe's EIP-712 domain contains only `chainId` and
+ * `verifyingContract`.
+ */
 export const SAFE_TX = {
   ...{ to: "address", value: "uint256", data: "bytes", operation: "uint8" },
   ...{ safeTxGas: "uint256", baseGas: "uint256", gasPrice: "uint256", gasToken: "address", refundReceiver: "address" },
@@ -27,7 +30,10 @@ export interface SafeCall {
 
 export type SafeTransaction = ReturnType<typeof safeTransaction>;
 
-/** Joins calls into one transaction of a Safe. It refunds nobody, so it reverts if a call fails. */
+/**
+ * Combines calls into one Safe transaction. Its gas and refund parameters are zero, so the whole transaction reverts if
+ * any call fails.
+ */
 export function safeTransaction(calls: readonly SafeCall[], nonce: bigint) {
   const packed = calls.map(({ to, value, data }) =>
     solidityPacked(["uint8", "address", "uint256", "uint256", "bytes"], [0, to, value, data.length / 2 - 1, data]),
@@ -40,7 +46,10 @@ export function safeTransaction(calls: readonly SafeCall[], nonce: bigint) {
   };
 }
 
-/** Encodes the call that executes a transaction. An owner without a signature must be its sender. */
+/**
+ * Encodes the `execTransaction` call for a Safe transaction. An owner in `owners` that has no entry in `signatures`
+ * must be the account that sends the call.
+ */
 export function executionOf(
   transaction: SafeTransaction,
   owners: readonly string[],

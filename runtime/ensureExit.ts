@@ -1,4 +1,4 @@
-/** Time for handles that are already closing, after which Node exits by itself. */
+/** Time allowed for handles that are already closing, so that Node can exit on its own before it is forced to. */
 const GRACE_MS = 2_000;
 
 /**

@@ -69,7 +69,10 @@ export class ContractRevert extends Error {
   }
 }
 
-/** A retriable ENDPOINT_UNAVAILABLE: what endpoints show now is not settled yet. */
+/**
+ * Creates a retriable `ENDPOINT_UNAVAILABLE` error, for cases where the state that RPC endpoints report has not settled
+ * yet.
+ */
 export const retriableError = (message: string): RelayerError =>
   new RelayerError("ENDPOINT_UNAVAILABLE", message, { retriable: true });
 

@@ -10,10 +10,13 @@ export const uint64 = z
   .transform((value) => BigInt(value))
   .refine((value) => value <= INTEGER_MAX, "must be at most 2^63 - 1");
 
-/** End of a range whose start a client chose, within what the store can hold. */
+/**
+ * Clamps the end of a range to the largest integer that the store can hold. Use it when a client chose the start of the
+ * range.
+ */
 export const storable = (end: bigint): bigint => (end < INTEGER_MAX ? end : INTEGER_MAX);
 
-/** A parameter of a URL, from 0 to `max`. */
+/** Schema for a URL parameter that is an integer from 0 to `max`. */
 export const wholeNumber = (max: number) =>
   z
     .string()
@@ -21,11 +24,11 @@ export const wholeNumber = (max: number) =>
     .transform(Number)
     .refine((value) => value <= max, `must be at most ${max}`);
 
-/** Exactly `length` bytes. */
+/** Schema for 0x-prefixed lowercase hex of exactly `length` bytes. */
 export const lowercaseHex = (length: number) =>
   z.string().regex(new RegExp(`^0x[0-9a-f]{${2 * length}}$`), `expected ${length} bytes of lowercase hex`);
 
-/** An address with `0x`: ethers alone also accepts one without, which other code then fails on. */
+/** Schema for a 0x-prefixed address. ethers alone also accepts addresses without the prefix, which break other code. */
 export const address = z
   .string()
   .refine(

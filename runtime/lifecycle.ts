@@ -21,22 +21,24 @@ const SIGNALS = ["SIGTERM", "SIGINT"] as const;
 /** Works until `signal` aborts. */
 export type Work = (signal: AbortSignal) => Promise<unknown>;
 
-/** The work of a program that only answers requests. */
+/** A task that does nothing until it is aborted, for programs that only serve requests. */
 export const untilAborted: Work = async (signal) => signal.aborted || once(signal, "abort");
 
-/** A program that has started: its server listens. */
+/** A program that has started and whose server is listening. */
 export interface Started {
   /** URL of the server. */
   readonly address: string;
   readonly parts: readonly Work[];
-  /** In the order of closing. */
+  /** Resources to close on shutdown, in order. */
   readonly closables: readonly Closable[];
 }
 
 /**
- * Runs all parts of the work until they end, one fails or a signal arrives. Then aborts them, waits up to `drainMs` for
- * all of them, since each may use what another one closes, and closes `closables` in order. Resolves to the exit code,
- * 0 after an orderly shutdown. Abandoned work can be resumed safely.
+ * Runs all tasks in `parts` until they finish, one of them fails, or the process receives SIGTERM or SIGINT.
+ *
+ * It then aborts the tasks and waits up to `drainMs` for all of them, because any task may still be using a shared
+ * resource. Finally, it closes `closables` in order. Work that is abandoned can safely be resumed later.
+ * @returns The exit code, which is 0 after an orderly shutdown.
  */
 export async function runUntilStopped(
   parts: readonly Work[],

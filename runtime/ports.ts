@@ -3,8 +3,8 @@ import type { Header, Rotation, Target } from "../protocol/crosschain/header";
 import type { ProvenLane } from "../protocol/crosschain/laneStorage";
 
 /**
- * Interfaces to the outside. Production and end-to-end tests use real implementations, unit tests pass fakes. Every
- * wait takes an AbortSignal.
+ * Interfaces to external systems. Production code and end-to-end tests use real implementations, and unit tests pass
+ * fakes. Every operation that waits takes an `AbortSignal`.
  */
 
 /** A final block, proven by validator votes or a quorum of endpoints; its hash was recomputed from the header. */
@@ -38,27 +38,32 @@ export interface LogPage {
   readonly to: bigint;
 }
 
-/** Reads one chain through the operator's endpoints. No single endpoint is trusted, except by calls. */
+/**
+ * Reads one chain through the operator's RPC endpoints. No single endpoint is trusted, except by `call` and
+ * `cachedCall`.
+ */
 export interface ChainReader {
   readonly chainId: bigint;
   /**
-   * The latest final block: by validator votes on BSC, by a quorum of endpoints elsewhere. While the process's contracts
-   * emit no logs, it may be the same one for ten seconds.
+   * Returns the latest finalized block, verified by validator votes on BSC and by a quorum of RPC endpoints elsewhere.
+   * While the process's contracts emit no logs, the same block may be returned for up to ten seconds.
    */
   finalized(signal: AbortSignal): Promise<VerifiedBlock>;
   /** A block at or below the finalized one, with the same certainty. */
   block(number: bigint, signal: AbortSignal): Promise<VerifiedBlock>;
   /**
-   * Unix seconds of a final block of any age, by a quorum of endpoints. Use it only to locate data that is verified
-   * itself.
+   * Returns the timestamp of a finalized block of any age, in Unix seconds. The value may rest only on a quorum of RPC
+   * endpoints, so use it only to locate data that is verified separately.
    */
   timestampOf(number: bigint, signal: AbortSignal): Promise<bigint>;
   /** State of a lane at the end of `block`, proven by `eth_getProof` against its state root. */
   laneState(gateway: string, remoteChainId: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<ProvenLane>;
   /**
-   * Logs of finalized blocks starting at `from`, as many blocks as fit into one answer, at most up to `to`. Logs may be
-   * missing or false: callers recompute hash chains over them and retry with another `attempt` on a mismatch. Attempt 0
-   * asks any endpoint; 1, 2, … each ask one endpoint alone, in turn.
+   * Returns the logs of finalized blocks from `from` up to at most `to`, covering as many blocks as fit in one
+   * response.
+   *
+   * Logs may be missing or forged. Callers must recompute hash chains over them and retry with a different `attempt` on
+   * a mismatch. Attempt 0 uses any endpoint, and each later attempt uses a single endpoint, in rotation.
    */
   logs(
     query: LogFilter & { readonly from: bigint; readonly to: bigint; readonly attempt: number },
@@ -69,11 +74,14 @@ export interface ChainReader {
    */
   call(to: string, data: string, signal: AbortSignal): Promise<string>;
   /**
-   * Like `call`, for loops that wait for a change. The answer is reused until the contracts emit logs, for at most 30
-   * seconds, and may lack the caller's own last transaction.
+   * Like `call`, but for loops that poll for a change. The result is cached until the process's contracts emit logs,
+   * for at most 30 seconds, so it may not reflect the caller's own latest transaction.
    */
   cachedCall(to: string, data: string, signal: AbortSignal): Promise<string>;
-  /** Gas estimate of most endpoints; throws a ContractRevert if the transaction would revert. */
+  /**
+   * Returns the median of the RPC endpoints' gas estimates.
+   * @throws `ContractRevert` if a majority of the responding endpoints report that the transaction would revert.
+   */
   estimateGas(
     transaction: Pick<TransactionCall, "to" | "data" | "value"> & { readonly from: string },
     signal: AbortSignal,
@@ -84,13 +92,13 @@ export interface ChainReader {
 export interface ProvenEpoch {
   readonly epoch: bigint;
   readonly validUntil: bigint;
-  /** Ascending; empty without an epoch. */
+  /** Signer addresses in ascending order. Empty if the gateway has no epoch yet. */
   readonly signers: readonly string[];
-  /** Present if RECOVERY installed the set, and not the validators. */
+  /** Present if the signer set was installed by the `RECOVERY` role instead of by the validators. */
   readonly restored?: true;
 }
 
-/** Proven reads of a gateway's signer set, which rotations are signed from. */
+/** Reads a gateway's signer set with storage proofs. Signer set rotations are signed based on these reads. */
 export interface EpochReader {
   /** Current epoch at the end of `block`; the set is proven by the code hash of its account. */
   currentEpoch(gateway: string, block: VerifiedBlock, signal: AbortSignal): Promise<ProvenEpoch>;
@@ -125,9 +133,9 @@ export interface BlockBody {
 /** Reads block bodies from single endpoints; callers verify them against a known hash. */
 export interface BodyReader {
   /**
-   * Returns the first result of `accept` that is not undefined, trying the bodies of all endpoints.
-   * @param emitted Logs of the wanted transactions. Only these are read if an endpoint finds them: strangers fill the
-   * rest of a block.
+   * Fetches a block's body from each endpoint in turn, and returns the first result of `accept` that is not undefined.
+   * @param emitted A filter for the logs that the wanted transactions emit. If an endpoint finds such logs, only those
+   * transactions are fetched, because anyone can fill the rest of a block.
    */
   fromBody<Value>(
     number: bigint,
@@ -162,18 +170,18 @@ export interface TransactionOutcome {
 export interface SidecarBlob {
   /** 131,072 bytes: 4,096 field elements. */
   readonly blob: Uint8Array;
-  /** 48 bytes each. */
+  /** The KZG commitment. The commitment and the proof are 48 bytes each. */
   readonly commitment: Uint8Array;
   readonly proof: Uint8Array;
 }
 
 /** A call to send as a transaction. */
 export interface TransactionCall {
-  /** Chosen by the caller, unique per account. */
+  /** Idempotency key, chosen by the caller and unique per account. */
   readonly key: string;
   readonly to: string;
   readonly data: string;
-  /** Wei; default none. */
+  /** Amount to send, in wei. Defaults to 0. */
   readonly value?: bigint;
   readonly gasLimit: bigint;
   /** With blobs the transaction has type 3. */
@@ -198,21 +206,22 @@ export interface GasMarket {
 export interface TxManager {
   readonly address: string;
   /**
-   * Sends a call once per `key`, however often it is called and whatever crashes in between. Resolves when the
-   * transaction is mined, which may not be final. Raises the fee of a stuck transaction within limits. Rejects with a
-   * retriable error if the call was given up and a no-op took its nonce; with BLOBS_NOT_TAKEN if it has blobs and the
-   * chain has none.
+   * Sends a call at most once per `key`, even if this method is called repeatedly or the process crashes in between.
+   * The fee of a stuck transaction is raised within the configured limits.
+   * @returns The outcome once the transaction is mined, which may be before it is final.
+   * @throws A retriable error if the call was abandoned and a no-op transaction took its nonce.
+   * @throws `BLOBS_NOT_TAKEN` if the call has blobs and the chain does not support them.
    */
   submit(request: TransactionCall, signal: AbortSignal): Promise<TransactionOutcome>;
   /**
-   * Finishes the transactions that a crash left open. Call it before anything that leads to a `submit`. Resolves to the
-   * signal under which this process may send: it aborts with `signal`, or when another process of this operator takes
-   * over. Undefined: another process is sending.
+   * Completes the transactions that were left open by a crash. Call this before any work that leads to a `submit`.
+   * @returns A signal that stays active while this process may send, or undefined if another process is sending. It
+   * aborts when `signal` aborts or when another process of this operator takes over.
    */
   recover(signal: AbortSignal): Promise<AbortSignal | undefined>;
 }
 
-/** The operator's attestation key. */
+/** The validator's signing key, used for lane headers and signer set rotations. */
 export interface AttestationSigner {
   readonly address: string;
   /** 64-byte EIP-2098 signature over a header for `target`. */
@@ -220,7 +229,7 @@ export interface AttestationSigner {
   signRotation(rotation: Rotation, target: Target): string;
 }
 
-/** The attestation key, for batches of a rollup. */
+/** The validator's signing key, used for certificates of rollup batches. */
 export interface CertificateSigner {
   readonly address: string;
   /** 64-byte EIP-2098 signature. */
@@ -238,7 +247,7 @@ export interface Clock {
   sleep(milliseconds: number, signal: AbortSignal): Promise<void>;
 }
 
-/** A header with one operator's signature, as served by the attestation endpoint. */
+/** A lane header with one validator's signature, as served by a relayer's attestation API. */
 export interface Attestation {
   readonly header: Header;
   readonly target: Target;
@@ -263,9 +272,11 @@ export interface SignedCertificate extends Certificate {
 export interface AttestationPeer {
   readonly publicUrl: string;
   /**
-   * Attestations of headers from `source` to `target` with `sourceBlock` above `after`, oldest first; waits up to
-   * `waitMs` for one. Returns those of one signer, so that `sourceBlock` works as a cursor: `signer`, or the peer
-   * itself by default.
+   * Fetches attestations of lane headers from `source` to `target` whose `sourceBlock` is greater than `after`, oldest
+   * first. Waits up to `waitMs` if there are none yet.
+   *
+   * All results come from one signer, so that `sourceBlock` can be used as a cursor. That signer is `signer` if given,
+   * and otherwise the peer itself.
    */
   attestations(
     query: {

@@ -1,4 +1,7 @@
-/** Runs actions one at a time, in the order of their calls; a failure does not stop the next one. */
+/**
+ * Runs asynchronous actions one at a time, in the order in which they were submitted. A failed action does not prevent
+ * the next one from running.
+ */
 export class Mutex {
   private last: Promise<unknown> = Promise.resolve();
 
@@ -8,7 +11,7 @@ export class Mutex {
     return result;
   }
 
-  /** Resolves when all actions so far have ended. */
+  /** Resolves when all actions submitted so far have finished. */
   async waitForUnlock(): Promise<void> {
     await this.last;
   }

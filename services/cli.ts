@@ -17,7 +17,10 @@ const out = (line: string): void => void process.stdout.write(`${line}\n`);
 const withConfig = (name: string): Command =>
   program.command(name).option("-c, --config <path>", "configuration file", "site.yaml");
 
-/** Adds a command that reads the site's file, and resolves to its exit code. */
+/**
+ * Adds a CLI command that loads the site's configuration file and passes it to `act`. The result of `act` becomes the
+ * exit code.
+ */
 function add(name: string, description: string, act: (site: SiteConfig, yes: boolean) => Promise<number>): Command {
   return withConfig(name)
     .description(description)
@@ -75,7 +78,7 @@ program
 for (const [name, { description, start }] of Object.entries(SERVICES)) {
   add(name, `run only this service: ${description}`, async (site) => {
     process.title = `cos-gamenet-${name}`;
-    // A supervisor that was killed leaves no process behind.
+    // Stop when the supervisor disconnects, so that killing it leaves no orphaned processes.
     const stop = (): void => void process.kill(process.pid, "SIGTERM");
     if (process.send !== undefined && !process.connected) stop();
     process.once("disconnect", stop).channel?.unref();

@@ -3,7 +3,7 @@ import type { Artifacts } from "hardhat/types";
 import { compiledName, type ArtifactSource, type ContractArtifact } from "../deploy/contracts";
 import { presentArtifacts } from "../deploy/build/packedArtifacts";
 
-/** The part of Hardhat that finds compiled contracts. */
+/** The subset of the Hardhat runtime environment that is needed to compile contracts and read their artifacts. */
 export interface BuildEnvironment {
   readonly artifacts: Pick<Artifacts, "readArtifact">;
   readonly config: { readonly paths: { readonly root: string } };
@@ -12,12 +12,13 @@ export interface BuildEnvironment {
 }
 
 /**
- * The contracts that a task talks to: packed ones where they are current, so that nothing is compiled for a task that only
- * needs interfaces; else the build, brought up to date once.
+ * Returns the source of contract artifacts for a task. It uses the prebuilt (packed) artifacts if they are up to date,
+ * so that a task that only needs ABIs does not trigger a compilation. Otherwise, it compiles once and uses the build
+ * output.
  */
 export function taskArtifacts(hre: BuildEnvironment, useBuildAsIs: boolean): ArtifactSource {
   const build: ArtifactSource = (name) => hre.artifacts.readArtifact(compiledName(name)) as Promise<ContractArtifact>;
-  // The in-process chain has what this process built: under coverage, or in a mutation, that is not what the sources say.
+  // The in-process chain runs this process's build, which differs from the sources during coverage or mutation testing.
   if (useBuildAsIs || hre.network.name === HARDHAT_NETWORK_NAME) return build;
   let present: Promise<ArtifactSource> | undefined;
   return async (name) => {

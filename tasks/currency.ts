@@ -4,7 +4,7 @@ import { openToken, openCOS } from "./openDeployment";
 import { parseAmount } from "./parseValues";
 import type { Session } from "./session";
 
-/** A token's amounts, read and shown in its own unit. */
+/** Parses and formats a token's amounts, using its decimals and symbol. */
 export interface Unit {
   parse(key: string, value: string): bigint;
   show(amount: bigint): string;
@@ -12,7 +12,7 @@ export interface Unit {
 
 /** BNB, or an ERC-20 token. */
 export interface Currency extends Unit {
-  /** Zero for BNB. */
+  /** The token's address, or the zero address for BNB. */
   readonly address: string;
 }
 
@@ -24,7 +24,10 @@ const unit = (symbol: string, decimals: bigint): Unit => ({
   show: (amount) => `${formatUnits(amount, decimals)} ${symbol}`,
 });
 
-/** Reads a token's symbol: a string, or a word of 32 bytes, as early tokens have it. Signs that could forge a line of output become `?`. */
+/**
+ * Reads a token's symbol, which is either a string or, in some early tokens, a `bytes32`. Characters that could be used
+ * to forge terminal output are replaced with `?`.
+ */
 export async function symbolOf(token: { symbol(): Promise<string> }): Promise<string> {
   const symbol = await token.symbol().catch((error: unknown) => {
     if (!isError(error, "BAD_DATA")) throw error;
@@ -37,7 +40,7 @@ export async function unitOf(token: ContractTypes["QSC"]): Promise<Unit> {
   return unit(await symbolOf(token), await token.decimals());
 }
 
-/** Opens `BNB`, `COS`, the symbol of a QSC, or an address. */
+/** Resolves a currency from `BNB`, `COS`, the symbol of a bridgeable token (QSC), or a token address. */
 export async function openCurrency(session: Session, name: string): Promise<Currency> {
   if (name === "BNB" || name === ZeroAddress) return { address: ZeroAddress, ...unit("BNB", 18n) };
   const token = await openToken(session, name === "COS" ? await (await openCOS(session)).cos.getAddress() : name);

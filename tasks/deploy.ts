@@ -29,11 +29,12 @@ withSessionParams(
     const account = await session.signer();
     const parameters = await networkParameters(session);
     const signer = deployerOf({ signer: account, parameters });
-    // The in-process chain ends with this command: a file would outlive it.
+    // The in-process chain is discarded when this command ends, so a saved deployment file would be stale.
     const forgotten = session.network === "hardhat" && args.deployment === undefined;
     const deploymentStore = forgotten ? memoryDeploymentStore() : fileDeploymentStore(session.deploymentPath);
     for (const caution of cautionsOf(parameters)) say(`  caution: ${caution}`);
-    // Also on a local chain: there Hardhat would raise the price with each transaction, far above the announced one.
+    // Set fees explicitly on a local chain too, where Hardhat would raise the gas price with each transaction, far
+    // above the estimate shown.
     const fees = session.fees ?? (() => feesOf(provider, session.chainId));
     const { missing, present, gas, gasPrice, cost, balance, ...likely } = await withExplainedErrors(session, () =>
       preflight({ deployer: account.address, provider, parameters, artifacts, fees }),
@@ -58,7 +59,7 @@ withSessionParams(
       paid += event.fee ?? 0n;
       if (event.phase === "done") say(`  ${event.step}: already done`);
       if (event.phase === "mined") say(`  ${event.step}: ${event.gasUsed} gas, ${event.transaction}`);
-      // An earlier run sent it and ended before it could record it.
+      // An earlier run sent this step's transaction, but stopped before saving it to the deployment file.
       if (event.phase === "recorded" && event.step !== sent) say(`  ${event.step}: found on chain and saved`);
       if (event.phase === "mined") sent = event.step;
     };

@@ -4,12 +4,18 @@ import { CONTRACT_NAMES, interfaceOf, type ArtifactSource } from "../deploy/cont
 import { revertData } from "../protocol/revertData";
 import { CONTRACT_ERRORS } from "../protocol/allContractErrors";
 
-/** Since when, or from when on, something can be done. */
+/**
+ * Formats the earliest time at which an action is possible: "now" if that time has been reached, and "from <time> on"
+ * otherwise.
+ */
 export function fromWhenOn(earliest: bigint, now: bigint): string {
   return earliest <= now ? "now" : `from ${formatTime(earliest)} on`;
 }
 
-/** Decodes a contract's revert: an error that one of ours declares, or a text or a panic of any. */
+/**
+ * Decodes revert data as a custom error of one of this project's contracts, or as a standard `Error(string)` or `Panic`
+ * from any contract.
+ */
 async function revertOf(error: unknown, artifacts: ArtifactSource): Promise<ErrorDescription | undefined> {
   const data = revertData(error);
   if (data === undefined) return undefined;
@@ -24,13 +30,16 @@ function isDeclared({ name }: ErrorDescription): boolean {
   return name !== "Error" && name !== "Panic";
 }
 
-/** An error that one of our contracts declares; undefined for any other, such as a foreign token's text. */
+/**
+ * Decodes a custom error declared by one of this project's contracts. Returns undefined for any other error, such as a
+ * third-party token's revert string.
+ */
 export async function contractError(error: unknown, artifacts: ArtifactSource): Promise<ErrorDescription | undefined> {
   const reason = await revertOf(error, artifacts);
   return reason !== undefined && isDeclared(reason) ? reason : undefined;
 }
 
-/** Explains in words why a call failed; undefined where the reason is unknown. */
+/** Returns a readable explanation of why a call failed, or undefined if the reason is unknown. */
 export async function explain(error: unknown, artifacts: ArtifactSource): Promise<string | undefined> {
   const reason = await revertOf(error, artifacts);
   if (reason !== undefined) return formatRevert(reason);
@@ -41,7 +50,10 @@ export async function explain(error: unknown, artifacts: ArtifactSource): Promis
   return undefined;
 }
 
-/** `LaneFull(chainId 97, inFlight 2048)` → "Lane full (chainId 97, inFlight 2048): <meaning>; <remedy>" */
+/**
+ * Formats a decoded revert for the terminal. For example, `LaneFull(97, 2048)` becomes "Lane full (chainId 97, inFlight
+ * 2048): <meaning>; <remedy>".
+ */
 export function formatRevert(error: ErrorDescription): string {
   if (!isDeclared(error)) return `reverted: ${error.args.join(", ")}`;
   const words = error.name.replace(/([a-z0-9])([A-Z])/g, "$1 $2").toLowerCase();

@@ -8,7 +8,7 @@ import { TaskError } from "./taskError";
 import { withCommonParams, type CommonArgs } from "./taskParams";
 import { submitAll, type PlannedCall } from "./transactions/submit";
 
-/** Wei that each account should have. */
+/** Schema of a funding list, which maps each address to its target balance in wei. */
 const listSchema = z.record(address, z.string().regex(/^\d+$/).transform(BigInt));
 
 withCommonParams(task("fund", "Funds the new keys of an operator or a site with the BNB amounts that `init` listed"))
@@ -28,7 +28,7 @@ withCommonParams(task("fund", "Funds the new keys of an operator or a site with 
     const calls: PlannedCall[] = [];
     for (const [to, wei] of Object.entries(wanted)) {
       const value = wei - (await provider.getBalance(to));
-      // An account that has paid its pledge or bond must not get it again.
+      // Skip accounts that are in use, so that one that has already paid its stake or bond is not funded again.
       if ((await provider.getTransactionCount(to)) > 0) session.say(`Skipping ${to}: it has already sent transactions`);
       else if (value <= 0n) session.say(`Skipping ${to}: it already has at least ${formatEther(wei)} BNB`);
       else calls.push({ what: `Send ${formatEther(value)} BNB to ${to}`, call: { to, data: "0x", value } });

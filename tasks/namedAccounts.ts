@@ -5,7 +5,7 @@ import { ensName, meansAddress, nodeOf } from "../protocol/apps/people/names";
 import { parseAccount } from "./parseValues";
 import { TaskError } from "./taskError";
 
-/** Returns the ENS form of a name that a parameter gives. */
+/** Parses a CLI parameter as a name, and returns the name in ENS form. */
 export function parseName(key: string, value: string): string {
   const name = ensName(value);
   if (name !== undefined) return name;
@@ -15,9 +15,9 @@ export function parseName(key: string, value: string): string {
   );
 }
 
-/** The accounts that one task's parameters give, by address or by name. */
+/** Resolves a task's account parameters, each of which can be an address or a registered name. */
 export class NamedAccounts {
-  /** Holders by the names that were resolved. */
+  /** The address that each name first resolved to. */
   private readonly holders = new Map<string, string>();
 
   constructor(
@@ -26,7 +26,10 @@ export class NamedAccounts {
     private readonly say: (line: string) => void,
   ) {}
 
-  /** Digits alone are a number in the wrong place, and a name only after `@`. */
+  /**
+   * Resolves a parameter to an address. A value with only digits is treated as a misplaced number and rejected. To use
+   * it as a name, prefix it with `@`.
+   */
   async resolve(key: string, value: string): Promise<string> {
     if (meansAddress(value) || /^\d*$/.test(value)) return parseAccount(key, value);
     const name = parseName(key, value);
@@ -44,7 +47,7 @@ export class NamedAccounts {
     return holder;
   }
 
-  /** Refuses if a name has changed hands since it was resolved. */
+  /** Throws if any name now resolves to a different address than when it was first resolved. */
   async requireUnchanged(): Promise<void> {
     for (const [name, before] of this.holders) {
       const now = await this.holderOf(name);
@@ -56,7 +59,7 @@ export class NamedAccounts {
     }
   }
 
-  /** Undefined on a chain without names. */
+  /** Looks up the address of a name. Returns undefined if this chain has no `Names` contract. */
   private async holderOf(name: string): Promise<string | undefined> {
     const names = (await fileDeploymentStore(this.deploymentPath).load())?.contracts.Names?.address;
     return (

@@ -3,8 +3,8 @@ import { parametersOf, type DeploymentParameters } from "../deploy/parameters";
 import { withExplainedErrors, type Session } from "./session";
 
 /**
- * The deployment's parameters of the network that a task runs on; says where they come from. Accounts 1 to 7 of a local node
- * play their parts.
+ * Loads the deployment parameters for the task's network, and prints where they come from. On a local node, accounts 1
+ * to 7 serve as the multisig, the guardian, four validator operators and the sequencer.
  */
 export async function networkParameters(session: Session): Promise<DeploymentParameters> {
   const accounts = (await session.hre.ethers.getSigners()).map(({ address }) => address);

@@ -29,7 +29,7 @@ export async function loadDeploymentFile(session: Session): Promise<DeploymentFi
   return deploymentFile;
 }
 
-/** The record of contracts that this chain has. */
+/** Loads the deployment file, and checks that its gateway contract exists on the connected chain. */
 export async function loadDeployed(session: Session): Promise<DeploymentFile> {
   const deploymentFile = await loadDeploymentFile(session);
   const gateway = deploymentFile.contracts.Gateway?.address;
@@ -40,7 +40,7 @@ export async function loadDeployed(session: Session): Promise<DeploymentFile> {
   );
 }
 
-/** The deployment's contracts, read-only. */
+/** Connects to the deployment's contracts with a read-only provider. */
 export async function openDeployment(session: Session): Promise<DeployedContracts> {
   const deploymentFile = await loadDeployed(session);
   return withExplainedErrors(session, () => connectContracts(deploymentFile, session.provider, session.artifacts));
@@ -49,7 +49,7 @@ export async function openDeployment(session: Session): Promise<DeployedContract
 /** Returns a deployment's addresses in the form that the SDK's clients take. */
 export const addressesOf = (deploymentFile: DeploymentFile): Addresses => Addresses.read(deploymentFile);
 
-/** COS and what gives it out, on the home chain. */
+/** Connects to the COS token and the contracts that distribute it. Throws unless connected to the home chain. */
 export async function openCOS(session: Session): Promise<TokenContracts> {
   const { token } = await openDeployment(session);
   if (token === undefined)
@@ -57,7 +57,7 @@ export async function openCOS(session: Session): Promise<TokenContracts> {
   return token;
 }
 
-/** COS pledge mining, and COS, on the home chain. */
+/** Connects to the COS staking pool and the COS token. Throws unless connected to the home chain. */
 export async function openPledges(
   session: Session,
 ): Promise<{ readonly pool: COSStakingClient; readonly cos: ContractTypes["COSToken"] }> {
@@ -70,7 +70,7 @@ export async function openPledges(
   return { pool: new COSStakingClient(session.provider, addressesOf(deploymentFile)), cos: token.cos };
 }
 
-/** The BNB nodes, and COS, which they earn, on the home chain. */
+/** Connects to the BNB node staking pool and to COS, its reward token. Throws unless connected to the home chain. */
 export async function openNodes(
   session: Session,
 ): Promise<{ readonly pool: NodeStakingClient; readonly cos: ContractTypes["COSToken"] }> {
@@ -83,7 +83,7 @@ export async function openNodes(
   return { pool: new NodeStakingClient(session.provider, addressesOf(deploymentFile)), cos: token.cos };
 }
 
-/** A token by its address or, if the factory knows it, its symbol. */
+/** Connects to a token, given its address or the symbol of a token that the QSC factory lists. */
 export async function openToken(session: Session, token: string): Promise<ContractTypes["QSC"]> {
   let address: string;
   if (token.startsWith("0x")) {

@@ -4,12 +4,12 @@ import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFi
 import { TaskError } from "./taskError";
 import { deploymentPathOf, type Session } from "./session";
 
-/** Chain id of a node on this machine that was given no other. */
+/** The default chain ID of a local Hardhat node. */
 const LOCALHOST_CHAIN_ID = 31_337;
 
 /**
- * The network of hardhat.config.ts that has this chain id, where one is configured. From a chain of this machine no public one is
- * asked.
+ * Returns the name of the network in hardhat.config.ts that has this chain ID, or undefined if there is none. A task
+ * that runs on a local chain never gets a public network.
  */
 export function networkOf({ hre, live }: Session, chainId: bigint): string | undefined {
   if (!live && !isLocalChain(chainId)) return undefined;
@@ -21,7 +21,7 @@ export function networkOf({ hre, live }: Session, chainId: bigint): string | und
   return found?.[0];
 }
 
-/** The record of another chain's deployment, where this checkout has it. */
+/** Loads another chain's deployment file. Returns undefined if this checkout does not have it. */
 export async function loadOtherDeployment(session: Session, chainId: bigint): Promise<DeploymentFile | undefined> {
   const network = networkOf(session, chainId);
   const deploymentFile =
@@ -30,8 +30,9 @@ export async function loadOtherDeployment(session: Session, chainId: bigint): Pr
 }
 
 /**
- * Runs `action` with an endpoint of another chain.
- * @param key Parameter that names it: a network of hardhat.config.ts, or a URL.
+ * Runs `action` with a provider for another chain, after checking that its RPC endpoint serves that chain.
+ * @param key Name of the CLI parameter that selects the chain. Its value is a network in hardhat.config.ts or an RPC
+ * URL.
  */
 export async function onOtherChain<Result>(
   { hre }: Session,

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { isAddress, getAddress, parseUnits, formatUnits, isHexString, dataSlice } from "ethers";
 import { TaskError } from "./taskError";
 
-/** An HTTP address, as it was given. */
+/** Checks that a parameter is an HTTP or HTTPS URL, and returns it unchanged. */
 export function parseUrl(key: string, url: string): string {
   if (URL.canParse(url) && /^https?:/i.test(url)) return url;
   throw new TaskError(`--${key} ${url}: not a URL. Use an HTTP or HTTPS URL, such as https://node.example`);
@@ -21,7 +21,7 @@ export function parseWhole(key: string, value: string): bigint {
   return BigInt(value);
 }
 
-/** Unix seconds, or a time with its zone. */
+/** Parses a time given as Unix seconds or in ISO 8601 format with a time zone, and returns Unix seconds. */
 export function parseTime(key: string, value: string): bigint {
   if (/^\d{1,11}$/.test(value)) return BigInt(value);
   const milliseconds = /^\d{4}-\d{2}-\d{2}T.*(Z|[+-]\d{2}:\d{2})$/.test(value) ? Date.parse(value) : Number.NaN;
@@ -33,7 +33,7 @@ export function parseTime(key: string, value: string): bigint {
   return BigInt(Math.floor(milliseconds / 1_000));
 }
 
-/** A chain id that fits the formats. */
+/** Parses a chain ID. It must be nonzero and fit in the 64 bits that the message formats allow. */
 export function parseChainId(key: string, value: string): bigint {
   const chainId = parseWhole(key, value);
   if (chainId === 0n || chainId >= 1n << 64n)
@@ -47,7 +47,7 @@ export function parseNumber(key: string, value: string): bigint {
   return number;
 }
 
-/** "2.5" percent as basis points, up to `max` of them. */
+/** Parses a percentage such as "2.5" into basis points. Throws if it exceeds `max` basis points. */
 export function parseBps(key: string, value: string, max = 10_000n): bigint {
   if (!/^\d{1,3}(\.\d{1,2})?$/.test(value))
     throw new TaskError(`--${key} ${value}: not a percentage. Use a number with at most two decimals, such as 2.5.`);
@@ -56,7 +56,7 @@ export function parseBps(key: string, value: string, max = 10_000n): bigint {
   return bps;
 }
 
-/** "12.5" of a token with its decimals. */
+/** Parses a decimal token amount such as "12.5" into the token's base units. */
 export function parseAmount(key: string, value: string, decimals: bigint | number): bigint {
   if (!/^\d+(\.\d+)?$/.test(value))
     throw new TaskError(`--${key} ${value}: not an amount. Use a decimal number, such as 12.5.`);
@@ -67,13 +67,13 @@ export function parseAmount(key: string, value: string, decimals: bigint | numbe
   }
 }
 
-/** Reads `--id`. A message's id begins with the chains that it goes from and to. */
+/** Validates `--id`, and returns the source and target chain IDs, which are encoded at the start of a message ID. */
 export function parseMessageId(id: string): readonly [source: bigint, target: bigint] {
   if (!isHexString(id, 32)) throw new TaskError(`--id ${id}: a message ID must be 32 bytes of hex, starting with 0x.`);
   return [BigInt(dataSlice(id, 0, 8)), BigInt(dataSlice(id, 8, 16))];
 }
 
-/** Reads the file that a parameter names. */
+/** Reads the file at the path given by the CLI parameter `key`. */
 export function fileAt(key: string, path: string): Promise<Buffer> {
   return readFile(path).catch((cause: unknown) => {
     throw new TaskError(`--${key} ${path}: the file cannot be read. Check its path and permissions.`, cause);

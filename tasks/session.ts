@@ -17,7 +17,10 @@ import { NoWalletResponseError, lostEndpoint } from "./signers/noResponse";
 import type { BuildArgs, LogArgs } from "./taskParams";
 import { parseAccount } from "./parseValues";
 
-/** Refuses an answer that misses what only logs tell, unless that was accepted. */
+/**
+ * Handles a check that is incomplete because the RPC endpoint does not serve logs. Prints a warning if `--without-logs`
+ * is set, and throws otherwise.
+ */
 export function acceptWithoutLogs({ network, say }: Session, { withoutLogs }: LogArgs, unseen: string): void {
   const reason = `the RPC endpoint of ${network} does not serve logs back to the deployment, so ${unseen} cannot be detected`;
   if (withoutLogs !== true) {
@@ -29,7 +32,10 @@ export function acceptWithoutLogs({ network, say }: Session, { withoutLogs }: Lo
   say(reason);
 }
 
-/** One task's connection: who sends, to which deployment, and how it talks. */
+/**
+ * The context of a running task: its network connection, sending account, deployment file, and terminal input and
+ * output.
+ */
 export interface Session {
   readonly hre: HardhatRuntimeEnvironment;
   readonly network: string;
@@ -38,26 +44,35 @@ export interface Session {
   readonly provider: Provider;
   readonly artifacts: ArtifactSource;
   readonly deploymentPath: string;
-  /** The account that sends; refuses where the network has none. */
+  /** Returns the sending account. Throws if no key is configured for it. */
   signer(): Promise<TaskSigner>;
-  /** The same; undefined where no key of it is at hand: what is only printed needs none. */
+  /**
+   * Like `signer`, but returns undefined if no key is available. A task that only prints a call for someone else needs
+   * no key.
+   */
   signerAtHand(): Promise<TaskSigner | undefined>;
-  /** The account that `--from` names by its address or name. */
+  /** The address given by `--from`. Undefined if `--from` is omitted or is an account index. */
   readonly from: string | undefined;
-  /** Resolves the parameter `key`, an address or a name. */
+  /** Resolves the value of the CLI parameter `key`, which is an address or a registered name, to an address. */
   account(key: string, value: string): Promise<string>;
-  /** The same for an optional parameter, whose default is the account that sends. */
+  /** Like `account`, but returns the sender's address if the parameter is omitted. */
   accountOrSender(key: string, value: string | undefined): Promise<string>;
-  /** The nonce of what `account` sends next; refuses where the first one of a run is not that of `--nonce`. */
+  /** Returns the account's next nonce. For the first transaction of a run, throws if it differs from `--nonce`. */
   nonce(account: TaskSigner): Promise<number>;
-  /** Gas price that a transaction offers on a live network; elsewhere undefined, and the signer decides. */
+  /** Returns the gas fees to offer on a live network. Undefined on a local network, where the signer chooses them. */
   readonly fees: (() => Promise<Fees>) | undefined;
-  /** Unix seconds of the block that comes next. */
+  /** Returns the timestamp of the pending block, in Unix seconds. Falls back to the latest block. */
   time(): Promise<bigint>;
   say(line: string): void;
-  /** Resolves once all of that is out: Hardhat ends the process without waiting for a slow reader. */
+  /**
+   * Resolves when all output has been flushed. Hardhat exits without waiting for a slow reader of stdout, which would
+   * truncate the output.
+   */
   said(): Promise<void>;
-  /** On a live network asks, unless `--yes`; refuses without a yes, and if a resolved name has changed hands. */
+  /**
+   * Prints an action and, on a live network without `--yes`, prompts for confirmation. Throws if the user declines, or
+   * if a name that was resolved earlier now points to another address.
+   */
   confirm(what: string): Promise<void>;
 }
 
@@ -67,7 +82,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   const say = (line: string): void => {
     if (args.quiet !== true) console.log(printable(line));
   };
-  // Chosen once: a keystore's password is asked for once.
+  // The accounts are cached, so that the user is prompted for a keystore's password only once.
   let accounts: Promise<readonly TaskSigner[]> | undefined;
   const signers = (): Promise<readonly TaskSigner[]> => (accounts ??= accountsOf(hre, live, chainId, process.env));
   const deploymentPath = args.deployment ?? deploymentPathOf(hre.network.name);
@@ -100,7 +115,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     },
     fees: live ? () => feesOf(hre.ethers.provider, chainId, chosenGasPrice(process.env)) : undefined,
     async time() {
-      // Not by ethers: it rejects a pending block, which has no number.
+      // Use raw JSON-RPC, because ethers rejects a pending block that has no number.
       const read = async (tag: string): Promise<{ readonly timestamp: string } | null> =>
         (await hre.network.provider.send("eth_getBlockByNumber", [tag, false])) as { timestamp: string } | null;
       const block = (await read("pending")) ?? (await read("latest"));
@@ -129,8 +144,8 @@ async function askToSend(hre: HardhatRuntimeEnvironment, chainId: bigint): Promi
 }
 
 /**
- * A session over the build, which is brought up to date first unless told not to: for tasks that create contracts or compare
- * code, which trust no packed one.
+ * Opens a session that uses the local build's artifacts, and compiles first unless `--no-compile` is set. Tasks that
+ * deploy contracts or compare bytecode use this, because they must not rely on prebuilt (packed) artifacts.
  */
 export async function openBuildSession(hre: HardhatRuntimeEnvironment, args: BuildArgs): Promise<Session> {
   if (args.noCompile !== true) await hre.run("compile", { quiet: true });
@@ -145,7 +160,10 @@ function otherNonce(account: string, expected: number, next: number): string {
     : `--nonce ${expected}: the next nonce of ${account} is ${next}, so nothing was sent. Check --nonce and --from.`;
 }
 
-/** `GAS_PRICE`, in gwei. */
+/**
+ * Returns the gas price in wei from the `GAS_PRICE` environment variable, which is in gwei. Returns undefined if it is
+ * not set.
+ */
 function chosenGasPrice(environment: Environment): bigint | undefined {
   const read = new EnvironmentReader(environment);
   const value = read.optional("GAS_PRICE");
@@ -156,7 +174,10 @@ function chosenGasPrice(environment: Environment): bigint | undefined {
   return parseUnits(value, "gwei");
 }
 
-/** File of a network's record: a chain of this machine that another program has started has it elsewhere. */
+/**
+ * Returns the path of a network's deployment file. An environment variable can override the default, for a local chain
+ * that another program started and whose file is stored elsewhere.
+ */
 export function deploymentPathOf(network: string): string {
   const elsewhere: Readonly<Record<string, string | undefined>> = {
     localhost: process.env.LOCALHOST_DEPLOYMENT,
@@ -194,7 +215,7 @@ function chooseSigner(
   return found;
 }
 
-/** Runs the first call of a task. */
+/** Runs a task's first RPC request, and converts a connection failure into an error that explains how to fix it. */
 async function reaching<Result>(hre: HardhatRuntimeEnvironment, action: () => Promise<Result>): Promise<Result> {
   try {
     return await action();
@@ -210,7 +231,10 @@ async function reaching<Result>(hre: HardhatRuntimeEnvironment, action: () => Pr
   }
 }
 
-/** Runs `action`; an error of our contracts, or of the deployment, ends the task in words. */
+/**
+ * Runs `action`, and converts contract reverts, deployment errors and connection failures into a `TaskError` with a
+ * readable message.
+ */
 export async function withExplainedErrors<Result>(session: Session, action: () => Promise<Result>): Promise<Result> {
   try {
     return await action();

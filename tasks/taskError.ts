@@ -2,19 +2,22 @@ import { inspect } from "node:util";
 import { HardhatPluginError } from "hardhat/plugins";
 import { printable } from "../sdk/printable";
 
-/** Ends a task: Hardhat prints the message alone and exits with 1. */
+/** An error that ends a task. Hardhat prints only its message, without a stack trace, and exits with code 1. */
 export class TaskError extends HardhatPluginError {
   override readonly cause: unknown;
 
   constructor(message: string, cause?: unknown) {
     super("gamenet", printable(message));
-    // Not as Hardhat's parent error, whose stack it would print.
+    // The cause is not passed to Hardhat as the parent error, because Hardhat would print its stack trace.
     this.cause = cause;
-    // Hardhat's class makes every instance its own.
+    // Hardhat's constructor overwrites the prototype, so restore it to make `instanceof TaskError` work.
     Object.setPrototypeOf(this, TaskError.prototype);
   }
 
-  /** Hardhat has said the message, and on machines without a display, as on those of hosted CI, shows the error besides. */
+  /**
+   * Shortens the error's inspected form. On machines without a display, such as hosted CI runners, Hardhat prints the
+   * whole error object after its message.
+   */
   [inspect.custom](): string {
     return process.argv.includes("--show-stack-traces")
       ? (this.stack ?? "")

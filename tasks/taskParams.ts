@@ -10,9 +10,9 @@ export interface CommonArgs {
   readonly quiet?: boolean;
 }
 
-/** Parameters of a task that needs the present contracts. */
+/** Parameters of a task that needs an up-to-date build of the contracts. */
 export interface BuildArgs extends CommonArgs {
-  /** Take the contracts as they were compiled last. */
+  /** Skip compilation and use the existing build artifacts. */
   readonly noCompile?: boolean;
 }
 
@@ -32,7 +32,10 @@ export function withCommonParams(definition: ConfigurableTaskDefinition): Config
   );
 }
 
-/** The same but for `nonce`, which a task does not need that finds on the chain what it has sent before. */
+/**
+ * Adds the parameters of {@link CommonArgs} except `nonce`. A task does not need `--nonce` if it can detect its earlier
+ * transactions on chain.
+ */
 export function withSessionParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return definition
     .addOptionalParam(

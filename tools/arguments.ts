@@ -4,9 +4,10 @@ type Widened<Value> = Value extends boolean ? boolean : Value extends string ? s
 type Options<Defaults> = { readonly [Name in keyof Defaults]: Widened<Defaults[Name]> };
 
 /**
- * Reads a command's arguments; prints the usage and exits with 1 if one is wrong.
- * @param defaults The options: `false` for a flag, a string for text, else a whole number, for which `all` means no limit.
- * @param known The subjects that may be named, in any number.
+ * Parses a command's arguments. If one is invalid, prints the usage and exits with code 1.
+ * @param defaults The options and their default values. `false` declares a flag, a string declares a text option, and a
+ * number declares a whole-number option, which also accepts `all` for no limit.
+ * @param known The allowed positional arguments. Any number of them can be given.
  */
 export function readArguments<Defaults extends Readonly<Record<string, number | boolean | string>>>(
   defaults: Defaults,

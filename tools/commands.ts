@@ -3,13 +3,16 @@ import { once } from "node:events";
 import { resolve } from "node:path";
 import { compileContracts } from "../devnet/compileContracts";
 
-// Entry point of `npm run bench`, `fuzz` and `example`: compiles the contracts, and runs the subject's program.
+// Entry point of `npm run bench`, `npm run fuzz` and `npm run example`. It compiles the contracts and then runs the
+// program selected by the first argument.
 
 const PLAIN = ["--import", "tsx"];
-/** For programs on Hardhat's chain. Hardhat loads TypeScript itself. */
+/**
+ * Node.js arguments for programs that run on Hardhat Network. Hardhat loads TypeScript itself, so tsx is not needed.
+ */
 const HARDHAT = ["--require", "hardhat/register"];
 
-/** Node's arguments, by command and subject. */
+/** The Node.js arguments that start each program, keyed by npm script and then by subcommand. */
 export const COMMANDS = {
   bench: {
     all: [...PLAIN, "tools/bench/all.ts"],
@@ -37,7 +40,7 @@ export const COMMANDS = {
   },
 } as const;
 
-/** Runs Node in the repository's root; returns its exit code. */
+/** Runs Node.js in the repository root and returns its exit code. */
 export async function runNode(args: readonly string[], output: "inherit" | "ignore" = "inherit"): Promise<number> {
   const child = spawn(process.execPath, args, { cwd: resolve(__dirname, ".."), stdio: ["ignore", output, "inherit"] });
   return ((await once(child, "exit")) as [number | null])[0] ?? 1;

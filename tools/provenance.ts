@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { availableParallelism, cpus, totalmem } from "node:os";
 
-/** Says when, of which commit and on which machine a measurement is made. */
+/** Returns the current date, the Git commit and a description of the machine, for labeling benchmark results. */
 export function provenance(): { readonly date: string; readonly commit: string; readonly machine: string } {
   const git = spawnSync("git", ["describe", "--always", "--dirty", "--abbrev=40", "--exclude=*"], { encoding: "utf8" });
   const memory = `${Math.round(totalmem() / 2 ** 30)} GiB`;

@@ -2,8 +2,9 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
 
 /**
- * Returns the absolute paths of the test files among `paths` and below them, sorted. The folder decides the tier: a
- * search never descends into a folder `e2e`, so its tests run only if it, or something in it, is named.
+ * Returns the absolute paths of the test files in `paths`, searching folders recursively and sorting each folder's
+ * files. The search skips subfolders named `e2e`, so end-to-end tests run only if that folder, or something inside it,
+ * is passed explicitly.
  */
 export function testFilesIn(paths: readonly string[]): string[] {
   return paths.flatMap((given) => {

@@ -10,7 +10,8 @@ import { GAME_FILE, packGame } from "../sdk/command/packGame";
 import { licencesOf } from "../tools/build/licences";
 import { ROUTES } from "./src/app/routes";
 
-// Builder of the target `web` (see `tools/build/targets.cjs`), which passes the folder to write to.
+// Builds the `web` target. The build system (see `tools/build/targets.cjs`) passes the output folder as the first
+// argument.
 
 const [DRAFT = ""] = process.argv.slice(2);
 const SAMPLES = join(__dirname, "samples");
@@ -19,7 +20,10 @@ const TEXTS = /\.(js|json|css|html|svg)$/;
 const STAKING_ABIS =
   /abi.(cosStaking|delegation|merkleAirdrop|nodeStaking|releaseSchedule|revenueSplitter|validatorRegistry|vesting)\.ts/;
 const EVENT_SENTENCES = /features.(explorer.sentences|\w+.explorer)\.ts$/;
-/** Modules that always load together compress better as one file. A group takes what its modules import, in this order. */
+/**
+ * Groups of modules that always load together, and therefore compress better as one chunk. Groups are filled in this
+ * order, and by default each also includes its modules' imports.
+ */
 const CHUNKS = [
   { name: "settings", tags: ["$initial" as const] },
   { name: "shell", test: /src.app.start\.tsx/ },
@@ -29,10 +33,10 @@ const CHUNKS = [
 ];
 
 async function buildWebApp(): Promise<void> {
-  // Vite is an ES module. This file is none.
+  // Vite is an ES module and this file is CommonJS, so it needs a dynamic import.
   const { build } = await import("vite");
   const [samples, world] = [packSamples(), packWorld()];
-  // Boards are bundled apart, and this is the one package that no page has too.
+  // Game boards are bundled separately. Phaser is the only package that they use and the web app does not.
   const bundled = [require.resolve("phaser")];
   const collect = {
     name: "collect",
@@ -45,7 +49,7 @@ async function buildWebApp(): Promise<void> {
     root: __dirname,
     logLevel: "warn",
     oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
-    // The content security policy forbids data URLs.
+    // Never inline assets, because the Content Security Policy forbids data URLs.
     build: {
       outDir: DRAFT,
       emptyOutDir: true,
@@ -55,7 +59,7 @@ async function buildWebApp(): Promise<void> {
       chunkSizeWarningLimit: 700,
       rolldownOptions: {
         checks: { bundlerTimings: false },
-        // The first page lists every chunk, so short file names make it smaller.
+        // The initial bundle lists every chunk, so short file names make it smaller.
         output: { chunkFileNames: "assets/[hash:7].js", codeSplitting: { groups: CHUNKS } },
       },
     },
@@ -68,7 +72,10 @@ async function buildWebApp(): Promise<void> {
   writeSamples(await samples);
 }
 
-/** Makes the one file that shows the world from a folder. Its policy lets no other script run than its own. */
+/**
+ * Builds the standalone world viewer, a single HTML file that can be opened from a local folder. Its Content Security
+ * Policy allows only its own inline script.
+ */
 async function packWorld(): Promise<string> {
   const { outputFiles } = await bundle({
     entryPoints: [join(__dirname, "src/features/world/standalone.tsx")],
@@ -82,7 +89,7 @@ async function packWorld(): Promise<string> {
 <style>${style}</style><body><script>${script}</script></body></html>`;
 }
 
-/** Packs the games of `samples` as `cos-gamenet publish` packs a studio's. */
+/** Packs the sample games in `samples`, in the same way that `cos-gamenet publish` packs a studio's game. */
 function packSamples() {
   const paths = readdirSync(SAMPLES)
     .sort()
@@ -101,7 +108,7 @@ function writeSamples(packed: Awaited<ReturnType<typeof packSamples>>): void {
   writeFileSync(join(DRAFT, SAMPLES_FILE), JSON.stringify(samples));
 }
 
-/** Writes a brotli and a gzip file beside each text, so that the server need not compress at request time. */
+/** Writes Brotli and gzip versions next to each text file, so that the server does not have to compress per request. */
 async function compress(): Promise<void> {
   const files = readdirSync(DRAFT, { recursive: true, encoding: "utf8" }).filter((file) => TEXTS.test(file));
   const writing = files.map(async (file) => {

@@ -5,13 +5,17 @@ import { PAGE_PATHS_FILE } from "../protocol/api/siteNetwork";
 import { STAMP_FILE } from "../tools/build/cache.cjs";
 import { ensureBuilt } from "../tools/build/targets.cjs";
 
-/** A site could serve other bytes to browsers that compress. */
+/**
+ * The content encodings to check, because a site could serve different content depending on the encoding that a browser
+ * accepts.
+ */
 const ENCODINGS = ["br", "gzip", "identity"];
 const TIMEOUT_MS = 30_000;
 
 /**
- * Compares what a site serves with a build: each file, and the page at each path, in each encoding. Pages load no other
- * code than these files name. Returns the differences in words.
+ * Compares what a site serves with a local build of the web app. It checks every file and the HTML at every route, in
+ * each content encoding. This covers all of the app's code, because it loads only code that these files reference.
+ * @returns A description of each difference.
  */
 export async function differencesOf(origin: string, build: string): Promise<readonly string[]> {
   const pages = JSON.parse(readFileSync(join(build, PAGE_PATHS_FILE), "utf8")) as readonly string[];

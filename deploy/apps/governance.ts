@@ -7,7 +7,7 @@ import type { EnvironmentReader } from "../parameters/environment";
 import { DAY, MINUTE } from "../parameters/time";
 import { COS } from "../parameters/token";
 
-/** `GovernorRules` of the contract, which never change. Amounts are wei of COS. */
+/** The governor contract's `GovernorRules`, which cannot be changed after deployment. Amounts are in wei of COS. */
 export interface GovernorRules {
   readonly threshold: bigint;
   readonly quorum: bigint;
@@ -18,7 +18,10 @@ export interface GovernorRules {
 }
 
 const MILLION = 1_000_000n * COS;
-/** A hand-over needs three quorums locked; the supply is a billion. */
+/**
+ * The largest quorum that can be configured. Handing roles over to the governor requires three times the quorum to be
+ * staked, and the total supply is one billion COS.
+ */
 const MAX_QUORUM = 300n * MILLION;
 
 /** The default rules on a live network. The white papers do not specify any of these values. */

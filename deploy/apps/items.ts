@@ -8,7 +8,10 @@ import { finding } from "../finding";
 import { parseAddress, parseInteger, type EnvironmentReader } from "../parameters/environment";
 
 export interface ItemParameters {
-  /** On a remote chain, the home chain's `ItemLockbox`, which alone can mint items there. Absent on the home chain. */
+  /**
+   * The `ItemLockbox` on the home chain, which is the only contract that can mint items on this remote chain. It is
+   * absent when deploying to the home chain.
+   */
   readonly lockbox?: { readonly chainId: bigint; readonly address: string };
 }
 
@@ -46,7 +49,7 @@ export const ITEMS_APP = {
   read: readItems,
   contracts: CONTRACTS,
   coreRoleFunctions: { LANE_ADMIN: { ItemLockbox: ["link", "raiseLimit"], BridgedItems: ["raiseLimit"] } },
-  // `verify:state` does not compare the limits of items.
+  // `verify:state` checks the linked counterparts, but not the items' rate limits.
   expectedState: {
     ItemLockbox: {
       ItemChainLinked: ({ chainId, counterpart }) => ({ [`ItemLockbox counterpart on chain ${chainId}`]: counterpart }),

@@ -10,7 +10,7 @@ export interface MiningParameters {
   readonly commissionBps: bigint;
 }
 
-/** The white papers do not specify a commission. */
+/** The default commission, 1%. The white papers do not specify one. */
 const DEFAULTS: MiningParameters = { commissionBps: 100n };
 const KEY = "MINING_COMMISSION_BPS";
 

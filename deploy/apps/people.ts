@@ -11,7 +11,7 @@ export interface PeopleParameters {
   readonly namePrices: readonly bigint[];
 }
 
-/** The white papers do not specify these prices. */
+/** The default name prices. The white papers do not specify them. */
 const DEFAULTS: PeopleParameters = { namePrices: [5_000n * COS, 1_000n * COS, 50n * COS] };
 const KEY = "NAME_PRICES";
 

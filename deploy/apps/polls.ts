@@ -11,7 +11,7 @@ export interface PollParameters {
   readonly pollSeconds: readonly bigint[];
 }
 
-/** The white papers do not specify these times. */
+/** The default stage lengths. The white papers do not specify them. */
 const DEFAULTS: PollParameters = { pollSeconds: [DAY, 6n * DAY] };
 const KEY = "POLL_SECONDS";
 

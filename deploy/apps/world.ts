@@ -7,7 +7,7 @@ import { finding } from "../finding";
 import type { EnvironmentReader } from "../parameters/environment";
 import { COS } from "../parameters/token";
 
-/** Both amounts are in wei of COS, and cannot be changed later. */
+/** The price of land and the fee for filing a complaint. Both are in wei of COS, and cannot be changed later. */
 export interface WorldParameters {
   readonly landPrice: bigint;
   readonly complaintFee: bigint;
@@ -15,7 +15,7 @@ export interface WorldParameters {
 
 export const ARBITER_ROLE = 13n;
 
-/** The white papers do not specify these amounts. */
+/** The default land price and complaint fee. The white papers do not specify them. */
 const DEFAULTS: WorldParameters = { landPrice: 100n * COS, complaintFee: 100n * COS };
 
 /** The land's metadata. It can never change, so it must not depend on a server. */

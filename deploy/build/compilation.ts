@@ -4,15 +4,18 @@ import type { InterfaceAbi } from "ethers";
 import { CONTRACT_NAMES, compiledName, sourceOf, type ContractName, type QualifiedName } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 
-/** One contract's code, with all that a compiler needs to make it again. */
+/** One contract's compiled code, together with everything that a compiler needs to reproduce it. */
 export interface Compilation {
   readonly qualifiedName: QualifiedName;
   readonly abi: InterfaceAbi;
-  /** With its commit, as in `0.8.30+commit.73712a01`. */
+  /** The compiler version including its commit hash, such as `0.8.30+commit.73712a01`. */
   readonly compiler: string;
-  /** Standard JSON with the sources of this contract alone: those of others would change nothing. */
+  /**
+   * The compiler's standard JSON input, reduced to the sources that this contract depends on. Other sources do not
+   * affect its code.
+   */
   readonly input: StandardInput;
-  /** Code on the chain, immutables zero. */
+  /** The runtime bytecode, with zeros in place of immutable values. */
   readonly deployedBytecode: string;
   readonly immutables: readonly CodeRange[];
 }
@@ -46,11 +49,14 @@ interface BuildInfo {
 
 export type CompilationSource = (name: ContractName | QualifiedName) => Promise<Compilation>;
 
-/** Build infos by path. Each has megabytes, and never changes: its name is the hash of its input. */
+/**
+ * Caches Hardhat's build info files by path. Each file is several megabytes, and never changes because its name is the
+ * hash of the compiler input.
+ */
 const infos = new Map<string, Promise<BuildInfo>>();
 
 function infoAt(path: string): Promise<BuildInfo> {
-  // Without the syntax trees, which are most of it.
+  // Drop the syntax trees, which make up most of the file.
   const info =
     infos.get(path) ??
     read<BuildInfo>(path).then(({ input, output: { contracts } }) => ({ input, output: { contracts } }));
@@ -59,7 +65,7 @@ function infoAt(path: string): Promise<BuildInfo> {
   return info;
 }
 
-/** Compilations of the build. */
+/** Returns a function that loads a contract's compilation from the Hardhat artifacts directory `root`. */
 export function buildCompilations(root = resolve(__dirname, "../../artifacts")): CompilationSource {
   return async (name) => {
     const [source, contract] = placeOf(name);
@@ -88,7 +94,7 @@ export function buildCompilations(root = resolve(__dirname, "../../artifacts")):
   };
 }
 
-/** The source file, and the name in it. */
+/** Returns the path of a contract's source file and the contract's name in that file. */
 function placeOf(name: ContractName | QualifiedName): readonly [string, string] {
   const known = CONTRACT_NAMES.find((each) => each === name);
   if (known !== undefined) return [sourceOf(known), compiledName(known)];
@@ -96,7 +102,7 @@ function placeOf(name: ContractName | QualifiedName): readonly [string, string] 
   return [name.slice(0, colon), name.slice(colon + 1)];
 }
 
-/** True if `code` comes from this compilation, whatever its immutables are. */
+/** Returns true if the runtime bytecode `code` matches this compilation, ignoring the values of immutables. */
 export function isCodeOf(code: string, { deployedBytecode, immutables }: Compilation): boolean {
   if (code.length !== deployedBytecode.length) return false;
   const bare = Buffer.from(code.slice(2), "hex");

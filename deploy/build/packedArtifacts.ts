@@ -7,17 +7,20 @@ import { SOLC_VERSION, settingsOf, type CodeSettings } from "../../tools/compile
 import { buildCompilations, type CompilationSource } from "./compilation";
 import { CONTRACT_NAMES, buildArtifacts, sourceOf, type ArtifactSource, type ContractArtifact } from "../contracts";
 
-/** The build of every deployable contract, committed: a clone runs a local network without a compiler. */
+/**
+ * The path of the packed build, a compressed file with the artifacts of every deployable contract. It is committed so
+ * that a fresh clone can run a local network without a compiler.
+ */
 export const PACKED_BUILD = "deploy/contracts.br";
 
 const REPOSITORY = resolve(__dirname, "../..");
 
-/** Content of the file. Sources have the names that the compiler knows. */
+/** The contents of the packed build. Source files are identified by the names that the compiler uses for them. */
 interface PackedBuild {
   readonly solc: string;
-  /** SHA-256 of each source that any of the contracts was compiled from. */
+  /** The SHA-256 hash of every source file that the contracts were compiled from. */
   readonly sources: Readonly<Record<string, string>>;
-  /** By the source that defines it. */
+  /** The compiled contracts, keyed by the source file that defines each one. */
   readonly contracts: Readonly<Record<string, PackedContract>>;
 }
 
@@ -25,7 +28,7 @@ interface PackedContract extends ContractArtifact {
   readonly settings: CodeSettings;
 }
 
-/** The packed build, or the reason why it is not that of the present sources. */
+/** The artifacts of the packed build if it matches the current sources, or otherwise the reason why it is stale. */
 export type PackedArtifacts =
   | { readonly kind: "current"; readonly artifacts: ArtifactSource }
   | { readonly kind: "stale"; readonly reason: string };
@@ -34,7 +37,7 @@ const sha256 = (content: string | Buffer): string => createHash("sha256").update
 const byName = <Value>(entries: Iterable<readonly [string, Value]>): Record<string, Value> =>
   Object.fromEntries([...entries].sort(([a], [b]) => (a < b ? -1 : 1)));
 
-/** Content of the file for a build: the same text for the same build. */
+/** Serializes a build into the JSON text of the packed build. The same build always produces the same text. */
 export async function packBuild(
   artifacts: ArtifactSource = buildArtifacts(),
   compilations: CompilationSource = buildCompilations(),
@@ -51,18 +54,21 @@ export async function packBuild(
   return JSON.stringify(packed);
 }
 
-/** Content of the repository's file; throws where it is missing or damaged. */
+/** Reads and decompresses the repository's packed build. Throws if the file is missing or corrupt. */
 export async function readPacked(root = REPOSITORY): Promise<string> {
   return (await promisify(brotliDecompress)(await readFile(join(root, PACKED_BUILD)))).toString();
 }
 
 export async function writePacked(text: string, root = REPOSITORY): Promise<void> {
-  // A window that holds the whole text: contracts repeat what others have.
+  // Use a compression window that covers the whole text, because contracts have a lot of code in common.
   const params = { [constants.BROTLI_PARAM_LGWIN]: 24, [constants.BROTLI_PARAM_SIZE_HINT]: text.length };
   await writeFile(join(root, PACKED_BUILD), await promisify(brotliCompress)(text, { params }));
 }
 
-/** The packed build of the repository at `root`, where neither a source nor a setting has changed since. */
+/**
+ * Loads the packed build of the repository at `root`. It is reported as stale if it cannot be read, or if a source file
+ * or compiler setting has changed since it was written.
+ */
 export async function packedArtifacts(root = REPOSITORY, settings = settingsOf): Promise<PackedArtifacts> {
   try {
     const packed = JSON.parse(await readPacked(root)) as PackedBuild;
@@ -94,13 +100,19 @@ function changedSettings({ solc, contracts }: PackedBuild, settings: typeof sett
   return undefined;
 }
 
-/** Contracts as they were packed, whatever has changed since. Throws where the file is missing or damaged. */
+/**
+ * Returns the artifacts in the packed build, even if the sources have changed since it was written. Throws if the file
+ * is missing or corrupt.
+ */
 export async function lastPacked(root = REPOSITORY): Promise<ArtifactSource> {
   const { contracts } = JSON.parse(await readPacked(root)) as PackedBuild;
   return async (name) => contracts[sourceOf(name)] as PackedContract;
 }
 
-/** Contracts of the present sources: the packed build while it is current, else the build that `compile` makes. */
+/**
+ * Returns artifacts that match the current sources. Uses the packed build if it is up to date, and otherwise calls
+ * `compile` and returns `build`.
+ */
 export async function presentArtifacts(
   build: ArtifactSource,
   compile: (reason: string) => Promise<unknown>,

@@ -12,7 +12,7 @@ import {
 import { DeploymentError } from "../deploymentError";
 import type { DeploymentFile } from "./deploymentFile";
 
-/** Contract names by the property that holds the connected contract. */
+/** Maps property names to the names of the contracts that those properties hold. */
 type Group = Readonly<Record<string, ContractName>>;
 type Connected<Names extends Group> = { readonly [Property in keyof Names]: ContractTypes[Names[Property]] };
 type IfDeployed<Properties> = { readonly [Property in keyof Properties]: Properties[Property] | undefined };

@@ -4,24 +4,30 @@ import type { ContractName } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 import type { ExternalName } from "../applications";
 
-/** One created contract. */
+/** The deployment file's entry for one contract. */
 export interface ContractDeployment {
   readonly address: string;
-  /** Block that created it, or one not far before: where to start reading its logs. */
+  /** The block in which the contract was created, or one shortly before it. Start reading the contract's logs here. */
   readonly block: number;
-  /** Absent if the contract was deployed by a run that stopped before it could save the transaction hash. */
+  /**
+   * The hash of the creation transaction. It is absent if the run that deployed the contract stopped before it could
+   * save the hash.
+   */
   readonly transaction?: string;
-  /** Constructor arguments; whole numbers as decimal strings. */
+  /** The constructor arguments, with integers as decimal strings. */
   readonly args: readonly unknown[];
-  /** keccak256 of the code. */
+  /** The keccak256 hash of the runtime bytecode. */
   readonly codeHash: string;
-  /** Version of the compiler, with its commit. */
+  /** The compiler version, including its commit hash. */
   readonly compiler?: string;
-  /** Commit of the repository; with `-dirty` where files differed from it. Absent outside a checkout. */
+  /**
+   * The Git commit that the contract was built from, followed by `-dirty` if there were uncommitted changes. It is
+   * absent if the deployment did not run in a Git checkout.
+   */
   readonly commit?: string;
 }
 
-/** The lockbox of an existing token. */
+/** The deployment file's entry for a lockbox, which makes an existing token bridgeable. */
 export interface LockboxDeployment extends ContractDeployment {
   /** The token's symbol. */
   readonly symbol: string;
@@ -33,19 +39,22 @@ export interface LockboxDeployment extends ContractDeployment {
   ];
 }
 
-/** A counterpart of a lockbox, with the first limit of its releases. */
+/**
+ * A lockbox's counterpart on another chain, with the initial rate limit on releasing tokens for transfers from that
+ * chain.
+ */
 export interface LockboxLinkConfig {
-  /** Decimal. */
+  /** The counterpart's chain ID, as a decimal string. */
   readonly chainId: string;
   readonly counterpart: string;
   readonly inbound: { readonly capacity: string; readonly window: string };
 }
 
-/** Compiler and commit that a contract's code comes from. */
+/** The compiler version and Git commit that a contract was built from. */
 export type Origin = Pick<ContractDeployment, "compiler" | "commit">;
 
 export interface DeployedLane {
-  /** Decimal. */
+  /** The other chain's ID, as a decimal string. */
   readonly chainId: string;
   readonly gateway: string;
 }
@@ -54,7 +63,7 @@ export interface DeployedLane {
 export interface AdminEvent {
   readonly contract: ContractName;
   readonly event: string;
-  /** By name; whole numbers as decimal strings. */
+  /** The event's arguments by name, with integers as decimal strings. */
   readonly args: Readonly<Record<string, unknown>>;
 }
 
@@ -79,7 +88,7 @@ export interface DeploymentFile {
   readonly lockboxes?: readonly LockboxDeployment[];
   /** True once the deployer has handed over all of its roles. */
   readonly handedOver: boolean;
-  /** Accounts that got their roles at the hand-over. */
+  /** The accounts that received their roles at the handover. */
   readonly roleMembers?: { readonly multisig: string; readonly guardian: string };
   /** Admin transactions since the handover, in block order. */
   readonly adminTxs?: readonly AdminTx[];

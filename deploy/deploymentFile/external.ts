@@ -14,7 +14,10 @@ function externalsOf(apps: AppParameters) {
   });
 }
 
-/** Finds a mistaken address, such as one of another chain. An imitation passes. */
+/**
+ * Returns true if the address `to` behaves like the expected kind of external contract. This catches mistakes, such as
+ * an address from another chain, but not a deliberate imitation.
+ */
 async function isOfKind(provider: Provider, { views }: ExternalContract, to: string): Promise<boolean> {
   for (const data of views()) {
     const word = await provider.call({ to, data }).catch((error: unknown) => {
@@ -27,8 +30,9 @@ async function isOfKind(provider: Provider, { views }: ExternalContract, to: str
 }
 
 /**
- * Checks the external contracts that the parameters name, and returns their part of a record. Throws DeploymentError.
- * @param recorded Those of an earlier run, which keep their blocks.
+ * Checks the external contracts that the parameters specify, and returns the `external` section of the deployment file.
+ * @param recorded The entries from an earlier run. A contract whose address is unchanged keeps its block number.
+ * @throws DeploymentError if an address is not a contract of the expected kind.
  */
 export async function checkExternal(
   provider: Provider,
@@ -52,7 +56,10 @@ export async function checkExternal(
   return Object.fromEntries(entries);
 }
 
-/** Compares the external contracts of a record, which a site uses, with the parameters. */
+/**
+ * Compares the external contract addresses in a deployment file, which are the ones that a site uses, with those in the
+ * parameters.
+ */
 export const verifyExternal = ({ external }: DeploymentFile, apps: AppParameters): readonly Finding[] =>
   externalsOf(apps).flatMap(({ name, address: named }) => {
     const recorded = external?.[name]?.address;

@@ -3,7 +3,7 @@ import { interfaceOf, type ArtifactSource } from "../contracts";
 import { create2Address, create2Call, joinHex } from "../transactions/create2";
 import type { LockboxDeployment } from "./deploymentFile";
 
-/** Constructor arguments of a lockbox: see `ILockbox`. Amounts are in the token's smallest unit. */
+/** The constructor arguments of a lockbox, as described in `ILockbox`. Amounts are in the token's smallest unit. */
 export interface LockboxTerms {
   readonly token: string;
   readonly gateway: string;
@@ -24,11 +24,14 @@ export interface LockboxPlan {
   readonly address: string;
   readonly args: readonly unknown[];
   readonly initCode: string;
-  /** Creates it, once. */
+  /** The call to the CREATE2 proxy that creates the lockbox. It can only succeed once. */
   readonly call: { readonly to: string; readonly data: string };
 }
 
-/** Salt of every lockbox: its terms and its code alone decide its address, so that a repeated creation finds it. */
+/**
+ * The CREATE2 salt of every lockbox. Because it is fixed, the address depends only on the code and the constructor
+ * arguments, so a repeated deployment finds the existing lockbox.
+ */
 export const LOCKBOX_SALT = ZeroHash;
 
 export async function planLockbox(
@@ -41,7 +44,7 @@ export async function planLockbox(
   return { address: create2Address(LOCKBOX_SALT, initCode), args, initCode, call: create2Call(LOCKBOX_SALT, initCode) };
 }
 
-/** Name of a lockbox in reports: a token may have several. */
+/** Returns a lockbox's name for reports. It includes the address, because a token can have several lockboxes. */
 export function lockboxName({ symbol, address }: LockboxDeployment): string {
   return `${symbol} lockbox ${address}`;
 }

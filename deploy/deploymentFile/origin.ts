@@ -6,10 +6,15 @@ import type { ContractName } from "../contracts";
 import type { Origin } from "./deploymentFile";
 
 const REPOSITORY = resolve(__dirname, "../..");
-/** Records change with every deployment, and change no code. */
+/**
+ * A Git pathspec that excludes the deployment files. They change with every deployment but do not affect the code, so
+ * they do not make the checkout dirty.
+ */
 const UNRELATED = ":(exclude)deploy/deployments";
 
-/** Compiler of the build and commit of the checkout, for the record. */
+/**
+ * Returns a function that looks up a contract's compiler version and the current Git commit, for the deployment file.
+ */
 export function buildOrigin(compilations: CompilationSource): (name: ContractName) => Promise<Origin> {
   const commit = checkedOut();
   return async (name) => {
@@ -18,7 +23,10 @@ export function buildOrigin(compilations: CompilationSource): (name: ContractNam
   };
 }
 
-/** Commit of the checkout, with `-dirty` where files differ from it; undefined outside one. */
+/**
+ * Returns the current Git commit, followed by `-dirty` if there are uncommitted changes. Returns undefined outside a
+ * Git checkout.
+ */
 export async function checkedOut(): Promise<string | undefined> {
   try {
     const commit = await git("rev-parse", "HEAD");

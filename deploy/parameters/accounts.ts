@@ -2,7 +2,7 @@ import { HDNodeWallet, Mnemonic, ZeroAddress } from "ethers";
 import { DeploymentError, throwInvalid } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 
-/** The mnemonic of all development nodes. */
+/** The well-known mnemonic from which all development nodes derive their accounts. */
 export const DEV_MNEMONIC = "test test test test test test test test test test test junk";
 const DEV_ACCOUNTS = 20;
 
@@ -10,8 +10,9 @@ const DEV_ACCOUNTS = 20;
 let devAccounts: ReadonlySet<string> | undefined;
 
 /**
- * Checks on accounts of the parameters: none may be the deployer, which ends with nothing, and on a live network none
- * may have a publicly known key.
+ * Validates the accounts in the deployment parameters. An account that receives roles or funds must not be the
+ * deployer, which keeps nothing after the deployment. On a live network, no account may have a publicly known private
+ * key.
  */
 export class AccountRules {
   private readonly known: ReadonlySet<string>;
@@ -23,7 +24,10 @@ export class AccountRules {
     this.known = live ? (devAccounts ??= deriveDevAccounts()) : new Set();
   }
 
-  /** Refuses an account that would hold or receive something. */
+  /**
+   * Validates an account that will receive roles or funds. Throws if it is the zero address, the deployer or, on a live
+   * network, a development account.
+   */
   require(key: string, account: string): void {
     if (account === ZeroAddress) throwInvalid(key, "must not be the zero address.");
     if (account === this.deployer)
@@ -34,7 +38,7 @@ export class AccountRules {
     this.requireSecret(key, account);
   }
 
-  /** Refuses an account whose key everybody knows. */
+  /** Throws if the network is live and the account is a development account, whose private key is public. */
   requireSecret(key: string, account: string): void {
     if (this.known.has(account))
       throw new DeploymentError(
@@ -49,7 +53,7 @@ export class AccountRules {
   }
 }
 
-/** An account that the environment may name, else this one. */
+/** Reads an address from the setting `key`, or returns `fallback` if it is not set. */
 export function readAccount(read: EnvironmentReader, key: string, fallback: string): string {
   return read.optional(key) === undefined ? fallback : read.address(key, "an account");
 }

@@ -6,7 +6,7 @@ import type { PledgeParameters, RevenueParameters } from "./staking";
 import type { TokenParameters } from "./token";
 import type { DelegationParameters, RegistryParameters } from "./validators";
 
-/** Seconds between scheduling and executing, by what is decided. */
+/** The delays between scheduling and executing a restricted call, in seconds, for each kind of operation. */
 export interface Delays {
   readonly admin: bigint;
   readonly lanes: bigint;
@@ -17,41 +17,56 @@ export interface Delays {
 export interface CoreParameters {
   readonly network: string;
   readonly chainId: bigint;
-  /** False on this machine only: a live network refuses well-known keys and weak sets. */
+  /**
+   * True for every network except a local one. On a live network, validation rejects publicly known keys and signer
+   * sets that are too small.
+   */
   readonly live: boolean;
-  /** Changes all addresses: a second, independent deployment by the same deployer needs another one. */
+  /**
+   * The base of all CREATE2 salts, so changing it changes every contract address. A second, independent deployment by
+   * the same deployer needs a different salt.
+   */
   readonly salt: string;
-  /** Smallest signer set that the gateway ever accepts. */
+  /** The minimum size of a signer set that the gateway accepts. */
   readonly minSigners: bigint;
-  /** Seconds for each signed rotation; those that were missed within seven days may come at once. */
+  /**
+   * The gateway's rate limit on signed rotations of the signer set, in seconds per rotation. Unused time accumulates
+   * for up to seven days, so several missed rotations can be installed at once.
+   */
   readonly rotationDelay: bigint;
-  /** Seconds for which the set before stays valid. */
+  /** The number of seconds for which the previous signer set stays valid after a rotation. */
   readonly overlap: bigint;
-  /** On the home chain only, where the validators and their deposits are. */
+  /** The parameters of the validator registry and the validators' collateral. Set only on the home chain. */
   readonly registry: RegistryParameters | undefined;
-  /** On the home chain only. */
+  /** The parameters of the COS token's vesting and release schedule. Set only on the home chain. */
   readonly token: TokenParameters | undefined;
-  /** On the home chain only, where COS is. */
+  /** The parameters of COS staking. Set only on the home chain. */
   readonly pledges: PledgeParameters | undefined;
-  /** On the home chain only, where COS is. */
+  /** The parameters for delegating COS to validators. Set only on the home chain. */
   readonly delegation: DelegationParameters | undefined;
-  /** On the home chain only, where the stakers are. */
+  /** The parameters for sharing revenue with stakers. Set only on the home chain. */
   readonly revenue: RevenueParameters | undefined;
-  /** On the home chain only, where their revenue is divided. */
+  /** The parameters of the game contracts. Set only on the home chain, where game revenue is shared. */
   readonly games: GameParameters | undefined;
-  /** On the home chain only, where COS and the games are. */
+  /** The parameters of the layer 2 rollup. Set only on the home chain, which has COS and the games. */
   readonly rollup: RollupParameters | undefined;
-  /** First signer set; epoch 0 on the home chain, where the registry installs it. */
+  /**
+   * The gateway's initial signer set. On the home chain its epoch is 0, because the validator registry installs the
+   * first set there.
+   */
   readonly genesis: Rotation;
   readonly multisig: string;
-  /** Allows a multisig without code: one key then has all that it decides. */
+  /**
+   * Allows the multisig to be an externally owned account (EOA). A single private key then controls all of the
+   * multisig's roles.
+   */
   readonly allowEoaMultisig: boolean;
   readonly guardian: string;
   readonly delays: Delays;
-  /** Lanes to open before the hand-over; later ones need the multisig. */
+  /** The lanes to open before the handover. After it, only the multisig can open lanes. */
   readonly lanes: readonly LaneParameters[];
-  /** Blocks that a transaction must be deep before the next one is sent. */
+  /** The number of confirmations that a transaction needs before the next one is sent. */
   readonly confirmations: number;
-  /** Milliseconds between two polls for a receipt. */
+  /** The interval between polls for a transaction receipt, in milliseconds. */
   readonly pollMs: number;
 }

@@ -3,9 +3,12 @@ import { DeploymentError, throwInvalid } from "../deploymentError";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Reads settings and names the key of each that is missing or invalid. An empty value counts as absent. */
+/**
+ * Reads settings from environment variables. Errors include the name of the missing or invalid setting. An empty value
+ * counts as not set.
+ */
 export class EnvironmentReader {
-  /** Remedy for each missing value, by its key. */
+  /** The error message for each required setting that is missing, keyed by the setting's name. */
   private readonly missing = new Map<string, string>();
 
   constructor(private readonly environment: Environment) {}
@@ -21,21 +24,25 @@ export class EnvironmentReader {
     return value;
   }
 
-  /** An account. Where it is missing, `requireAll` refuses that; until then it is the zero address. */
+  /** Reads a required address. If it is missing, this returns the zero address, and `requireAll` throws later. */
   address(key: string, purpose: string): string {
     const value = this.expected(key, purpose);
     return value === undefined ? ZeroAddress : parseAddress(key, value);
   }
 
-  /** Accounts, separated by commas. Where they are missing, `requireAll` refuses that; until then there are none. */
+  /**
+   * Reads a required list of comma-separated addresses. If it is missing, this returns an empty list, and `requireAll`
+   * throws later.
+   */
   addresses(key: string, purpose: string): readonly string[] {
     const list = this.expected(key, `${purpose}, separated by commas`);
     return list?.split(",").map((entry) => parseAddress(key, entry.trim())) ?? [];
   }
 
   /**
-   * @param unset What it is where it is absent: a value, or else what it has to be set to. `requireAll` refuses one that is
-   * missing; until then it is 0.
+   * Reads a non-negative integer.
+   * @param unset Either the default value, or a description of the setting, which makes it required. If a required
+   * setting is missing, this returns 0, and `requireAll` throws later.
    */
   integer(key: string, unset: bigint | string): bigint {
     const value = typeof unset === "string" ? this.expected(key, unset) : this.optional(key);
@@ -43,7 +50,7 @@ export class EnvironmentReader {
     return typeof unset === "string" ? 0n : unset;
   }
 
-  /** Reads whole numbers with colons between them, one for each name; undefined where the value is absent. */
+  /** Reads colon-separated integers, one for each of `names`. Returns undefined if the setting is not set. */
   integers<Name extends string>(key: string, ...names: Name[]): Readonly<Record<Name, bigint>> | undefined {
     const value = this.optional(key);
     if (value === undefined) return undefined;
@@ -52,7 +59,9 @@ export class EnvironmentReader {
     return Object.fromEntries(names.map((name, index) => [name, numbers[index]])) as Record<Name, bigint>;
   }
 
-  /** Refuses all missing values at once, so that nobody has to find them one run after the other. */
+  /**
+   * Throws one error that lists every missing required setting, so that the user can fix them all before the next run.
+   */
   requireAll(): void {
     const [first, ...others] = this.missing;
     if (first === undefined) return;

@@ -5,7 +5,10 @@ import type { WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
 import { DeploymentError } from "../deploymentError";
 
 const RESULTS = resolve(__dirname, "../../tools/bench/results/layer2.json");
-/** A follower needs the other half of its time to catch up after a pause. */
+/**
+ * The largest share of a follower's time that processing batches may take. It needs the other half to catch up after
+ * downtime.
+ */
 const MAX_SHARE = 0.5;
 
 const cost = z.number().positive();
@@ -17,8 +20,9 @@ const COSTS = z.object({
 });
 
 /**
- * Time that a follower needs, divided by the time that is charged for it, by part; undefined unless all are measured.
- * @param results Results of `npm run bench -- layer2`.
+ * Compares a follower's measured processing time with the time that the batch rate limit charges for the same work.
+ * Returns the ratio of the two for each kind of work, or undefined if a measurement is missing.
+ * @param results The results of `npm run bench -- layer2`.
  */
 export function followerShares(rates: WorkRates, results: unknown): Readonly<Record<string, number>> | undefined {
   const { data: costs } = COSTS.safeParse(results);
@@ -31,7 +35,10 @@ export function followerShares(rates: WorkRates, results: unknown): Readonly<Rec
   };
 }
 
-/** Refuses rates at which a poster could outrun the follower whose costs are recorded. It measures nothing. */
+/**
+ * Throws if the rates would let batches use more than `MAX_SHARE` of a follower's time, because a batch poster could
+ * then outrun the followers. This uses saved benchmark results and does not measure anything itself.
+ */
 export function requireFollowable(
   rates: WorkRates,
   results: unknown = JSON.parse(readFileSync(RESULTS, "utf8")),

@@ -2,33 +2,44 @@ import type { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { DeploymentError } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 
-/** The games, on the home chain. */
+/** The parameters of the game contracts on the home chain. */
 export interface GameParameters {
-  /** Division of revenue for games registered before `setShares` changes it, in basis points; 10,000 in all. */
+  /**
+   * The developer's share of a game's revenue, in basis points. The three shares must add up to 10,000, and apply to
+   * games that are registered before `setShares` changes them.
+   */
   readonly developerBps: bigint;
   readonly stakersBps: bigint;
   readonly treasuryBps: bigint;
-  /** Part of a sale of items that is the item's game's revenue, in basis points. */
+  /**
+   * The marketplace fee on an item sale, in basis points. It counts as revenue of the game that the item belongs to.
+   */
   readonly marketFeeBps: bigint;
-  /** Games to create and register, in this order. Heist must be linked with its number, which a site's launch does. */
+  /**
+   * The sample games to deploy and register, in order. Heist is excluded because it must be linked to its game ID,
+   * which happens when a site is launched.
+   */
   readonly samples: readonly Exclude<keyof typeof SAMPLE_CALL_GAS, "Heist">[];
 }
 
-/** The white paper leaves the parts open; the environment may say otherwise. */
+/**
+ * The defaults for a live network. The white paper does not specify the revenue shares, and the environment can
+ * override them.
+ */
 export const LIVE_GAMES: GameParameters = {
   developerBps: 7_000n,
   stakersBps: 2_000n,
   treasuryBps: 1_000n,
-  // The usual fee of markets. PARAMETERS can change it.
+  // This is a typical marketplace fee. The `PARAMETERS` role can change it.
   marketFeeBps: 250n,
-  // Whoever wants one there registers it.
+  // Anyone who wants a sample game on a live network can register it separately.
   samples: [],
 };
 
-/** As on a live network, and something to play. */
+/** The defaults for a local network: those of a live network, plus three sample games. */
 export const LOCAL_GAMES: GameParameters = { ...LIVE_GAMES, samples: ["TicTacToe", "RockPaperScissors", "LiarsDice"] };
 
-/** `Marketplace.MAX_FEE_BPS` */
+/** Mirrors `Marketplace.MAX_FEE_BPS`. */
 const MAX_MARKET_FEE_BPS = 1_000n;
 
 export function readGames(read: EnvironmentReader): GameParameters {
@@ -36,7 +47,10 @@ export function readGames(read: EnvironmentReader): GameParameters {
   return { ...LIVE_GAMES, ...read.integers("GAME_SHARES", "developerBps", "stakersBps", "treasuryBps"), marketFeeBps };
 }
 
-/** Refuses shares that are not whole, a fee above the market's bound, and sample games on a live network. */
+/**
+ * Throws if the revenue shares do not add up to 100%, if the marketplace fee exceeds its maximum, or if a live network
+ * would get sample games.
+ */
 export function validateGames(games: GameParameters, live: boolean): void {
   const whole = games.developerBps + games.stakersBps + games.treasuryBps;
   if (whole !== 10_000n) {

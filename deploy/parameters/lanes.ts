@@ -2,15 +2,18 @@ import { DeploymentError } from "../deploymentError";
 import { parseAddress, parseInteger, type EnvironmentReader } from "./environment";
 
 export interface LaneLimits {
-  /** A header may exist for every so many blocks. */
+  /** The header interval, in blocks. The lane can have at most one header per interval. */
   readonly headerInterval: bigint;
-  /** Largest gas limit of a message. */
+  /** The maximum gas limit of a message. */
   readonly maxGas: bigint;
-  /** Longest payload. */
+  /** The maximum size of a message's payload, in bytes. */
   readonly maxBytes: bigint;
 }
 
-/** Price of a message for its sender, in mwei (10^6 wei): base + perGas × gas limit + perByte × payload bytes. */
+/**
+ * The fee that the sender of a message pays, in mwei (10^6 wei). It is base + perGas × gas limit + perByte × payload
+ * bytes.
+ */
 export interface LaneFees {
   readonly base: bigint;
   readonly perGas: bigint;
@@ -21,23 +24,30 @@ export interface LaneParameters {
   readonly chainId: bigint;
   readonly gateway: string;
   readonly limits: LaneLimits;
-  /** Default: none. */
+  /** The lane's message fees. They default to zero. */
   readonly fees?: LaneFees;
 }
 
-/** A header at most every 4 blocks (1.8 s on BSC); 5 M gas and 48 kB leave a delivery room in any transaction. */
+/**
+ * The default lane limits, which allow one lane header every 4 blocks (1.8 s on BSC). A message of 5 million gas and 48
+ * kB leaves enough room in a transaction for the rest of the delivery.
+ */
 export const LANE_LIMITS: LaneLimits = { headerInterval: 4n, maxGas: 5_000_000n, maxBytes: 48_000n };
 
-/** On a local chain nobody has to be paid. */
+/** Zero fees, which are the default on a local chain because nobody has to be paid for deliveries there. */
 export const NO_FEES: LaneFees = { base: 0n, perGas: 0n, perByte: 0n };
 
 /**
- * Cost of a delivery at 0.1 gwei, twice BSC's least gas price: 100,000 gas for the delivery and its result, the
- * recipient's gas, 64 gas a byte. For a target whose gas costs more, name other prices.
+ * The default lane fees, which cover the cost of a delivery at 0.1 gwei, twice BSC's minimum gas price. They assume
+ * 100,000 gas for the delivery and its acknowledgment, plus the recipient's gas and 64 gas per byte. Set higher fees
+ * for a target chain on which gas costs more.
  */
 export const LANE_FEES: LaneFees = { base: 10_000_000n, perGas: 100n, perByte: 6_400n };
 
-/** Every block counts: nobody waits on a local chain. */
+/**
+ * The lane limits for a local chain. Every block can have a lane header, so messages never wait for the header
+ * interval.
+ */
 export const LOCAL_LANE_LIMITS: LaneLimits = { headerInterval: 1n, maxGas: 5_000_000n, maxBytes: 48_000n };
 
 type Values<Fields> = { readonly [Key in keyof Fields]: unknown };
@@ -50,7 +60,7 @@ export function formatLaneLimits({ headerInterval, maxGas, maxBytes }: Values<La
   return `cadence ${headerInterval}, ${maxGas} gas, ${maxBytes} bytes`;
 }
 
-/** `LANES=56:0xGateway,97:0xGateway` */
+/** Reads the lanes to open from a setting such as `LANES=56:0xGateway,97:0xGateway`. */
 export function readLanes(read: EnvironmentReader, limits: LaneLimits, defaults: LaneFees): readonly LaneParameters[] {
   const fees = readFees(read, defaults);
   const list = read.optional("LANES");
@@ -64,7 +74,7 @@ export function readLanes(read: EnvironmentReader, limits: LaneLimits, defaults:
   });
 }
 
-/** `LANE_FEES=base:perGas:perByte`, in mwei */
+/** Reads the lane fees, in mwei, from `LANE_FEES=base:perGas:perByte`. */
 function readFees(read: EnvironmentReader, defaults: LaneFees): LaneFees {
   const { base, perGas, perByte } = read.integers("LANE_FEES", "base", "perGas", "perByte") ?? defaults;
   for (const [amount, bits] of [

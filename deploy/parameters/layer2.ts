@@ -5,47 +5,65 @@ import { readAccount, type AccountRules } from "./accounts";
 import { DAY, MINUTE } from "./time";
 import { WORK_RATES, type WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
 
-/** Layer 2, on the home chain, where what it holds comes from. */
+/** The parameters of the layer 2 rollup. It is deployed on the home chain, where its assets come from. */
 export interface RollupParameters {
-  /** Wei of BNB behind whoever posts batches. */
+  /** The bond that an account must pay to post batches, in wei of BNB. */
   readonly bond: bigint;
-  /** Seconds after which a batch that nobody proved false is final. */
+  /** The challenge period, in seconds. A batch that nobody has proven invalid by then is final. */
   readonly challengeSeconds: bigint;
-  /** Seconds without a batch, or with an entry that waits, after which every bonded account may post. */
+  /**
+   * Any bonded account can post batches once no batch has been posted, or an L1 queue entry has been waiting, for this
+   * many seconds.
+   */
   readonly openSeconds: bigint;
-  /** Time of layer 1 that batches are charged for the work of followers. */
+  /**
+   * The rates of the batch rate limit, which charges each batch an amount of layer 1 time for the work that followers
+   * must do to process it.
+   */
   readonly rates: WorkRates;
-  /** Wei that an entry of a short queue pays for each unit of gas that its proof may cost. */
+  /**
+   * The price that an L1 queue entry pays while the queue is short, in wei for each unit of gas that its proof may
+   * cost.
+   */
   readonly l1QueueGasPrice: bigint;
-  /** May post at any time, once it has paid its bond. */
+  /** The account that can post batches at any time, once it has paid its bond. */
   readonly sequencer: string | undefined;
-  /** Receives what posting has cost, of the games' fees in BNB. */
+  /** The account that is reimbursed for the cost of posting batches, out of the games' BNB fees. */
   readonly repaid: string;
-  /** Share of the games' fees in BNB that is kept to repay it, in basis points. */
+  /** The share of the games' BNB fees that is reserved for reimbursing posting costs, in basis points. */
   readonly repaymentBps: bigint;
 }
 
 type Values = Omit<RollupParameters, "sequencer" | "repaid">;
 
-/** The default charge for a segment is less than twice what the recorded follower needs (`requireFollowable`). */
+/**
+ * The batch rates for a live network. The charge for a segment is raised, because the default is less than twice the
+ * benchmarked follower's time and would fail `requireFollowable`.
+ */
 export const LIVE_RATES: WorkRates = { ...WORK_RATES, segmentMicros: 8_000n };
 
 const LIVE_ROLLUP: Values = {
-  // As much as stands behind a core node.
+  // The bond equals the stake of a core node.
   bond: parseEther("100"),
-  // Long enough that nobody can be kept from proving by being kept out of blocks.
+  // The period is long enough that an attacker cannot prevent a fraud proof by keeping it out of blocks.
   challengeSeconds: 7n * DAY,
   openSeconds: DAY,
   rates: LIVE_RATES,
-  // Twice BSC's least gas price: whoever fills the queue pays for what it makes others do.
+  // This is twice BSC's minimum gas price, so anyone who fills the queue pays for the work that this causes others.
   l1QueueGasPrice: 100_000_000n,
   repaymentBps: 500n,
 };
 
-/** As on a live network, but for a window that one can wait for, and the default rates. */
+/**
+ * The values for a local network. They are the same as on a live network, except for a one-minute challenge period and
+ * the default batch rates.
+ */
 const LOCAL_ROLLUP: Values = { ...LIVE_ROLLUP, challengeSeconds: MINUTE, rates: WORK_RATES };
 
-/** More is wei or seconds, or a slip. */
+/**
+ * Sanity limits for the bond and the challenge period. A larger value is probably a typo, or was entered in wei or
+ * seconds instead of BNB or days.
+ */
 const [MAX_BOND, MAX_CHALLENGE_SECONDS] = [parseEther("10000"), 30n * DAY];
 
 /** `RollupVault.MAX_REPAYMENT_BPS` and `L1Queue.MAX_L1_QUEUE_GAS_PRICE`. */
@@ -69,7 +87,10 @@ export function readRollup(read: EnvironmentReader, multisig: string): RollupPar
   };
 }
 
-/** Refuses a rollup behind which nothing stands, or that the contracts would refuse. */
+/**
+ * Throws if the rollup would have no bond or no challenge period, if a value exceeds a sanity limit or the contracts'
+ * limits, or if an account is not allowed.
+ */
 export function validateRollup(rollup: RollupParameters, accounts: AccountRules): void {
   const { bond, challengeSeconds, l1QueueGasPrice, sequencer, repaid, repaymentBps } = rollup;
   if (bond === 0n)

@@ -1,6 +1,9 @@
 // Hardhat's configuration loads this file for every command, so it imports nothing.
 
-/** Chain ids that the gateway, too, takes for local: no real value can be there. */
+/**
+ * The chain IDs of local development chains, which hold no real value. The gateway contract treats the same IDs as
+ * local.
+ */
 const LOCAL_CHAIN_IDS: readonly bigint[] = [31_337n, 31_338n];
 
 export function isLocalChain(chainId: bigint): boolean {

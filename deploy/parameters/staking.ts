@@ -4,32 +4,37 @@ import type { EnvironmentReader } from "./environment";
 import { readAccount } from "./accounts";
 import { DAY, HOUR, MINUTE } from "./time";
 
-/** COS pledge mining, on the home chain. */
+/** The parameters of COS staking on the home chain. The contracts call a staking position a pledge. */
 export interface PledgeParameters {
-  /** Least wei of COS of a pledge. */
+  /** The minimum amount of a staking position, in wei of COS. */
   readonly minimum: bigint;
-  /** Seconds between leaving an open-ended pledge and its withdrawal. */
+  /** The time between leaving a flexible staking position and being able to withdraw it, in seconds. */
   readonly cooldownSeconds: bigint;
-  /** The terms, ascending; 0 is the open-ended one. */
+  /** The available lock periods in seconds, in ascending order. A period of 0 means a flexible position. */
   readonly termSeconds: readonly bigint[];
-  /** Most that the pool pays in a year, in basis points of the COS that earns in it. */
+  /** The maximum yearly reward rate, in basis points of the COS that is earning in the pool. */
   readonly maxYearlyBps: bigint;
 }
 
-/** Division of revenue on the home chain. BNB and COS may be credited from the beginning. */
+/** The parameters of revenue sharing on the home chain. BNB and COS are accepted as revenue from the start. */
 export interface RevenueParameters {
-  /** Receives the treasury's parts. */
+  /** The account that receives the treasury's share of the revenue. */
   readonly treasury: string;
-  /** Basis points of the stakers' part that the nodes get; the pledges get the rest. */
+  /**
+   * The portion of the stakers' share that goes to BNB stakers (nodes), in basis points. COS stakers receive the rest.
+   */
   readonly nodeShareBps: bigint;
-  /** Further tokens that may be credited from the beginning. */
+  /** Tokens other than BNB and COS that are accepted as revenue from the start. */
   readonly tokens: readonly string[];
 }
 
-/** Half of what is locked, for pledges and for bonds. */
+/** The default maximum yearly reward rate for COS staking and delegation, which is 50% of the locked amount. */
 export const MAX_YEARLY_BPS = 5_000n;
 
-/** The live minimum and terms, and one of an hour beside them; a cooldown short enough to be waited for. */
+/**
+ * The COS staking parameters for a local network. They have the live network's minimum and lock periods, plus a
+ * one-hour lock period, and a cooldown that is short enough to wait for.
+ */
 export const LOCAL_PLEDGES: PledgeParameters = {
   minimum: parseEther("100"),
   cooldownSeconds: 10n * MINUTE,
@@ -38,8 +43,9 @@ export const LOCAL_PLEDGES: PledgeParameters = {
 };
 
 /**
- * Pledges on a live network. The minimum makes a pledge worth the gas of its expiry; a cooldown of a week, like the
- * validators' fortnight, lets no one flee in a day; the terms are the white paper's.
+ * The COS staking parameters for a live network. The minimum makes a position worth the gas that settling its expiry
+ * costs. The one-week cooldown, like the validators' two weeks, prevents stakers from withdrawing at a day's notice.
+ * The lock periods come from the white paper.
  */
 const LIVE_PLEDGES: PledgeParameters = {
   minimum: parseEther("100"),
@@ -52,7 +58,7 @@ export function readPledges(read: EnvironmentReader): PledgeParameters {
   return { ...LIVE_PLEDGES, maxYearlyBps: readYearlyBps(read) };
 }
 
-/** Reads the yearly rate of pledges and bonds; refuses one that pays nothing, or more than is locked. */
+/** Reads the maximum yearly reward rate for COS staking and delegation. Throws if it is zero or above 100%. */
 export function readYearlyBps(read: EnvironmentReader): bigint {
   const bps = read.integer("MAX_YEARLY_BPS", MAX_YEARLY_BPS);
   if (bps > 0n && bps <= 10_000n) return bps;
@@ -61,10 +67,13 @@ export function readYearlyBps(read: EnvironmentReader): bigint {
   });
 }
 
-/** Nodes lock BNB for two years, pledges COS for as long as they like. The environment may say otherwise. */
+/**
+ * The default portion of the stakers' revenue that goes to BNB stakers (nodes). They get more because they lock BNB for
+ * two years, while COS stakers choose their lock period. The environment can override it.
+ */
 const NODE_SHARE_BPS = 6_000n;
 
-/** As on a live network. */
+/** Returns the revenue parameters for a local network, which are the defaults of a live network. */
 export function localRevenue(treasury: string): RevenueParameters {
   return { treasury, nodeShareBps: NODE_SHARE_BPS, tokens: [] };
 }

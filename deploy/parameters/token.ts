@@ -6,27 +6,27 @@ import { DAY, isStart } from "./time";
 
 /** COS that vests over time, and its beneficiary. */
 export interface VestingParameters {
-  /** Receives it; for good. */
+  /** The account that receives the vested COS. It cannot be changed later. */
   readonly beneficiary: string;
-  /** Unix seconds from which time counts. */
+  /** The Unix time, in seconds, at which vesting starts. */
   readonly start: bigint;
-  /** Seconds from the start before which nothing is released. */
+  /** The number of seconds after `start` before which nothing can be released. */
   readonly cliff: bigint;
-  /** Seconds from the start after which everything is. */
+  /** The number of seconds after `start` at which everything has vested. */
   readonly duration: bigint;
 }
 
 export type VestingGroup = "contributors" | "advisors" | "investors";
 
-/** COS that the ecosystem's vault gives to the validators and their delegators over seven phases. */
+/** The schedule on which the ecosystem vault releases COS to validators and their delegators, in seven phases. */
 export interface ReleaseParameters {
-  /** Most that all phases give, in wei. */
+  /** The maximum amount that all phases together release, in wei of COS. */
   readonly budget: bigint;
-  /** Unix seconds from which the first phase counts. */
+  /** The Unix time, in seconds, at which the first phase starts. */
   readonly start: bigint;
 }
 
-/** COS, on the home chain. */
+/** The parameters of the COS token on the home chain. */
 export interface TokenParameters {
   readonly release: ReleaseParameters;
   readonly vesting: Readonly<Record<VestingGroup, VestingParameters>>;
@@ -35,10 +35,12 @@ export interface TokenParameters {
 /** One COS, in wei. */
 export const COS = parseEther("1");
 
-/** All of COS, in wei. */
+/** The total supply of COS, in wei. */
 export const COS_SUPPLY = parseEther("1000000000");
 
-/** First holders of COS: the white paper's table, in the order of the token's constructor. */
+/**
+ * The initial allocation of COS from the white paper, in the order in which it is passed to the token's constructor.
+ */
 export const COS_SHARES = [
   { holder: "EcosystemVault", bps: 5_000n },
   { holder: "ContributorsVesting", bps: 1_500n },
@@ -52,8 +54,8 @@ export const VESTING_GROUPS: readonly VestingGroup[] = ["contributors", "advisor
 type Schedule = Pick<VestingParameters, "cliff" | "duration">;
 
 /**
- * Seconds. Contributors stay for a year to receive anything and for four to receive all; advisors and investors have half
- * of that. The environment may say otherwise.
+ * The default vesting schedules, in seconds. Contributors have a one-year cliff and vest over four years. Advisors and
+ * investors have a 180-day cliff and vest over two years. The environment can override them.
  */
 const VESTING: Readonly<Record<VestingGroup, Schedule>> = {
   contributors: { cliff: 365n * DAY, duration: 1_460n * DAY },
@@ -61,16 +63,27 @@ const VESTING: Readonly<Record<VestingGroup, Schedule>> = {
   investors: { cliff: 180n * DAY, duration: 730n * DAY },
 };
 
-/** 20 years: more is seconds, or a slip. */
+/**
+ * The longest allowed vesting duration, 20 years. A larger value is probably a typo, or was entered in seconds instead
+ * of days.
+ */
 const MAX_DURATION = 7_305n * DAY;
 
-/** Half of the ecosystem's COS, for the validators; the other half funds the stakers. */
+/**
+ * The default budget for validator rewards, which is half of the ecosystem vault's COS. The other half funds staking
+ * rewards.
+ */
 const RELEASE_BUDGET = parseEther("250000000");
 
-/** In the past of any clock, so that the cliffs are over and something is to be released. */
+/**
+ * The default vesting start on a local chain. It is far enough in the past that all cliffs have ended and there is COS
+ * to release.
+ */
 export const LOCAL_START = 1_700_000_000n;
 
-/** As on a live network, for one beneficiary. */
+/**
+ * Returns the token parameters for a local network. They are the live defaults, with one beneficiary for all groups.
+ */
 export function localToken(beneficiary: string, start: bigint): TokenParameters {
   return {
     vesting: forEachGroup((group) => ({ beneficiary, start, ...VESTING[group] })),
@@ -88,7 +101,10 @@ export function readToken(read: EnvironmentReader): TokenParameters {
   };
 }
 
-/** Refuses schedules that could not be meant, and a budget that is not there. */
+/**
+ * Throws if a vesting or release schedule is implausible, or if the release budget exceeds the ecosystem vault's
+ * allocation.
+ */
 export function validateToken({ vesting, release }: TokenParameters, accounts: AccountRules): void {
   for (const group of VESTING_GROUPS) {
     const { beneficiary, start, cliff, duration } = vesting[group];
@@ -122,7 +138,10 @@ function readStart(read: EnvironmentReader): bigint {
   return read.integer("COS_START", "the Unix timestamp, in seconds, at which vesting starts");
 }
 
-/** `CONTRIBUTORS=0xAccount`, `CONTRIBUTORS_VESTING=365:1460` (days of the cliff and of the whole) */
+/**
+ * Reads a group's beneficiary and vesting schedule from settings such as `CONTRIBUTORS=0xAccount` and
+ * `CONTRIBUTORS_VESTING=365:1460`. The two numbers are the cliff and the total duration, in days.
+ */
 function readVesting(read: EnvironmentReader, group: VestingGroup, usual: Schedule): VestingParameters {
   const key = group.toUpperCase();
   const beneficiary = read.address(key, `the account that receives the vested COS of the ${group}`);

@@ -5,103 +5,123 @@ import { readAccount, type AccountRules } from "./accounts";
 import { readYearlyBps } from "./staking";
 import { DAY, HOUR, MINUTE } from "./time";
 
-/** The BNB nodes, whose core nodes are the validators' deposits. */
+/**
+ * The parameters of BNB staking. A stake is called a node, and is either a small cellular node or a large core node.
+ * Core nodes serve as the validators' collateral.
+ */
 export interface NodeParameters {
-  /** Wei of BNB of a cellular node; see `corePriceOf`. */
+  /** The stake of a cellular node, in wei of BNB. `corePriceOf` derives the stake of a core node from it. */
   readonly cellularPrice: bigint;
-  /** Basis points of all places' weight: a node earns as if at least that much were taken. */
+  /**
+   * A share of the pool's full capacity by weight, in basis points. Rewards are computed as if at least this share were
+   * staked.
+   */
   readonly minTakenBps: bigint;
-  /** Places of cellular nodes. */
+  /** The maximum number of cellular nodes. */
   readonly cellularCap: bigint;
-  /** Places of core nodes, the genesis operators' included. */
+  /** The maximum number of core nodes, including those of the genesis operators. */
   readonly coreCap: bigint;
-  /** Cellular pledges in all from which anyone can open a core node. */
+  /** The total number of cellular nodes that must have been created before anyone can create a core node. */
   readonly coreOpensAt: bigint;
-  /** Seconds after which an ended node that nobody renews may lose its place. */
+  /**
+   * The number of seconds after which an expired node that was not renewed can be released, so that it no longer counts
+   * toward the cap.
+   */
   readonly idleSeconds: bigint;
 }
 
-/** The validators and their deposits, on the home chain. */
+/** The parameters of the validator registry and the validators' collateral, on the home chain. */
 export interface RegistryParameters {
   readonly nodes: NodeParameters;
-  /** Receives what is slashed. */
+  /** The account that receives slashed BNB. */
   readonly treasury: string;
-  /** Seconds after which an unchanged set may be published again. */
+  /** The number of seconds after which an unchanged signer set can be published again as a new epoch. */
   readonly renewAfter: bigint;
-  /** Operators that register without a vote; their keys are epoch 1. */
+  /** The operators that become validators without an admission vote. Their signing keys form epoch 1. */
   readonly genesisOperators: readonly string[];
-  /** Seconds for which a proposal of admission is open. */
+  /** The voting period of a proposal to admit a validator, in seconds. */
   readonly votingSeconds: bigint;
-  /** Share of the members that an admission must exceed, in parts of 10,000. */
+  /** The share of the validators that the votes for an admission must exceed, in basis points. */
   readonly admissionBps: bigint;
-  /** Sampling of attestations in a reward epoch. */
+  /** The settings of the liveness checks, which sample the validators' signatures during each reward period. */
   readonly liveness: {
-    /** Samples, at most. */
+    /** The maximum number of liveness checks in a reward period. */
     readonly slots: bigint;
-    /** Seconds after it in which missing signatures may still be added. */
+    /** The number of seconds after a reward period ends during which missing signatures can still be added. */
     readonly grace: bigint;
   };
 }
 
-/** The validators' bonds in COS, on the home chain. */
+/** The parameters for delegating COS to validators, on the home chain. */
 export interface DelegationParameters {
-  /** Receives what is slashed. */
+  /** The account that receives slashed COS. */
   readonly treasury: string;
-  /** Receives what no validator and no delegator gets of the rewards. */
+  /** The account that receives the part of the rewards that goes to neither validators nor delegators. */
   readonly community: string;
-  /** Seconds of a reward epoch. */
+  /** The length of a reward period, in seconds. */
   readonly epochSeconds: bigint;
-  /** Most that is paid in a year, in basis points of the bonds that earn. */
+  /** The maximum yearly reward rate, in basis points of the delegated COS that is earning rewards. */
   readonly maxYearlyBps: bigint;
 }
 
 type RegistryValues = Omit<RegistryParameters, "treasury" | "genesisOperators">;
 
-/** The white paper's price, and a tenth of the places. */
+/**
+ * A cellular node costs 1 BNB, as in the white paper. Rewards are computed as if at least a tenth of the pool's
+ * capacity were staked.
+ */
 const NODE_TERMS = { cellularPrice: parseEther("1"), minTakenBps: 1_000n };
 
 export const LOCAL_REGISTRY: RegistryValues = {
-  // Few cellular places, so that one can fill them and see core nodes open to all.
+  // The cellular cap is low, so that a developer can reach it and see core nodes open to everyone.
   nodes: { ...NODE_TERMS, cellularCap: 4n, coreCap: 40n, coreOpensAt: 4n, idleSeconds: 30n * DAY },
-  // Long enough not to be in the way, short enough to be seen.
+  // These times are long enough not to get in the way, and short enough to observe.
   renewAfter: 5n * MINUTE,
   votingSeconds: 10n * MINUTE,
   admissionBps: 5_000n,
-  // A sample every ten seconds.
+  // This allows one liveness check every ten seconds.
   liveness: { slots: 6n, grace: 10n },
 };
 
 const LIVE_REGISTRY: RegistryValues = {
-  // 10,000 and 100,000 BNB in all. Whoever left an ended node alone for a month does not need its place.
+  // The caps allow 10,000 BNB in cellular nodes and 100,000 BNB in core nodes. An expired node that is left alone for a
+  // month can be released to make room.
   nodes: { ...NODE_TERMS, cellularCap: 10_000n, coreCap: 1_000n, coreOpensAt: 100n, idleSeconds: 30n * DAY },
-  // Twice within the 7 days that a set is valid.
+  // This allows two renewals within the 7 days for which a signer set is valid.
   renewAfter: 3n * DAY,
-  // Every member has a week to look at a candidate.
+  // Every validator has a week to review a candidate.
   votingSeconds: 7n * DAY,
-  // The white paper's half.
+  // The white paper sets this threshold at one half.
   admissionBps: 5_000n,
-  // A sample an hour; an operator that was away has an hour after the day to show that it signed.
+  // This allows one liveness check per hour. An operator that was offline has an hour after each day to submit its
+  // missing signatures.
   liveness: { slots: 24n, grace: HOUR },
 };
 
-/** A reward a minute: one is seen before one is tired of waiting. */
+/** The reward period on a local network. It lasts one minute, so that rewards appear without a long wait. */
 export const LOCAL_REWARD_EPOCH = MINUTE;
-/** Daily: a settlement for all validators costs about a million gas. */
+/**
+ * The reward period on a live network. It lasts a day, because settling the rewards of all validators costs about a
+ * million gas.
+ */
 const LIVE_REWARD_EPOCH = DAY;
 
-/** More places are a slip. */
+/** A sanity limit for the node caps. A larger value is probably a typo. */
 const MAX_NODE_CAP = 1_000_000n;
-/** Less is BNB, not wei. */
+/** The minimum price of a cellular node. A smaller value was probably entered in BNB instead of wei. */
 const MIN_PRICE = parseUnits("1", "gwei");
 const BSC_CHAIN_ID = 56n;
 const [MIN_ADMISSION_BPS, MAX_ADMISSION_BPS] = [5_000n, 9_999n];
 
-/** Wei of BNB of a core node. */
+/** Returns the stake of a core node, in wei of BNB. */
 export function corePriceOf({ cellularPrice }: NodeParameters): bigint {
   return 100n * cellularPrice;
 }
 
-/** `NodeStaking.FLOOR_WEIGHT`: a cellular node weighs 10^18, whatever its price. */
+/**
+ * Computes `NodeStaking.FLOOR_WEIGHT`, the minimum total weight by which rewards are divided. A cellular node has a
+ * weight of 10^18, regardless of its price.
+ */
 export function floorWeightOf({ cellularCap, coreCap, minTakenBps }: NodeParameters): bigint {
   return ((cellularCap + 100n * coreCap) * 10n ** 18n * minTakenBps) / 10_000n;
 }
@@ -133,7 +153,10 @@ export function readDelegation(read: EnvironmentReader, multisig: string): Deleg
   };
 }
 
-/** Refuses a first set that could not exist, or that a few decide. */
+/**
+ * Throws if the genesis operators and node caps could not form a first signer set, or if the admission threshold is out
+ * of range. A low threshold would let a minority admit validators.
+ */
 export function validateRegistry(registry: RegistryParameters, minSigners: bigint, accounts: AccountRules): void {
   const { nodes, admissionBps, genesisOperators } = registry;
   const count = BigInt(genesisOperators.length);
@@ -167,7 +190,10 @@ export function validateRegistry(registry: RegistryParameters, minSigners: bigin
   }
 }
 
-/** Refuses a price that the contract would refuse or that is in another unit, and more than all places. */
+/**
+ * Throws if the cellular node price is out of range, which catches values that the contract would reject or that are in
+ * the wrong unit. Also throws if `minTakenBps` exceeds 100%.
+ */
 export function validateNodeTerms({ cellularPrice, minTakenBps }: NodeParameters, chainId: bigint): void {
   const max = NODE_TERMS.cellularPrice;
   const min = chainId === BSC_CHAIN_ID ? max : MIN_PRICE;

@@ -8,7 +8,7 @@ import type { DeploymentFile } from "../deploymentFile/deploymentFile";
 
 type Factory = ContractTypes["QSCFactory"];
 
-/** One token that the factory created, and in which transaction. */
+/** A bridgeable token (QSC) that the factory created, with the hash of the transaction that created it. */
 export interface TokenCreation {
   readonly token: string;
   readonly symbol: string;
@@ -16,7 +16,7 @@ export interface TokenCreation {
   readonly transaction: string;
 }
 
-/** Every token that the factory created; undefined where the endpoint does not serve the logs. */
+/** Returns every token that the factory has created, or undefined if the RPC endpoint does not serve the logs. */
 export async function tokenCreations(
   factory: Factory,
   deploymentFile: DeploymentFile,
@@ -31,7 +31,10 @@ export async function tokenCreations(
   });
 }
 
-/** The tokens that the factory created in one transaction: for endpoints that keep no logs of the past. */
+/**
+ * Returns the tokens that the factory created in one transaction. Use this with RPC endpoints that do not serve
+ * historical logs.
+ */
 export async function tokenCreationsIn(
   factory: Factory,
   provider: Provider,
@@ -48,7 +51,10 @@ export async function tokenCreationsIn(
   });
 }
 
-/** A created token as its source is published: with the constructor arguments that the factory was called with. */
+/**
+ * Describes a factory-created token for source verification. The constructor arguments are recovered from the calldata
+ * of the transaction that created the token.
+ */
 export async function tokenSubject(
   factory: Factory,
   provider: Provider,
@@ -71,7 +77,10 @@ interface NamedParams {
   readonly homeChainId: bigint;
 }
 
-/** Parameters of the call of the factory, found anywhere in the data: a multisig wraps the call. */
+/**
+ * Finds the token parameters of a matching `createQSC` call. It searches all of the calldata, because a multisig wraps
+ * the call in one of its own.
+ */
 function paramsIn(
   factory: Factory,
   data: string,

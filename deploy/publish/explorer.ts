@@ -2,31 +2,34 @@ import { setTimeout as delay } from "node:timers/promises";
 import { DeploymentError } from "../deploymentError";
 import type { StandardInput } from "../build/compilation";
 
-/** Etherscan's API for all chains, with one key. */
+/** Etherscan's multichain API, which uses one API key for all chains. */
 const ETHERSCAN_URL = "https://api.etherscan.io/v2/api";
 
 export interface ExplorerOptions {
   readonly chainId: bigint;
   readonly apiKey: string;
   readonly url?: string;
-  /** Milliseconds before a call, and before it is made again where the explorer asked for fewer. */
+  /** The pause before each request, in milliseconds. Retries add a multiple of it as a backoff. */
   readonly pauseMs?: number;
-  /** Most attempts at a call that is refused for the rate limit, or because the explorer's index lags behind. */
+  /**
+   * The maximum number of attempts for a request that fails temporarily, for example because of the rate limit or
+   * because the explorer has not indexed the contract yet.
+   */
   readonly attempts?: number;
 }
 
 export interface Submission {
   readonly address: string;
-  /** `path:Name`. */
+  /** The contract's fully qualified name, in the form `path:Name`. */
   readonly qualifiedName: string;
-  /** `0.8.30+commit.73712a01`. */
+  /** The compiler version, such as `0.8.30+commit.73712a01`. */
   readonly compiler: string;
   readonly input: StandardInput;
   /** Encoded constructor arguments, 0x-prefixed. */
   readonly constructorArgs: string;
 }
 
-/** The explorer's verdict on a submission. */
+/** The status of a source verification request. */
 export type Verdict =
   | "pending"
   | { readonly outcome: "verified" | "already verified" }
@@ -38,14 +41,14 @@ interface ExplorerResponse {
   readonly result: unknown;
 }
 
-/** Free keys allow three calls a second. */
+/** The default pause between requests. Free API keys allow three requests per second. */
 const PAUSE_MS = 400;
 const ATTEMPTS = 10;
 const RETRIABLE = /rate limit|unable to locate contractcode|please try again|temporarily unavailable|timeout/i;
 const ALREADY = /already verified/i;
 const PENDING = /pending|in progress/i;
 
-/** A block explorer that speaks Etherscan's API, version 2. */
+/** A client for a block explorer that implements version 2 of Etherscan's API. */
 export class Explorer {
   private readonly url: string;
   private readonly pauseMs: number;
@@ -64,7 +67,10 @@ export class Explorer {
     return (first?.SourceCode ?? "") !== "";
   }
 
-  /** The receipt to ask the verdict by; none where the source is known already. */
+  /**
+   * Submits a contract's source for verification. Returns a receipt to pass to `verdict`, or undefined if the contract
+   * is already verified.
+   */
   async submit(submission: Submission): Promise<{ readonly receipt: string } | undefined> {
     const { address, qualifiedName, compiler, input, constructorArgs } = submission;
     const args = constructorArgs.slice(2);
@@ -77,7 +83,7 @@ export class Explorer {
         sourceCode: JSON.stringify(input),
         contractname: qualifiedName,
         compilerversion: `v${compiler}`,
-        // The name that the API has always had, and the one that its documentation has now.
+        // Send both the API's original, misspelled field name and the one that it documents now.
         constructorArguements: args,
         constructorArguments: args,
       },
@@ -104,7 +110,7 @@ export class Explorer {
     const common = { module: "contract", action, apikey: apiKey };
     const url = new URL(this.url);
     url.searchParams.set("chainid", chainId.toString());
-    // The key of a long request travels in its body.
+    // A POST request carries the API key in its body instead of the URL.
     const shown = form === undefined ? { ...common, ...query } : { module: common.module, action };
     for (const [key, value] of Object.entries(shown)) url.searchParams.set(key, value);
     const request = form === undefined ? {} : { method: "POST", body: new URLSearchParams({ ...common, ...form }) };
@@ -124,7 +130,10 @@ export class Explorer {
   }
 }
 
-/** One that is none, such as a gateway's page, counts as a temporary failure. */
+/**
+ * Parses the explorer's response. An HTTP error or a body that is not JSON, such as a proxy's error page, counts as a
+ * temporary failure.
+ */
 async function responseIn(response: Response): Promise<ExplorerResponse> {
   try {
     const text = await response.text();
@@ -134,7 +143,10 @@ async function responseIn(response: Response): Promise<ExplorerResponse> {
   }
 }
 
-/** Error that ends the whole run: requests for the next contract would wait as long, in vain. */
+/**
+ * Creates the error for an unreachable explorer. It aborts the whole run, because requests for the remaining contracts
+ * would wait just as long and fail too.
+ */
 function unreached({ origin }: URL, error: Error): DeploymentError {
   const reason = error.cause instanceof Error ? error.cause.message : error.message;
   return new DeploymentError(

@@ -7,21 +7,21 @@ import type { Explorer, Submission, Verdict } from "./explorer";
 import { lockboxName } from "../deploymentFile/lockboxes";
 import type { ContractDeployment, DeploymentFile } from "../deploymentFile/deploymentFile";
 
-/** A contract whose source is to be published. */
+/** A deployed contract whose source code is to be verified on a block explorer. */
 export interface SourceSubject {
-  /** Name in reports; it tells apart contracts that share a source, such as tokens. */
+  /** The contract's name in reports. It distinguishes contracts that share a source file, such as tokens. */
   readonly name: string;
   readonly contract: ContractName | QualifiedName;
   readonly address: string;
-  /** Constructor arguments; absent where they could not be found. */
+  /** The constructor arguments. They are absent if they could not be found. */
   readonly args?: readonly unknown[];
-  /** Commit that it was built from, where that is recorded. */
+  /** The Git commit that the contract was built from, if the deployment file has it. */
   readonly commit?: string;
-  /** Transaction of a creation whose arguments could not be found. */
+  /** The hash of the creation transaction. It is set when the constructor arguments could not be found. */
   readonly createdBy?: string;
 }
 
-/** The contracts that a deployment created, and the lockboxes. */
+/** Lists the contracts and lockboxes in a deployment file, for source verification. */
 export function subjectsOf({ contracts, lockboxes = [] }: DeploymentFile): readonly SourceSubject[] {
   const subject = (
     name: string,
@@ -43,10 +43,10 @@ export interface PublishOptions {
   readonly subjects: readonly SourceSubject[];
   readonly compilations: CompilationSource;
   readonly explorer: Pick<Explorer, "isVerified" | "submit" | "verdict">;
-  /** Most polls for the explorer's verdicts, `pollMs` milliseconds apart. */
+  /** The maximum number of times to poll the explorer for verification results, `pollMs` milliseconds apart. */
   readonly rounds: number;
   readonly pollMs: number;
-  /** Told as it happens. */
+  /** Called with a contract's name and new status whenever its verification makes progress. */
   readonly observe?: (name: string, what: string) => void;
 }
 
@@ -54,7 +54,7 @@ export interface PublishedSource {
   readonly name: string;
   readonly address: string;
   readonly outcome: "verified" | "already verified" | "failed";
-  /** Reason of a failure. */
+  /** The reason why verification failed. */
   readonly reason?: string;
 }
 
@@ -62,7 +62,7 @@ type Concluded = Exclude<Verdict, "pending">;
 
 const STILL_PENDING: Concluded = { outcome: "failed", reason: "still pending: run this again later" };
 
-/** Gives an explorer the source of every contract that it does not have, and waits for its verdicts. */
+/** Submits the source of every unverified contract to a block explorer, and waits for the results. */
 export async function publishSources(options: PublishOptions): Promise<readonly PublishedSource[]> {
   const { subjects, explorer, rounds, pollMs, observe } = options;
   const verdicts = new Map<string, Concluded>();
@@ -86,7 +86,7 @@ export async function publishSources(options: PublishOptions): Promise<readonly 
         observe?.(name, "sent");
       }
     } catch (error) {
-      // A key that is refused once is refused always.
+      // An error that is caused by a setting, such as a rejected API key, would recur for every contract.
       if (!(error instanceof DeploymentError) || error.key !== undefined) throw error;
       conclude(name, { outcome: "failed", reason: error.message });
     }
@@ -107,7 +107,10 @@ export async function publishSources(options: PublishOptions): Promise<readonly 
   });
 }
 
-/** Refuses where the present build is not what is on the chain: the explorer would only say that it cannot verify. */
+/**
+ * Builds a contract's verification request. Throws if the current build does not match the code on chain, because the
+ * explorer would only report a failure without the cause.
+ */
 async function submissionOf(
   { provider, compilations }: PublishOptions,
   { contract, address, args, commit, createdBy }: SourceSubject,

@@ -17,7 +17,7 @@ import {
 } from "../deploymentFile/deploymentFile";
 import { roleName } from "./roles";
 
-/** Subjects of `verify:state`, each with the value that is expected. */
+/** The values that `verify:state` expects, keyed by the subject of the check. */
 type Expected = Readonly<Record<string, unknown>>;
 type Args = Readonly<Record<string, unknown>>;
 
@@ -81,19 +81,22 @@ const EXPECTED_STATE_BY_EVENT: ExpectedStateByEvent<Contracts> = {
     RoleAdminChanged: ({ roleId, admin }) => ({ [`${role(roleId)} admin`]: role(admin) }),
     TargetClosed: ({ target, closed }, contracts) => ({ [`${contracts.get(String(target))?.name} closed`]: closed }),
     TargetFunctionRoleUpdated: (args, contracts) => ({ [`${abilityOf(args, contracts)} role`]: role(args.roleId) }),
-    // Decides no value: it tells which scheduled call this was.
+    // This event changes no expected value. It identifies which scheduled call was executed.
     OperationExecuted: () => ({}),
   },
 };
 
-/** The same table with the applications' entries, for the names and fields that a record or a log has at run time. */
+/**
+ * `EXPECTED_STATE_BY_EVENT` merged with the applications' entries. It is loosely typed, so that it can be indexed with
+ * names read from a deployment file or a log at run time.
+ */
 const EXPECTED_STATE = Object.assign(
   {},
   EXPECTED_STATE_BY_EVENT,
   ...APPLICATIONS.map((app) => app.expectedState),
 ) as Readonly<Partial<Record<ContractName, Readonly<Record<string, ExpectedStateOf>>>>>;
 
-/** `Gateway.addLane` */
+/** Formats an event's `target` and `selector` as a function name, such as `Gateway.addLane`. */
 function abilityOf({ target, selector }: Args, contracts: Contracts): string {
   const contract = contracts.get(String(target));
   return `${contract?.name}.${contract?.abi.getFunction(String(selector))?.name}`;
@@ -103,7 +106,7 @@ function role(id: unknown): string {
   return roleName(BigInt(String(id)));
 }
 
-/** An event of a deployment's contracts, and where it happened. */
+/** An admin event of a deployed contract, with the hash of the transaction that emitted it. */
 interface Happened extends AdminEvent {
   readonly transaction: string;
 }
@@ -114,7 +117,10 @@ interface ContractLog {
   readonly data: string;
 }
 
-/** Reads decisions from the logs of a deployment's contracts. */
+/**
+ * Reads admin transactions from the logs of a deployment's contracts. An admin transaction is a change that a role
+ * member made after the handover.
+ */
 export class AdminTxReader {
   private constructor(
     private readonly deploymentFile: DeploymentFile,
@@ -129,26 +135,34 @@ export class AdminTxReader {
     return new AdminTxReader(deploymentFile, new Map(await Promise.all(entries)));
   }
 
-  /** The decision in a transaction's receipt; undefined where it decided nothing. */
+  /** Extracts the admin transaction from a receipt. Returns undefined if the transaction emitted no admin events. */
   adminTxOf({ hash, blockNumber, logs }: TransactionReceipt): AdminTx | undefined {
     const events = logs.flatMap((log) => this.read(log) ?? []);
     return events.length === 0 ? undefined : { transaction: hash, block: blockNumber, events };
   }
 
-  /** Decided values that `verify:state` expects, by subject. */
+  /**
+   * Returns the values that the imported admin transactions have set, keyed by the subject of the `verify:state` check.
+   */
   expected(): ReadonlyMap<string, string> {
     const events = (this.deploymentFile.adminTxs ?? []).flatMap((adminTx) => adminTx.events);
     return new Map(events.flatMap((event) => this.expectedOf(event)));
   }
 
-  /** Functions that decisions gave to a role: `Gateway.addLane`, and the role. */
+  /**
+   * Lists the functions that imported admin transactions assigned to a role, as pairs of a name such as
+   * `Gateway.addLane` and a role ID.
+   */
   functionRoles(): readonly (readonly [string, bigint])[] {
     return managerEvents(this.deploymentFile, "TargetFunctionRoleUpdated").map(
       (args) => [abilityOf(args, this.contracts), BigInt(String(args.roleId))] as const,
     );
   }
 
-  /** Names the transaction that last decided about each value which differs, where the endpoint serves the logs. */
+  /**
+   * Adds to each mismatched finding the hash of the transaction that last changed its value, if the RPC endpoint serves
+   * the logs.
+   */
   async attribute(findings: readonly Finding[], provider: Provider): Promise<readonly Finding[]> {
     if (findings.every(({ verdict }) => verdict !== "different")) return findings;
     const setBy = new Map<string, string>();
@@ -194,7 +208,10 @@ export class AdminTxReader {
   }
 }
 
-/** Returns the record with a decision in its place by block, and with the lanes that it opened. */
+/**
+ * Returns a copy of the deployment file with the admin transaction inserted in block order, and with any lanes that it
+ * opened.
+ */
 export function withAdminTx(deploymentFile: DeploymentFile, adminTx: AdminTx): DeploymentFile {
   const others = (deploymentFile.adminTxs ?? []).filter(({ transaction }) => transaction !== adminTx.transaction);
   const adminTxs = [...others, adminTx].sort((one, other) => one.block - other.block);
@@ -210,7 +227,10 @@ function namedArgs(args: Result): Args {
   return named as Args;
 }
 
-/** Accounts that decisions gave a role, with the delay, or took it from (delay undefined), in their order. */
+/**
+ * Lists the role grants and revocations of the imported admin transactions, in order. `delay` is undefined for a
+ * revocation.
+ */
 export function memberChanges(
   deploymentFile: DeploymentFile,
 ): readonly { readonly role: bigint; readonly account: string; readonly delay: bigint | undefined }[] {
@@ -221,7 +241,10 @@ export function memberChanges(
   }));
 }
 
-/** Roles whose guardian or admin was decided about, with the role that is it since. */
+/**
+ * Lists the changes that imported admin transactions made to the guardian or admin of a role, as pairs of the role and
+ * its new guardian or admin role.
+ */
 export function roleHierarchyChanges(
   deploymentFile: DeploymentFile,
   kind: "guardian" | "admin",
@@ -230,7 +253,7 @@ export function roleHierarchyChanges(
   return events.map((args) => [BigInt(String(args.roleId)), BigInt(String(args[kind]))] as const);
 }
 
-/** The arguments of AccessManager's events of some names, among the decisions. */
+/** Returns the arguments of the `AccessManager` events with the given names, from the imported admin transactions. */
 function managerEvents<Event extends EventName<AccessManagerAbi>>(
   { adminTxs = [] }: DeploymentFile,
   ...names: readonly Event[]
@@ -254,7 +277,10 @@ function isAdminEvent<Name extends ContractName, Event extends EventName<Deploye
   return decided.contract === contract && events.some((event) => event === decided.event);
 }
 
-/** The recorded transaction that executed a scheduled call; a call is numbered anew each time. */
+/**
+ * Returns the hash of the imported admin transaction that executed a scheduled call, if there is one. The nonce is
+ * needed because the same operation gets a new nonce each time it is scheduled.
+ */
 export function importedExecution(
   { adminTxs = [] }: DeploymentFile,
   operation: string,

@@ -4,7 +4,10 @@ import { eventsSince } from "../eventLogs";
 import type { DeploymentFile } from "../deploymentFile/deploymentFile";
 import { ADMIN_ROLE } from "./roles";
 
-/** Every (role, account) that was ever granted; undefined where the endpoint does not serve the logs. */
+/**
+ * Returns every pair of role and account that was ever granted, or undefined if the RPC endpoint does not serve the
+ * logs.
+ */
 export async function grantsOf(
   accessManager: ContractTypes["AccessManager"],
   deploymentFile: DeploymentFile,
@@ -16,6 +19,6 @@ export async function grantsOf(
   if (events === undefined) return undefined;
   const granted = new Map<string, readonly [bigint, string]>();
   for (const { args } of events) granted.set(`${args.roleId}:${args.account}`, [args.roleId, args.account]);
-  // The first admin was granted when the manager was created: without that log others may be missing, too.
+  // The deployer became admin when the manager was created. If that log is missing, others may be missing too.
   return granted.has(`${ADMIN_ROLE}:${deploymentFile.deployer}`) ? [...granted.values()] : undefined;
 }

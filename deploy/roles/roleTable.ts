@@ -8,22 +8,34 @@ import type { DeploymentParameters } from "../parameters";
 import type { DeploymentFile } from "../deploymentFile/deploymentFile";
 import { ADMIN_ROLE, PUBLIC_ROLE, ROLES, roleName } from "./roles";
 
-/** A row of the role table: one role, function and holder, with the holder's delay. */
+/** A row of the role table: one combination of role, function and role member, with the member's execution delay. */
 export interface RoleRow {
   readonly role: string;
-  /** `Contract.function`; of the manager itself, what the role decides there. */
+  /** The function, as `Contract.function`. For `AccessManager` itself, this describes what the role controls there. */
   readonly ability: string;
-  /** Address of the holder, whose name follows; empty, and "nobody", where there is none. */
+  /**
+   * The role member's address. `member` has the same address, followed by its name if known. If the role has no
+   * members, this is empty and `member` is "nobody".
+   */
   readonly account: string;
   readonly member: string;
   readonly delay: string;
-  /** extra: on the chain, not in `roles.ts`. missing: the other way round. differs: with another delay. */
+  /**
+   * How the chain compares with `roles.ts`:
+   * - `same`: They match.
+   * - `extra`: The row is on chain, but not in `roles.ts`.
+   * - `missing`: The row is in `roles.ts`, but not on chain.
+   * - `differs`: The row is in both, with different delays.
+   */
   readonly verdict: "same" | "extra" | "missing" | "differs";
 }
 
 export interface RoleTable {
   readonly rows: readonly RoleRow[];
-  /** True if the manager's logs were served: without them an unknown account with a role would not be seen. */
+  /**
+   * True if the RPC endpoint served the access manager's logs. Without them, an unknown account that has a role cannot
+   * be detected.
+   */
   readonly complete: boolean;
 }
 
@@ -37,7 +49,7 @@ export interface RoleTableOptions {
 const NOBODY = "nobody";
 const ADMINISTRATION = "AccessManager: roles, delays, members";
 
-/** The abilities of each role, and its holders with their delays in words. */
+/** The functions that each role can call, and each role's members with their formatted delays. */
 interface RoleView {
   readonly abilities: Map<bigint, Set<string>>;
   readonly members: Map<bigint, Map<string, string>>;
@@ -68,7 +80,10 @@ export async function readRoleTable(options: RoleTableOptions): Promise<RoleTabl
   return { rows: roles.flatMap((role) => rowsOf(role, expected, found, names)), complete: granted !== undefined };
 }
 
-/** Functions and holders that `roles.ts` gives to roles, for the contracts that this chain has. */
+/**
+ * Returns the functions and members that `roles.ts` assigns to each role, for the contracts that are deployed on this
+ * chain.
+ */
 function expectedView(parameters: DeploymentParameters, deploymentFile: DeploymentFile): RoleView {
   const view: RoleView = { abilities: new Map(), members: new Map() };
   add(view.abilities, ADMIN_ROLE, ADMINISTRATION);
@@ -84,11 +99,11 @@ function expectedView(parameters: DeploymentParameters, deploymentFile: Deployme
   return view;
 }
 
-/** Changes what `roles.ts` gives by what the record's decisions made of it. */
+/** Updates the expected roles with the changes made by the admin transactions in the deployment file. */
 function decide({ abilities, members }: RoleView, deploymentFile: DeploymentFile, adminTxs: AdminTxReader): void {
   const move = (ability: string, role: bigint): void => {
     for (const own of abilities.values()) own.delete(ability);
-    // What no role was given to is the admin's.
+    // Anything that is not assigned to another role belongs to ADMIN by default.
     if (role !== ADMIN_ROLE) add(abilities, role, ability);
   };
   for (const [ability, role] of adminTxs.functionRoles()) move(ability, role);
@@ -109,7 +124,8 @@ async function foundAbilities(
 ): Promise<Map<bigint, Set<string>>> {
   const found = new Map<bigint, Set<string>>();
   add(found, ADMIN_ROLE, ADMINISTRATION);
-  // What no role was given to is the admin's; for a function that is not restricted that means nothing.
+  // Unassigned functions default to ADMIN even if they are unrestricted, so list only those that `ROLES` gives to
+  // ADMIN.
   const administered = new Set(
     Object.entries(ROLES.find(({ id }) => id === ADMIN_ROLE)?.functions ?? {}).flatMap(([name, functions]) =>
       functions.map((wanted) => `${name}.${wanted}`),
@@ -190,7 +206,7 @@ function rowsOf(
   return rows;
 }
 
-/** Functions that change something. */
+/** Returns a contract's state-changing functions. */
 function changing(contract: Interface): readonly FunctionFragment[] {
   const found: FunctionFragment[] = [];
   contract.forEachFunction((fragment) => {

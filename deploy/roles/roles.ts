@@ -4,7 +4,9 @@ import type { DeployedAbis } from "../../protocol/deployedAbis";
 import { APPLICATIONS } from "../applications";
 import type { ContractName } from "../contracts";
 
-/** Holder of a role: an account of the parameters, or a contract of the home chain. */
+/**
+ * Identifies a role member, which is either an account from the deployment parameters or a contract on the home chain.
+ */
 export type RoleMemberName =
   | "multisig"
   | "guardian"
@@ -14,7 +16,10 @@ export type RoleMemberName =
   | "marketplace"
   | "rollupVault";
 
-/** The contracts that hold roles, on the chain where they are. */
+/**
+ * Maps the role members that are contracts to their contract names. A contract has its roles only on the chain where it
+ * is deployed.
+ */
 export const MEMBER_CONTRACTS: Readonly<Partial<Record<RoleMemberName, ContractName>>> = {
   registry: "ValidatorRegistry",
   gameRevenue: "GameRevenue",
@@ -30,21 +35,24 @@ export interface RoleDefinition {
   readonly id: bigint;
   readonly name: string;
   readonly purpose: string;
-  /** Restricted functions that it may call. A function belongs to one role. */
+  /** The restricted functions that the role can call. Each function belongs to only one role. */
   readonly functions: { readonly [Name in ContractName]?: readonly FunctionName<DeployedAbis[Name]>[] };
   readonly members: readonly { readonly member: RoleMemberName; readonly delay: DelayName }[];
-  /** Role that may cancel what this one has scheduled. */
+  /** The role that can cancel this role's scheduled calls. */
   readonly cancelledBy?: bigint;
 }
 
-/** AccessManager's own: it changes roles, delays and members. */
+/** The built-in admin role of `AccessManager`, which manages roles, their members and their delays. */
 export const ADMIN_ROLE = 0n;
 export const LANE_ADMIN_ROLE = 1n;
 export const GUARDIAN_ROLE = 2n;
 export const PARAMETERS_ROLE = 4n;
 export const TREASURER_ROLE = 8n;
 
-/** The table of roles: the deployment applies it, `verify:state` checks it, DESIGN.md prints it. */
+/**
+ * The core roles. The deployment applies this table, `verify:state` checks the chain against it, and DESIGN.md lists
+ * it.
+ */
 const CORE_ROLES: readonly RoleDefinition[] = [
   {
     id: ADMIN_ROLE,
@@ -190,7 +198,7 @@ export const MANAGER_FUNCTIONS = [
   "updateAuthority",
 ] as const satisfies FunctionName<AccessManagerAbi>[];
 
-/** AccessManager's role that everybody has. */
+/** The built-in public role of `AccessManager`, which every account has. */
 export const PUBLIC_ROLE = 2n ** 64n - 1n;
 
 export function roleName(id: bigint): string {
@@ -198,7 +206,10 @@ export function roleName(id: bigint): string {
   return ROLES.find((role) => role.id === id)?.name ?? `role ${id}`;
 }
 
-/** Those that contracts alone hold. Only these are given before the hand-over: a parameter may still be corrected until then. */
+/**
+ * The roles whose members are all contracts. Only these are granted before the handover, so that a mistaken account in
+ * the parameters can still be corrected until then.
+ */
 export const CONTRACT_ROLES: readonly RoleDefinition[] = ROLES.filter(({ members }) =>
   members.every(({ member }) => MEMBER_CONTRACTS[member] !== undefined),
 );

@@ -16,10 +16,13 @@ import { setTimeout as delay } from "node:timers/promises";
 import { DeploymentError } from "../deploymentError";
 import { innermost } from "./transactions";
 
-/** Longest that the slowest node behind an endpoint may need to see a block that another one has. */
+/**
+ * The maximum time to wait for the slowest node behind a load-balanced RPC endpoint to receive a block that another
+ * node already has.
+ */
 const BEHIND_MS = 60_000;
 
-/** Questions about a state, with the place of the block among their parameters. */
+/** The JSON-RPC methods that read state, each with the index of its block parameter. */
 const BLOCK_AT: Readonly<Record<string, number>> = {
   eth_call: 1,
   eth_estimateGas: 1,
@@ -29,17 +32,21 @@ const BLOCK_AT: Readonly<Record<string, number>> = {
   eth_getStorageAt: 2,
 };
 
-/** The contract's or the account's own failure; everything else may be a node's that does not have the block yet. */
+/**
+ * Matches errors that are caused by the contract or the account, which are not retried. Any other error may come from a
+ * node that does not have the block yet.
+ */
 const FINAL = /revert|out of gas|opcode|funds|allowance/i;
 
-/** Sends one JSON-RPC request, as every provider over JSON-RPC does. */
+/** A provider that can send raw JSON-RPC requests. */
 interface Requests {
   send(method: string, params: readonly unknown[]): Promise<unknown>;
 }
 
 /**
- * An endpoint behind which several nodes answer, some of them blocks behind the others. `latest` is the newest block that
- * any of them has shown, so that nothing is read from before one's own last transaction.
+ * A provider for a load-balanced RPC endpoint, whose nodes may lag several blocks behind each other. It replaces
+ * `latest` with the highest block that any node has reported, so that a read never returns state from before the
+ * account's last transaction.
  */
 class BalancedProvider extends JsonRpcApiProvider {
   private head = 0;
@@ -75,7 +82,7 @@ class BalancedProvider extends JsonRpcApiProvider {
       } catch (error) {
         if (FINAL.test(innermost(error)) || performance.now() > deadline) throw error;
         await delay(this.pollMs);
-        // Nodes forget old states, too.
+        // Refresh the block number, because nodes also prune old state.
         await this.newest();
       }
     }
@@ -96,7 +103,10 @@ class BalancedProvider extends JsonRpcApiProvider {
   }
 }
 
-/** An account that sends through such an endpoint: no node's count takes it back behind its own last transaction. */
+/**
+ * A signer for a load-balanced RPC endpoint. It tracks its own nonce, so that a lagging node's transaction count cannot
+ * make it reuse one.
+ */
 export class BalancedSigner extends AbstractSigner<BalancedProvider> {
   private nextNonce = 0;
 
@@ -107,7 +117,10 @@ export class BalancedSigner extends AbstractSigner<BalancedProvider> {
     super(provider);
   }
 
-  /** The same account, whose `provider` reads in this way; one that does so already is returned as it is. */
+  /**
+   * Wraps a signer so that it reads through a `BalancedProvider`. A signer that is already wrapped is returned
+   * unchanged.
+   */
   static over(signer: Signer, { pollMs }: { readonly pollMs: number }): BalancedSigner {
     if (signer instanceof BalancedSigner) return signer;
     const { provider } = signer;

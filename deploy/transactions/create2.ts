@@ -19,14 +19,18 @@ const PROXY_CREATION =
   "2222222222222222222222222222222222222222222222a02222222222222222222222222222222222222222222222222222222222222222";
 
 /**
- * Two uses of the same code with the same arguments are two contracts, and so are those of two deployers: what somebody else
- * has created is never taken for one's own.
+ * Derives a contract's CREATE2 salt from the deployment's salt, the deployer and the contract's name. The name gives
+ * different addresses to two contracts with the same code and arguments. The deployer gives each deployer its own
+ * addresses, so that a contract from someone else's deployment is not mistaken for one of ours.
  */
 export function saltOf(deployment: string, deployer: string, name: string): string {
   return keccak256(concat([deployment, deployer, toUtf8Bytes(name)]));
 }
 
-/** Joins two hex strings. ethers' `concat` would decode and encode a contract's whole code for that. */
+/**
+ * Joins two hex strings. This is faster than ethers' `concat`, which would decode and re-encode a contract's entire
+ * bytecode.
+ */
 export const joinHex = (first: string, second: string): string => first + second.slice(2);
 
 export function create2Address(salt: string, initCode: string): string {

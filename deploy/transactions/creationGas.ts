@@ -4,27 +4,36 @@ const TRANSACTION_GAS = 21_000n;
 const CREATION_GAS = 32_000n;
 const CODE_BYTE_GAS = 200n;
 const INIT_WORD_GAS = 2n;
-/** EIP-7623: what data costs at least. */
+/** The minimum gas cost of a zero and a nonzero calldata byte, from EIP-7623. */
 const FLOOR_ZERO_BYTE_GAS = 10n;
 const FLOOR_BYTE_GAS = 40n;
 const ZERO_BYTE_GAS = 4n;
 const BYTE_GAS = 16n;
-/** Most gas that our constructors take: a dozen slots, and copies of the code. COS takes more, and can be estimated. */
+/**
+ * An upper bound on the gas that our constructors use, for about a dozen storage slots and for copying code. The COS
+ * token's constructor uses more, but its gas can be estimated.
+ */
 const CONSTRUCTOR_GAS = 400_000n;
 /** Gas that most of our constructors take. */
 const USUAL_CONSTRUCTOR_GAS = 80_000n;
-/** The proxy hashes the creation code, and copies it once more than a creation without it; its salt is data. */
+/**
+ * The overhead of deploying through the CREATE2 proxy, per word of creation code and in total. Compared with a direct
+ * creation, the code is hashed and copied once more, and the salt adds calldata.
+ */
 const PROXY_WORD_GAS = 12n;
 const PROXY_GAS = 700n;
 
-/** The gas of one creation through the proxy. */
+/** The gas needed to create one contract through the CREATE2 proxy. */
 export interface CreationGas {
-  /** Likely gas. */
+  /** The gas that the creation is likely to use. */
   readonly expected: bigint;
   readonly max: bigint;
 }
 
-/** @param codeBytes What the chain will store. */
+/**
+ * Estimates the gas needed to create a contract through the CREATE2 proxy.
+ * @param codeBytes The size of the contract's runtime code.
+ */
 export async function creationGasOf(
   provider: Provider,
   deployer: string,
@@ -33,7 +42,7 @@ export async function creationGasOf(
 ): Promise<CreationGas> {
   const max = maxGasOf(initCode, codeBytes);
   const words = BigInt(Math.ceil(dataLength(initCode) / 32));
-  // Refused where a constructor calls what is yet to be created.
+  // The estimate fails if the constructor calls a contract that has not been deployed yet.
   const estimated = await provider.estimateGas({ from: deployer, data: initCode }).catch(() => undefined);
   if (estimated === undefined) return { expected: max - CONSTRUCTOR_GAS + USUAL_CONSTRUCTOR_GAS, max };
   const expected = estimated + words * PROXY_WORD_GAS + PROXY_GAS;

@@ -7,7 +7,10 @@ export type Fees =
   | { readonly gasPrice: bigint }
   | { readonly maxFeePerGas: bigint; readonly maxPriorityFeePerGas: bigint };
 
-/** Gas price to offer: `chosen`, or the endpoint's suggestion, never less than the chain's minimum. */
+/**
+ * Returns the gas fees to offer. Uses `chosen` if it is given, and otherwise the RPC endpoint's suggestion, raised to
+ * the chain's minimum. Throws if `chosen` is below that minimum.
+ */
 export async function feesOf(provider: Provider, chainId: bigint, chosen?: bigint): Promise<Fees> {
   const min = defaultMinGasPrice(chainId);
   if (chosen !== undefined && chosen < min) {

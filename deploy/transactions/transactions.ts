@@ -9,7 +9,7 @@ export interface Sending {
   readonly confirmations: number;
   /** Milliseconds between two polls. */
   readonly pollMs: number;
-  /** Gas price to offer; the signer decides where absent. */
+  /** Returns the gas fees to offer. If omitted, the signer chooses them. */
   readonly fees?: () => Promise<Fees>;
 }
 

@@ -14,14 +14,16 @@ export interface VerifyCodeOptions {
   readonly parameters: DeploymentParameters;
   readonly artifacts: ArtifactSource;
   readonly compilations: CompilationSource;
-  /** Commit of this checkout, where it is one. */
+  /** The current Git commit, if this is a Git checkout. */
   readonly commit?: string;
 }
 
 /**
- * Compares with this build, contract by contract: the code of the chain, whatever its immutables are, and the address, which
- * depends on the creation code and the recorded arguments, and so vouches for the immutables and all that a constructor set.
- * Those arguments are compared with the ones that the parameters lead to.
+ * Compares each deployed contract with the current build, in three ways:
+ * - The runtime code must match, ignoring immutables.
+ * - The address must match the CREATE2 address for the creation code and the constructor arguments in the deployment
+ *   file. This also verifies the immutables and everything else that the constructor set.
+ * - Those constructor arguments must match the ones derived from the deployment parameters.
  */
 export async function verifyCode(options: VerifyCodeOptions): Promise<readonly Finding[]> {
   const findings = createdOf(options).map(async (created) => {
@@ -36,9 +38,9 @@ export async function verifyCode(options: VerifyCodeOptions): Promise<readonly F
   return [...(await Promise.all(findings)).flat(), ...(await compareArguments(options))];
 }
 
-/** A recorded contract, and what its code and address come from. */
+/** A contract from the deployment file, with the name and salt needed to recompute its code and address. */
 interface Created {
-  /** Name in reports. */
+  /** The contract's name in reports. */
   readonly subject: string;
   readonly name: ContractName;
   readonly contract: ContractDeployment;
@@ -112,7 +114,10 @@ async function compareArguments({
   return [...(await Promise.all(findings)), ...others.map(([name, { address }]) => finding(name, "none", address))];
 }
 
-/** True if arguments differ only by values that were decided since: the network's file may have those by now. */
+/**
+ * Returns true if the constructor arguments differ only in values that admin transactions have changed since the
+ * deployment. The network file may have been updated to those new values.
+ */
 function isDecided(
   { adminTxs = [] }: DeploymentFile,
   name: ContractName,
@@ -128,7 +133,7 @@ function isDecided(
   });
 }
 
-/** Every value inside of arguments, by its place. */
+/** Flattens nested constructor arguments into a map from each value's path to the value. */
 function leavesOf(value: unknown, place = ""): ReadonlyMap<string, string> {
   if (typeof value !== "object" || value === null) return new Map([[place, String(value)]]);
   return new Map(Object.entries(value).flatMap(([key, inner]) => [...leavesOf(inner, `${place}.${key}`)]));

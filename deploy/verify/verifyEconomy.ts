@@ -4,7 +4,10 @@ import { finding, type Finding } from "../finding";
 import { COS_SUPPLY, VESTING_GROUPS } from "../parameters/token";
 import { RELEASE_APPROVAL } from "../roles/adminTxs";
 
-/** Later than any: in it holds what was decided last, whether it is in force already or not. */
+/**
+ * A revenue period later than any real one. Querying it returns the most recently set value, even if that has not taken
+ * effect yet.
+ */
 const LATER_EPOCH = 2n ** 64n;
 
 /** Compares COS, its vaults, vesting, airdrop and release schedule with the parameters. */
@@ -32,7 +35,7 @@ export async function verifyToken(
   const { airdrop, releaseSchedule, cos } = token;
   const { budget, start } = parameters.token.release;
   const allowance = await cos.allowance(token.ecosystemVault, releaseSchedule);
-  // A renewed allowance falls with each release.
+  // An allowance that an admin transaction renewed decreases with each release, so accept any lower value.
   const approved = BigInt(decided.get(RELEASE_APPROVAL) ?? 0);
   const open = decided.has(RELEASE_APPROVAL)
     ? allowance <= approved

@@ -2,7 +2,7 @@ import { ZeroAddress } from "ethers";
 import type { Deployment } from "../deployment";
 import { finding, type Finding } from "../finding";
 
-/** The games: what each contract of theirs was made with. */
+/** Compares the configuration of the game contracts with the deployment parameters. */
 export async function verifyGames(deployment: Deployment): Promise<readonly Finding[]> {
   const { games, accessManager, parameters, deploymentFile } = deployment;
   if (games === undefined || parameters.games === undefined) return [];

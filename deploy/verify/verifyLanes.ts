@@ -2,7 +2,7 @@ import type { Deployment } from "../deployment";
 import { finding, type Finding } from "../finding";
 import { formatLaneFees, NO_FEES, formatLaneLimits } from "../parameters/lanes";
 
-/** Compares the gateway's lanes with those of the parameters and the record. */
+/** Compares the gateway's lanes with those in the parameters and the deployment file. */
 export async function verifyLanes(
   { gateway, parameters, deploymentFile }: Deployment,
   decided: ReadonlyMap<string, string>,

@@ -6,7 +6,7 @@ import { eventsSince } from "../eventLogs";
 import { finding, withoutLogs, type Finding } from "../finding";
 import type { WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
 
-/** Layer 2: what its contracts were made with, and what they were told. */
+/** Compares the constructor arguments and settings of the layer 2 contracts with the deployment parameters. */
 export async function verifyLayer2(
   { rollup: contracts, accessManager, parameters, deploymentFile }: Deployment,
   provider: Provider,
@@ -53,7 +53,10 @@ export async function verifyLayer2(
   ];
 }
 
-/** The rollup keeps no list of who may post at any time: its logs tell whom to ask for. */
+/**
+ * Checks that no unexpected account is admitted as a sequencer. The rollup has no list of sequencers, so this finds the
+ * candidates in its logs and queries each one.
+ */
 async function verifyOtherSequencers(
   rollup: ContractTypes["Rollup"],
   expected: string | undefined,
@@ -67,7 +70,7 @@ async function verifyOtherSequencers(
   const logs = await eventsSince(provider, firstBlock, (fromBlock, toBlock) =>
     provider.getLogs({ address, topics, fromBlock, toBlock }),
   );
-  // Every deployment has named the vault: without that log others may be missing, too.
+  // Every deployment emits `VaultSet`. If that log is missing, others may be missing too.
   if (logs?.some((log) => log.topics[0] === vaultSet.topicHash) !== true) return [withoutLogs(subject)];
   const accounts = new Set(
     logs

@@ -4,7 +4,10 @@ import { finding, shown, type Finding } from "../finding";
 import { lockboxName } from "../deploymentFile/lockboxes";
 import type { DeploymentFile, LockboxDeployment } from "../deploymentFile/deploymentFile";
 
-/** Compares every recorded lockbox with its record, and shows what its roles may change. */
+/**
+ * Compares every lockbox on chain with its entry in the deployment file, and reports the settings that its roles can
+ * change.
+ */
 export async function verifyLockboxes(
   deploymentFile: DeploymentFile,
   provider: Provider,
@@ -22,7 +25,7 @@ async function verifyLockbox(
   provider: Provider,
   artifacts: ArtifactSource,
 ): Promise<readonly Finding[]> {
-  // The comparison of the code says that it is missing.
+  // `verifyCode` already reports a lockbox that has no code.
   if ((await provider.getCode(lockbox.address)) === "0x") return [];
   const name = lockboxName(lockbox);
   const [address, , , links] = lockbox.args;
@@ -30,7 +33,7 @@ async function verifyLockbox(
     await connect("Lockbox", lockbox.address, provider, artifacts),
     await connect("QSC", address, provider, artifacts),
   ];
-  // Both values are read at one block: an exchange between two reads would look like a loss.
+  // Read both values at the same block, because a bridge transfer between two reads would look like a loss.
   const at = { blockTag: await provider.getBlockNumber() };
   const [locked, balance] = [await contract.locked(at), await token.balanceOf(lockbox.address, at)];
   const decimals = await token.decimals();

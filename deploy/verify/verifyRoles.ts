@@ -40,7 +40,10 @@ export async function verifyFunctions(deployment: Deployment, artifacts: Artifac
   return findings;
 }
 
-/** Reads the manager's settings for itself. With other ones the guardian could cancel ADMIN's calls. */
+/**
+ * Checks that the access manager's own functions belong to ADMIN, and that the manager is not closed. If they had
+ * another role, the guardian could cancel ADMIN's scheduled calls.
+ */
 export async function managerFindings({ accessManager: manager }: DeployedContracts): Promise<readonly Finding[]> {
   const roles = MANAGER_FUNCTIONS.map(async (name) => {
     const role = await manager.getTargetFunctionRole(manager, manager.interface.getFunction(name).selector);
@@ -49,7 +52,7 @@ export async function managerFindings({ accessManager: manager }: DeployedContra
   return Promise.all([...roles, finding("AccessManager closed", false, await manager.isTargetClosed(manager))]);
 }
 
-/** Compares the holders of roles with the parameters, and searches the logs for others. */
+/** Compares the members of each role with the parameters, and searches the logs for unexpected members. */
 export async function verifyMembers(deployment: Deployment, provider: Provider): Promise<readonly Finding[]> {
   const { accessManager, parameters, deploymentFile } = deployment;
   const seen = new Map<string, Finding>();
@@ -74,7 +77,7 @@ export async function verifyMembers(deployment: Deployment, provider: Provider):
   return [...findings, ...(others.length > 0 ? others : [finding("other members", "none", "none")])];
 }
 
-/** Membership as decided last, whether it is in force already or not. */
+/** Formats an account's role membership with its most recently set delay, even if that has not taken effect yet. */
 function membership(access: {
   readonly since: bigint;
   readonly currentDelay: bigint;

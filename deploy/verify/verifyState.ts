@@ -24,13 +24,16 @@ export interface VerifyOptions {
   readonly parameters: DeploymentParameters;
   readonly deploymentFile: DeploymentFile;
   readonly artifacts?: ArtifactSource;
-  /** This build's code, with the compiler and the sources that made it. */
+  /** Loads the current build's code, with the compiler version and sources that produced it. */
   readonly compilations?: CompilationSource;
-  /** Commit of this checkout, where it is one. */
+  /** The current Git commit, if this is a Git checkout. */
   readonly commit?: string;
 }
 
-/** Re-reads everything that the deployment set, and compares it with parameters and build: code, parameters, roles with delays and members, lanes. */
+/**
+ * Reads back everything that the deployment set, and compares it with the parameters and the current build. This covers
+ * contract code, settings, lanes, and roles with their members and delays.
+ */
 export async function verifyState(options: VerifyOptions): Promise<readonly Finding[]> {
   const artifacts = options.artifacts ?? buildArtifacts();
   const { parameters, provider, deploymentFile, compilations = buildCompilations(), commit } = options;
@@ -95,7 +98,10 @@ async function verifyValues(deployment: Deployment): Promise<readonly Finding[]>
   ];
 }
 
-/** Compares the validators' deposits, and the contract that counts their attestations, with the parameters. */
+/**
+ * Compares `NodeStaking`, which holds the validators' collateral, and `Liveness`, which measures their uptime, with the
+ * parameters.
+ */
 async function verifyStakes(deployment: Deployment, registry: RegistryParameters): Promise<readonly Finding[]> {
   const { nodeStaking, liveness, deploymentFile } = deployment;
   if (nodeStaking === undefined || liveness === undefined) return [];

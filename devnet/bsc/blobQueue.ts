@@ -10,7 +10,7 @@ interface Waiting {
   readonly raw: string;
 }
 
-/** Most blobs in a block of BSC. */
+/** The maximum number of blobs in a BSC block. */
 const BLOBS_A_BLOCK = 6;
 const POINT_EVALUATION = "0x000000000000000000000000000000000000000a";
 
@@ -43,12 +43,15 @@ export class BlobQueue {
     return [...this.waiting.values()].find(({ transaction }) => transaction.hash === hash);
   }
 
-  /** Returns the nonce after the consecutive ones that wait from `next` on. */
+  /** Returns the sender's first nonce, starting at `next`, that no queued transaction uses. */
   nonceAfter(from: string, next: number): number {
     return this.waiting.has(place(from, next)) ? this.nonceAfter(from, next + 1) : next;
   }
 
-  /** Sends or settles waiting transactions; call it soon after each new block. */
+  /**
+   * Cleans up after the last submission, and sends the queued transactions if the next block accepts blobs. Call it
+   * soon after each new block.
+   */
   async follow(head: number): Promise<void> {
     if (this.loaded !== true || head === this.sentAt) return;
     if (this.sentAt !== undefined) await this.settle();
@@ -62,12 +65,15 @@ export class BlobQueue {
     for (const [key, { transaction, raw }] of inOrder) {
       free -= transaction.blobVersionedHashes?.length ?? 0;
       if (free < 0) return;
-      // Dropped if it has become invalid.
+      // Drop the transaction if it has become invalid.
       await this.node.ask("eth_sendRawTransaction", [raw]).catch(() => this.waiting.delete(key));
     }
   }
 
-  /** Removes mined transactions, and takes back those that the block left out. */
+  /**
+   * Removes mined transactions from the queue. Those that were not mined are dropped from the node's pool and stay
+   * queued.
+   */
   private async settle(): Promise<void> {
     this.sentAt = undefined;
     for (const [key, { transaction, from }] of this.waiting) {
@@ -78,7 +84,7 @@ export class BlobQueue {
     }
   }
 
-  /** Lets the node load its KZG setup in advance, which takes anvil seconds. */
+  /** Makes the node load its KZG trusted setup in advance, because anvil needs several seconds for that. */
   private async load(): Promise<void> {
     this.loaded = false;
     const { commitment, proof } = EMPTY_BLOB;

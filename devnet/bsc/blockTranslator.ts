@@ -9,17 +9,20 @@ interface RpcResponse {
 
 const HASH_PARAMETER = /"0x[0-9a-fA-F]{64}"/g;
 const FINAL_TAG = /"(?:finalized|safe)"/g;
-/** Matches calls that name a block by its hash. */
+/** Matches requests that may refer to a block by its hash. */
 const NAMES_HASH = /"eth_getBlock\w*"|ByBlockHash|"blockHash"/;
 const BLOCK_HASH_FIELD = '"blockHash":"';
 const HASH_LENGTH = 66;
 const BLOCK_METHOD = /^eth_getBlockBy(Hash|Number)$/;
 
-/** Translates block hashes and tags in calls to a node, and block hashes and headers in its answers. */
+/**
+ * Translates between the blocks of a development node and the BSC-style blocks that clients see. It rewrites block
+ * hashes and tags in requests, and block hashes and headers in responses.
+ */
 export class BlockTranslator {
   constructor(private readonly chain: VotedChain) {}
 
-  /** Translates a call for the node. */
+  /** Rewrites the block hashes and finality tags in a request, so that it can be forwarded to the node. */
   async toNode(text: string): Promise<string> {
     const { chain } = this;
     let changed = text;
@@ -37,14 +40,16 @@ export class BlockTranslator {
     });
   }
 
-  /** Translates the node's answer to a call. */
+  /** Rewrites the block hashes and headers in the node's response to a request. */
   async fromNode(text: string, { method, params }: { method: string; params?: readonly unknown[] }): Promise<string> {
     const shown = await this.withBlockHashes(text);
     if (BLOCK_METHOD.test(method)) return this.withHeader(shown, params?.[0] === "pending");
     return method === "eth_getFilterChanges" ? this.withFoundBlocks(shown) : shown;
   }
 
-  /** Replaces hashes in the text without parsing it, because answers may have thousands of logs. */
+  /**
+   * Replaces the `blockHash` fields in a response without parsing it, because a response can contain thousands of logs.
+   */
   private async withBlockHashes(text: string): Promise<string> {
     const [start = "", ...pieces] = text.split(BLOCK_HASH_FIELD);
     if (pieces.length === 0) return text;
@@ -72,7 +77,7 @@ export class BlockTranslator {
     return JSON.stringify({ ...response, result: { ...header, ...fieldsOf(await this.chain.show(header)) } });
   }
 
-  /** Replaces hashes found by a block filter; those of a filter for pending transactions stay. */
+  /** Replaces the hashes that a block filter returns. Hashes from a pending transaction filter are left unchanged. */
   private async withFoundBlocks(text: string): Promise<string> {
     const response = JSON.parse(text) as RpcResponse;
     if (!Array.isArray(response.result)) return text;

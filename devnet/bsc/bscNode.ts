@@ -3,9 +3,9 @@ import { startAnvil, type LocalNode } from "../nodes/nodes";
 
 /** A local chain with the id and gas rules of BSC's testnet. */
 export interface BscNode {
-  /** Public endpoint, which behaves like BSC's. */
+  /** The public RPC endpoint, which behaves like BSC's. */
   readonly endpoint: BscEndpoint;
-  /** The development node behind it. */
+  /** The development node behind the public endpoint. */
   readonly node: LocalNode;
   stop(): Promise<void>;
 }
@@ -13,7 +13,7 @@ export interface BscNode {
 export interface BscNodeOptions {
   /** Seconds between blocks. */
   readonly blockTime: number;
-  /** Port of the endpoint; by default a free one. */
+  /** The port of the public endpoint. Defaults to any free port. */
   readonly port?: number;
   readonly chainId?: number;
 }

@@ -13,14 +13,15 @@ import { RpcFailure, methodNotFound } from "./rpcFailure";
 import type { EpochRules } from "./votedBlock";
 import { VotedChain } from "./votedChain";
 
-/** Rules of a BSC endpoint. */
+/** The rules that a simulated BSC endpoint follows. */
 export interface EndpointRules extends PoolRules, EpochRules {
-  /** Number of blocks behind the head with available state. */
+  /** The number of blocks before the latest one whose state can still be queried. */
   readonly retainedStates: number;
-  /** False for endpoints that refuse `eth_getLogs`, as the official ones do. */
+  /** Set to false to reject `eth_getLogs`, as BSC's official endpoints do. */
   readonly servesLogs: boolean;
   /**
-   * True to pass on the methods of development nodes: signing for their accounts, and `anvil_*`, `evm_*`, `hardhat_*`.
+   * Set to true to forward the methods that only development nodes support: signing with the node's accounts,
+   * `anvil_*`, `evm_*` and `hardhat_*`.
    */
   readonly obeys: boolean;
 }
@@ -47,22 +48,28 @@ const KEY_METHODS: ReadonlySet<string> = new Set(["eth_sendTransaction", "eth_si
 const CONTROL_METHOD = /^(anvil|evm|hardhat)_/;
 /** Error codes for an unknown method: the one of JSON-RPC, and the one that Hardhat's node uses. */
 const UNKNOWN_METHOD_CODES: readonly number[] = [-32_601, -32_004];
-/** Hardhat's node cannot look up a pending transaction by nonce, so it detects these cases instead of `Pool`. */
+/**
+ * Maps transaction pool errors of Hardhat's node to BSC's wording. `Pool` cannot detect these cases itself, because
+ * Hardhat's node cannot look up a pending transaction by nonce.
+ */
 const POOL_ERRORS: readonly (readonly [ofHardhat: string, ofBsc: string])[] = [
   ["Known transaction", "already known"],
   ["Replacement transaction underpriced", "replacement transaction underpriced"],
 ];
 const FOLLOW_MS = 100;
-/** Poll interval while blobs wait, which the node needs before its next block. */
+/**
+ * The polling interval while blob transactions are queued. It is shorter because they must reach the node before its
+ * next block.
+ */
 const FOLLOW_BLOBS_MS = 20;
 
 /**
- * A JSON-RPC proxy for anvil or `hardhat node` that behaves like a BSC node: headers carry votes of test validators,
- * `finalized` is the block before the latest one, and the pool rejects the same transactions with the same messages.
- * Its answers depend on the node's chain alone, so all proxies of one node agree.
+ * A JSON-RPC proxy that makes anvil or `hardhat node` behave like a BSC node. Block headers contain the votes of test
+ * validators, and `finalized` is the block before the latest one. The transaction pool rejects the same transactions as
+ * BSC, with the same messages. Responses depend only on the node's chain, so all proxies of one node agree.
  */
 export class BscEndpoint {
-  /** Reasons of refused transactions. */
+  /** The error messages of all rejected transactions. */
   readonly rejected: string[] = [];
   private readonly stopped = new AbortController();
   private readonly following: Promise<void>;
@@ -82,10 +89,10 @@ export class BscEndpoint {
     server.on("request", (request, response) => void this.handle(request, response));
   }
 
-  /** Starts an endpoint for the node at `target`; port 0 takes a free one. */
+  /** Starts an endpoint in front of the node at the URL `target`. Port 0 selects any free port. */
   static async before(target: string, rules = BSC_TESTNET_RULES, port = 0): Promise<BscEndpoint> {
     const node = new NodeClient(target);
-    // Longer than Node's 5 s: a task may keep a connection idle while it reads a build.
+    // Extend Node's 5 s default, because a task may leave a connection idle while it reads build artifacts.
     const server = createServer({ keepAliveTimeout: 60_000 });
     try {
       const chain = await VotedChain.of(node, rules);
@@ -104,7 +111,7 @@ export class BscEndpoint {
     this.server.closeAllConnections();
     this.server.close();
     await once(this.server, "close");
-    // Aborts requests to a node that does not answer.
+    // This aborts pending requests to an unresponsive node.
     this.node.close();
     await this.following;
   }
@@ -118,7 +125,7 @@ export class BscEndpoint {
         await blobs.follow((await this.chain.follow()).number);
         await delay(blobs.isEmpty ? FOLLOW_MS : FOLLOW_BLOBS_MS, undefined, { signal });
       } catch {
-        // Ignored: callers get the errors of a halted node themselves.
+        // Ignore the error. If the node has stopped, clients get errors from their own requests.
         await delay(FOLLOW_MS, undefined, { signal }).catch(() => undefined);
       }
     }
@@ -134,7 +141,7 @@ export class BscEndpoint {
       response.setHeader("content-type", "application/json");
       response.end(reply);
     } catch (error) {
-      // As a provider's proxy does if its node fails; the text tells a developer why.
+      // Respond with 502, as an RPC provider's proxy does when its node fails. The status text gives the cause.
       response
         .writeHead(
           502,
@@ -146,7 +153,7 @@ export class BscEndpoint {
     }
   }
 
-  /** Returns the answer to a call as text; `text` is the call's own text. */
+  /** Returns the serialized response to one JSON-RPC call. `text` is the serialized call. */
   private async respond(call: Call, text = JSON.stringify(call)): Promise<string> {
     const { id, method, params = [] } = call;
     try {
@@ -163,8 +170,8 @@ export class BscEndpoint {
   }
 
   /**
-   * Returns the endpoint's own result; undefined if the node must answer. Throws an {@link RpcFailure} if BSC would
-   * refuse.
+   * Handles the calls that the proxy serves itself. Returns undefined if the call must be forwarded to the node. Throws
+   * an {@link RpcFailure} if BSC would reject the call.
    */
   private async ownResult(method: string, params: readonly unknown[]): Promise<unknown> {
     const { rules, chain, pool } = this;
@@ -182,7 +189,7 @@ export class BscEndpoint {
         return waiting && pendingTransaction(waiting);
       }
       case "eth_getBlobSidecarByTxHash": {
-        // Null as BSC answers for an unknown transaction.
+        // Return null for an unknown transaction, as BSC does.
         const [blobs] = await this.node.askAll([["anvil_getBlobsByTransactionHash", params.slice(0, 1)]]);
         const proofs = pool.proofs.get(params[0] as string) ?? { commitments: [], proofs: [] };
         return blobs ? { txHash: params[0], blobSidecar: { blobs, ...proofs } } : null;
@@ -202,7 +209,10 @@ export class BscEndpoint {
   }
 }
 
-/** Throws the node's refusal in BSC's words; ignores errors that are worded alike on all nodes. */
+/**
+ * Throws the node's error with BSC's wording, for unknown methods and rejected transactions. Other errors are left
+ * alone, because all nodes word them alike.
+ */
 function throwRejection(reply: string, method: string): void {
   const { error } = JSON.parse(reply) as { readonly error?: { readonly code: number; readonly message: string } };
   if (error === undefined) return;

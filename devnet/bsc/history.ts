@@ -3,7 +3,7 @@ import type { NodeClient } from "./nodeClient";
 import { RpcFailure } from "./rpcFailure";
 import type { VotedChain } from "./votedChain";
 
-/** Index of the block parameter, by method that reads a state. */
+/** The JSON-RPC methods that read state, each with the index of its block parameter. */
 const STATE_AT: ReadonlyMap<string, number> = new Map([
   ["eth_call", 1],
   ["eth_estimateGas", 1],
@@ -15,7 +15,7 @@ const STATE_AT: ReadonlyMap<string, number> = new Map([
   ["eth_getProof", 2],
 ]);
 
-/** Refuses a state of more than `retained` blocks ago, as nodes without an archive do. */
+/** Throws if a call reads state that is more than `retained` blocks old, as a non-archive node does. */
 export async function checkStateAge(
   node: NodeClient,
   chain: VotedChain,
@@ -30,7 +30,7 @@ export async function checkStateAge(
   throw new RpcFailure(`historical state ${header.stateRoot.slice(2)} is not available`);
 }
 
-/** Refuses logs of future blocks. */
+/** Throws if a log filter's block range is reversed or includes future blocks. */
 export async function checkLogRange(chain: VotedChain, filter: unknown): Promise<void> {
   const { fromBlock, toBlock } = (filter ?? {}) as { readonly fromBlock?: unknown; readonly toBlock?: unknown };
   const [from = 0, to = from] = [fromBlock, toBlock].map((block) => blockNumberOf(chain, block));
@@ -39,7 +39,10 @@ export async function checkLogRange(chain: VotedChain, filter: unknown): Promise
   throw new RpcFailure("invalid block range params");
 }
 
-/** Returns a block's number; undefined for a tag other than `earliest`, and for an unknown block. */
+/**
+ * Resolves a block parameter to a block number. Returns undefined for an unknown block, and for any tag other than
+ * `earliest`.
+ */
 function blockNumberOf(chain: VotedChain, block: unknown): number | undefined {
   if (block === "earliest") return 0;
   if (typeof block === "string") return block.startsWith("0x") ? Number(block) : undefined;

@@ -9,7 +9,10 @@ interface RpcResponse {
 
 export type Question = readonly [method: string, params: readonly unknown[]];
 
-/** Connections per client. More requests wait: a node that is slow for a moment must not face ever more of them. */
+/**
+ * The maximum number of connections per client. Further requests are queued, so that they do not pile up on a node that
+ * is briefly slow.
+ */
 const MAX_CONNECTIONS = 16;
 
 /** JSON-RPC client of one node with persistent connections. */
@@ -18,7 +21,7 @@ export class NodeClient {
 
   constructor(private readonly url: string) {}
 
-  /** Sends a request as text; returns the answer as text. Nothing is sent any more once `signal` aborts. */
+  /** Sends a serialized request and returns the response body. Nothing more is sent once `signal` aborts. */
   post(body: string, signal?: AbortSignal): Promise<string> {
     return new Promise((resolve, reject) => {
       const headers = { "content-type": "application/json", "content-length": Buffer.byteLength(body) };
@@ -30,14 +33,14 @@ export class NodeClient {
     });
   }
 
-  /** Returns the result of one call; throws on an error answer. */
+  /** Returns the result of one JSON-RPC call. Throws if the node responds with an error. */
   async ask<Result>(method: string, params: readonly unknown[]): Promise<Result> {
     const { result, error } = JSON.parse(await this.post(JSON.stringify(callOf([method, params], 0)))) as RpcResponse;
     if (error !== undefined) throw new Error(`${method}: ${error.message}`);
     return result as Result;
   }
 
-  /** Returns the results of several calls in one request; undefined for each error. */
+  /** Sends several calls as one batch request and returns their results. The result of a failed call is undefined. */
   async askAll(questions: readonly Question[]): Promise<readonly unknown[]> {
     const responses = JSON.parse(await this.post(JSON.stringify(questions.map(callOf)))) as readonly RpcResponse[];
     const results = new Map(responses.map(({ id, result }) => [id, result]));

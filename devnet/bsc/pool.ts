@@ -8,9 +8,9 @@ import type { NodeClient } from "./nodeClient";
 import { RpcFailure } from "./rpcFailure";
 
 export interface PoolRules {
-  /** Least wei per gas for the validator; the base fee is 0. */
+  /** The minimum priority fee, in wei per gas. The base fee is 0. */
   readonly minPrice: bigint;
-  /** Gas limit of a transaction (EIP-7825). */
+  /** The maximum gas limit of a transaction (EIP-7825). */
   readonly maxGas: bigint;
   /** Blocks whose number is a multiple of this accept blobs (BEP-657). */
   readonly blobInterval: number;
@@ -37,12 +37,15 @@ interface Fees {
 }
 
 const MAX_BYTES = 131_072;
-/** Parsed transactions that are kept. */
+/** The number of parsed transactions to cache. */
 const CACHE_SIZE = 64;
-/** Transactions whose proofs are kept. */
+/** The number of transactions whose blob proofs are cached. */
 const CACHED_PROOFS = 10_000;
 const BLOB_GAS = 131_072n;
-/** Percent by which a replacement must raise each of its fees, without and with blobs. */
+/**
+ * The percentage by which a replacement transaction must raise each of its fees. `BLOB_RAISE` applies to blob
+ * transactions instead.
+ */
 const RAISE = 10n;
 const BLOB_RAISE = 100n;
 
@@ -52,7 +55,9 @@ const BLOB_RAISE = 100n;
  */
 export class Pool {
   readonly blobs: BlobQueue;
-  /** Commitments and proofs of blobs by the hash of their transaction: the node keeps neither. */
+  /**
+   * The KZG commitments and proofs of blobs, by transaction hash. They are cached here because the node stores neither.
+   */
   readonly proofs = new LRUCache<string, BlobProofs>({ max: CACHED_PROOFS });
 
   constructor(
@@ -63,12 +68,12 @@ export class Pool {
   }
 
   /**
-   * Admits a transaction, and returns its hash if it waits here; undefined if the node must take it. Throws BSC's
-   * refusal.
+   * Validates a raw transaction. Returns its hash if it was added to the blob queue, or undefined if it must be
+   * forwarded to the node. Throws BSC's error if BSC would reject it.
    */
   async admit(raw: string): Promise<string | undefined> {
     const signed = parse(raw);
-    // Malformed: the node's error explains it.
+    // Forward a malformed transaction, so that the node's error explains the problem.
     if (signed === undefined) return undefined;
     const { transaction, hash, from } = signed;
     this.checkFields(transaction, raw);
@@ -147,16 +152,22 @@ function costOf(transaction: Transaction): bigint {
   return gasLimit * cap + value + BigInt(blobVersionedHashes?.length ?? 0) * BLOB_GAS * blob;
 }
 
-/** A transaction with its hash and sender, which ethers would take a tenth of a second to compute for a full one. */
+/**
+ * A decoded transaction with its hash and sender. They are computed separately, because ethers would take a tenth of a
+ * second for a full-size transaction.
+ */
 interface Signed {
-  /** Without its sidecar. */
+  /** The transaction without its blob sidecar. */
   readonly transaction: Transaction;
   readonly hash: string;
   readonly from: string | undefined;
   readonly proofs: BlobProofs | undefined;
 }
 
-/** By their text: senders repeat a transaction until it is mined, at each endpoint, and parsing takes milliseconds. */
+/**
+ * Caches parsed transactions by their raw hex. Parsing takes milliseconds, and senders rebroadcast a transaction to
+ * every endpoint until it is mined.
+ */
 const parsed = new LRUCache<string, Signed>({ max: CACHE_SIZE });
 
 function parse(raw: string): Signed | undefined {

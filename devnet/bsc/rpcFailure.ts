@@ -1,4 +1,4 @@
-/** An error answer of JSON-RPC. */
+/** An error that is returned to the client as a JSON-RPC error response. */
 export class RpcFailure extends Error {
   constructor(
     message: string,

@@ -6,40 +6,49 @@ import { aggregateSignature, testValidators, type TestValidator } from "./testVa
 import { rosterOf } from "./roster";
 
 export interface EpochRules {
-  /** Blocks per epoch; each epoch's header announces the validators. */
+  /** The number of blocks in a BSC epoch. The first header of each epoch announces the validator set. */
   readonly epochLength: number;
-  /** Consecutive blocks per validator. */
+  /** The number of consecutive blocks that each validator produces. */
   readonly turnLength: number;
-  /** The votes for every so many blocks come three, two and one header later by turns (BEP-590); all others, one. */
+  /**
+   * Simulates late votes (BEP-590). For every `lateEvery`-th block, the votes appear three, two or one headers later,
+   * in rotation. The votes for all other blocks appear in the next header.
+   */
   readonly lateEvery: number;
 }
 
-/** A block in BSC's form: the node's header with votes, and the resulting hashes. */
+/**
+ * A block in BSC's format. It is the development node's header with validator votes added, and with the hashes that
+ * result from that.
+ */
 export interface VotedBlock extends Checkpoint {
   readonly parentHash: string;
   readonly extraData: string;
-  /** Milliseconds of the block's time after `timestamp`. */
+  /** The milliseconds part of the block's time, which is added to `timestamp`. */
   readonly mixHash: string;
-  /** Unix seconds. */
+  /** The block's Unix time, in seconds. */
   readonly timestamp: number;
   readonly baseFee: bigint;
-  /** The previous set of validators, and the newest one. */
+  /** The previous validator set and the newest one. */
   readonly sets: readonly VoterSet[];
   readonly offline: number;
-  /** The last block with votes in a header up to this one. */
+  /** The latest block whose votes appear in this header or an earlier one. */
   readonly justified: Checkpoint;
-  /** Number of the last block made final by these votes. */
+  /** The number of the latest block that is finalized by the votes in this header and earlier ones. */
   readonly proven: number;
-  /** Votes for this block or an ancestor that no header carries yet. Those for blocks behind it are lost. */
+  /**
+   * The votes for this block or an ancestor that are not in any header yet. While they are pending, later blocks get no
+   * votes.
+   */
   readonly pending: PendingVotes | undefined;
 }
 
 interface PendingVotes {
   readonly rlp: string;
   readonly target: Checkpoint;
-  /** Number of the header that will carry them. */
+  /** The number of the block whose header will contain these votes. */
   readonly due: number;
-  /** Number of the last block that is final with them. */
+  /** The number of the latest block that is final once these votes are counted. */
   readonly proven: number;
 }
 
@@ -51,13 +60,13 @@ interface VoterSet {
 
 const VANITY = concat([toUtf8Bytes("test validators"), new Uint8Array(17)]);
 /**
- * Padding of the seal. BSC has the producer's signature there; here it is the node's own hash, so that all blocks
- * differ.
+ * Pads the header's seal to its full length. BSC puts the block producer's signature in the seal. Here it holds the
+ * node's own block hash instead, so that every block is unique.
  */
 const SEAL_REST = new Uint8Array(33);
 const BLOCK_MS = 450;
 const LAST_MS = 999;
-/** Number of its ancestors whose votes a header may carry. */
+/** A header can contain the votes for any of this many most recent ancestors. */
 const LATEST_VOTES = 3;
 
 const knownValidators = new Map<string, readonly TestValidator[]>();
@@ -69,7 +78,10 @@ function validatorsOf(miner: string): readonly TestValidator[] {
   return known;
 }
 
-/** Converts a node's header into a voted block, from the header and its parent alone. */
+/**
+ * Converts a development node's header into a BSC-style block with votes. The result depends only on the header, its
+ * parent and the rules.
+ */
 export function voteOn(header: RpcHeader, parent: VotedBlock | undefined, rules: EpochRules): VotedBlock {
   const number = Number(header.number);
   const timestamp = Number(header.timestamp);
@@ -104,14 +116,17 @@ export function voteOn(header: RpcHeader, parent: VotedBlock | undefined, rules:
 }
 
 /**
- * Returns the number of the final block while `latest` is the newest: validators have voted, though no header shows it
- * yet.
+ * Returns the number of the finalized block while the given block is the latest one. This counts votes that validators
+ * have already cast but that will only appear in the next header.
  */
 export function finalBehind({ number, pending, proven }: VotedBlock): number {
   return pending?.target.number === number && pending.due === number + 1 ? pending.proven : proven;
 }
 
-/** Returns the votes for a block; undefined if fewer than two thirds vote, since headers carry no such votes. */
+/**
+ * Returns the votes for a block. Returns undefined if fewer than two thirds of the validators vote, because headers
+ * only contain votes that reach that quorum.
+ */
 function votesFor(block: Omit<VotedBlock, "pending">, { lateEvery }: EpochRules): PendingVotes | undefined {
   const { number, hash, sets, offline, justified: source } = block;
   const { validators } = sets.findLast(({ from }) => from <= number) as VoterSet;
@@ -138,7 +153,10 @@ function announcementOf(validators: readonly TestValidator[], turnLength: number
   return concat([toBeHex(validators.length, 1), ...members, toBeHex(turnLength, 1)]);
 }
 
-/** Spreads blocks with the same timestamp over milliseconds as on BSC; the node's clock has seconds only. */
+/**
+ * Returns the milliseconds part of a block's time. The node's clock only has whole seconds, so blocks with the same
+ * timestamp are spaced by BSC's block time.
+ */
 function millisecondsAfter(parent: VotedBlock | undefined, timestamp: number): number {
   return parent?.timestamp === timestamp ? Math.min(Number(parent.mixHash) + BLOCK_MS, LAST_MS) : 0;
 }

@@ -2,10 +2,10 @@ import type { RpcHeader } from "../../protocol/proofs/blockHeader";
 import type { NodeClient, Question } from "./nodeClient";
 import { voteOn, type EpochRules, type VotedBlock } from "./votedBlock";
 
-/** Headers per request while catching up; each costs a signature. */
+/** The number of headers to fetch per request while catching up. Converting each one costs a BLS signature. */
 const HEADERS_AT_ONCE = 50;
 
-/** Maps a node's blocks to blocks with votes in their headers, and back. */
+/** Maps a development node's blocks to BSC-style blocks with validator votes in their headers, and back. */
 export class VotedChain {
   private readonly byNodeHash = new Map<string, VotedBlock>();
   private readonly nodeHashes = new Map<string, string>();
@@ -35,18 +35,19 @@ export class VotedChain {
     return head;
   }
 
-  /** Returns the node's hash of a voted block. */
+  /** Returns the hash that the node uses for a block, given the BSC-style hash that clients see. */
   nodeHash(shown: string): string | undefined {
     return this.nodeHashes.get(shown);
   }
 
-  /** Returns the voted block for a node's hash, if it was converted before. */
+  /** Returns the BSC-style block for one of the node's block hashes, if that block has already been converted. */
   known(nodeHash: string): VotedBlock | undefined {
     return this.byNodeHash.get(nodeHash);
   }
 
   /**
-   * Returns the voted block for a node's hash, and converts it if necessary; undefined if the node does not have it.
+   * Returns the BSC-style block for one of the node's block hashes, converting it if necessary. Returns undefined if
+   * the node does not have the block.
    */
   async find(nodeHash: string): Promise<VotedBlock | undefined> {
     const known = this.known(nodeHash);
@@ -55,7 +56,10 @@ export class VotedChain {
     return header === null ? undefined : this.show(header);
   }
 
-  /** Converts a node's header, one at a time, since each block's hash depends on its parent's. */
+  /**
+   * Converts one of the node's headers into a BSC-style block. Conversions run one at a time, because each block's hash
+   * depends on its parent's.
+   */
   show(header: RpcHeader): Promise<VotedBlock> {
     const known = this.known(String(header.hash));
     if (known !== undefined) return Promise.resolve(known);
@@ -79,7 +83,7 @@ export class VotedChain {
       .at(-1) as VotedBlock;
   }
 
-  /** Reads many headers at once, as long as they continue the known chain. */
+  /** Fetches and converts the headers before block `end` in batches, for as long as they extend the known chain. */
   private async catchUp(end: number): Promise<void> {
     for (let from = this.latest === undefined ? 0 : this.latest.number + 1; from < end; from += HEADERS_AT_ONCE) {
       const numbers = Array.from({ length: Math.min(HEADERS_AT_ONCE, end - from) }, (_, index) => from + index);

@@ -5,14 +5,17 @@ import type { LocalNode } from "./nodes";
 
 const CLOSED: readonly unknown[] = ["ECONNRESET", "EPIPE"];
 const SEND = "eth_sendRawTransaction";
-/** Calls that may be repeated. A signed transaction is executed once; one that the node signs would be twice. */
+/**
+ * Matches the methods that are safe to retry. A signed transaction can only execute once, but one that the node signs
+ * would execute twice.
+ */
 const REPEATABLE = /^(eth_(?!sendTransaction)|evm_mine$)/;
-/** Time in which the other closed connections are noticed, too. */
+/** The pause before a retry, which gives Node time to notice any other closed connections. */
 const NOTICE_MS = 50;
 
 type CallParameters = unknown[] | Record<string, unknown>;
 
-/** Provider of a local node. */
+/** An ethers provider for a local development node. */
 export class LocalProvider extends ReceiptProvider {
   /** True while each transaction sent here is mined at once, in addition to the timed blocks. */
   minesAtOnce = true;
@@ -33,7 +36,10 @@ export class LocalProvider extends ReceiptProvider {
     return result;
   }
 
-  /** A connection may be closed while this process computes and does not notice it. */
+  /**
+   * Sends a request, and retries it once if the connection was closed. The node can close a connection while this
+   * process is too busy to notice.
+   */
   private async sendAgainIfClosed(method: string, params: CallParameters): Promise<unknown> {
     try {
       return await super.send(method, params);

@@ -18,13 +18,15 @@ export interface LocalNode {
   readonly pid: number;
   /** Ends the process; resolves when it has exited. */
   stop(): Promise<void>;
-  /** Makes a JSON-RPC call; throws on an error answer. */
+  /** Makes a JSON-RPC call. Throws if the node responds with an error. */
   rpc<Result = unknown>(method: string, params?: readonly unknown[]): Promise<Result>;
 }
 
 export interface NodeOptions {
   readonly chainId: number;
-  /** Seconds between blocks, may be a fraction; by default each transaction is mined at once. */
+  /**
+   * The number of seconds between blocks, which can be fractional. By default, each transaction is mined immediately.
+   */
   readonly blockTime?: number;
   readonly hardfork?: string;
 }
@@ -39,13 +41,19 @@ export interface HardhatNodeOptions extends NodeOptions {
 export interface AnvilOptions extends NodeOptions {
   /** Blocks per epoch: `finalized` trails `latest` by two epochs. */
   readonly slotsInAnEpoch?: number;
-  /** Blocks behind the head whose state is needed. Default, and at most: 1,800. */
+  /**
+   * The number of blocks before the latest one whose state must stay available. The default and the maximum are both
+   * 1,800.
+   */
   readonly retainedStates?: number;
   readonly args?: readonly string[];
 }
 
 const START_TIMEOUT_MS = 120_000;
-/** Anvil's own limit. Each file has the whole state of a block: 2 MB, with all contracts. */
+/**
+ * Anvil's own limit on persisted states. Each file holds the entire state at one block, which is 2 MB with all
+ * contracts deployed.
+ */
 const MAX_STATE_FILES = 3_600;
 /** Matches the errors of Node, and of anvil on Linux, macOS and Windows. */
 const PORT_IN_USE = /address already in use|os error 10048/i;
@@ -53,12 +61,17 @@ const PORT_IN_USE = /address already in use|os error 10048/i;
 const WINDOWS_CTRL_C = 0xc000013a;
 const REPOSITORY = resolve(__dirname, "../..");
 
-/** Ports below those that a system gives to outgoing connections, any of which could take one before its server listens. */
+/**
+ * The range from which free ports are chosen. It lies below the ephemeral range, because an outgoing connection could
+ * take an ephemeral port before the server listens on it.
+ */
 const PORTS = { first: 11_000, count: 21_000 } as const;
-/** Counts on, so that this process gives no port twice. */
+/**
+ * The offset of the next port to try. It only increases, so that this process does not hand out the same port twice.
+ */
 let nextPort = randomInt(PORTS.count);
 
-/** Returns a port that is free at both addresses of `localhost`: the wanted one if possible. */
+/** Returns a port that is free on both the IPv4 and the IPv6 address of `localhost`. It prefers the port `wanted`. */
 export async function freePort(wanted = 0): Promise<number> {
   for (let tried = 0; tried < PORTS.count; tried++) {
     const port = (tried === 0 && wanted) || PORTS.first + (nextPort++ % PORTS.count);
@@ -68,7 +81,7 @@ export async function freePort(wanted = 0): Promise<number> {
   throw new Error("no port of localhost is free");
 }
 
-/** Listens for a moment, and returns the code of a failure. */
+/** Briefly listens on a port. Returns the error code if that fails, or undefined if the port is free. */
 async function probe(port: number, host: string): Promise<string | undefined> {
   const server = createServer().listen(port, host);
   return once(server, "listening").then(
@@ -127,7 +140,7 @@ async function start(
 
   const url = `http://127.0.0.1:${port}`;
   await untilReady(url, child, () => errors);
-  // Otherwise its callers see only closed connections.
+  // Report an unexpected exit, because callers would otherwise only see closed connections.
   child.once("close", (code, signal) => {
     if (!child.killed && signal !== "SIGINT" && code !== WINDOWS_CTRL_C) {
       process.stderr.write(`the node at ${url} ended with ${signal ?? `code ${code}`}: ${errors}\n`);
@@ -169,18 +182,18 @@ function startAnvilOn(port: number, program: string, options: AnvilOptions): Pro
   args.push("--hardfork", options.hardfork ?? "prague");
   if (options.blockTime !== undefined) args.push("--block-time", `${options.blockTime}`);
   if (options.slotsInAnEpoch !== undefined) args.push("--slots-in-an-epoch", `${options.slotsInAnEpoch}`);
-  // By default old states go to the user's home folder, where a killed anvil leaves them.
+  // By default, anvil writes old states to the user's home folder, and leaves them there if it is killed.
   const states = mkdtempSync(join(tmpdir(), "anvil-"));
   const cleanUp = (): void => rmSync(states, { recursive: true, force: true, maxRetries: 3 });
-  // Twice as many, because a reader's head may lag.
+  // Retain twice as many states as requested, because a client's view of the latest block may lag.
   const files = Math.min(2 * (options.retainedStates ?? Infinity), MAX_STATE_FILES);
   args.push("--cache-path", states, "--max-persisted-states", `${files}`, ...(options.args ?? []));
   return start(program, args, port, options.chainId, {}, cleanUp);
 }
 
 /**
- * Runs an action while anvil mines no block: a block mined during `anvil_reorg` would lose its state.
- * @param blockTime Whole seconds between the blocks afterwards.
+ * Pauses anvil's interval mining while an action runs. A block that is mined during `anvil_reorg` would lose its state.
+ * @param blockTime The block time to restore afterwards, in whole seconds.
  */
 export async function betweenBlocks<Result>(
   node: LocalNode,

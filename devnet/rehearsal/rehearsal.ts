@@ -19,7 +19,10 @@ const BLOCK_SECONDS = 0.45;
 const INITIAL_BALANCE = parseEther("1000");
 const OPERATORS = 5;
 
-/** A chain to rehearse a live deployment on: the id, gas rules and block time of BSC's testnet, a Safe, and funded accounts. */
+/**
+ * Runs a local chain on which to rehearse a live deployment. It has the chain ID, gas rules and block time of BSC's
+ * testnet, a Safe, and funded accounts.
+ */
 async function runChain(signal: AbortSignal): Promise<void> {
   const { values, positionals: accounts } = parseArgs({
     options: { port: { type: "string" }, "chain-id": { type: "string", default: `${TESTNET}` } },
@@ -70,7 +73,7 @@ async function runChain(signal: AbortSignal): Promise<void> {
   await stop();
 }
 
-/** Values of a network that its file leaves empty, and a deployment needs. */
+/** Generates values for the required deployment settings that the network file leaves empty. */
 function missingSettings(network: string, guardian: string): Readonly<Record<string, string>> {
   const { settings } = networkSettings(network, {});
   const account = (): string => Wallet.createRandom().address;

@@ -5,7 +5,10 @@ import { executeBatch } from "./safe";
 const USAGE = "usage: npm run rehearsal -- safe [--days 2] batch.json";
 const DAY = 86_400;
 
-/** The owners of a rehearsal's Safe sign and execute a file of its Transaction Builder, some days later where that is asked for. */
+/**
+ * Executes a Safe Transaction Builder file on the rehearsal chain, signed by the owners of its Safe. With `--days`, it
+ * first moves the chain's clock forward.
+ */
 export async function rehearseSafe(args: string[]): Promise<void> {
   const { values, positionals } = parseArgs({
     args,

@@ -22,13 +22,15 @@ const [SINGLETON, FACTORY, MULTI_SEND] = [
 ];
 const DELEGATE_CALL = 1;
 
-/** Two of three sign. Their keys are known: for chains on this machine. */
+/**
+ * The test Safe needs signatures from two of its three owners. Their keys are public, so use it only on local chains.
+ */
 const THRESHOLD = 2;
 const OWNERS = ["one", "two", "three"].map((name) => new Wallet(id(`owner ${name}`)));
-// Signatures stand in the order of their addresses.
+// Safe requires signatures to be sorted by owner address.
 OWNERS.sort((one, other) => (BigInt(one.address) < BigInt(other.address) ? -1 : 1));
 
-/** Creates a Safe from the real contracts; returns its address. */
+/** Deploys a Safe from the official contracts, and returns its address. */
 export async function createSafe(sender: Signer): Promise<string> {
   const singleton = await create(SINGLETON, sender);
   const factory = await create(FACTORY, sender);
@@ -42,8 +44,8 @@ export async function createSafe(sender: Signer): Promise<string> {
 }
 
 /**
- * Executes a file of the Transaction Builder as that app does: all of its calls in one transaction of the Safe that it names. Then
- * removes it: the next step begins a new one.
+ * Executes a Safe Transaction Builder file as that app does, with all of its calls in one transaction of the Safe that
+ * the file specifies. It then deletes the file, so that the next step starts a new one.
  */
 export async function executeBatch(sender: Signer, path: string): Promise<void> {
   const { meta, transactions } = JSON.parse(await readFile(path, "utf8")) as SafeBatch;
@@ -57,7 +59,10 @@ export async function executeBatch(sender: Signer, path: string): Promise<void> 
   await rm(path);
 }
 
-/** Has a Safe's owners sign its next call. Returns the Safe's own hash of it, and a function that executes it. */
+/**
+ * Signs a Safe's next transaction with its owners' keys. Returns the Safe transaction hash and a function that executes
+ * the transaction.
+ */
 export async function signBySafe(
   sender: Signer,
   address: string,

@@ -5,17 +5,23 @@ import { address as account } from "../../runtime/json";
 import { Mutex } from "../../sdk/mutex";
 
 const faucetBody = z.strictObject({ address: account });
-/** More than a signer set's week, which `passTime` relies on. */
+/**
+ * The body of a request to move the clock. The minimum of 8 days exceeds the week for which a signer set is valid,
+ * which `passTime` relies on.
+ */
 const clockBody = z.strictObject({ days: z.int().min(8).max(3_650) });
 const jobParams = z.strictObject({ job: z.coerce.number() });
 
-/** Powers over a local network that its pages offer. */
+/** The controls that the web app offers on a local network: a faucet, and moving the clock forward. */
 export interface Controls {
   giveTestFunds(address: string): Promise<void>;
   passDays(days: number): Promise<void>;
 }
 
-/** Adds faucet and clock. They take longer than a request may, so each is a job that the page polls; one runs at a time. */
+/**
+ * Adds the routes for the faucet and the clock. These actions can outlast an HTTP request, so each one runs as a job
+ * that the web app polls. Jobs run one at a time.
+ */
 export function controlRoutes(app: FastifyInstance, controls: () => Controls | undefined): void {
   const jobs: { readonly isDone: boolean; readonly failure?: string }[] = [];
   const mutex = new Mutex();

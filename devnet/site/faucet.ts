@@ -3,17 +3,20 @@ import { AMPLE_GAS } from "../economy";
 import { ACCOUNTS, type LocalChains } from "../network";
 import type { LocalTokens } from "../tokens";
 
-/** Enough for a node of each kind. */
+/** The amounts that one faucet request sends. The BNB is enough to stake one cellular node and one core node. */
 const GIFT = {
   home: parseEther("110"),
   remote: parseEther("10"),
   cos: parseEther("10000"),
   token: parseEther("100"),
 } as const;
-/** Gifts that the faucet can make. */
+/** The number of requests that the faucet is funded for. */
 const GIFTS = 5_000n;
 
-/** Gives the faucet its coins, GOLD and FROST. Call it before relayers run: it changes balances without a block. */
+/**
+ * Funds the faucet with native tokens, GOLD and FROST. Call it before the relayers start, because it changes balances
+ * outside of a block.
+ */
 export async function fillFaucet({ home, remote }: LocalChains, { gold, frost }: LocalTokens): Promise<void> {
   const faucet = await home.account(ACCOUNTS.faucet).getAddress();
   for (const { node } of [home, remote]) {
@@ -25,14 +28,14 @@ export async function fillFaucet({ home, remote }: LocalChains, { gold, frost }:
   }
 }
 
-/** Sends an account coins on both chains, and all tokens at home. */
+/** Sends an account native tokens on both chains, and COS, GOLD and FROST on the home chain. */
 export async function giveTestFunds(
   { home, remote }: LocalChains,
   { gold, frost, cos }: LocalTokens,
   to: string,
 ): Promise<void> {
   const [atHome, atRemote] = [home.account(ACCOUNTS.faucet), remote.account(ACCOUNTS.faucet)];
-  // A gift that failed has left a gap in the nonces.
+  // Reset the nonces, because an earlier request that failed may have left a gap.
   for (const faucet of [atHome, atRemote]) faucet.reset();
   const sent = [
     await atHome.sendTransaction({ to, value: GIFT.home }),

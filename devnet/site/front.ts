@@ -13,7 +13,7 @@ import { LOCAL } from "../differences";
 import { freePort } from "../nodes/nodes";
 import { controlRoutes, type Controls } from "./controlRoutes";
 
-/** Default port of the pages; if it is taken, another one is used. */
+/** The web app's default port. If it is in use, another port is chosen. */
 const PORT = 7_480;
 const NOWHERE = "http://127.0.0.1:9";
 export const NAME = "local network";
@@ -21,26 +21,30 @@ export const NAME = "local network";
 const STEPS = ["the contracts", "relayers and game server"] as const;
 
 /**
- * The address of a local network, in the place of a public site's proxy. Until the site runs it serves the pages itself,
- * with the progress of the start. It also has the faucet and the clock, under `/local`.
+ * The HTTP entry point of a local network, which stands in for a public site's reverse proxy. Until the site is
+ * running, it serves the web app itself and reports the startup progress. It also serves the faucet and the clock under
+ * `/local`.
  */
 export interface Front {
-  /** URL such as `http://localhost:7480`; passkeys do not work at 127.0.0.1. */
+  /** The URL, such as `http://localhost:7480`. It uses `localhost` because passkeys do not work at 127.0.0.1. */
   readonly url: string;
-  /** Unix milliseconds of the first answer. */
+  /** The Unix time, in milliseconds, of the server's first response. */
   readonly respondedAt: number;
-  /** Reports to the pages that a part of the network has started. */
+  /** Reports to the web app that a startup step has finished. */
   done(step: (typeof STEPS)[number]): void;
-  /** Passes requests on to the site's web process, from now on. */
+  /** Starts forwarding requests to the site's web server. */
   open(site: string, controls: Controls): Promise<void>;
-  /** Tells the pages that the chains' clocks were moved. */
+  /** Reports to the web app that the chains' clocks were moved forward by `seconds`. */
   moved(seconds: number): void;
-  /** Tells the pages that an owner is a program. */
+  /** Reports to the web app that the account `owner` is a bot. */
   markBot(owner: string): void;
   stop(): Promise<void>;
 }
 
-/** Builds the web app if it is stale, and listens. @param port 0 for any free one. */
+/**
+ * Rebuilds the web app if it is stale, and starts the local proxy.
+ * @param port The preferred port, or 0 for any free port.
+ */
 export async function startFront(port = PORT): Promise<Front> {
   const [chosen, appDirectory] = await Promise.all([freePort(port), ensureBuilt("web")]);
   const steps = STEPS.map((name) => ({ name, done: false }));
@@ -56,13 +60,13 @@ export async function startFront(port = PORT): Promise<Front> {
   );
   controlRoutes(own, () => opened?.controls);
   await own.ready();
-  // Shorter than the web process keeps a connection.
+  // This timeout is shorter than the web server's keep-alive timeout.
   const agent = new Agent({ keepAlive: true, timeout: 4_000 });
   const server = createServer((asked, response) => {
     if (opened === undefined || /^\/(local\/|network$)/.test(asked.url ?? "")) own.routing(asked, response);
     else pass(asked, response, opened.site, agent);
   });
-  // As long as the web process: a busy client would otherwise send into a connection that is being closed.
+  // Match the web server's timeout, or a busy client could send a request on a connection that is being closed.
   server.keepAliveTimeout = own.server.keepAliveTimeout;
   const tunnels = new Set<Duplex>();
   server.on("upgrade", (asked, socket) => {
@@ -105,7 +109,7 @@ function pass(asked: IncomingMessage, response: ServerResponse, site: string, ag
   asked.pipe(sent);
 }
 
-/** Passes a WebSocket on. */
+/** Forwards a WebSocket connection to the site. */
 function tunnel({ url, headers }: IncomingMessage, socket: Duplex, site: string): void {
   const { hostname, port } = new URL(site);
   const upstream = connect(Number(port), hostname).setNoDelay();

@@ -15,20 +15,23 @@ import type { LocalTokens } from "../tokens";
 import { NAME } from "./front";
 import { until } from "./passTime";
 
-/** `npm run site -- run` on a local network. */
+/** A site that runs on a local network, as started by `npm run site -- run`. */
 export interface LocalSite {
-  /** URL of its web process. */
+  /** The URL of the site's web server. */
   readonly url: string;
   /** Resolves when the sequencer, which is the slowest service to start, accepts connections. */
   listening(): Promise<void>;
-  /** Resolves when all services work. */
+  /** Resolves when all services report that they are ready. */
   ready(): Promise<void>;
-  /** Kills a service, and keeps the supervisor from starting it again until `meanwhile` has ended. */
+  /** Kills a service, and prevents the supervisor from restarting it until `meanwhile` has finished. */
   without(service: string, meanwhile: () => Promise<void>): Promise<void>;
   stop(): Promise<void>;
 }
 
-/** Writes `site/site.yaml` into the network's folder, and runs the site. Resolves when it has paid its bond. */
+/**
+ * Writes `site/site.yaml` into the network's folder and starts the site. Resolves once the site has paid its sequencer
+ * bond.
+ */
 export async function startLocalSite(
   chains: LocalChains,
   tokens: LocalTokens,

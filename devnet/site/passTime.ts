@@ -10,13 +10,13 @@ const TIMEOUT_MS = 120_000;
 const OPEN_PERIOD_SLOT = "0x0";
 /** Storage slot whose first four bytes are `Liveness._unpaidChecks`. */
 const UNPAID_CHECKS_SLOT = "0x1";
-/** Periods that the relayers close after a move of the clock. */
+/** The number of reward periods that are left for the relayers to close after the clock has been moved. */
 const CLOSED_PERIODS = 2n;
 
 /**
- * Moves both chains' clocks ahead by more than a week, and makes up for what relayers and sequencer would have done
- * meanwhile. Resolves when rewards, messages and layer 2 work again.
- * @param onMoved Is told each move, in seconds.
+ * Moves both chains' clocks forward by more than a week, and catches up on the work that the relayers and the sequencer
+ * would have done in that time. Resolves when rewards, cross-chain messages and layer 2 work again.
+ * @param onMoved Called with the number of seconds each time the clocks are moved.
  */
 export async function passTime(
   network: LocalNetwork,
@@ -24,15 +24,15 @@ export async function passTime(
   onMoved: (seconds: number) => void,
 ): Promise<void> {
   const move = async (by: number): Promise<void> => {
-    // Away first: it refuses an epoch that ends more than a week after its own time.
+    // Move the remote chain first, because it rejects an epoch that expires more than a week after its own time.
     for (const { node } of [network.remote, network.home]) {
       await node.rpc("evm_increaseTime", [by]);
       await node.rpc("evm_mine");
     }
     onMoved(by);
   };
-  // Challengers freeze a rollup that was silent for days, so they must not run until there is a batch of the new time.
-  // They are restarted instead of paused, because Windows has no signal that pauses a process.
+  // Challengers freeze a rollup that has had no batch for days, so stop them until a batch is posted at the new time.
+  // They are restarted instead of paused, because Windows cannot pause a process.
   const running = network.relayers.filter((relayer) => relayer.isRunning());
   await Promise.all(running.map((relayer) => relayer.kill()));
   try {
@@ -45,7 +45,10 @@ export async function passTime(
   await skipPeriods(network, move);
 }
 
-/** Both signer sets have expired. The relayers publish a new one at home; away only the multisig can restore it. */
+/**
+ * Renews the signer sets of both chains, which expired when the clocks moved. The relayers publish a new set on the
+ * home chain, but only the multisig can restore it on the remote chain.
+ */
 async function restoreSigners({ home, remote }: LocalChains, move: (seconds: number) => Promise<void>): Promise<void> {
   const registry = present(home.deployment.validatorRegistry);
   const { timestamp } = present(await home.provider.getBlock("latest"));
@@ -58,7 +61,7 @@ async function restoreSigners({ home, remote }: LocalChains, move: (seconds: num
 
   const { accessManager, gateway, parameters } = remote.deployment;
   const multisig = remote.account(ACCOUNTS.multisig);
-  // Tasks use this account, too.
+  // Reset the nonce, because Hardhat tasks use this account too.
   multisig.reset();
   const data = gateway.interface.encodeFunctionData("restoreEpoch", [await latest()]);
   await (await accessManager.connect(multisig).schedule(gateway, data, 0)).wait();
@@ -67,9 +70,12 @@ async function restoreSigners({ home, remote }: LocalChains, move: (seconds: num
 }
 
 /**
- * Rewards are settled once all periods are closed, one per transaction, and two years have a million local periods.
- * So this writes the counter; the relayers close the last ones, which pays for the whole time. No sample counts for it:
- * a validator that had no time to add its signature before a move would be absent for the whole time.
+ * Skips the reward periods that elapsed when the clocks moved. Rewards are only paid once all periods are closed, which
+ * takes one transaction each, and two years contain a million local periods. This function therefore writes the period
+ * counter directly to storage. The relayers then close the last periods, which pays the rewards for the whole time.
+ *
+ * It also clears the count of unpaid liveness checks. Otherwise, a validator that had no time to add its signature
+ * before the clocks moved would count as offline for the whole time.
  */
 async function skipPeriods({ home }: LocalChains, move: (seconds: number) => Promise<void>): Promise<void> {
   const [liveness, delegation] = [present(home.deployment.liveness), present(home.deployment.delegation)];
@@ -79,12 +85,12 @@ async function skipPeriods({ home }: LocalChains, move: (seconds: number) => Pro
   const others = dataSlice(await home.provider.getStorage(address, UNPAID_CHECKS_SLOT), 4);
   await home.node.rpc("hardhat_setStorageAt", [address, UNPAID_CHECKS_SLOT, zeroPadValue(others, 32)]);
   await home.node.rpc("hardhat_setStorageAt", [address, OPEN_PERIOD_SLOT, toBeHex(period, 32)]);
-  // The latest block's state no longer matches its root: bury it before it is the final one for long.
+  // The latest block's state no longer matches its state root, so mine past it before it stays the finalized block.
   for (let blocks = 0; blocks < 3; blocks++) await home.node.rpc("evm_mine");
   await until("the validators' rewards", async () => (await delegation.nextRewardEpoch()) > period);
 }
 
-/** Makes the sequencer post, by a deposit, and waits until the batch is in a final block. */
+/** Makes a deposit so that the sequencer posts a batch, and waits until that batch is in a finalized block. */
 async function postBatch({ home }: LocalChains): Promise<void> {
   const { rollup, vault } = present(home.deployment.rollup);
   const faucet = home.account(ACCOUNTS.faucet);
@@ -95,7 +101,7 @@ async function postBatch({ home }: LocalChains): Promise<void> {
   await until("a batch of layer 2", async () => (await rollup.head({ blockTag: "finalized" })).queue >= queueLength);
 }
 
-/** Polls until `isDone`; throws after two minutes. */
+/** Polls until `isDone` returns true. Throws after `timeoutMs`, which defaults to two minutes. */
 export async function until(what: string, isDone: () => Promise<boolean>, timeoutMs = TIMEOUT_MS): Promise<void> {
   const deadline = performance.now() + timeoutMs;
   while (!(await isDone())) {

@@ -26,9 +26,14 @@ export interface PlaygroundOptions extends Pick<
   LocalNetworkOptions,
   "directory" | "onProgress" | "challengeSeconds" | "pollMs" | "endpointsOf" | "useAnvil"
 > {
-  /** Returns the compiled contracts; called after the pages have started, because it may have to compile. */
+  /**
+   * Returns the compiled contracts. It is called after the web app has started, because it may have to compile them.
+   */
   readonly artifacts: () => Promise<ArtifactSource>;
-  /** A front that is already listening, which the playground then owns. By default, one is started on a free port. */
+  /**
+   * A local proxy that is already listening. The playground takes ownership and stops it. By default, one is started on
+   * a free port.
+   */
   readonly front?: Front;
   /** The optional applications to deploy. Default: all of them. */
   readonly apps?: readonly LocalApplication[];
@@ -40,18 +45,21 @@ export interface Playground {
   readonly webApp: Front;
   readonly site: LocalSite;
   readonly tokens: LocalTokens;
-  /** Offers the samples' items, once, as `cos-gamenet items` does. */
+  /** Lists the sample games' items for sale, as `cos-gamenet items` does. Repeated calls have no further effect. */
   stockShop(): Promise<void>;
   /**
-   * Fills an application with examples, once.
+   * Seeds an application with example data. Repeated calls have no further effect.
    *
-   * @param pass Moves the chain's clock forward. By default, a seed waits for the time to pass.
+   * @param pass Moves the chain's clock forward. By default, seeding waits for the time to pass.
    */
   seed(name: ApplicationName, pass?: Seeding["pass"]): Promise<void>;
   stop(): Promise<void>;
 }
 
-/** Serves the pages, then starts the network and its site behind them; the pages show the progress. */
+/**
+ * Starts serving the web app, and then starts the local network and its site. The web app shows the startup progress in
+ * the meantime.
+ */
 export async function startPlayground({ artifacts, front, ...given }: PlaygroundOptions): Promise<Playground> {
   const { onProgress, apps = LOCAL_APPLICATIONS } = given;
   const webApp = front ?? (await startFront(0));

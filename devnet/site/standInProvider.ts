@@ -9,14 +9,17 @@ import { RETURN_PATH, type ProviderName } from "../../protocol/api/identity";
 const CLIENT = "site";
 const SECONDS = 600;
 
-/** An OpenID provider that plays Google or Apple. */
+/** A mock OpenID provider that stands in for Google or Apple. */
 export interface StandIn {
-  /** Its part of `identity` in `site.yaml`. */
+  /** The provider's settings for the `identity` section of `site.yaml`. */
   readonly settings: object;
   stop(): Promise<void>;
 }
 
-/** Starts a provider that believes any name. As Apple it wants a signed client secret. */
+/**
+ * Starts a mock OpenID provider that signs in any name without a password. When it stands in for Apple, it requires a
+ * signed client secret.
+ */
 export async function startStandIn(name: ProviderName, site: string, directory: string): Promise<StandIn> {
   const { privateKey, publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const secret = name === "apple" ? privateKey.export({ type: "pkcs8", format: "pem" }) : randomUUID();
@@ -58,7 +61,7 @@ async function listenerOf(
   provider.Client.prototype.compareClientSecret = isSecret;
   const handle = provider.callback();
   return async (request, response) => {
-    // It asks for a name each time.
+    // Drop the session cookie, so that the provider prompts for a name on every login.
     request.headers.cookie = request.headers.cookie?.replace(/\b_session[^;]*;? ?/g, "") ?? "";
     const { pathname, searchParams } = new URL(request.url ?? "", issuer);
     if (!pathname.startsWith("/interaction/")) return handle(request, response);
@@ -77,7 +80,7 @@ async function listenerOf(
   };
 }
 
-/** True for a live client secret of Apple's kind. */
+/** Returns true if `token` is a valid, unexpired client secret in Apple's format, a JWT signed with `key`. */
 function isSignedBy(key: KeyObject, token: string, issuer: string): boolean {
   const [header, payload = "", signature = ""] = token.split(".");
   const signed = Buffer.from(`${header}.${payload}`);

@@ -6,7 +6,10 @@ import { endWithParent } from "../endWithParent";
 import { freePort } from "../nodes/nodes";
 import { until } from "./passTime";
 
-/** Runs `npm run site -- private`; resolves when it has asked the site for each file that the index names. */
+/**
+ * Starts a self-hosted mirror with `npm run site -- private`. Resolves once the mirror has requested every file that
+ * the indexer lists from the site.
+ */
 export async function startPrivateServer(site: string, directory: string, owner?: string) {
   const port = await freePort();
   const options = ["--site", site, "--directory", directory, "--port", `${port}`, ...(owner ? ["--owner", owner] : [])];

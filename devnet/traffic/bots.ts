@@ -29,12 +29,14 @@ import { watch } from "../../sdk/site/watch";
 import type { Front } from "../site/front";
 
 const TIMEOUT_MS = 60_000;
-/** Enough for one person at a table of six. */
+/** The number of bots, which is enough to fill a table of six for one human player. */
 const BOTS = 5;
-/** Seconds for which a person waits for another one, before programs sit down. */
+/** The number of seconds for which a player waits for a human opponent before bots join. */
 const ALONE_SECONDS = 4;
 const LOOK_MS = 2_000;
-/** Time for which a program's wish waits: for the person who was seen, or for a rematch. */
+/**
+ * How long a bot's matchmaking ticket stays open while it waits for the player it saw in the lobby, or for a rematch.
+ */
 const MATCHMAKING_MS = 25_000;
 
 const PLAYERS: Readonly<Record<GameName, (table: BoardTable, thinkMs?: number) => Promise<void>>> = {
@@ -47,7 +49,7 @@ const PLAYERS: Readonly<Record<GameName, (table: BoardTable, thinkMs?: number) =
 const sampleOf = ({ games }: ReadyNetwork, gameId: number): GameName | undefined =>
   (Object.keys(PLAYERS) as GameName[]).find((name) => games[name] === gameId);
 
-/** A guest that plays the sample games through a site, by the code of its pages and boards. */
+/** A bot that plays the sample games through a site, using the same client code as the web app and the game boards. */
 export class Bot {
   private readonly key = Wallet.createRandom();
   private readonly store = memoryKeyStore();
@@ -64,7 +66,10 @@ export class Bot {
     return enter(this.server, await networkOf(this.server), owner, this.store, stake);
   }
 
-  /** Wishes for a table, and plays it until it is paid; undefined if none was found in time. */
+  /**
+   * Submits a matchmaking ticket and plays at the matched table until the game is paid out. Returns undefined if no
+   * match was found in time.
+   */
   async play(ticket: MatchmakingTicket, signal: AbortSignal): Promise<TableView | undefined> {
     const { server, store } = this;
     const [network, player] = [await networkOf(server), await this.enter(BigInt(ticket.stake))];
@@ -97,8 +102,8 @@ export class Bot {
 }
 
 /**
- * Lets two guests get coins, meet in the lobby, and play tic-tac-toe for the site's stake. Returns their addresses.
- * Throws unless they are paid by the result.
+ * Has two bots request test funds, meet in the lobby and play tic-tac-toe for the site's maximum wager. Returns their
+ * addresses. Throws if the payouts do not match the game's result.
  */
 export async function playBotMatch(origin: string): Promise<readonly string[]> {
   const server = serverAt(origin);
@@ -124,19 +129,22 @@ export async function playBotMatch(origin: string): Promise<readonly string[]> {
   return bots.map(({ address }) => address);
 }
 
-/** Gives opponents to people who wait alone at a sample game, and takes their rematches, until `signal`. */
+/**
+ * Runs bots that join players who are waiting for opponents in a sample game, and that accept their rematches. Stops
+ * when `signal` aborts.
+ */
 export async function runBots(webApp: Pick<Front, "url" | "markBot">, signal: AbortSignal): Promise<void> {
   const server = serverAt(webApp.url);
   const [network, idle] = [await networkOf(server), Array.from({ length: BOTS }, () => new Bot(server))];
   for (const { address } of idle) webApp.markBot(address);
-  /** Terms for which programs are on their way, and until when. */
+  /** The table settings for which bots were already sent, each with the time until which no more are sent. */
   const taken = new Map<string, number>();
   const keepPlaying = async (bot: Bot, first: MatchmakingTicket): Promise<void> => {
     for (let ticket = first; ;) {
       const { session } = (await bot.play(ticket, signal).catch(() => undefined)) ?? {};
       if (session === undefined) return void idle.push(bot);
       const owners = session.players.map(({ owner }) => owner);
-      // Programs do not go on among themselves.
+      // Skip the rematch if only bots were playing.
       if (owners.every((owner) => all.includes(owner))) return void idle.push(bot);
       ticket = rematchOf(first, tableName(session), owners);
     }
@@ -153,6 +161,6 @@ export async function runBots(webApp: Pick<Front, "url" | "markBot">, signal: Ab
   }
 }
 
-/** Returns the number of a site's tic-tac-toe in the registry. */
+/** Returns the `GameRegistry` ID of a site's tic-tac-toe game. */
 export const ticTacToeAt = async (origin: string): Promise<bigint> =>
   BigInt((await networkOf(serverAt(origin))).games.TicTacToe ?? 0);

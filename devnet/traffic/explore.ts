@@ -9,7 +9,10 @@ import { serverProver } from "../../web/src/features/explorer/proof/serverProver
 const TIMEOUT_MS = 60_000;
 const POLL_MS = 250;
 
-/** Finds messages with their results through the pages' API, and proves the first by the pages' own code. Throws if it cannot. */
+/**
+ * Waits until the site's API lists the given messages as delivered and acknowledged, and then verifies the first one
+ * with the web app's proof code. Throws if either step fails.
+ */
 export async function findAndProve(
   origin: string,
   ids: readonly string[],
@@ -30,7 +33,7 @@ export async function findAndProve(
   const site = { chainId, rollup, chains: onchain?.chains ?? [] };
   const prover = serverProver(server, { site, trust: { validators: {}, signers: {} }, report: () => undefined });
   const verdict = await proveMessage(prover, await ask<WholeMessage>(server, `/api/messages/${ids[0]}`));
-  // The chain away has no votes.
+  // The remote chain has no validator votes, so "consistent" is the best possible verdict.
   if (verdict.kind !== "consistent") throw new Error(`message ${ids[0]} is not proven: ${JSON.stringify(verdict)}`);
   return { messages, proven: true };
 }

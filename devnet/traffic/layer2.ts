@@ -16,7 +16,7 @@ export interface Layer2Summary {
   readonly transactions: number;
   readonly batches: number;
   readonly certified: number;
-  /** Number of exits paid on layer 1. */
+  /** The number of withdrawals that were paid on layer 1. */
   readonly exits: number;
   /** Gas on layer 1 per transaction on layer 2. */
   readonly gasPerTx: number;
@@ -35,7 +35,7 @@ const MOVES: readonly (readonly [player: 0 | 1, cell: number])[] = [
   [1, 4],
   [0, 2],
 ];
-/** Payments by the winner after the game; they hardly change the price of the batch on layer 1. */
+/** The number of payments that the winner makes after the game. They barely change the batch's cost on layer 1. */
 const PAYMENTS = 200;
 const PAYMENT = parseEther("0.0001");
 const POLL_MS = 250;
@@ -49,8 +49,8 @@ interface Player {
 }
 
 /**
- * Plays a game between two players without BNB on layer 1: alice deposits for them, they play and settle on layer 2,
- * and the winner withdraws a part once the batch is final.
+ * Plays a game between two players who have no BNB on layer 1. Alice deposits for them, and they play and settle on
+ * layer 2. The winner then withdraws part of the balance, which is paid once the batch is final.
  */
 export function playOnLayer2(
   network: LocalNetwork,

@@ -16,10 +16,13 @@ import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { until } from "../site/passTime";
 
 const AMOUNT = parseEther("1000");
-/** Most that all the newcomer's gas may cost. */
+/** The maximum that the new user may spend on gas in total, in wei. */
 const GAS_WEI = parseEther("0.01");
 
-/** Counts for `npm start -- --once`: nodes pledged, transfers that arrived, nodes whose BNB came back. */
+/**
+ * The counts for the summary of `npm start -- --once`: BNB nodes staked, bridge transfers that arrived, and nodes whose
+ * BNB was withdrawn.
+ */
 export interface NewcomerSummary {
   readonly pledged: number;
   readonly bridged: number;
@@ -32,9 +35,10 @@ export function memoryTextStore(): TextStore {
 }
 
 /**
- * Goes a newcomer's way through the pages' own code and server: pledges a node, delegates COS, sends COS away, and two
- * years later brings it back and takes everything out. Throws if anything is missing then.
- * @param mayPassTime Resolves when others no longer need the clocks to run evenly.
+ * Simulates a new user, with the web app's own code and server. The user stakes a BNB node, delegates COS and bridges
+ * COS to the remote chain. Two years later, the user bridges it back and withdraws everything. Throws if any funds are
+ * missing at the end.
+ * @param mayPassTime Resolves when other traffic has finished, so that the clocks can be moved forward.
  */
 export async function holdAsNewcomer(origin: string, mayPassTime: Promise<unknown>): Promise<NewcomerSummary> {
   const user = await newcomer({ origin, fetcher: fetch });
@@ -82,7 +86,10 @@ async function newcomer(server: Server): Promise<ConnectedAccount> {
   );
 }
 
-/** Sends COS from a chain and waits for the result; returns 1 if the amount has arrived. */
+/**
+ * Bridges COS from the chain that `isSource` selects, and waits for the transfer to finish. Returns 1 if the amount
+ * arrived, and 0 otherwise.
+ */
 async function sendCos(user: ConnectedAccount, isSource: (chain: Chain) => boolean): Promise<number> {
   const route = routesOf(user.site).find(({ from }) => from.symbol === "COS" && isSource(from.chain));
   if (route === undefined) throw new Error("COS has no way to the other chain");

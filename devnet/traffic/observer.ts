@@ -4,7 +4,7 @@ import { decodeDelivery } from "../../protocol/crosschain/delivery";
 import type { LocalChain, LocalNetwork } from "../network";
 import type { Exchange } from "./traffic";
 
-/** Value of `IOutbox.statusOf`. */
+/** Message statuses, as returned by `IOutbox.statusOf`. */
 const SUCCEEDED = 2n;
 const FAILED_FINAL = 4n;
 
@@ -16,12 +16,15 @@ export interface ObservedDelivery {
   readonly last: bigint;
   readonly failures: bigint;
   readonly gasUsed: bigint;
-  /** Number of its signatures, and size of the epoch's signer set. */
+  /** The number of signatures in the delivery. `members` is the size of the epoch's signer set. */
   readonly signatures: number;
   readonly members: number;
 }
 
-/** Follows both gateways. All its reports are read from the chains. */
+/**
+ * Tracks the deliveries on both gateways and the status of bridge transfers. Everything that it reports is read from
+ * the chains.
+ */
 export class Observer {
   readonly deliveries: ObservedDelivery[] = [];
   private readonly nextBlock = new Map<LocalChain, number>();
@@ -31,7 +34,7 @@ export class Observer {
     private readonly exchanges: readonly Exchange[],
   ) {}
 
-  /** Reads new events on both chains and updates the exchanges. */
+  /** Reads new events on both chains, and updates the status of the bridge transfers. */
   async poll(): Promise<void> {
     await Promise.all([this.network.home, this.network.remote].map((chain) => this.readDeliveries(chain)));
     await Promise.all(

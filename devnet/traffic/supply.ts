@@ -3,14 +3,20 @@ import { QSC } from "../../protocol/abi/qsc";
 import type { LocalChain, LocalNetwork } from "../network";
 import type { LinkedToken } from "../tokens";
 
-/** Supply of a token on both chains, and the amount in transit: burned, but not yet minted or reclaimed. */
+/**
+ * A token's initial supply, and the amount in transit between the chains, which has been burned but not yet minted or
+ * reclaimed.
+ */
 interface TokenSupply {
   readonly token: LinkedToken;
   readonly created: bigint;
   onTheWay: bigint;
 }
 
-/** Follows tokens by their events and by their supplies, two independent sources that must agree. */
+/**
+ * Checks that bridging preserves each token's supply, by comparing two independent sources: the token's events and its
+ * `totalSupply` on both chains.
+ */
 export class SupplyObserver {
   private readonly nextBlock = new Map<LocalChain, number>();
 
@@ -19,13 +25,16 @@ export class SupplyObserver {
     private readonly tokens: readonly TokenSupply[],
   ) {}
 
-  /** Starts to observe. Call it after the tokens' creation and before the first exchange. */
+  /** Creates an observer. Call this after the tokens are created and before the first bridge transfer. */
   static async start(network: LocalNetwork, tokens: readonly LinkedToken[]): Promise<SupplyObserver> {
     const made = tokens.map(async (token) => ({ token, created: await token.home.totalSupply(), onTheWay: 0n }));
     return new SupplyObserver(network, await Promise.all(made));
   }
 
-  /** Reads the supplies: a line per token, and `unchanged` if each total equals the created amount. */
+  /**
+   * Reads the current supplies. Returns a line of text for each token, and `unchanged`, which is true if every token's
+   * total still equals its initial supply.
+   */
   async poll(): Promise<{ readonly lines: readonly string[]; readonly unchanged: boolean }> {
     const { home, remote } = this.network;
     const [atHome, atRemote] = await Promise.all([this.follow(home), this.follow(remote)]);
@@ -65,7 +74,7 @@ export class SupplyObserver {
   }
 }
 
-/** Formats an amount in whole coins, with grouped digits. */
+/** Formats a wei amount in whole tokens, with thousands separators. */
 function amount(wei: bigint): string {
   return formatEther(wei)
     .replace(/\.0$/, "")

@@ -5,14 +5,14 @@ import { interoperableAddress, messageIdSeq } from "../../protocol/crosschain/me
 import { ACCOUNTS, type LocalChain, type LocalNetwork } from "../network";
 import type { LinkedToken } from "../tokens";
 
-/** An exchange and its progress, as read from both chains. */
+/** A bridge transfer and its progress, as read from both chains. */
 export interface Exchange {
   readonly from: LocalChain;
   readonly to: LocalChain;
   readonly symbol: string;
   readonly sendId: string;
   readonly seq: bigint;
-  /** Time of `performance.now()` at the send. */
+  /** The value of `performance.now()` when the transfer was sent. */
   readonly sentAt: number;
   status: "sent" | "executed" | "failed" | "acknowledged" | "reclaimed";
   /** Milliseconds from inclusion on the source to the observed delivery on the target. */
@@ -20,12 +20,15 @@ export interface Exchange {
 }
 
 /**
- * Fixed gas limit: an estimate in the same second as the holder's last checkpoint misses a storage slot that is written
- * a second later.
+ * A fixed gas limit. An estimate made in the same second as the holder's last checkpoint misses a storage slot that the
+ * transaction writes if it is mined a second later.
  */
 const MAX_GAS = 500_000n;
 
-/** Burns one token on `from` for alice (home) or bob (away), to be minted for the other one. */
+/**
+ * Bridges one token from the chain `from` to the chain `to`. Alice sends to bob from the home chain, and bob sends to
+ * alice from the remote chain.
+ */
 export async function exchange(
   token: LinkedToken,
   from: LocalChain,
@@ -51,7 +54,10 @@ export async function exchange(
   };
 }
 
-/** Reclaims the burned tokens of a failed exchange on the source. Callable by anyone; here the issuer does it. */
+/**
+ * Reclaims the burned tokens of a failed bridge transfer on the source chain. Anyone can do this, and here the issuer
+ * does.
+ */
 export async function reclaim(token: LinkedToken, failed: Exchange, network: LocalNetwork): Promise<void> {
   const qsc = failed.from === network.home ? token.home : token.remote;
   const sent = await qsc.qcpReclaim(failed.sendId, { gasLimit: MAX_GAS });

@@ -18,7 +18,7 @@ export function onScreen(view: string, columns: number): string {
   return `\x1b[2J\x1b[H${lines.join("\n")}\n`;
 }
 
-/** Renders the live view as text: chains, lanes, deliveries, the last exchanges. */
+/** Renders the live terminal view, which shows the chains, lanes, deliveries and most recent bridge transfers. */
 export async function renderView(
   network: LocalNetwork,
   webApp: string,

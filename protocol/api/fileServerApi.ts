@@ -2,43 +2,49 @@ import { BLOCK_BYTES } from "../files/cid";
 
 /* The HTTP interface of a host of files. */
 
-/** The place where the chain names a file. A work is given by its id in `GameAssets`. */
+/**
+ * Identifies what refers to a file on chain: a parcel, a creation, an account or a game. A creation is identified by
+ * its ID in `GameAssets`.
+ */
 export type NamedBy =
   | { readonly parcel: readonly [x: number, y: number] }
   | { readonly creation: bigint | string }
   | { readonly account: string }
   | { readonly game: number };
 
-/** Returns the query of an upload, such as `parcel=3,-2`. */
+/** Returns the query string for a file upload, such as `parcel=3,-2`. */
 export const queryOf = (namedBy: NamedBy): string => Object.entries(namedBy).flat().join("=");
 
-/** Returns the longest time of an upload, in milliseconds: half a minute, and a second for each 100 kB. */
+/** Returns the timeout for an upload, in milliseconds. It is 30 seconds plus one second for every 100 kB. */
 export const uploadMs = (size: number): number => 30_000 + Math.ceil(size / 100);
 
-/** Returns the bytes that a file or a block counts as: a disk takes 4 KiB for the smallest. */
+/**
+ * Returns the storage space that a file or block is charged, in bytes. The minimum is 4 KiB, because even the smallest
+ * file takes that much on disk.
+ */
 export const spaceOf = (size: number): number => Math.max(size, 4_096);
 
-/** Returns the most bytes that hosts keep for a pledge in wei: 1 MiB for each COS. */
+/** Returns the storage quota, in bytes, that file servers grant for a COS stake in wei. It is 1 MiB for each COS. */
 export const spaceFor = (pledge: bigint): number => Number((pledge * BigInt(BLOCK_BYTES)) / 10n ** 18n);
 
-/** A host's answer to `GET /files/:cid/servers`. */
+/** A file server's response to `GET /files/:cid/servers`. */
 export interface FileAvailability {
   readonly isHere: boolean;
-  /** Origins of the host's peers that say that they serve it. */
+  /** The origins of the server's peers that claim to serve the file. */
   readonly peers: readonly string[];
-  /** Absent unless it is here. */
+  /** The file's magnet link. It is absent unless this server has the file. */
   readonly magnet?: string | undefined;
 }
 
-/** A host's answer to `GET /file-server`. Times are Unix milliseconds. */
+/** A file server's response to `GET /file-server`. Times are in Unix milliseconds. */
 export interface FileServerStatus {
   readonly peers: readonly string[];
-  /** CIDs, parcels as `x,y`, and ids of works that its operator refuses. */
+  /** The content that the server's operator has blocked, as CIDs, parcels in the form `x,y`, and creation IDs. */
   readonly denylist: readonly string[];
-  /** Start of its last complete reading of the index. */
+  /** The time at which the server began its last complete read of the indexer's data. */
   readonly readAt?: number | undefined;
-  /** The last `readAt` after which it has asked its peers for each file that it lacks. */
+  /** The latest `readAt` after which the server has requested every missing file from its peers. */
   readonly copiedAt?: number | undefined;
-  /** Files that no peer gave then. */
+  /** The number of files that no peer provided in that round. */
   readonly missing?: number | undefined;
 }

@@ -1,7 +1,10 @@
 import type { Manifest } from "../game/manifest";
 import type { GameName } from "./siteNetwork";
 
-/** File of the built pages that describes the sample games. Their own files are in the folder `files` beside it. */
+/**
+ * The file in the web app's build that describes the sample games. The games' own files are in the `files` folder next
+ * to it.
+ */
 export const SAMPLES_FILE = "samples.json";
 
 /** A game that a site hosts, as listed in the response to `GET /games`. */

@@ -2,32 +2,35 @@ import { id } from "ethers";
 
 /** Path of a site's OpenID issuer. */
 export const IDENTITY_PATH = "/identity";
-/** Path of the portal: the page that is the issuer's authorization endpoint. */
+/** The path of the login portal, the page that serves as the OpenID issuer's authorization endpoint. */
 export const PORTAL_PATH = "/login";
-/** Path to which Google and Apple send a player back. */
+/** The path to which Google and Apple redirect a player after a login. */
 export const RETURN_PATH = "/login/back";
 
-/** Providers whose accounts a player can bind. */
+/** The sign-in providers whose accounts a player can link to their own. */
 export const PROVIDERS = ["google", "apple"] as const;
 export type ProviderName = (typeof PROVIDERS)[number];
 
-/** Values of `acr`: the account's key has signed this login, or a bound account has vouched for it. */
+/**
+ * The values of the OpenID `acr` claim. `key` means that the account's own key signed the login. `bound` means that the
+ * player signed in with a linked Google or Apple account.
+ */
 export const ACR = { key: "key", bound: "bound" } as const;
 
-/** Time for which a signature is accepted. */
+/** The number of seconds for which a signed login message is valid. */
 export const PROOF_SECONDS = 600;
 
-/** The service's part of a message to sign. */
+/** The fields of a login message that the identity service chooses. */
 export interface Challenge {
   readonly nonce: string;
-  /** Unix seconds. */
+  /** The time at which the challenge was issued, in Unix seconds. */
   readonly issuedAt: number;
 }
 
-/** The answer to `POST /identity/challenge`. */
+/** The response to `POST /identity/challenge`. */
 export interface Greeting extends Challenge {
   readonly providers: readonly ProviderName[];
-  /** The game's redirect with an error, if its request is refused. */
+  /** If the game's authorization request was rejected, the URL that redirects back to the game with the error. */
   readonly rejection?: string | undefined;
 }
 
@@ -37,42 +40,47 @@ export interface Proof extends Challenge {
   readonly signature: string;
 }
 
-/** A login at a provider. Only the browser that began it has `flow`. */
+/** The result of a login at Google or Apple. Only the browser that started the login knows `flow`. */
 export interface ProviderResponse {
   readonly provider: ProviderName;
   readonly flow: string;
-  /** The provider's parameters, form-encoded. */
+  /** The parameters that the provider returned, form-encoded. */
   readonly response: string;
 }
 
 /** An entry of an account's audit log. */
 export interface LogEntry {
-  /** Unix seconds. */
+  /** The time of the event, in Unix seconds. */
   readonly at: number;
   readonly event: "login" | "ended" | "bound" | "unbound";
   readonly game?: number;
   readonly origin?: string;
-  /** Absent from a login by the account's key. */
+  /** The sign-in provider involved. It is absent for a login that the account's own key signed. */
   readonly provider?: ProviderName | undefined;
 }
 
-/** The answer to `POST /identity/account`. Lists begin with the newest. */
+/** The response to `POST /identity/account`. Lists are sorted newest first. */
 export interface AccountLogins {
-  /** Logins whose tokens still work. */
+  /** The logins whose tokens are still valid. */
   readonly logins: readonly { readonly id: string; readonly game: number; readonly at: number }[];
   readonly bindings: readonly ProviderName[];
   readonly log: readonly LogEntry[];
 }
 
-/** True if a game's request, given as its query, accepts no bound account. */
+/**
+ * Returns true if a game's authorization request, given as its query string, requires a login with the account's key
+ * and does not accept a linked account.
+ */
 export function demandsKey(query: string): boolean {
   const wanted = new URLSearchParams(query).get("acr_values")?.split(" ") ?? [];
   return wanted.includes(ACR.key) && !wanted.includes(ACR.bound);
 }
 
 /**
- * Builds the text that a player signs (ERC-4361). The page builds it too, so no server chooses what is signed.
- * @param query A game's request, which the text binds whole. Absent: the text is for the account's own page.
+ * Builds the Sign-In with Ethereum (ERC-4361) message that a player signs. The web app builds the message itself, so
+ * that the server cannot choose what is signed.
+ * @param query The query string of a game's authorization request. The message commits to all of it. If omitted, the
+ * message is for the player's own account page.
  */
 export function loginMessage(
   site: { readonly origin: string; readonly chainId: number },

@@ -12,7 +12,10 @@ type Indexed<Value> = Value extends Integer | Uint8Array
 /** The fields of a contract's event, as the indexer decodes them. */
 export type IndexedFields<Abi extends AbiTypes, Name> = Indexed<EventFields<Abi, Name>>;
 
-/** An indexed event of which the name is known. The indexer replaces a very long field with a note of its length. */
+/**
+ * An indexed event with a known name and typed fields. The indexer replaces a very long field with a note of its
+ * length.
+ */
 export type NamedEvent<Name extends KnownEventName> = Name extends unknown
   ? Omit<IndexedEvent, "name" | "args"> & { readonly name: Name; readonly args: IndexedFields<KnownAbi, Name> }
   : never;

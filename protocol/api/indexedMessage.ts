@@ -6,7 +6,7 @@ import type { IndexedDelivery, SignedHeader, WholeMessage } from "./indexerApi";
 
 type JsonRecord = Pick<IndexedDelivery, "first" | "last" | "failures" | "payout">;
 
-/** Messages between two checkpoints of a lane. */
+/** The number of messages between two checkpoints of a lane. A checkpoint is a stored head of the lane's hash chain. */
 export const CHECKPOINT_INTERVAL = 256;
 
 export function partsOfId(id: string): { readonly source: number; readonly target: number; readonly seq: number } {
@@ -14,7 +14,7 @@ export function partsOfId(id: string): { readonly source: number; readonly targe
   return { source: part(0), target: part(1), seq: part(3) };
 }
 
-/** Gives the bytes of `encodeMessage`, without ethers. */
+/** Packs a message into the same bytes as `encodeMessage`, without depending on ethers. */
 export function packMessage({
   seq,
   sender,
@@ -38,7 +38,7 @@ export function recordOf({ first, last, failures, payout }: JsonRecord): ResultR
   return { first: BigInt(first), last: BigInt(last), failures: BigInt(failures), payout };
 }
 
-/** True if message `seq` of a delivery failed in it. */
+/** Returns true if the message with sequence number `seq` failed in this delivery. */
 export const hasFailed = ({ first, failures }: JsonRecord, seq: number): boolean =>
   ((BigInt(failures) >> BigInt(seq - first)) & 1n) === 1n;
 

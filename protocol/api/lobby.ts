@@ -1,8 +1,17 @@
-/** Path of a site's lobby: a WebSocket for the messages below, and `GET` for the waiting players. */
+/**
+ * The path of a site's matchmaking lobby. It accepts WebSocket connections for the messages defined below, and `GET`
+ * requests that list the waiting players.
+ */
 export const LOBBY_PATH = "/lobby";
-/** Time that the opener gets to open a table, and then the others to sit down. */
+/**
+ * The time that the first matched player has to open the table, in milliseconds. The other players then have the same
+ * time to join.
+ */
 export const SIT_MS = 10_000;
-/** Time in which a table can start, and a join be used. After it the sequencer returns the stakes. */
+/**
+ * The number of seconds within which a table must start, and for which a request to join is valid. After that, the
+ * sequencer refunds the wagers.
+ */
 export const START_SECONDS = 60;
 
 /** The settings of a table. The lobby only matches players who request the same settings. */
@@ -57,14 +66,17 @@ export type FromLobby =
   /** The wish has ended. */
   | { readonly type: "rejected"; readonly error: "FORGED" | "UNDERFUNDED" | "BUSY" | "REPLACED" | "TOO_SLOW" };
 
-/** An entry of the answer to `GET /lobby?game&room`: the players who wait for these terms. */
+/**
+ * An entry in the response to `GET /lobby?game&room`. It describes the players who are waiting for a table with these
+ * settings.
+ */
 export interface WaitingPlayers extends TableSettings {
   readonly count: number;
-  /** Time that the first of them has waited. */
+  /** The number of seconds for which the first of these players has been waiting. */
   readonly seconds: number;
 }
 
-/** Returns a wish's terms alone, in a fixed order. */
+/** Extracts the table settings from a matchmaking ticket, with the fields in a fixed order. */
 export const settingsOf = ({
   gameId,
   stake,
@@ -76,12 +88,18 @@ export const settingsOf = ({
   ...{ gameId, stake, seats, moveSeconds, lifeSeconds, allowsItems },
 });
 
-/** Returns the wish for a rematch, which the next player opens. @param table The name of the table before. */
+/**
+ * Returns the matchmaking ticket for a rematch. The player order is rotated, so that the next player opens the table.
+ * @param table The name of the previous table.
+ */
 export const rematchOf = (settings: TableSettings, table: string, owners: readonly string[]): MatchmakingTicket => ({
   ...settingsOf(settings),
   ...{ room: table, players: [...owners.slice(1), ...owners.slice(0, 1)] },
 });
 
-/** The text that a player signs. @param challenge The lobby's, for this socket. */
+/**
+ * Returns the text that a player signs to submit a matchmaking ticket.
+ * @param challenge The challenge that the lobby sent on this WebSocket.
+ */
 export const ticketMessage = (challenge: string, ticket: MatchmakingTicket): string =>
   `COS GameNet lobby ${challenge} ${JSON.stringify([settingsOf(ticket), ticket.room, ticket.players])}`;

@@ -39,9 +39,9 @@ export type OptionalContracts = Readonly<Partial<Record<Exclude<AppContractName,
 export interface ListedChain {
   readonly chainId: number;
   readonly name: string;
-  /** Symbol of the native coin. */
+  /** The symbol of the chain's native token. */
   readonly nativeSymbol: string;
-  /** Public endpoint, for wallets that do not know the chain. */
+  /** A public RPC URL, for wallets that do not have this chain configured. */
   readonly walletRpc: string;
   readonly gateway: string;
   readonly optional?: OptionalContracts;
@@ -51,19 +51,22 @@ export interface ListedChain {
 export interface TokenContract {
   readonly chainId: number;
   readonly address: string;
-  /** The contract that sends it to other chains: a QSC itself, or the token's lockbox. */
+  /**
+   * The contract that bridges the token to other chains. This is the token itself if it is bridgeable (QSC), and
+   * otherwise its lockbox.
+   */
   readonly exchange?: string | undefined;
 }
 
 export interface ListedToken {
   readonly symbol: string;
   readonly decimals: number;
-  /** Its number on layer 2. */
+  /** The token's asset number on layer 2. */
   readonly asset?: number | undefined;
   readonly contracts: readonly TokenContract[];
 }
 
-/** The part of a network's description for the pages Earn and Wallet. */
+/** The part of a network's configuration that the web app's Earn and Wallet pages use. */
 export interface OnchainConfig {
   readonly chains: readonly ListedChain[];
   /** The addresses of the home chain's contracts. Those of an application are absent unless it is deployed. */

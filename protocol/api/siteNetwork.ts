@@ -4,22 +4,25 @@ import type { OnchainConfig } from "./onchainConfig";
 export const GAMES = ["TicTacToe", "RockPaperScissors", "LiarsDice", "Heist"] as const;
 export type GameName = (typeof GAMES)[number];
 
-/** File of the built pages that lists their paths, such as `/table/:id`. */
+/** The file in the web app's build that lists its routes, such as `/table/:id`. */
 export const PAGE_PATHS_FILE = "paths.json";
-/** File of the built pages that shows the world from a folder. A site serves it as a download. */
+/** The file in the web app's build that displays the world from a local folder. A site offers it as a download. */
 export const WORLD_FILE = "world.html";
 
 /**
- * Path of a site's WebSocket for changes. A page sends the list of its topics as JSON, and gets lists of those that have
- * changed. A topic is `index` for any event, an address or a hash in lower case, or `table:` and a session's leaf.
+ * The path of a site's WebSocket for change notifications. A client sends the list of topics that it subscribes to as
+ * JSON, and receives lists of the topics that have changed. A topic is one of:
+ * - `index`, for any indexed event.
+ * - An address or a hash, in lower case.
+ * - `table:` followed by the leaf index of a game session.
  */
 export const CHANGES_PATH = "/changes";
-/** A topic that has changed; a table's may come with its session, in the sequencer's JSON. */
+/** A topic that has changed. A table's topic may be paired with its session, in the sequencer's JSON format. */
 export type Change = string | readonly [topic: string, session: unknown];
-/** Most topics of a page. */
+/** The maximum number of topics that one client can subscribe to. */
 export const MAX_TOPICS = 16;
 
-/** A time in which the free games of a game give points (COS paper, 9.2). Times are Unix seconds. */
+/** A period in which a game's free tables award points (COS paper, 9.2). Times are in Unix seconds. */
 export interface Tournament {
   readonly gameId: number;
   readonly from: number;
@@ -65,7 +68,7 @@ export interface ReadyNetwork {
   readonly bots?: readonly string[];
 }
 
-/** The answer of a local network before its site runs. */
+/** The response to `GET /network` from a local network whose site is still starting. */
 export interface StartingNetwork extends Pick<ReadyNetwork, "name" | "stake"> {
   readonly state: "starting";
   readonly steps: readonly { readonly name: string; readonly done: boolean }[];
@@ -73,15 +76,15 @@ export interface StartingNetwork extends Pick<ReadyNetwork, "name" | "stake"> {
 
 export type Network = StartingNetwork | ReadyNetwork;
 
-/** A sponsor's answer to `GET /sponsor/fast-withdrawals`. */
+/** The sponsor service's response to `GET /sponsor/fast-withdrawals`. */
 export interface FastWithdrawalLimit {
-  /** Largest withdrawal that it would pay at once now, in wei, decimal. */
+  /** The largest fast withdrawal that the sponsor would currently fill, in wei, as a decimal string. */
   readonly max: string;
 }
 
-/** A sponsor's answer to `GET /sponsor/names`. */
+/** The sponsor service's response to `GET /sponsor/names`. */
 export interface SponsorNames {
-  /** Label of the domain below which it gives names; absent if it holds none. */
+  /** The label of the domain under which the sponsor gives out names. It is absent if the sponsor owns no domain. */
   readonly domain?: string;
 }
 
@@ -93,19 +96,28 @@ export interface NameRequest {
   readonly consent: string;
 }
 
-/** The sponsor's fee for paying a withdrawal at once: 0.1 % and `fixed`, in wei. Zero if that is more than half of it. */
+/**
+ * Returns the sponsor's fee for a fast withdrawal, in wei. The fee is 0.1% of the amount plus `fixed`. Returns zero if
+ * that would be more than half of the amount.
+ */
 export function exitFee(amount: bigint, fixed: bigint): bigint {
   const fee = amount / 1_000n + fixed;
   return 2n * fee > amount ? 0n : fee;
 }
 
-/** An entry of the sponsor's answer to `GET /sponsor/quests/:owner`: the games that it can prove for a quest. */
+/**
+ * An entry in the sponsor service's response to `GET /sponsor/quests/:owner`. It counts the player's games that the
+ * sponsor can prove toward a quest.
+ */
 export interface QuestProgress {
   readonly quest: number;
   readonly played: number;
   readonly won: number;
-  /** Bits, decimal. */
+  /** A bitmap of the player's achievements, as a decimal string. */
   readonly achievements: string;
-  /** Tables that it will count once a batch has their end. No change of the index tells when it has. */
+  /**
+   * The number of games that will be counted once a batch includes their end. The indexer sends no change notification
+   * when that happens.
+   */
   readonly pending: number;
 }

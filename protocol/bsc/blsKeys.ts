@@ -1,23 +1,29 @@
 import { bls12_381 } from "@noble/curves/bls12-381.js";
 
 /**
- * Signature domain of BSC's votes: keys in G1 (48 bytes), signatures in G2 (96 bytes), proofs of possession at
- * registration.
+ * The BLS signature domain of BSC's validator votes. Public keys are in G1 (48 bytes) and signatures in G2 (96 bytes).
+ * Validators prove possession of their keys when they register.
  */
 export const BLS_DOMAIN = "BLS_SIG_BLS12381G2_XMD:SHA-256_SSWU_RO_POP_";
 
 /** The parsed BLS keys of one validator set. */
 export interface BlsKeys {
-  /** False for a validator that can never vote: its key is the point at infinity or not in the right subgroup. */
+  /**
+   * For each validator, whether its key can be used to vote. A key is unusable if it is the point at infinity or not in
+   * the correct subgroup.
+   */
   readonly usable: readonly boolean[];
-  /** True where `signature` is the aggregate of exactly these members' signatures over `message`. */
+  /** Returns true if `signature` is the aggregate of exactly these members' signatures over `message`. */
   verify(members: readonly number[], message: Uint8Array, signature: Uint8Array): boolean;
 }
 
-/** Parses a set's keys, 48 bytes each. */
+/** Parses the BLS public keys of a validator set, which are 48 bytes each. */
 export type ParseBlsKeys = (keys: readonly Uint8Array[]) => BlsKeys;
 
-/** BLS in JavaScript, about 29 ms per signature: for browsers and machines without the compiled library. */
+/**
+ * A pure JavaScript BLS implementation, for browsers and for machines without the native library. It takes about 29 ms
+ * to verify a signature.
+ */
 export const parseKeysInJavaScript: ParseBlsKeys = (keys) => {
   const points = keys.map((key) => {
     try {

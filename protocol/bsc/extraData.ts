@@ -9,13 +9,13 @@ export interface Checkpoint {
 
 export interface Validator {
   readonly address: string;
-  /** 48 bytes; zeros or the point at infinity where the validator has no BLS key. */
+  /** The validator's 48-byte BLS public key. It is all zeros or the point at infinity if the validator has none. */
   readonly blsKey: Uint8Array;
 }
 
-/** The validator set that an epoch's header announces. */
+/** The validator set that a BSC epoch header announces. */
 export interface Announcement {
-  /** Ascending by address; bit k of a vote belongs to validator k. */
+  /** The validators, sorted by address. Bit k of a vote's bitmap belongs to validator k. */
   readonly validators: readonly Validator[];
   /** Consecutive blocks that each validator produces. */
   readonly turnLength: number;
@@ -27,7 +27,7 @@ export interface Votes {
   readonly signature: Uint8Array;
   readonly source: Checkpoint;
   readonly target: Checkpoint;
-  /** Message that the validators signed. */
+  /** The digest that the validators signed. */
   readonly digest: string;
 }
 
@@ -37,9 +37,12 @@ const ADDRESS_BYTES = 20;
 const KEY_BYTES = 48;
 
 /**
- * Reads a header's extra data: 32 bytes of the producer's choice, in an epoch's header the validators (count, address
- * and BLS key of each, turn length), the votes as RLP, and the producer's signature. Throws a {@link FinalityError}
- * MALFORMED.
+ * Parses the `extraData` of a BSC block header, which contains in order:
+ * - 32 vanity bytes that the block producer chooses.
+ * - In an epoch header only, the number of validators, each one's address and BLS key, and the turn length.
+ * - The validators' votes, encoded as RLP.
+ * - The block producer's signature.
+ * @throws FinalityError with the code `MALFORMED` if the data is not in this format.
  */
 export function parseExtraData(
   header: RpcHeader,

@@ -5,19 +5,22 @@ import { parseExtraData, type Announcement, type Checkpoint, type Votes } from "
 import { FinalityError } from "./finalityError";
 
 export interface BscRules {
-  /** Blocks between two announcements of validators. */
+  /** The number of blocks in a BSC epoch. The validator set is announced once per epoch. */
   readonly epochLength: number;
-  /** Blocks between two votes: 1, and 2 once BEP-667 is active. */
+  /** The number of blocks between two votes. It is 1, and becomes 2 once BEP-667 is active. */
   readonly voteInterval: number;
 }
 
 /** BSC's rules since the Maxwell hardfork. */
 export const BSC_RULES: BscRules = { epochLength: 1_000, voteInterval: 1 };
 
-/** Followed validator sets that are kept: more than five days of them. */
+/** The number of validator sets to retain, which covers more than five days. */
 const RETAINED_SETS = 1_024;
 
-/** First block that the set announced in block `epoch` votes for; `size` is the size of the set before it. */
+/**
+ * Returns the first block that the validator set announced in block `epoch` votes for. `size` is the size of the
+ * previous set.
+ */
 export function firstTarget(epoch: number, size: number, turnLength: number): number {
   return epoch + (Math.floor(size / 2) + 1) * turnLength;
 }
@@ -33,17 +36,20 @@ interface FollowedSet {
 }
 
 /**
- * Follows BSC's validator sets from one trusted epoch header and finds the blocks that their votes make final
- * (BEP-126). Keys come from followed sets only, never from the provider of a header. Dishonest endpoints cannot deceive
- * it while less than a third of the validators are dishonest.
+ * A light client for BSC's fast finality (BEP-126). Starting from one trusted epoch header, it tracks the validator
+ * sets and verifies which blocks their votes finalize.
+ *
+ * It only uses keys from sets that it has verified, and never takes them on trust from the source of a header. A
+ * dishonest RPC endpoint therefore cannot deceive it, as long as fewer than a third of the validators are dishonest.
  */
 export class BscFinality {
   private readonly sets: FollowedSet[] = [];
 
   /**
-   * Starts from an epoch header whose hash the caller trusts. The size of the previous set is unknown, so this set's
-   * size is used: if they differ, the first votes of the new set may be rejected for some turns.
-   * @throws FinalityError BLOCK_HASH_MISMATCH if the header does not hash to `trustedHash`, NOT_AN_EPOCH if it announces no set
+   * Starts from an epoch header whose hash the caller trusts. The size of the previous validator set is unknown, so
+   * this set's size is used instead. If the two differ, the first votes of the new set may be rejected for a few turns.
+   * @throws FinalityError with the code `BLOCK_HASH_MISMATCH` if the header does not hash to `trustedHash`, or
+   * `NOT_AN_EPOCH` if it is not an epoch header.
    */
   constructor(
     trusted: RpcHeader,
@@ -69,7 +75,7 @@ export class BscFinality {
     return this.newest.epoch;
   }
 
-  /** Number of the epoch header that {@link follow} takes next. */
+  /** The block number of the epoch header that must be passed to {@link follow} next. */
   get nextEpoch(): number {
     return this.newest.epoch + this.rules.epochLength;
   }
@@ -80,8 +86,9 @@ export class BscFinality {
   }
 
   /**
-   * Returns the block that the votes in `carrier` make final. Nothing else in `carrier` is proven.
-   * @throws FinalityError
+   * Verifies the votes in the header `carrier`, and returns the block that they finalize. The other fields of `carrier`
+   * are not verified.
+   * @throws FinalityError if the votes are missing, invalid or finalize no block.
    */
   finalBy(carrier: RpcHeader): Checkpoint {
     const votes = this.votesIn(carrier);
@@ -90,18 +97,22 @@ export class BscFinality {
   }
 
   /**
-   * Returns the number of the block that {@link finalBy} would return, unverified: the sets up to it must be followed.
-   * @throws FinalityError
+   * Returns the number of the block that {@link finalBy} would return, without verifying the votes. The validator sets
+   * up to that block must be added with {@link follow} before the votes can be verified.
+   * @throws FinalityError if the votes are missing, malformed or finalize no block.
    */
   claimedBy(carrier: RpcHeader): number {
     return this.votesIn(carrier).source.number;
   }
 
   /**
-   * Checks that the votes in `carrier` make `header` final: it must be the block that they name, or an ancestor of it.
-   * `descendants` are the headers from the next one up to that block, needed if a header carries no votes. Returns the
-   * header's hash, recomputed: the hash that came with it is unverified.
-   * @throws FinalityError
+   * Verifies that the votes in `carrier` finalize `header`, which must be the finalized block itself or one of its
+   * ancestors.
+   * @param descendants The headers after `header`, up to the finalized block. They are needed if no header has votes
+   * that finalize `header` directly.
+   * @returns The verified hash of `header`. Use this instead of the `hash` field that came with it, which is not
+   * verified.
+   * @throws FinalityError if the header is not proven to be final.
    */
   prove(header: RpcHeader, carrier: RpcHeader, descendants: readonly RpcHeader[] = []): string {
     const final = this.finalBy(carrier);
@@ -112,7 +123,7 @@ export class BscFinality {
       );
     }
     const chain = [header, ...descendants.filter((descendant) => numberOf(descendant) <= final.number)];
-    // Each header must be the parent that the next one names; the last one is named by the votes.
+    // Each header must hash to the next one's `parentHash`, and the last one to the hash in the votes.
     const hashes = [...chain.slice(1).map(({ parentHash }) => String(parentHash)), final.hash] as const;
     const first = final.number - chain.length + 1;
     if (chain.some((link, index) => numberOf(link) !== first + index || !hashesTo(link, hashes[index] as string))) {
@@ -125,9 +136,9 @@ export class BscFinality {
   }
 
   /**
-   * Adds the set that the next epoch's header announces, after proving that header final as {@link prove} does. Returns
-   * its hash.
-   * @throws FinalityError
+   * Verifies that the next epoch header is final, as {@link prove} does, and adds the validator set that it announces.
+   * Returns the header's hash.
+   * @throws FinalityError if the header is not the next epoch header, or is not proven to be final.
    */
   follow(header: RpcHeader, carrier: RpcHeader, descendants: readonly RpcHeader[] = []): string {
     const number = numberOf(header);

@@ -9,7 +9,7 @@ export type FinalityErrorCode =
   | "BLOCK_HASH_MISMATCH"
   | "NOT_AN_EPOCH";
 
-/** A header or its votes do not prove finality; `code` says why. */
+/** Thrown when a header or its votes do not prove finality. `code` gives the reason. */
 export class FinalityError extends Error {
   constructor(
     readonly code: FinalityErrorCode,
@@ -21,7 +21,10 @@ export class FinalityError extends Error {
   }
 }
 
-/** True if an honest header can cause this error: its votes are missing or late, and a later header may prove more. */
+/**
+ * Returns true if an honest header can cause this error, because its votes are missing or late. A later header may
+ * still provide the proof.
+ */
 export function provesNothing(error: unknown): boolean {
   return error instanceof FinalityError && ["NO_VOTES", "NOT_ADJACENT", "EARLIER_BLOCK"].includes(error.code);
 }

@@ -3,24 +3,30 @@ import type { Header } from "./header";
 import type { QuorumProof } from "./quorum";
 import { encodeResult, type ResultRecord } from "./hashChain";
 
-/** Contents of one delivery to an inbox. */
+/**
+ * The contents of one delivery to a gateway's inbox: a signed lane header, with the messages and acknowledgments that
+ * it proves.
+ */
 export interface Delivery extends QuorumProof {
   readonly header: Header;
   /** Address on the source chain that receives the deliverer's fees. */
   readonly payout: string;
-  /** Accumulator of the source's outbox before `messages`; ignored without messages. */
+  /** The head of the source outbox's hash chain just before `messages`. It is ignored if there are no messages. */
   readonly accBefore: string;
-  /** Packed messages to execute, starting at the inbox's next sequence; at most 256. */
+  /** The packed messages to execute, at most 256. They start at the inbox's next sequence number. */
   readonly messages: readonly string[];
-  /** Leaves of the header's later messages; empty if `messages` is. */
+  /** The hashes of the later messages that the lane header also covers. It is empty if `messages` is empty. */
   readonly messagesAfter: readonly string[];
-  /** Result records to replay, starting after the last acknowledged one. */
+  /** The acknowledgments to process, starting after the last one that the gateway has already processed. */
   readonly results: readonly ResultRecord[];
-  /** Leaves of the header's later records; empty if `results` is. */
+  /** The hashes of the later acknowledgments that the lane header also covers. It is empty if `results` is empty. */
   readonly resultsAfter: readonly string[];
 }
 
-/** Encodes the argument of `Gateway.deliver`; `contracts/crosschain/libraries/DeliveryCodec.sol` defines the bytes. */
+/**
+ * Encodes the argument of `Gateway.deliver`. The format is defined in
+ * `contracts/crosschain/libraries/DeliveryCodec.sol`.
+ */
 export function encodeDelivery(delivery: Delivery): string {
   const { header } = delivery;
   return concat([
@@ -44,7 +50,7 @@ export function encodeDelivery(delivery: Delivery): string {
   ]);
 }
 
-/** Inverse of {@link encodeDelivery}; throws a RangeError on too few or too many bytes. */
+/** Decodes the output of {@link encodeDelivery}. Throws a `RangeError` if there are too few or too many bytes. */
 export function decodeDelivery(packed: string): Delivery {
   const length = dataLength(packed);
   let cursor = 0;
@@ -74,7 +80,7 @@ export function decodeDelivery(packed: string): Delivery {
   const signatures = take(64 * [...signers.toString(2)].filter((bit) => bit === "1").length);
   const messages = takeMany(messageCount, () => take(Number(takeUint(3))));
   const lastMessage = messages.at(-1);
-  // Only its sequence is read, as by a gateway: a forged message may have any flags.
+  // Read only the sequence number, as a gateway does, because a forged message may have invalid flags.
   const after = lastMessage === undefined ? 0 : Number(header.toSeq - BigInt(dataSlice(lastMessage, 0, 8)));
   const messagesAfter = takeMany(after, () => take(32));
   const results = takeMany(resultCount, () => ({

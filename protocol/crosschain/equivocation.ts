@@ -1,11 +1,15 @@
 import { headerDigest, rotationDigest, type Header, type Rotation, type Target } from "./header";
 
 /**
- * One signed position: a key may never sign a second content for the same scope, kind and position. Mirrors
- * `contracts/validators/libraries/Equivocation.sol`, which slashes the deposit of a signer that does.
+ * One claim that a validator's signature makes, such as the hash chain head at a given sequence number. A key must
+ * never sign two different contents for the same scope, kind and position. Mirrors
+ * `contracts/validators/libraries/Equivocation.sol`, which is used to slash the collateral of a validator that does.
  */
 export interface SignedPosition {
-  /** Target gateway of the signature and, for a header, its source chain. The source's gateway is not signed. */
+  /**
+   * Identifies the signature's target gateway and, for a lane header, its source chain. The source gateway is not part
+   * of the signed data.
+   */
   readonly scope: string;
   readonly kind: "block" | "to_seq" | "ack_seq" | "rotation";
   readonly position: bigint;
@@ -14,7 +18,9 @@ export interface SignedPosition {
 
 const scopeOf = ({ chainId, gateway }: Target): string => `${chainId}:${gateway.toLowerCase()}`;
 
-/** Positions that a header's signature covers: its block and the ends of its two hash chains. */
+/**
+ * Returns the positions that a lane header's signature covers: its source block and the heads of its two hash chains.
+ */
 export function headerPositions(header: Header, target: Target): readonly SignedPosition[] {
   const scope = `${header.source}>${scopeOf(target)}`;
   return [
@@ -24,7 +30,7 @@ export function headerPositions(header: Header, target: Target): readonly Signed
   ];
 }
 
-/** Position that a rotation's signature covers: its epoch. */
+/** Returns the position that a rotation's signature covers, which is its epoch. */
 export function rotationPosition(rotation: Rotation, target: Target): SignedPosition {
   const content = rotationDigest(rotation, target);
   return { scope: scopeOf(target), kind: "rotation", position: rotation.epoch, content };

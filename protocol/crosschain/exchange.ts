@@ -1,31 +1,36 @@
 import { ZeroHash, concat, toBeHex } from "ethers";
 import { interoperableAddress } from "./message";
 
-/** Gas of an exchange that names no more. */
+/** The default and minimum gas limit of a bridge transfer's message. */
 export const EXCHANGE_GAS = 250_000n;
-/** Largest amount of an exchange, and largest capacity of an inbound limit, in a token's smallest unit. */
+/**
+ * The maximum amount of a bridge transfer, and the maximum capacity of an inbound limit, in the token's smallest unit.
+ */
 export const MAX_EXCHANGE_AMOUNT = 2n ** 96n - 1n;
 
-/** An exchange of a QSC or a lockbox, as its counterpart receives it. */
+/** A bridge transfer from a bridgeable token (QSC) or a lockbox, as its counterpart on the target chain receives it. */
 export interface Exchange {
   readonly sourceChainId: bigint;
-  /** The QSC or lockbox that sends it. */
+  /** The address of the token or lockbox that sends the transfer. */
   readonly source: string;
   readonly sender: string;
   readonly receiver: string;
   readonly amount: bigint;
 }
 
-/** Returns the arguments of `receiveMessage`, for a simulation of an exchange's delivery. */
+/** Returns the arguments of `receiveMessage`, for simulating the delivery of a bridge transfer. */
 export function receiveArguments(exchange: Exchange): [receiveId: string, sender: string, payload: string] {
   const { sourceChainId, source, sender, receiver, amount } = exchange;
   return [ZeroHash, interoperableAddress(sourceChainId, source), concat([sender, receiver, toBeHex(amount, 12)])];
 }
 
 /**
- * Lists the gas limits with which to simulate a delivery until one succeeds: `min`, doubled up to the lane's `max`. A
- * simulation pays its intrinsic gas out of the limit and a message does not, so the message has over 21,000 to spare. An
- * estimate would not do: a token that pays dividends spends whatever gas it finds.
+ * Lists the gas limits to try when simulating a delivery, until one succeeds. They start at `min` and double up to the
+ * lane's `max`.
+ *
+ * A simulation pays the intrinsic transaction gas out of its limit, but a real message does not, so the message has
+ * over 21,000 gas to spare. A gas estimate would not work, because a token that pays dividends uses however much gas is
+ * available.
  */
 export function gasSteps(min: bigint, max: bigint): readonly bigint[] {
   return min >= max ? [min] : [min, ...gasSteps(2n * min < max ? 2n * min : max, max)];

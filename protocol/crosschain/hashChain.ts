@@ -8,7 +8,10 @@ export interface LaneEnds {
   readonly targetGateway: string;
 }
 
-/** Result of one delivered batch; bit `i` of `failures` means that message `first + i` failed. */
+/**
+ * An acknowledgment, which reports the outcome of one delivered batch of messages. Bit `i` of `failures` is set if
+ * message `first + i` failed.
+ */
 export interface ResultRecord {
   readonly first: bigint;
   readonly last: bigint;
@@ -25,10 +28,10 @@ function seed(kind: string, lane: LaneEnds): string {
   );
 }
 
-/** Accumulator of a lane's outbox before its first message. */
+/** Returns the initial value of a lane's message hash chain, before its first message. */
 export const messageSeed = (lane: LaneEnds): string => seed("QCP.messages", lane);
 
-/** Accumulator of a lane's results before its first record. */
+/** Returns the initial value of a lane's acknowledgment hash chain, before its first acknowledgment. */
 export const resultSeed = (lane: LaneEnds): string => seed("QCP.results", lane);
 
 export function extend(acc: string, leaf: string): string {
@@ -39,7 +42,7 @@ export function extendAll(acc: string, leaves: readonly string[]): string {
   return leaves.reduce(extend, acc);
 }
 
-/** Packs a record into 68 bytes. */
+/** Packs an acknowledgment into 68 bytes. */
 export function encodeResult(record: ResultRecord): string {
   return concat([toBeHex(record.first, 8), toBeHex(record.last, 8), toBeHex(record.failures, 32), record.payout]);
 }

@@ -1,6 +1,8 @@
 import { Signature, TypedDataEncoder, recoverAddress, type TypedDataDomain } from "ethers";
 
-/** State of a source gateway for one lane at the end of one finalized block. */
+/**
+ * A lane header, which validators sign. It is the source gateway's state for one lane at the end of a finalized block.
+ */
 export interface Header {
   readonly source: bigint;
   readonly sourceBlock: bigint;
@@ -11,7 +13,7 @@ export interface Header {
   readonly resAcc: string;
 }
 
-/** Signer set that follows the current one; `signers` are ascending. */
+/** A rotation, which replaces a gateway's current signer set with a new epoch. `signers` must be sorted by address. */
 export interface Rotation {
   readonly epoch: bigint;
   readonly validUntil: bigint;
@@ -56,7 +58,10 @@ export function rotationDigest(rotation: Rotation, target: Target): string {
   return TypedDataEncoder.hash(domain(target), ROTATION_TYPES, rotation);
 }
 
-/** Recovers the address of a 64-byte EIP-2098 signature; throws on a malformed or high-s one. */
+/**
+ * Recovers the signer's address from a 64-byte EIP-2098 signature. Throws if the signature is malformed or has a high
+ * `s` value.
+ */
 export function recoverSigner(digest: string, compact: string): string {
   return recoverAddress(digest, Signature.from(compact));
 }

@@ -1,8 +1,8 @@
 import { getAddress, keccak256, toBeHex } from "ethers";
 
 /**
- * Storage slots of a gateway's lanes and quorum: ERC-7201 namespaces, so that a storage proof is independent of the
- * contract's inheritance. Mirrors `contracts/crosschain/types/Lane.sol` and `Quorum.sol`.
+ * The base storage slots of a gateway's lanes and quorum state. They are ERC-7201 namespaces, so storage proofs do not
+ * depend on the contract's inheritance order. Mirrors `contracts/crosschain/types/Lane.sol` and `Quorum.sol`.
  */
 const LANES_SLOT = "0xfc9184e4f6e9572110eb5f8eecfbcb5cb99d52d9a4f33429bd7ceef1ce2fd400";
 export const QUORUM_SLOT = "0x3f24966cf8d851f5d9cd461e4d2255b27b77ff506672c6a2b35c63d9a4efa800";
@@ -11,10 +11,10 @@ export const QUORUM_SLOT = "0x3f24966cf8d851f5d9cd461e4d2255b27b77ff506672c6a2b3
 export const mappingSlot = (mapping: bigint | string, key: bigint): string =>
   keccak256(toBeHex(key, 32) + toBeHex(mapping, 32).slice(2));
 
-/** Positions of a lane's fields that {@link laneSlots} does not have. */
+/** The slot offsets, within a lane, of the fields that {@link laneSlots} does not include. */
 export const LANE_FIELD = { remoteGateway: 5n, checkpoints: 6n, resultCheckpoints: 11n } as const;
 
-/** Slot of the field at a position in a lane. */
+/** Returns the storage slot at offset `position` in the lane to `remoteChainId`. */
 export const laneSlot = (remoteChainId: bigint, position: bigint): string =>
   toBeHex(BigInt.asUintN(256, BigInt(mappingSlot(LANES_SLOT, remoteChainId)) + position), 32);
 
@@ -23,7 +23,7 @@ export function laneSlots(remoteChainId: bigint): readonly string[] {
   return [...[0n, 1n, 3n, 2n].map((position) => laneSlot(remoteChainId, position)), QUORUM_SLOT];
 }
 
-/** Header fields as stored by a gateway. */
+/** The fields of a lane header, as a gateway stores them. */
 export interface LaneState {
   readonly toSeq: bigint;
   readonly acc: string;
@@ -35,9 +35,9 @@ export interface LaneState {
 
 const bits = (word: bigint, offset: bigint, width: bigint): bigint => (word >> offset) & ((1n << width) - 1n);
 
-/** Lane state with the remote gateway, which the proof covers too. */
+/** A lane's state together with the identity of its remote gateway, which the same storage proof covers. */
 export interface ProvenLane extends LaneState {
-  /** `gatewayTag` of the remote gateway; zero if there is no lane. */
+  /** The `gatewayTag` of the remote gateway, or zero if the lane does not exist. */
   readonly remoteTag: string;
 }
 
@@ -55,7 +55,10 @@ export function readLaneState(values: readonly bigint[]): ProvenLane {
   };
 }
 
-/** Storage slot of an epoch's record: the account whose code holds the set, and its expiry. */
+/**
+ * Returns the storage slot of an epoch. It holds the address of the contract whose code stores the signer set, and the
+ * epoch's expiry time.
+ */
 export function epochSlot(epoch: bigint): string {
   return mappingSlot(BigInt(QUORUM_SLOT) + 1n, epoch);
 }
@@ -65,13 +68,19 @@ export function readEpoch(value: bigint): { readonly set: string; readonly valid
   return { set: getAddress(toBeHex(bits(value, 0n, 160n), 20)), validUntil: bits(value, 160n, 64n) };
 }
 
-/** Decodes the value of {@link QUORUM_SLOT}: the current epoch. */
+/** Extracts the current epoch number from the value at {@link QUORUM_SLOT}. */
 export const readCurrentEpoch = (value: bigint): bigint => bits(value, 0n, 64n);
 
-/** Decodes the value of {@link QUORUM_SLOT}: the latest epoch that was not restored. */
+/**
+ * Extracts the number of the latest epoch that was not installed by `restoreEpoch` from the value at
+ * {@link QUORUM_SLOT}.
+ */
 export const readElectedEpoch = (value: bigint): bigint => bits(value, 192n, 64n);
 
-/** Decodes a signer set from contract code: STOP, then 20 bytes per signer. */
+/**
+ * Decodes a signer set that is stored as contract code. The code is a `STOP` opcode followed by 20 bytes for each
+ * signer.
+ */
 export function readSignerSet(code: string): readonly string[] {
   const count = (code.length - 4) / 40;
   return Array.from({ length: count }, (_, index) => getAddress(`0x${code.slice(4 + 40 * index, 44 + 40 * index)}`));

@@ -1,29 +1,35 @@
 import { concat, dataLength, dataSlice, getAddress, keccak256, toBeHex } from "ethers";
 
-/** A QCP message. `sender` and `recipient` are checksummed 20-byte addresses. */
+/**
+ * A message of the cross-chain messaging protocol (QCP). `sender` and `recipient` are checksummed 20-byte addresses.
+ */
 export interface Message {
   readonly seq: bigint;
   readonly sender: string;
   readonly recipient: string;
   /** Exact amount of gas that the recipient gets. */
   readonly gasLimit: bigint;
-  /** Unix seconds after which the message fails without execution; 0: never. */
+  /**
+   * The Unix time, in seconds, after which the message fails without being executed. Zero means that it never expires.
+   */
   readonly deadline: bigint;
-  /** True: a failure is final, and the sender reclaims the message on the source chain. */
+  /** If true, a failed execution is final, and the sender can reclaim the message on the source chain. */
   readonly reclaimable: boolean;
   readonly payload: string;
 }
 
 /** Length of a packed message without its payload. */
 export const MESSAGE_OVERHEAD_BYTES = 58;
-/** Most messages in one delivery; also the width of a result's failure map. */
+/**
+ * The maximum number of messages in one delivery. It is also the number of bits in an acknowledgment's failure bitmap.
+ */
 export const MAX_BATCH = 256;
 
 export const DEFAULT_GAS_LIMIT = 200_000n;
 
 export function encodeMessage(message: Message): string {
   const { payload } = message;
-  // Throws if not hex. Payloads may be long, and ethers concatenates byte by byte.
+  // This throws if the payload is not hex. It is appended as a string below, because ethers' `concat` is slow.
   dataLength(payload);
   const head = concat([
     toBeHex(message.seq, 8),
@@ -70,10 +76,13 @@ export interface MessageIdParts {
   readonly seq: bigint;
 }
 
-/** Low 64 bits of a gateway's address, which identify it in messages and lanes. */
+/** Returns the low 64 bits of a gateway's address, which identify the gateway in message IDs and lane state. */
 export const gatewayTag = (gateway: string): string => dataSlice(gateway.toLowerCase(), 12, 20);
 
-/** Message id, equal on both chains: two chain ids, the tag of the source gateway, the sequence. */
+/**
+ * Computes a message's ID, which is the same on both chains. It consists of the source and target chain IDs, the source
+ * gateway's tag and the sequence number.
+ */
 export function messageId(parts: MessageIdParts): string {
   return concat([
     toBeHex(parts.sourceChainId, 8),
@@ -94,7 +103,7 @@ export function interoperableAddress(chainId: bigint, account: string): string {
   return concat(["0x00010000", toBeHex(dataLength(bytes), 1), bytes, toBeHex(dataLength(account), 1), account]);
 }
 
-/** Parses an ERC-7930 address of an EVM account; throws a RangeError on anything else. */
+/** Parses the ERC-7930 address of an EVM account. Throws a `RangeError` for any other input. */
 export function parseInteroperableAddress(encoded: string): { readonly chainId: bigint; readonly account: string } {
   const length = dataLength(encoded);
   const start = 6 + (length < 26 ? 0 : Number(dataSlice(encoded, 4, 5)));

@@ -1,19 +1,23 @@
 import { concat } from "ethers";
 
-/** Signatures needed from a set of `n` signers: the least `k` with `3k ≥ 2n`. */
+/** Returns the number of signatures needed from a set of `n` signers, which is the smallest `k` with `3k ≥ 2n`. */
 export function quorumOf(n: number): number {
   return Math.ceil((2 * n) / 3);
 }
 
-/** Proof of a quorum for a gateway: a bitmap over the ascending set, and the signatures in that order. */
+/**
+ * The proof that a quorum has signed, in the form that a gateway accepts. `signers` is a bitmap over the signer set,
+ * sorted by address, and `signatures` concatenates the signatures in the same order.
+ */
 export interface QuorumProof {
   readonly signers: bigint;
   readonly signatures: string;
 }
 
 /**
- * Assembles a proof from 64-byte signatures by signer address. Uses exactly as many as the quorum needs, lowest
- * addresses first; undefined if there are fewer. Signatures of non-members are ignored.
+ * Assembles a quorum proof from 64-byte signatures, keyed by signer address. It uses exactly as many signatures as the
+ * quorum needs, starting with the lowest addresses, and ignores those from outside the set. Returns undefined if there
+ * are too few.
  */
 export function quorumProof(set: readonly string[], signatures: ReadonlyMap<string, string>): QuorumProof | undefined {
   const needed = quorumOf(set.length);

@@ -1,7 +1,7 @@
 import { sha256 } from "ethers";
 import { BLOCK_BYTES, fileAt, rootOf, type Block, type FileId } from "./cid";
 
-/** Cuts a file into blocks. The last one has the file's CID. */
+/** Splits a file into IPFS blocks. The last block's CID is the CID of the file. */
 export function blocksOf(file: Uint8Array): readonly Block[] {
   const blocks = Array.from({ length: Math.max(1, Math.ceil(file.length / BLOCK_BYTES)) }, (_, at) => {
     const bytes = file.subarray(at * BLOCK_BYTES, (at + 1) * BLOCK_BYTES);

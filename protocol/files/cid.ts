@@ -2,18 +2,21 @@ import { bytesToHex, hexToBytes } from "../hex";
 
 /* Files under the names that IPFS gives them by its profile `unixfs-v1-2025` (IPIP-499). */
 
-/** Size of a leaf. A file of up to this size is one raw block; a larger one is a root over raw leaves. */
+/**
+ * The size of a leaf block, in bytes. A file up to this size is a single raw block. A larger file is a root block that
+ * links to raw leaf blocks.
+ */
 export const BLOCK_BYTES = 2 ** 20;
-/** Largest file, as in `Files`. */
+/** The maximum size of a file, in bytes. It matches the limit in the `Files` contract. */
 export const MAX_FILE_BYTES = 64 * BLOCK_BYTES;
-/** A CIDv1 in base 32 of a raw or a dag-pb block, by SHA-256. */
+/** Matches a base32 CIDv1 of a raw or dag-pb block with a SHA-256 hash. */
 export const CID = /^baf(krei|ybei)[a-h][a-z2-7]{50}[aeimquy4]$/;
 
 const [RAW, DAG_PB] = [0x55, 0x70];
 const CID_BYTES = 36;
 const BASE_32 = "abcdefghijklmnopqrstuvwxyz234567";
 
-/** A file's identity. @property size In bytes. */
+/** Identifies a file by its IPFS content identifier (CID) and its size in bytes. */
 export interface FileId {
   readonly cid: string;
   readonly size: number;
@@ -36,21 +39,21 @@ function binaryOf(cid: string): number[] {
 
 const cidOf = (codec: number, digest: string): string => textOf([1, codec, 0x12, 32, ...hexToBytes(digest)]);
 
-/** Returns the SHA-256 digest in a CID, in hex, by which contracts name a file. */
+/** Extracts the SHA-256 digest from a CID, in hex. Contracts identify files by this digest. */
 export const digestOf = (cid: string): string => bytesToHex(Uint8Array.from(binaryOf(cid).slice(4)));
 
-/** Returns the file that a contract names by digest and size. */
+/** Reconstructs a file's CID from the digest and size that a contract stores. */
 export const fileAt = (digest: string, size: number): FileId => ({
   cid: cidOf(size > BLOCK_BYTES ? DAG_PB : RAW, digest),
   size,
 });
 
-/** Returns the CID in a URI of the form `ipfs://<cid>`; undefined for any other. */
+/** Extracts the CID from a URI of the form `ipfs://<cid>`. Returns undefined for any other URI. */
 export const cidIn = (uri: string): string | undefined =>
   uri.startsWith("ipfs://") && CID.test(uri.slice(7)) ? uri.slice(7) : undefined;
 
 const varint = (value: number): number[] => (value < 128 ? [value] : [(value & 127) | 128, ...varint(value >>> 7)]);
-/** Fields of Protocol Buffers. */
+/** Encodes a varint field in the Protocol Buffers format. `bytesField` does the same for a length-delimited field. */
 const numberField = (field: number, value: number): number[] => [field << 3, ...varint(value)];
 const bytesField = (field: number, bytes: readonly number[]): number[] => [
   (field << 3) | 2,
@@ -58,24 +61,24 @@ const bytesField = (field: number, bytes: readonly number[]): number[] => [
   ...bytes,
 ];
 
-/** Returns the root block over a file's leaves. */
+/** Encodes the dag-pb root block that links to a file's leaf blocks. */
 export function rootOf(leaves: readonly FileId[]): Uint8Array {
   const links = leaves.flatMap(({ cid, size }) =>
     bytesField(2, [...bytesField(1, binaryOf(cid)), ...bytesField(2, []), ...numberField(3, size)]),
   );
   const total = leaves.reduce((sum, { size }) => sum + size, 0);
   const sizes = leaves.flatMap(({ size }) => numberField(4, size));
-  // UnixFS: the type "file", its size, and those of its leaves.
+  // The UnixFS data holds the type "file", the total size, and the size of each leaf.
   return Uint8Array.from([...links, ...bytesField(1, [...numberField(1, 2), ...numberField(3, total), ...sizes])]);
 }
 
-/** True if a CID names a root, whose leaves have the content. */
+/** Returns true if a CID refers to a root block, which links to the leaf blocks that hold the content. */
 export const isRoot = (cid: string): boolean => cid.startsWith("bafybei");
 
-/** Returns the CIDs of the leaves of a root that `blocksOf` has made. */
+/** Returns the CIDs of the leaf blocks that a root block links to. The root must have been created by `blocksOf`. */
 export function leavesOf(root: Uint8Array): readonly string[] {
   const leaves: string[] = [];
-  // Each link has its length in the second byte, and its CID from the fifth.
+  // In each link, the second byte is the length, and the CID starts at the fifth byte.
   for (let at = 0; root[at] === 0x12; at += 2 + (root[at + 1] as number))
     leaves.push(textOf(root.subarray(at + 4, at + 4 + CID_BYTES)));
   return leaves;

@@ -2,17 +2,20 @@
 export const KIND = { character: 0, item: 1, equipment: 2 } as const;
 export type KindName = keyof typeof KIND;
 
-/** Decoded asset id: `game 64 | kind 8 | traits 8 | number 48 | serial 128`. */
+/**
+ * A decoded `GameAssets` token ID. Its fields and their widths in bits are `game 64 | kind 8 | traits 8 | number 48 |
+ * serial 128`.
+ */
 export interface AssetId {
   readonly gameId: bigint;
   readonly kind: KindName;
-  /** True: each piece has its own id. */
+  /** True if the item is non-fungible, so that each copy has its own ID. */
   readonly unique: boolean;
-  /** True: not transferable. */
+  /** True if the item is soulbound and cannot be transferred. */
   readonly bound: boolean;
-  /** Number of the item in its game, from 1. */
+  /** The item's number within its game, starting at 1. */
   readonly number: bigint;
-  /** Number of the piece, from 1; 0 for the item itself. */
+  /** The serial number of a unique item's copy, starting at 1. It is 0 in the ID of the item itself. */
   readonly serial: bigint;
 }
 
@@ -26,7 +29,7 @@ export function assetId({ gameId, kind, unique, bound, number, serial }: AssetId
   return (gameId << 192n) | (BigInt(KIND[kind]) << 184n) | (traits << 176n) | (number << 128n) | serial;
 }
 
-/** Decodes an asset id; undefined if no item can have it. */
+/** Decodes an asset ID. Returns undefined if it cannot be the ID of any item. */
 export function readAssetId(id: bigint): AssetId | undefined {
   const traits = (id >> 176n) & 0xffn;
   const kind = KINDS[Number((id >> 184n) & 0xffn)];
@@ -35,12 +38,14 @@ export function readAssetId(id: bigint): AssetId | undefined {
   return { ...parts, kind, unique: (traits & UNIQUE) !== 0n, bound: (traits & BOUND) !== 0n };
 }
 
-/** Id of the item that a piece belongs to. */
+/** Returns the ID of the item that an asset is a copy of, by clearing its serial number. */
 export function itemOf(id: bigint): bigint {
   return id & ~SERIAL_MASK;
 }
 
-/** Id of an item of a game's manifest. */
+/**
+ * Returns the asset ID of an item that is listed in a game's manifest. Such items are fungible, transferable equipment.
+ */
 export const equipmentId = (gameId: number, number: number): bigint =>
   assetId({
     gameId: BigInt(gameId),

@@ -66,7 +66,7 @@ export interface SignedState {
 
 /** Final balances with the signatures of all participants, in their order. */
 export interface SignedClose {
-  /** Newest version that the balances replace: they do not count over a newer state. */
+  /** The newest state version that these balances replace. They do not override a state with a higher version. */
   readonly version: bigint;
   readonly balances: readonly bigint[];
   readonly signatures: readonly string[];
@@ -140,7 +140,10 @@ export function channelId(channel: Channel, venue: ChannelVenue): string {
   return keccak256(AbiCoder.defaultAbiCoder().encode(types, [venue.chainId, venue.channels, channel]));
 }
 
-/** EIP-712 domain separator. Compute it once per venue: each move needs several digests. */
+/**
+ * Computes the EIP-712 domain separator of a `StateChannels` contract. Cache the result, because each move needs
+ * several digests.
+ */
 export function channelDomain(venue: ChannelVenue): string {
   const chain = wordToHex(venue.chainId);
   return hashOf(DOMAIN_TYPEHASH, NAME_HASH, VERSION_HASH, chain, zeroPadValue(venue.channels, 32));
@@ -161,15 +164,15 @@ export function stateDigest(state: ChannelState, domain: string): string {
 }
 
 /**
- * Digest of a cooperative close. After signing it, sign no further state: the contract accepts the close at any time,
- * unless a state above `version` is disputed.
+ * Computes the EIP-712 digest of a cooperative close. Do not sign any further state after signing this, because the
+ * contract accepts the close at any time unless a state newer than `version` is in dispute.
  */
 export function closeDigest(channel: string, version: bigint, balances: readonly bigint[], domain: string): string {
   const hash = hashOf(CLOSE_TYPEHASH, channel, wordToHex(version), hashOf(...balances.map(wordToHex)));
   return hashOf("0x1901", domain, hash);
 }
 
-/** State right after the deposits. */
+/** Returns a channel's state at version 0, in which each balance equals the participant's deposit. */
 export function initialState(channel: Channel, venue: ChannelVenue): ChannelState {
   return {
     channelId: channelId(channel, venue),
@@ -180,7 +183,7 @@ export function initialState(channel: Channel, venue: ChannelVenue): ChannelStat
   };
 }
 
-/** Concatenates signatures for the contract; throws a RangeError if one is not 64 bytes long. */
+/** Concatenates signatures in the form that the contract expects. Throws a `RangeError` if one is not 64 bytes long. */
 export function packSignatures(signatures: readonly string[]): string {
   const odd = signatures.findIndex((each) => dataLength(each) !== 64);
   if (odd >= 0)

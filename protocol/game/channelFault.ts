@@ -41,14 +41,17 @@ export const MIN_PARTICIPANTS = 2;
 export const MAX_PARTICIPANTS = 16;
 export const MIN_CHALLENGE_SECONDS = 300n;
 export const MAX_CHALLENGE_SECONDS = 259_200n;
-/** Minimum life of a channel, in challenge times. */
+/** The minimum ratio of a channel's `lifeSeconds` to its `challengeSeconds`. */
 export const MIN_MOVES_IN_LIFE = 100n;
 export const MAX_LIFE_SECONDS = 31_536_000n;
 export const MAX_DEPOSITS = (1n << 128n) - 1n;
 
 const sum = (values: readonly bigint[]): bigint => values.reduce((total, value) => total + value, 0n);
 
-/** Error for a channel that can never be opened, apart from the registry's checks; undefined if valid. */
+/**
+ * Validates a channel's terms, apart from the checks against the game registry. Returns the name of the error with
+ * which opening the channel would revert, or undefined if the terms are valid.
+ */
 export function channelFault(channel: Channel): ChannelFault | undefined {
   const { participants, challengeSeconds, lifeSeconds } = channel;
   if (participants.length < MIN_PARTICIPANTS || participants.length > MAX_PARTICIPANTS) return "ParticipantCount";
@@ -66,7 +69,10 @@ export function channelFault(channel: Channel): ChannelFault | undefined {
     : undefined;
 }
 
-/** Error for balances that cannot be paid out or staked from; undefined if valid. */
+/**
+ * Checks that the balances add up to the channel's deposits, and that each one covers the wager `stake`. Returns the
+ * name of the contract's error, or undefined if they are valid.
+ */
 export function balancesFault(channel: Channel, balances: readonly bigint[], stake: bigint): ChannelFault | undefined {
   if (balances.length !== channel.participants.length) return "BalanceCount";
   for (const balance of balances) {
@@ -77,7 +83,10 @@ export function balancesFault(channel: Channel, balances: readonly bigint[], sta
   return sum(balances) === deposits ? undefined : "BalancesNotDeposits";
 }
 
-/** Error for a state that the contract rejects regardless of signatures; undefined if valid. */
+/**
+ * Validates a channel state without its signatures. Returns the name of the error if the contract would reject the
+ * state, or undefined if it is valid.
+ */
 export function stateFault(channel: Channel, venue: ChannelVenue, state: ChannelState): ChannelFault | undefined {
   if (state.channelId !== channelId(channel, venue)) return "ChannelIdMismatch";
   const length = dataLength(state.gameState);
@@ -90,7 +99,10 @@ export function stateFault(channel: Channel, venue: ChannelVenue, state: Channel
   return isInitial ? undefined : "NotTheInitialState";
 }
 
-/** Error if `signatures` of `digest` are not those of all participants; undefined if valid. */
+/**
+ * Checks that `signatures` contains every participant's signature of `digest`. Returns the name of the contract's
+ * error, or undefined if they are valid.
+ */
 export function signaturesFault(
   channel: Channel,
   digest: string,
@@ -109,7 +121,10 @@ export function signaturesFault(
   return isSigned ? undefined : "NotSignedBy";
 }
 
-/** Error for a signed state that the contract rejects; undefined if valid. */
+/**
+ * Validates a channel state and its signatures. Returns the name of the error if the contract would reject them, or
+ * undefined if they are valid.
+ */
 export function signedStateFault(
   channel: Channel,
   venue: ChannelVenue,

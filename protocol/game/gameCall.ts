@@ -1,11 +1,11 @@
 /**
- * Decodes answers of game rules as `GameCall` does: anything but the exact encoding of a value within the limits is
- * rejected.
+ * Decodes the return data of a game's rules contract in the same way as the `GameCall` library. Anything other than the
+ * exact encoding of a value within the limits is rejected.
  */
 
 import { isHexBytes } from "../hex";
 
-/** Bounds of the gas that a game may name for each call to its rules. */
+/** The range of gas limits that a game can register for each call to its rules. */
 export const MIN_CALL_GAS = 10_000;
 export const MAX_CALL_GAS = 1_000_000;
 /** The maximum size of a game state, in bytes. A state must also have at least one byte. */
@@ -16,8 +16,8 @@ export const MAX_STATE_BYTES = 1_024;
  */
 export const MAX_MOVE_BYTES = 255;
 /**
- * Max size of a move or a setup that the contracts on layer 1 accept, which is one byte more than `MAX_MOVE_BYTES`. Use it
- * only to check what someone else has sent to those contracts or signed for them.
+ * The maximum size of a move or a setup that the layer 1 contracts accept, which is one byte more than
+ * `MAX_MOVE_BYTES`. Use it only to check what someone else has sent to those contracts or signed for them.
  */
 export const MAX_INPUT_BYTES = 256;
 export const MAX_PLAYERS = 16;
@@ -33,7 +33,7 @@ export interface Outcome {
   readonly shareBps: readonly bigint[];
 }
 
-/** True if a game may name this gas for its calls. */
+/** Returns true if a game can register this gas limit for calls to its rules. */
 export function isCallGas(gas: number): boolean {
   return Number.isInteger(gas) && gas >= MIN_CALL_GAS && gas <= MAX_CALL_GAS;
 }
@@ -48,7 +48,9 @@ export function isInput(input: Uint8Array, maxBytes = MAX_INPUT_BYTES): boolean 
   return input.length <= maxBytes;
 }
 
-/** Returns true if a hex string is a move or a setup that every venue can encode. */
+/**
+ * Returns true if a hex string is a move or a setup that can be encoded on layer 1, in state channels and on layer 2.
+ */
 export function isEncodableMove(hex: string): boolean {
   return hex.length <= 2 + 2 * MAX_MOVE_BYTES && isHexBytes(hex);
 }
@@ -58,7 +60,10 @@ export function isPlayerCount(players: bigint): boolean {
   return players >= 1n && players <= BigInt(MAX_PLAYERS);
 }
 
-/** Decodes an answer of `start`, `play` or `expire`; undefined if malformed. Padding after the state is ignored. */
+/**
+ * Decodes the game state from the return data of `start`, `play` or `expire`. Returns undefined if the data is
+ * malformed. The padding after the state is ignored.
+ */
 export function readState(returnData: Uint8Array): Uint8Array | undefined {
   if (returnData.length < 96 || returnData.length > 64 + MAX_STATE_BYTES || word(returnData, 0) !== 32n)
     return undefined;
@@ -68,12 +73,12 @@ export function readState(returnData: Uint8Array): Uint8Array | undefined {
   return returnData.slice(64, 64 + Number(length));
 }
 
-/** Decodes an answer of `turn`; undefined if malformed. */
+/** Decodes the return data of `turn`. Returns undefined if it is malformed. */
 export function readTurn(returnData: Uint8Array): bigint | undefined {
   return returnData.length === 32 ? word(returnData, 0) : undefined;
 }
 
-/** Decodes an answer of `outcome`; undefined if malformed. */
+/** Decodes the return data of `outcome`. Returns undefined if it is malformed. */
 export function readOutcome(returnData: Uint8Array, players: bigint): Outcome | undefined {
   if (!isPlayerCount(players) || returnData.length !== 96 + 32 * Number(players)) return undefined;
   const first = word(returnData, 0);

@@ -1,17 +1,20 @@
 import * as z from "zod";
 import { CID, type FileId } from "../files/cid";
 
-/** Most bytes of a game's files. */
+/** The maximum size of each kind of file in a published game, in bytes. */
 export const MAX_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000, wearable: 262_144 } as const;
 
-/** No sign that turns the direction of what follows: a name stands before a price, or before its game's number. */
+/**
+ * Matches text without bidirectional control characters. Such a character in a name could reverse the price or game ID
+ * that is displayed after it.
+ */
 const ONE_WAY = /^[^\u202a-\u202e\u2066-\u2069]*$/;
 
 const text = (max: number) =>
   z.string().trim().min(1).max(max).regex(ONE_WAY, "must not contain bidirectional control characters");
 const file = (max: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(max) });
 
-/** A URL without a fragment, with TLS or on the visitor's own machine. */
+/** The schema of a URL that has no fragment, and that either uses HTTPS or points to localhost. */
 export const secureUrl = z
   .url()
   .max(200)
@@ -22,26 +25,35 @@ export const secureUrl = z
 
 const itemTexts = z.object({ name: text(40), line: text(120) });
 const texts = itemTexts.extend({ rules: z.array(text(300)).max(6).default([]) });
-/** The same words in other languages, by their tags of BCP 47, such as `zh-Hans`. */
+/** Returns the schema of a set of translations, keyed by BCP 47 language tags such as `zh-Hans`. */
 const translated = <Texts extends z.ZodType>(each: Texts) => z.record(z.string().max(16), each).default({});
 
-/** Schema of a game's manifest: the JSON file that its `uri` in `GameRegistry` names, as `ipfs://<cid>`. */
+/**
+ * The schema of a game's manifest. This is the JSON file that the game's `uri` in `GameRegistry` refers to as
+ * `ipfs://<cid>`.
+ */
 export const manifestSchema = texts.extend({
   translations: translated(texts),
-  /** PNG or WebP, three wide and two high. */
+  /** The game's cover image, a PNG or WebP file with a 3:2 aspect ratio. */
   picture: file(MAX_BYTES.picture),
-  /** One HTML file that speaks the table protocol. */
+  /** The game's user interface, a single HTML file that implements the table protocol. */
   board: file(MAX_BYTES.board),
-  /** The sizes of its tables, each with the moves of its longest game: a table must outlive a loser who stalls. */
+  /**
+   * The supported table sizes, each with the number of moves in its longest possible game. A table must last long
+   * enough that a losing player cannot stall until it expires.
+   */
   tables: z
     .array(z.object({ seats: z.int().min(2).max(8), moves: z.int().min(1).max(100_000) }))
     .min(1)
     .max(7),
-  /** The game's own pages, to which a site's portal sends players back after a login. */
+  /** The URLs of the game's own pages to which a site's login portal may redirect players after they sign in. */
   redirects: z.array(secureUrl).max(8).optional(),
-  /** True if the board plays a seat by itself when it is told `isBot`. */
+  /** True if the board can play a seat as a bot when it receives `isBot`. */
   practice: z.boolean().default(false),
-  /** Equipment whose pieces are alike and transferable, by its number in `GameAssets`. A player may show one at a table, whose rules must implement `IGameItems`. */
+  /**
+   * The game's fungible, transferable equipment items, each identified by its number in `GameAssets`. A player can
+   * bring one to a table if the game's rules implement `IGameItems`.
+   */
   items: z
     .array(
       itemTexts.extend({
@@ -54,7 +66,7 @@ export const manifestSchema = texts.extend({
     )
     .max(32)
     .default([]),
-  /** Names of the bits of `IGameAchievements`, from bit 0 on. */
+  /** The game's achievements, in the order of their bits in `IGameAchievements`, starting at bit 0. */
   achievements: z
     .array(itemTexts.extend({ translations: translated(itemTexts) }))
     .max(32)

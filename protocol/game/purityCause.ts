@@ -1,11 +1,14 @@
 import { opcodeName } from "./opcodes";
 
-/** Offset of the compiler's metadata in `code`, whose last two bytes say how long it is; undefined without any. */
+/**
+ * Returns the offset of the Solidity compiler's metadata in `code`, or undefined if there is none. The last two bytes
+ * of the code give the metadata's length.
+ */
 export function metadataOffset(code: Uint8Array): number | undefined {
   const length = ((code[code.length - 2] ?? 0) << 8) | (code[code.length - 1] ?? 0);
   const start = code.length - 2 - length;
   if (start < 0) return undefined;
-  // A map of one to four entries, one of which is the compiler's version.
+  // The metadata is a CBOR map with one to four entries, one of which is the compiler version.
   const first = code[start] ?? 0;
   const text = new TextDecoder("latin1").decode(code.subarray(start));
   return first >= 0xa1 && first <= 0xa4 && text.includes("solc") ? start : undefined;

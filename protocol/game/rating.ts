@@ -4,8 +4,9 @@ export const FIRST_RATING = 1_500;
 const K = 32;
 
 /**
- * Returns each seat's rating after a game: it has played each other seat, and the larger share has won.
- * @param counts Tells if two seats' game counts.
+ * Returns each seat's Elo rating after a game. The game is scored as a match between every pair of seats, which the
+ * seat with the larger share of the pot wins.
+ * @param counts Returns whether the match between two seats affects the ratings.
  */
 export function ratingsAfter(
   ratings: readonly number[],

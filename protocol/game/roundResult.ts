@@ -1,10 +1,11 @@
 const BPS = 10_000n;
 
 /**
- * Balances after a round: each minus its stake plus its share of the pot, rounded down; the last participant gets the
- * remainder. Twin of `contracts/game/libraries/RoundPayout.sol`.
- * @param stake Stake of each participant; at most the smallest balance.
- * @param shareBps One share per balance, summing to 10,000.
+ * Computes the balances after a round of a state channel. Each participant pays the wager and receives their share of
+ * the pot, rounded down. The last participant also gets the rounding remainder. Mirrors
+ * `contracts/game/libraries/RoundPayout.sol`.
+ * @param stake Each participant's wager, which must not exceed the smallest balance.
+ * @param shareBps Each participant's share of the pot, in basis points. The shares must add up to 10,000.
  */
 export function roundResult(balances: readonly bigint[], stake: bigint, shareBps: readonly bigint[]): bigint[] {
   if (shareBps.length !== balances.length || shareBps.reduce((sum, share) => sum + share, 0n) !== BPS) {

@@ -1,4 +1,7 @@
-/** Gas that the sample games are registered with: at least half as much again as their heaviest call uses. */
+/**
+ * The gas limit per rules call with which each sample game is registered. It is at least 1.5 times the gas that the
+ * game's most expensive call uses.
+ */
 export const SAMPLE_CALL_GAS = {
   TicTacToe: 10_000,
   RockPaperScissors: 15_000,

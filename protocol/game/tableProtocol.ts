@@ -82,12 +82,16 @@ export interface ResponseMessage {
 /** A message from a host to its board: a table update, or the response to a request. */
 export type HostMessage = TableMessage | ResponseMessage;
 
-/** Most bytes in a request, and most requests in a second. */
+/**
+ * The limits on a board's requests: the maximum size of each field in bytes, and the maximum number of requests per
+ * second.
+ */
 export const BOARD_LIMITS = { move: MAX_MOVE_BYTES, note: 1_024, data: 2_048, perSecond: 10 } as const;
 
 /**
- * Headers of every answer that contains a board. Without `sandbox`, a board that is opened by its link could ask for the
- * player's passkey, also from a subdomain. The policy does not stop WebRTC; the allowlist does, in Chromium.
+ * The HTTP headers of every response that contains a board. Without `sandbox`, a board that is opened directly by its
+ * URL could request the player's passkey, even from a subdomain. The content security policy does not block WebRTC, but
+ * `connection-allowlist` does so in Chromium.
  */
 export const BOARD_HEADERS = {
   "content-type": "text/html; charset=utf-8",

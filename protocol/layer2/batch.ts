@@ -1,6 +1,6 @@
 import type { LedgerCrypto } from "./crypto";
 
-/** Location of a batch's segments. */
+/** Where a batch's data segments are published on layer 1. */
 export const DATA_MODE = { Calldata: 0, Blobs: 1 } as const;
 export type DataMode = (typeof DATA_MODE)[keyof typeof DATA_MODE];
 
@@ -9,11 +9,11 @@ export interface StateHeader {
   readonly root: Uint8Array;
   readonly nextLeaf: number;
   readonly queue: bigint;
-  /** Gas granted to calls of rules so far. */
+  /** The cumulative gas granted to calls of game rules so far. */
   readonly gas: bigint;
 }
 
-/** A posted batch. Twin of `contracts/layer2/types/Batch.sol`. */
+/** A batch that was posted to layer 1. Mirrors `contracts/layer2/types/Batch.sol`. */
 export interface Batch {
   readonly number: bigint;
   readonly parent: Uint8Array;
@@ -28,7 +28,7 @@ export interface Batch {
   readonly data: Uint8Array;
 }
 
-/** A posted segment: its bytes and the claimed hash of the state after it. */
+/** A segment of a posted batch. It consists of its data and the hash that the poster claims for the state after it. */
 export interface PostedSegment {
   readonly body: Uint8Array;
   readonly claimed: Uint8Array;
@@ -39,7 +39,7 @@ const LENGTH_BYTES = 2;
 /** Longest segment that layer 1 accepts in calldata, in bytes. */
 export const MAX_SEGMENT_BODY = 6_000;
 
-/** `keccak256(abi.encode(batch))`, which layer 1 stores. */
+/** Computes the batch hash that layer 1 stores, `keccak256(abi.encode(batch))`. */
 export function batchHash(crypto: LedgerCrypto, batch: Batch): Uint8Array {
   const { state } = batch;
   const words = [
@@ -67,7 +67,10 @@ export function batchHash(crypto: LedgerCrypto, batch: Batch): Uint8Array {
   return crypto.keccak256(bytes);
 }
 
-/** `keccak256(hash of the state after it ‖ keccak256(body))`. */
+/**
+ * Computes a segment's hash, `keccak256(claimed ‖ keccak256(body))`, where `claimed` is the hash of the state after the
+ * segment.
+ */
 export function segmentHash(crypto: LedgerCrypto, segment: PostedSegment): Uint8Array {
   const bytes = new Uint8Array(2 * WORD);
   bytes.set(segment.claimed, 0);
@@ -75,7 +78,7 @@ export function segmentHash(crypto: LedgerCrypto, segment: PostedSegment): Uint8
   return crypto.keccak256(bytes);
 }
 
-/** `batch.data` of a batch in calldata. */
+/** Computes `batch.data` for a batch that is posted as calldata. It is the hash of the concatenated segment hashes. */
 export function calldataCommitment(crypto: LedgerCrypto, segments: readonly PostedSegment[]): Uint8Array {
   const hashes = new Uint8Array(WORD * segments.length);
   segments.forEach((segment, i) => hashes.set(segmentHash(crypto, segment), WORD * i));
@@ -83,8 +86,8 @@ export function calldataCommitment(crypto: LedgerCrypto, segments: readonly Post
 }
 
 /**
- * Encodes the `segments` argument of `postBatch`; the last segment's state is the batch's. Throws a RangeError for no
- * segment or one too long.
+ * Encodes the `segments` argument of `postBatch`. The last segment's state hash is omitted, because it is that of the
+ * batch. Throws a `RangeError` if there are no segments or if one is too long.
  */
 export function encodeSegments(segments: readonly PostedSegment[]): Uint8Array {
   if (segments.length === 0) throw new RangeError("a batch must have at least one segment");
@@ -106,7 +109,10 @@ export function encodeSegments(segments: readonly PostedSegment[]): Uint8Array {
   return bytes;
 }
 
-/** Decodes segments from calldata; undefined if layer 1 would reject them. `last` is the hash of the batch's state. */
+/**
+ * Decodes a batch's segments from calldata. Returns undefined if layer 1 would reject them.
+ * @param last The hash of the batch's final state, which is the claimed state of the last segment.
+ */
 export function decodeSegments(bytes: Uint8Array, last: Uint8Array): readonly PostedSegment[] | undefined {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const segments: PostedSegment[] = [];
@@ -125,7 +131,10 @@ export function decodeSegments(bytes: Uint8Array, last: Uint8Array): readonly Po
   }
 }
 
-/** Hash of a state: commits to its root, next leaf, queue position and gas. */
+/**
+ * Computes the hash of a layer 2 state, which commits to its root, next leaf index, L1 queue position and cumulative
+ * gas.
+ */
 export function stateHash(crypto: LedgerCrypto, { root, nextLeaf, queue, gas }: StateHeader): Uint8Array {
   const bytes = new Uint8Array(52);
   bytes.set(root, 0);
@@ -136,7 +145,7 @@ export function stateHash(crypto: LedgerCrypto, { root, nextLeaf, queue, gas }: 
   return crypto.keccak256(bytes);
 }
 
-/** Hash of a batch's state. */
+/** Returns the hash of the state that a batch claims as its result. */
 export function claimedState(crypto: LedgerCrypto, { state }: Batch): Uint8Array {
   return stateHash(crypto, state);
 }

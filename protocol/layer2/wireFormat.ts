@@ -1,6 +1,7 @@
 /**
- * Big-endian field types. `f40` is an amount as mantissa · 10^exponent (35 and 5 bits); `bytes8` and `bytes16` start
- * with their length in 8 or 16 bits.
+ * The field types of the layer 2 binary encoding, all of which are big-endian. `f40` is an amount encoded as mantissa ·
+ * 10^exponent, with a 35-bit mantissa and a 5-bit exponent. `bytes8` and `bytes16` are variable-length byte strings
+ * with an 8-bit or 16-bit length prefix.
  */
 export type Wire = "u8" | "u16" | "u32" | "u64" | "u128" | "u256" | "f40" | "address" | "bytes8" | "bytes16";
 
@@ -31,8 +32,8 @@ const POWERS = Array.from({ length: 32 }, (_, exponent) => 10n ** BigInt(exponen
 const MAX_MANTISSA = (1n << 35n) - 1n;
 
 /**
- * Reads consecutive fields; returns undefined if the bytes end too early or an amount exceeds 128 bits or is not
- * canonical. Values are copies.
+ * Decodes consecutive fields from a byte array. A read returns undefined if the input is truncated, or if an amount
+ * exceeds 128 bits or is not canonically encoded. Decoded byte strings are copies of the input.
  */
 export class WireReader {
   constructor(
@@ -128,7 +129,7 @@ export class WireWriter {
       if (wire === "bytes8" || wire === "bytes16") this.integer(value.length, wire === "bytes8" ? 1 : 2);
       else if (wire !== "address" || value.length !== 20)
         throw new RangeError(`cannot encode ${value.length} bytes as ${wire}`);
-      // Reserve first: it may replace the buffer.
+      // Call `reserve` first, because it may replace `this.buffer`.
       const start = this.reserve(value.length);
       this.buffer.set(value, start);
       return this;
@@ -148,7 +149,7 @@ export class WireWriter {
     return this.buffer.slice(0, this.length);
   }
 
-  /** Starts over with the same buffer. */
+  /** Discards the written data so that the buffer can be reused. */
   clear(): this {
     this.length = 0;
     return this;

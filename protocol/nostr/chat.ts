@@ -3,31 +3,42 @@ import { tagOf, type NostrEvent } from "./nostr";
 
 /* The stored events of friends and chat, their limits, and what an account signs for its chat key. */
 
-/** Kinds of events: NIP-01's profile, NIP-17's three, NIP-51's two, and an ephemeral one for a line at a table. */
+/**
+ * The Nostr event kinds that chat uses. One is the NIP-01 profile, three come from NIP-17 (private messages) and two
+ * from NIP-51 (lists). `table` is an ephemeral kind for chat messages at a game table.
+ */
 export const CHAT_KINDS = {
   ...{ profile: 0, message: 14, wrap: 1_059, relays: 10_050 },
   ...{ blocked: 10_000, set: 30_000, table: 24_373 },
 } as const;
 
 export const CHAT_LIMITS = {
-  /** Longest frame with a stored event, in bytes; and longest profile and team. */
+  /** The maximum sizes, in bytes, of a WebSocket frame that carries a stored event, of a profile and of a team. */
   bytes: 16_384,
   profileBytes: 2_048,
   teamBytes: 4_096,
-  /** Longest text, in UTF-16 units. Wrapped, it fits into a frame in any script. */
+  /**
+   * The maximum message length, in UTF-16 code units. A message of this length in any writing system still fits in one
+   * frame after NIP-17 gift wrapping.
+   */
   text: 1_000,
   perMinute: 30,
   days: 30,
-  /** Messages that are kept for a recipient: of friends and its own, and of all others. */
+  /**
+   * The maximum number of messages stored per recipient. `ofFriends` covers messages from friends and from the
+   * recipient, and `ofStrangers` covers all other senders.
+   */
   ofFriends: 900,
   ofStrangers: 100,
-  /** Entries of a list, members of a team with its founder, and teams of a founder. */
+  /**
+   * The maximum numbers of entries in a list, of members in a team (including its creator), and of teams per creator.
+   */
   entries: 100,
   members: 10,
   teams: 10,
 } as const;
 
-/** The `d` tag of the set of friends; that of a team is `team-0` to `team-9`. */
+/** The `d` tag that identifies a user's friend list. Teams use the `d` tags `team-0` to `team-9`. */
 export const FRIENDS = "friends";
 export const TEAM_SLOTS = Array.from({ length: CHAT_LIMITS.teams }, (_, at) => `team-${at}`);
 export const isTeam = (event: NostrEvent): boolean =>
@@ -37,13 +48,16 @@ export const isTeam = (event: NostrEvent): boolean =>
 export const valuesOf = (tags: readonly (readonly string[])[], name: string): string[] =>
   tags.flatMap(([tag, value]) => (tag === name && value !== undefined ? [value] : []));
 
-/** Returns the `friend` tag by which a relay knows that a key's encrypted list has another key. */
+/**
+ * Returns the value of a `friend` tag, which is a truncated hash of two public keys. It lets the Nostr relay check
+ * whether `friend` is on the friend list of `owner`, although the list is encrypted.
+ */
 export const friendMark = (owner: string, friend: string): string => id(owner + friend).slice(2, 26);
 
-/** The state of a key for a viewer: `none` unless that key lists the viewer as a friend. */
+/** A user's online status as seen by a viewer. It is `none` unless that user lists the viewer as a friend. */
 export type FriendState = "online" | "offline" | "none";
 
-/** The chain and the `Rollup` on which accounts live. */
+/** The chain and the `Rollup` contract that chat users' accounts belong to. */
 export interface ChatRealm {
   readonly chainId: number;
   readonly rollup: string;
@@ -54,7 +68,10 @@ const domainOf = ({ chainId, rollup }: ChatRealm) => ({
   ...{ chainId, verifyingContract: rollup },
 });
 
-/** Returns the data that an account signs (EIP-712) for its chat key. @param since The profile's `created_at`. */
+/**
+ * Returns the EIP-712 data that an account signs to link a Nostr chat key to itself.
+ * @param since The `created_at` timestamp of the profile event.
+ */
 export const bindingData = (realm: ChatRealm, key: string, since: number) => ({
   domain: domainOf(realm),
   types: {
@@ -66,7 +83,10 @@ export const bindingData = (realm: ChatRealm, key: string, since: number) => ({
   message: { key: `0x${key}`, since },
 });
 
-/** Returns the data whose signature gives a wallet's chat key. Never change it: players would lose their friends. */
+/**
+ * Returns the EIP-712 data that a wallet signs to derive its chat key. Never change this data, because players would
+ * get different keys and lose their friend lists.
+ */
 export const secretData = (realm: ChatRealm) => ({
   domain: domainOf(realm),
   types: { ChatSecret: [{ name: "warning", type: "string" }] },

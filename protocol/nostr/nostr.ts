@@ -3,17 +3,29 @@ import * as z from "zod/mini";
 /* The world's additions to Nostr: presence, the kinds of its events, and an account's voucher for a visit. */
 
 export const NOSTR_PATH = "/nostr";
-/** Longest frame of a client, in bytes. */
+/** The maximum size of a WebSocket frame sent by a client, in bytes. */
 export const MAX_FRAME_BYTES = 2_048;
-/** Longest line of chat, in UTF-16 units. Encrypted and signed, it fits into a frame in any script. */
+/**
+ * The maximum length of a chat message, in UTF-16 code units. A message of this length in any writing system still fits
+ * in one frame after encryption and signing.
+ */
 export const MAX_CHAT_LENGTH = 280;
-/** Presence: the interval of poses, and the number and distance of the visitors in sight. */
+/**
+ * The presence settings of the virtual world. They are the interval between pose updates, the maximum number of other
+ * visitors that a client can see, and the maximum distance at which it sees them.
+ */
 export const SIGHT = { tickMs: 100, visitors: 24, metres: 48 } as const;
-/** Highest value of each part of a pose, and the negative of the lowest. */
+/** The maximum absolute value of each component of a `Pose`. */
 export const MAX_POSE = 3_020;
-/** Kinds of events: NIP-42's, and three ephemeral ones whose content is encrypted by NIP-44. */
+/**
+ * The Nostr event kinds that the virtual world uses. `auth` is defined by NIP-42. The other three are ephemeral events
+ * whose content is encrypted with NIP-44.
+ */
 export const KINDS = { auth: 22_242, chat: 24_370, question: 24_371, response: 24_372 } as const;
-/** Life of a voucher. A reader accepts twice as much, since devices' clocks differ. */
+/**
+ * The lifetime of a `Voucher`, in seconds. Verifiers accept up to twice this lifetime to allow for clock differences
+ * between devices.
+ */
 export const VOUCHER_SECONDS = 86_400;
 
 const matching = (pattern: RegExp) => z.string().check(z.regex(pattern));
@@ -22,11 +34,14 @@ const whole = z.int().check(z.minimum(0));
 
 export const hex32 = matching(/^[0-9a-f]{64}$/);
 const accountSchema = matching(/^0x[0-9a-fA-F]{40}$/);
-/** Id of an item in `GameAssets`, decimal. */
+/** The schema of a `GameAssets` item ID as a decimal string. */
 export const itemSchema = matching(/^[1-9]\d{0,76}$/);
 
 export const poseSchema = z.tuple([part, part, part, part]);
-/** Metres east, up and south of the plaza's centre, and the turn. */
+/**
+ * A visitor's position and rotation in the virtual world. The coordinates are metres east, up and south of the centre
+ * of the plaza.
+ */
 export type Pose = readonly [x: number, y: number, z: number, turn: number];
 
 /** Schema of an event (NIP-01). It does not check the signature. */
@@ -38,20 +53,26 @@ export type NostrEvent = z.output<typeof eventSchema>;
 
 export const tagOf = ({ tags }: NostrEvent, name: string): string | undefined => tags.find(([it]) => it === name)?.[1];
 
-/** The chain and the `GameAssets` whose items a relay's key host checks. */
+/** The chain and the `GameAssets` contract on which a Nostr relay's key server checks item ownership. */
 const realm = { chainId: whole, assets: accountSchema };
 
-/** Schema of the fields that pages read in a relay's information document (NIP-11). `self` is its key host. */
+/**
+ * The schema of the fields that the web app reads from a Nostr relay's information document (NIP-11). `self` is the
+ * public key of the relay's key server.
+ */
 export const relayInfoSchema = z.object({ ...realm, self: hex32 });
 
 const voucherSchema = z.object({
   ...{ ...realm, account: accountSchema, until: whole },
   signature: matching(/^0x[0-9a-fA-F]{128,130}$/),
 });
-/** An account's signature that a Nostr key speaks for it, until a time in Unix seconds. */
+/** An account's signed statement that a Nostr key may act on its behalf until the Unix time `until`. */
 export type Voucher = z.output<typeof voucherSchema>;
 
-/** Returns the data that an account signs (EIP-712) for a visit's key. */
+/**
+ * Returns the EIP-712 data that an account signs to create a `Voucher` for the Nostr key that it uses during a visit to
+ * the virtual world.
+ */
 export const visitData = (key: string, { chainId, assets, until }: Omit<Voucher, "account" | "signature">) => ({
   domain: { name: "COS GameNet visit", version: "1", chainId, verifyingContract: assets },
   types: {
@@ -64,19 +85,25 @@ export const visitData = (key: string, { chainId, assets, until }: Omit<Voucher,
 });
 
 export const cardSchema = z.object({ voucher: voucherSchema, wears: z.optional(itemSchema) });
-/** The account and the item that a visitor shows. */
+/**
+ * The identity that a visitor presents to others in the virtual world. It consists of a voucher for their account and,
+ * optionally, the item that they wear.
+ */
 export type Card = z.output<typeof cardSchema>;
 
 const inSight = <Entry extends z.ZodMiniType>(entry: Entry) => z.array(entry).check(z.maxLength(SIGHT.visitors));
 
-/** Schema of the frame with the poses of all visitors in sight, and the keys and cards that are new to its receiver. */
+/**
+ * The schema of a `NEAR` frame. The frame contains the poses of all visible visitors, followed by the public keys and
+ * cards that the receiving client does not have yet.
+ */
 export const nearSchema = z.tuple([
   z.literal("NEAR"),
   inSight(z.tuple([whole, poseSchema])),
   inSight(z.tuple([whole, hex32, z.nullable(cardSchema)])),
 ]);
 
-/** Schema of a request for a locked file's key. */
+/** The schema of a request to the key server for the decryption key of a token-gated file. */
 export const questionSchema = z.object({ header: z.string(), item: z.string(), voucher: voucherSchema });
 export type Question = z.output<typeof questionSchema>;
 
@@ -86,7 +113,7 @@ export const keyResponseSchema = z.object({
 });
 export type KeyResponse = z.output<typeof keyResponseSchema>;
 
-/** Parses JSON; undefined if it is none, or does not fit the schema. */
+/** Parses and validates JSON. Returns undefined if the text is not valid JSON or does not match the schema. */
 export function parseJson<Value>(schema: z.ZodMiniType<Value>, text: string): Value | undefined {
   try {
     return schema.parse(JSON.parse(text));

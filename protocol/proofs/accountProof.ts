@@ -34,7 +34,7 @@ export function proveAccount(
   return { nonce: integer(nonce), balance: integer(balance), codeHash, values };
 }
 
-/** Decodes nonce, balance, storage root and code hash. */
+/** Decodes an RLP-encoded account into its nonce, balance, storage root and code hash. */
 function accountItems(encoded: string): readonly [string, string, string, string] {
   const items = decodeRlp(encoded);
   const [nonce, balance, storageRoot, codeHash] = typeof items === "string" ? [] : items;

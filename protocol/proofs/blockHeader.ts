@@ -5,7 +5,7 @@ export type RpcHeader = Readonly<Record<string, unknown>>;
 
 type Kind = "quantity" | number | "bytes";
 
-/** Fields in the order of the header's RLP list, with the length of byte fields. */
+/** The header fields that every hardfork has, in RLP order. Fixed-size byte fields are listed with their length. */
 const REQUIRED: readonly (readonly [string, Kind])[] = [
   ["parentHash", 32],
   ["sha3Uncles", 32],
@@ -49,9 +49,10 @@ function encodeField(header: RpcHeader, name: string, kind: Kind): string | Uint
 }
 
 /**
- * All possible hashes of a header, the one over all fields first. Some nodes return fields that the block's hardfork
- * does not have yet, so shorter encodings count too; a match commits to every field that all hardforks have. Throws a
- * TypeError on a malformed field.
+ * Yields every candidate hash of a block header, starting with the hash over all of its fields. Some nodes return
+ * fields that did not exist yet at the block's hardfork, so the hashes of shorter encodings are candidates too. Every
+ * candidate commits to the fields that all hardforks share.
+ * @throws TypeError if a field is malformed.
  */
 export function* headerHashes(header: RpcHeader): Iterable<string> {
   const required = REQUIRED.map(([name, kind]) => encodeField(header, name, kind));
@@ -71,7 +72,7 @@ export function headerHash(header: RpcHeader): string {
   return hash as string;
 }
 
-/** True where the header's fields hash to `hash`. */
+/** Returns true if `hash` is one of the header's candidate hashes (see `headerHashes`). */
 export function hashesTo(header: RpcHeader, hash: string): boolean {
   for (const candidate of headerHashes(header)) if (candidate === hash) return true;
   return false;

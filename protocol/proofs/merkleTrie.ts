@@ -6,7 +6,7 @@ export const EMPTY_TRIE_ROOT = "0x56e81f171bcc55a6ff8345e692c0f86e5b48e01b996cad
 
 const EMPTY = "0x";
 
-/** A proof does not lead to its root. */
+/** Thrown when a Merkle proof is malformed or does not verify against the expected root. */
 export class InvalidProof extends Error {}
 
 const invalid = (reason: string): InvalidProof => new InvalidProof(`invalid trie proof: ${reason}`);

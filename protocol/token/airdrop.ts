@@ -6,11 +6,13 @@ export interface AirdropEntry {
   readonly amount: bigint;
 }
 
-/** Merkle tree of a round's list; an entry's position is its index. */
+/** The Merkle tree of an airdrop round's recipient list. Each entry's index is its position in the list. */
 export interface AirdropTree {
   readonly root: string;
   readonly total: bigint;
-  /** Siblings by entry index, from the entry's sibling up to a child of the root. */
+  /**
+   * The Merkle proof of each entry, by entry index. Each proof lists the sibling hashes from the leaf up to the root.
+   */
   readonly proofs: readonly (readonly string[])[];
 }
 

@@ -3,11 +3,11 @@ import { airdropTree, type AirdropEntry } from "./airdrop";
 
 /** COS has 18 decimals. */
 const DECIMALS = 18;
-/** Largest sum that a round can hold. */
+/** The maximum total amount of an airdrop round, in wei. */
 const MAX_TOTAL = 2n ** 128n - 1n;
 const FORMAT = "cos-airdrop-1";
 
-/** An invalid line of a list, counted from 1. */
+/** An invalid line in an airdrop recipient list. Line numbers start at 1. */
 export interface BadLine {
   readonly line: number;
   readonly reason: string;
@@ -16,8 +16,9 @@ export interface BadLine {
 export type ParsedList = { readonly entries: readonly AirdropEntry[] } | { readonly bad: readonly BadLine[] };
 
 /**
- * Parses a list of `account,amount` lines, amounts in COS. A first line `account,amount` is a heading; the order of the
- * others gives the indices. Every invalid line is reported.
+ * Parses an airdrop recipient list that consists of `account,amount` lines, with amounts in COS. If the first line is
+ * literally `account,amount`, it is skipped as a header. Entries are indexed in the order in which they appear. If any
+ * lines are invalid, all of them are reported.
  */
 export function parseAirdropList(text: string): ParsedList {
   const lines = text.replace(/^\uFEFF/, "").split(/\r?\n/);
@@ -72,25 +73,28 @@ function parseLine(text: string): AirdropEntry | { readonly reason: string } {
   return wei === 0n ? { reason: "the amount must be greater than 0" } : { account, amount: wei };
 }
 
-/** One entry of a tree file. */
+/** One recipient's entry in an `AirdropFile`. */
 export interface AirdropFileEntry {
   readonly index: number;
   readonly account: string;
-  /** Wei, decimal. */
+  /** The amount in wei, as a decimal string. */
   readonly amount: string;
   readonly proof: readonly string[];
 }
 
-/** Published file of a round: everything a claim needs. */
+/**
+ * The published file of an airdrop round. It contains everything that recipients need to claim, including their Merkle
+ * proofs.
+ */
 export interface AirdropFile {
   readonly format: typeof FORMAT;
   readonly root: string;
-  /** Wei, decimal. */
+  /** The sum of all amounts in wei, as a decimal string. */
   readonly total: string;
   readonly entries: readonly AirdropFileEntry[];
 }
 
-/** Tree file of a list; the same list always gives the same bytes. */
+/** Builds the published airdrop file for a recipient list. The same list always produces the same bytes. */
 export function airdropFile(entries: readonly AirdropEntry[]): AirdropFile {
   const { root, total, proofs } = airdropTree(entries);
   return {
@@ -110,7 +114,10 @@ export function writeAirdropFile(file: AirdropFile): string {
   return `${JSON.stringify(file, undefined, 2)}\n`;
 }
 
-/** Reads a tree file and rebuilds its tree; undefined if it is not a tree file or is inconsistent. */
+/**
+ * Parses a published airdrop file and verifies it by rebuilding its Merkle tree. Returns undefined if the text is not
+ * an airdrop file or does not match the rebuilt tree.
+ */
 export function readAirdropFile(text: string): AirdropFile | undefined {
   try {
     const file = JSON.parse(text) as AirdropFile;

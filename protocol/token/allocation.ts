@@ -1,4 +1,7 @@
-/** `Allocation` of `IDistributions`: `start` is in Unix seconds, `duration` and `cliff` are seconds from then. */
+/**
+ * A vesting token allocation. Mirrors `Allocation` in `IDistributions`. `start` is a Unix time in seconds, and
+ * `duration` and `cliff` are measured in seconds from `start`.
+ */
 export interface Allocation {
   readonly label: string;
   readonly beneficiary: string;

@@ -10,11 +10,14 @@ export interface ApiDeps {
   readonly log: Log;
   /** Trusted reverse proxies. */
   readonly proxies?: readonly string[];
-  /** Add the routes of the roles. */
+  /** Functions that register the HTTP routes of the relayer's roles. */
   readonly routes?: readonly ((api: FastifyInstance) => void)[];
 }
 
-/** Builds the HTTP API: the routes of the roles, plus health and metrics for the operator. Does not listen yet. */
+/**
+ * Builds the relayer's HTTP API, which consists of each role's routes and the health, readiness and metrics endpoints.
+ * The caller must start listening.
+ */
 export function buildApi({ metrics, readiness, log, proxies = [], routes = [] }: ApiDeps): FastifyInstance {
   const api = createHttpApi(proxies, log);
   for (const add of routes) add(api);

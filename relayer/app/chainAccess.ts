@@ -20,20 +20,26 @@ export interface EpochView {
   readonly signers: readonly string[];
 }
 
-/** Seconds before its end by which a signer set should have been renewed. Local sets may be short. */
+/**
+ * Returns how many seconds before its expiry a signer set should already have been renewed. The margin is zero on local
+ * chains, where signer sets may be short-lived.
+ */
 export const renewedBeforeSeconds = (chainId: bigint): bigint => (isLocalChain(chainId) ? 0n : 86_400n);
 
-/** Problem and remedy of a gateway at epoch 0. */
+/**
+ * The problem description and remedy for a gateway that is still at epoch 0, which means that it has no signer set yet.
+ */
 export const FIRST_EPOCH =
   "no epoch yet. Once the genesis operators have registered, anyone can run npx hardhat qcp:rotate";
 
 /**
- * Reads one chain through the first RPC endpoint that responds. For display to the operator only, never for signing.
+ * Reads a chain through the first RPC endpoint that responds. The results are not verified, so use them only to inform
+ * the operator and never to decide what to sign.
  */
 export class ChainAccess {
   private readonly endpoints: readonly RpcClient[];
 
-  /** @param reader Answers views from its cache; absent: each one is a request. */
+  /** @param reader Serves view calls from its cache. If omitted, every view call makes an RPC request. */
   constructor(
     readonly config: ChainConfig,
     private readonly reader?: Pick<ChainReader, "cachedCall">,
@@ -85,14 +91,17 @@ export class ChainAccess {
     return { epoch, validUntil, signers: [...signers] };
   }
 
-  /** Unix seconds from which the registry accepts the next epoch; undefined if this chain has no registry. */
+  /**
+   * Returns the Unix time in seconds from which the validator registry accepts the next epoch, or undefined if this
+   * chain has no registry.
+   */
   async publishableFrom(signal: AbortSignal): Promise<bigint | undefined> {
     const { registry } = this.config;
     if (registry === undefined) return undefined;
     return await this.view(VALIDATOR_REGISTRY, registry, "publishableFrom", [], signal);
   }
 
-  /** Final block according to the first RPC endpoint that responds. */
+  /** Returns the latest finalized block, as reported by the first RPC endpoint that responds. */
   async finalBlock(signal: AbortSignal): Promise<{ readonly number: bigint; readonly timestamp: bigint }> {
     const block = await this.request("eth_getBlockByNumber", [this.config.finality, false], signal);
     const { number, timestamp } = fields(block, "final block");
@@ -103,7 +112,7 @@ export class ChainAccess {
     return BigInt((await this.request("eth_getBalance", [account, "latest"], signal)) as string);
   }
 
-  /** Endpoints that active operators registered. */
+  /** Returns the public URLs that active validators have registered in the validator registry. */
   async announcedUrls(signal: AbortSignal): Promise<readonly string[]> {
     const { registry } = this.config;
     if (registry === undefined) return [];

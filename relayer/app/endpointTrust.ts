@@ -2,8 +2,8 @@ import { isBsc, isLocalChain } from "../../protocol/chains";
 import type { ChainConfig } from "../config/config";
 
 /**
- * Describes the endpoint operators that are trusted for a chain's state; undefined if it is proven (BSC) or the chain
- * is local.
+ * Describes the RPC providers that the relayer must trust for a chain's state. Returns undefined for local chains, and
+ * for chains such as BSC whose state is verified from validator votes.
  */
 export function endpointTrust({ chainId, endpoints, quorum, votes }: ChainConfig): string | undefined {
   if (votes !== undefined || isBsc(chainId) || isLocalChain(chainId)) return undefined;

@@ -1,15 +1,18 @@
-/** Most samples in memory; on a stalled lane the oldest ones matter, so newer ones are dropped. */
+/**
+ * The maximum number of pending latency samples. When it is reached, new samples are dropped, because the oldest ones
+ * matter most on a stalled lane.
+ */
 const MAX_MARKS = 1_024;
 
-/** Measures how long a lane's messages take, by polling both ends. */
+/** Measures a lane's message delivery latency from the sequence numbers polled on its source and target chains. */
 export class LaneLatency {
-  /** Outbox sequences with the time at which they were first seen, oldest first. */
+  /** The sequence numbers of sent messages, with the time at which each was first observed, oldest first. */
   private marks: { readonly seq: bigint; readonly at: number }[] = [];
   private sent: bigint | undefined;
 
   /**
-   * Latencies in milliseconds of sequences executed since the last call. Messages sent before the first call do not
-   * count.
+   * Records the lane's latest sent and executed sequence numbers. Returns the latencies, in milliseconds, of the
+   * sampled messages that have been executed since the last call. Messages sent before the first call are not measured.
    */
   measure(sent: bigint, executed: bigint, now: number): readonly number[] {
     if (this.sent !== undefined && sent > this.sent && this.marks.length < MAX_MARKS) {

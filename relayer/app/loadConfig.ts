@@ -16,7 +16,7 @@ import { validateRollup } from "../layer2/layer2Config";
 import { validateSequencer } from "../layer2/sequencer/sequencerConfig";
 import { validateWatchtower } from "../watchtower/watchtowerConfig";
 
-/** Environment variables that override the file. */
+/** Environment variables that override settings in the configuration file. */
 export type ConfigEnvironment = Readonly<
   Partial<Record<"DATABASE_URL" | "RELAYER_SIGNER_PASSWORD_FILE" | "RELAYER_SENDER_PASSWORD_FILE", string>>
 >;
@@ -36,8 +36,9 @@ export function loadConfig(path: string, environment: ConfigEnvironment): Relaye
 }
 
 /**
- * Parses a configuration file and reads its deployment files. Relative paths start at `directory`. Throws
- * CONFIG_INVALID.
+ * Parses a configuration file and reads the deployment files that it refers to. Relative paths are resolved against
+ * `directory`.
+ * @throws CONFIG_INVALID if the configuration is invalid.
  */
 export function parseConfig(text: string, directory: string, environment: ConfigEnvironment = {}): RelayerConfig {
   return resolveConfig(parseSettings(documentSchema, text), directory, environment);
@@ -90,8 +91,9 @@ export function chainFrom(given: ConfigDocument["chains"][number]): ChainConfig 
 }
 
 /**
- * Default finality limit in seconds. BSC finalizes within a second, other chains within half an hour (Ethereum and its
- * rollups), local chains on demand.
+ * Returns the default for `finalWithinSeconds`, the maximum age of a chain's latest finalized block before the chain
+ * counts as stalled. BSC finalizes within a second, and other chains (Ethereum and its rollups) within half an hour.
+ * Local chains produce blocks on demand, so they have no limit.
  */
 function usualFinality(chainId: bigint): number | undefined {
   if (isLocalChain(chainId)) return undefined;
@@ -122,7 +124,10 @@ function rollupOf({ rollup, roles }: ConfigDocument, directory: string): RollupC
   };
 }
 
-/** The sequencer's part of a configuration, with paths from `directory` and the address of `COSStaking`. */
+/**
+ * Builds the sequencer's configuration. Paths are resolved against `directory`, and `staking` is the address of the
+ * `COSStaking` contract.
+ */
 export function sequencerOf(
   given: z.output<typeof sequencerSchema>,
   directory: string,
@@ -158,7 +163,10 @@ function storeOf(given: ConfigDocument["store"], databaseUrl: string | undefined
   return { sqlite: resolve(directory, given.sqlite) };
 }
 
-/** Returns the URL of a database. Throws CONFIG_INVALID for the setting `name` if it is none. */
+/**
+ * Validates and returns a PostgreSQL connection URL.
+ * @throws CONFIG_INVALID if the value is not a PostgreSQL URL. The message identifies the setting by `name`.
+ */
 export function postgresUrl(name: string, value: string): string {
   if (/^postgres(ql)?:\/\//.test(value) && URL.canParse(value)) return value;
   throw configError([`${name}: Expected a URL such as postgres://user:password@host:5432/database`]);

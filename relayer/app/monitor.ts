@@ -11,11 +11,11 @@ import type { Store } from "../store/store";
 
 /** Interval between polls of heights and lanes. */
 const POLL_MS = 2_000;
-/** Balances, open transactions, epochs and registered peers are polled once in this many polls. */
+/** Balances, pending transactions, epochs and registered peers are refreshed only once per this many polls. */
 const POLLS_PER_SLOW_POLL = 15;
 /** Gas that the sender's balance should cover at the highest configured price. */
 export const RESERVE_GAS = 5_000_000n;
-/** Readiness ends after this time without a recent final block. */
+/** How long a chain's finality check may go without succeeding before the process reports that it is not ready. */
 const TOLERANCE_MS = 30_000;
 
 const chainCheck = (chainId: bigint): string => `chain ${chainId}`;
@@ -26,8 +26,8 @@ export function readinessChecks(config: RelayerConfig): readonly ReadinessCheck[
 }
 
 /**
- * Describes a final block that is too old, which means that the chain or its endpoints are stalled; undefined if
- * recent.
+ * Returns a problem description if the latest finalized block is too old, which means that the chain or its RPC
+ * endpoints have stalled. Returns undefined if the block is recent enough.
  */
 export function staleFinality(
   { finalWithinSeconds }: ChainConfig,
@@ -51,13 +51,16 @@ export interface MonitorDeps {
   readonly onPeers: (peerUrls: readonly string[]) => void;
 }
 
-/** Watches the chains of a process, and tells whether its store, chains and roles work. */
+/**
+ * Creates the process's monitor. `run` polls the configured chains, and `readiness` reports whether the database, the
+ * chains and the roles are all healthy.
+ */
 export function startMonitor(
   context: Context,
   roles: readonly Role[],
 ): { readonly readiness: Readiness["report"]; readonly run: (signal: AbortSignal) => Promise<void> } {
   const { config, store, clock, txManagers, peers, readers } = context;
-  // A process without roles polls no chain; it only reports on its database.
+  // A process without roles does not poll any chain and reports only on its database.
   const isIdle = !Object.values(config.roles).some(Boolean);
   const seen = isIdle ? { ...config, chains: [], lanes: [], peers: { static: [], fromRegistry: false } } : config;
   const conditions = roles.flatMap(({ name, check }) => (check === undefined ? [] : [[name, check] as const]));
@@ -76,8 +79,8 @@ export function startMonitor(
 }
 
 /**
- * Polls chains, lanes, balances and registered peers until `signal` aborts. Failures are reported as metrics and never
- * end it.
+ * Polls chains, lanes, balances and registered peers until `signal` aborts. A failed poll shows up in the metrics and
+ * never stops the loop.
  */
 export async function monitor(deps: MonitorDeps, signal: AbortSignal): Promise<void> {
   const { config, metrics, clock, sender } = deps;
@@ -137,7 +140,7 @@ async function pollLane(
   }
 }
 
-/** Polls store and readiness. */
+/** Updates the metrics for database health and process readiness. */
 async function pollProcess({ store, metrics, readiness, clock }: MonitorDeps): Promise<void> {
   const began = clock.monotonic();
   const up = await store.check().then(

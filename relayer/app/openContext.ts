@@ -18,8 +18,9 @@ import { txManagersOf } from "./txManagers";
 import { KeySigner, loadPrivateKey, type KeyOptions } from "../../runtime/config/keystore";
 
 /**
- * Opens everything that the roles share: keys, store, readers and senders of the chains.
- * @param closables Receives what is open, in the order of closing.
+ * Opens the resources that all roles share. These are the keys, the database, and each chain's reader and transaction
+ * manager.
+ * @param closables A list to which each opened resource is added, in the order in which they must be closed.
  */
 export async function openContext(
   config: RelayerConfig,
@@ -65,8 +66,9 @@ async function loadKeys({ roles, send, signer, sender }: RelayerConfig, options:
 }
 
 /**
- * Requires a trusted block for BSC, whose votes can be verified: its endpoints are never trusted. Processes without
- * roles read no chain.
+ * Throws CONFIG_INVALID if a BSC chain has no trusted block. The relayer never trusts BSC's RPC endpoints and instead
+ * verifies validator votes starting from that block. A process without roles is exempt, because it does not read any
+ * chain.
  */
 function requireTrustedBlocks({ roles, chains }: RelayerConfig): void {
   if (!Object.values(roles).some(Boolean)) return;

@@ -1,10 +1,16 @@
 import type { PollingOptions } from "../../runtime/chain/finality/headReader";
 import { followsRollup, type ChainConfig, type RelayerConfig } from "../config/config";
 
-/** Longest period of a sequencer. It dates batches by the final block, whose age its players lose of their turns. */
+/**
+ * The maximum time between a sequencer's reads of the finalized block. The sequencer takes batch timestamps from that
+ * block, so the block's age is deducted from the time that players have for their turns.
+ */
 const SEQUENCER_PERIOD_MS = 3_600;
 
-/** Returns which logs of a chain are news for a process, and how long it may go without reading a final block. */
+/**
+ * Returns a chain's polling options for this process. They specify the contracts whose logs the process watches for,
+ * and the maximum time between two reads of the finalized block.
+ */
 export function pollingOf(config: RelayerConfig, chain: ChainConfig, clock: PollingOptions["clock"]): PollingOptions {
   const { roles, lanes } = config;
   const rollup = followsRollup(config) && config.rollup?.chainId === chain.chainId ? config.rollup : undefined;
@@ -15,7 +21,7 @@ export function pollingOf(config: RelayerConfig, chain: ChainConfig, clock: Poll
   ].filter((address) => address !== undefined);
   const maxPeriodMs = Math.min(
     roles.sequencer && rollup !== undefined ? SEQUENCER_PERIOD_MS : Infinity,
-    // A block that was not read again must not look like a stalled chain.
+    // Refresh the finalized block often enough that a cached block is not mistaken for a stalled chain.
     (1_000 * (chain.finalWithinSeconds ?? Infinity)) / 4,
   );
   return { pollMs: chain.pollMs, contracts: () => contracts, maxPeriodMs, clock };

@@ -15,8 +15,10 @@ export interface QuorumReserve {
 }
 
 /**
- * Asks each signer of the current epoch, at its registered endpoint, if its relayer is ready.
- * @param own This operator's signer, which counts as ready: its process has checks of its own.
+ * Checks how many signers of the current epoch are ready by querying each validator's relayer at its registered public
+ * URL.
+ * @param own The address of this validator's signing key. It is counted as ready, because the local process is checked
+ * separately.
  */
 export async function quorumReserve(
   config: PeerSettings,

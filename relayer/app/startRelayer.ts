@@ -11,7 +11,7 @@ import type { KeyOptions } from "../../runtime/config/keystore";
 import { startMonitor } from "./monitor";
 import { openContext } from "./openContext";
 
-/** An assembled relayer whose API listens. */
+/** A started relayer whose HTTP API is listening. */
 export interface Relayer extends Started {
   readonly metrics: Metrics;
 }

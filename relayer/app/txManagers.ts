@@ -17,22 +17,25 @@ interface TxManagerDeps {
   readonly metrics: Metrics;
 }
 
-/** Creates one sender per chain, by chain id. */
+/** Creates one transaction manager per chain, keyed by chain ID. */
 export function txManagersOf(config: RelayerConfig, deps: TxManagerDeps): ReadonlyMap<bigint, LeasedTxManager> {
   const claimant = { holder: randomUUID(), roles: rolesOf(config) };
   const isAlone = "sqlite" in config.store;
   return new Map(config.chains.map((chain) => [chain.chainId, senderOf(chain, { ...deps, claimant, isAlone })]));
 }
 
-/** Roles of this process that send transactions. Other processes that share the account compare them. */
+/**
+ * Returns the names of this process's roles that send transactions. Processes that share a sender account compare these
+ * lists to detect a mismatch in their roles.
+ */
 function rolesOf({ roles }: RelayerConfig): string {
   const sending = ["deliverer", "watchtower", "certifier", "challenger", "sequencer"] as const;
   return sending.filter((role) => roles[role]).join(" ");
 }
 
 /**
- * Creates the sender of one chain. All roles of this process share it, and all processes of the operator share its
- * account.
+ * Creates the transaction manager for one chain. All roles in this process share it. The operator's other processes use
+ * the same sender account, so a lease in the database decides which process may send.
  */
 function senderOf(
   chain: ChainConfig,

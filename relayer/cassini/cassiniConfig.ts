@@ -2,7 +2,7 @@ import { requires, type ConfigRule } from "../config/configConflicts";
 
 const requiresSigner = requires("attestor", { signer: "Configure the validator's signing key." });
 
-/** Reports what the roles attestor and deliverer lack. */
+/** Reports missing settings that the attestor and deliverer roles require. */
 export const validateCassini: ConfigRule = (document, addIssue) => {
   const { lanes, hasRegistry, roles, send, sender } = document;
   if ((roles.attestor || roles.deliverer) && lanes.length === 0 && !hasRegistry) {

@@ -3,7 +3,7 @@ import type { Header, Rotation, Target } from "../../protocol/crosschain/header"
 import type { Disagreement } from "./headers";
 import type { Attestation } from "../../runtime/ports";
 
-/** Loops that are retried after a failure. */
+/** The names of the messaging module's background loops. Each loop is retried after a failure. */
 export type Part =
   | "watcher"
   | "attestor"
@@ -17,7 +17,7 @@ export type Part =
 /** Functions of `Liveness` that the relayer calls. */
 export type LivenessCall = "openCheck" | "addSignatures" | "closePeriod";
 
-/** All events on the lanes; each has its line in the log. */
+/** The events that the relayer's messaging module (Cassini) emits. Each one is written to the log. */
 export type CassiniEvent =
   | {
       readonly kind: "watched";

@@ -15,17 +15,20 @@ import type { DeliveryLimits } from "./deliverer/deliveryPlan";
 import { SharedLogs } from "./watcher/sharedLogs";
 import { SignerSets } from "./signerSets";
 
-/** One chain as used by the lanes. All lanes to it share its sender, the only place that assigns nonces. */
+/**
+ * The access to one chain that the messaging module needs. All lanes to the chain share its transaction manager, which
+ * is the only component that assigns nonces.
+ */
 export interface CassiniChain {
   readonly reader: ChainReader & EpochReader;
-  /** Absent if sending is off. */
+  /** The chain's transaction manager. Absent if sending transactions is disabled. */
   readonly txManager?: TxManager;
   /** Last block before the gateway's deployment, or any earlier one. */
   readonly startBlock: bigint;
   /** Poll interval of the chain. */
   readonly pollMs: number;
   readonly limits?: DeliveryLimits;
-  /** Address on this chain that receives fees for delivering its messages. */
+  /** The address on this chain that receives the fees for delivering messages sent from this chain. */
   readonly payout: string;
 }
 
@@ -34,11 +37,14 @@ export interface CassiniDeps {
   readonly lanes: readonly LaneEnds[];
   readonly chains: ReadonlyMap<bigint, CassiniChain>;
   readonly store: Store;
-  /** The operator's key; absent: nothing is signed. */
+  /** The validator's signing key. If absent, the relayer signs nothing. */
   readonly signer?: AttestationSigner;
   /** Currently known peers. */
   readonly peers: () => readonly AttestationPeer[];
-  /** The gateway that the others follow, with its registry; absent: no rotations. */
+  /**
+   * The authority gateway, whose signer set all other gateways follow, together with its validator registry. If absent,
+   * the relayer does not handle signer set rotations.
+   */
   readonly authority?: Authority;
   readonly clock: Clock;
   readonly emit: Emit;
@@ -51,7 +57,10 @@ export interface CassiniOptions {
   readonly ackDelayMs: number;
   readonly resubmissionTimeoutMs: number;
   readonly maxBackoffMs: number;
-  /** Delay between two operators' turns at an epoch; longer than a transaction takes. */
+  /**
+   * The delay between consecutive validators' turns to send an epoch-related transaction. It should be longer than a
+   * transaction takes to be mined.
+   */
   readonly rotationStaggerMs: number;
   /** Poll interval for epochs and the list of peers. */
   readonly rotationMs: number;
@@ -67,7 +76,7 @@ const DEFAULT_OPTIONS: CassiniOptions = {
   rotationMs: 2_000,
 };
 
-/** Everything that the loops of all lanes share. */
+/** The state and dependencies that all loops of the relayer's messaging module (Cassini) share. */
 export class CassiniRun {
   readonly options: CassiniOptions;
   readonly sets: SignerSets;
@@ -92,7 +101,9 @@ export class CassiniRun {
     return chain;
   }
 
-  /** Logs of a chain's gateway, for all lanes that begin there. */
+  /**
+   * Returns the log reader for a chain's gateway, which is shared by all lanes that have this chain as their source.
+   */
   logsOf(chainId: bigint): SharedLogs {
     return this.logs.get(chainId) as SharedLogs;
   }

@@ -12,8 +12,9 @@ import { RotationAttestor } from "./epochs/rotationAttestor";
 import { RotationRelay } from "./epochs/rotationRelay";
 
 /**
- * Loops that keep all gateways at the registry's set: one publishes epochs, one signs rotations, one per gateway
- * delivers them. Another one sends liveness transactions.
+ * Runs the background loops that keep every gateway's signer set in sync with the validator registry. One loop
+ * publishes new epochs, one signs the resulting rotations, and one loop per remote gateway delivers them. A further
+ * loop sends the transactions for validator liveness checks.
  */
 export class EpochLoops {
   private readonly home: CassiniChain;
@@ -81,12 +82,12 @@ export class EpochLoops {
     await this.every("rotation deliverer", (until) => relay.step(peers(), until));
   }
 
-  /** Address by which this operator takes its turn on the authority's chain. */
+  /** The address that determines this validator's turn to send transactions on the home chain. */
   private get operator(): string {
     return this.run.deps.signer?.address ?? this.home.payout;
   }
 
-  /** Dependencies of all parts that operators do in turns. */
+  /** The dependencies shared by all tasks that validators take turns to perform. */
   private get turns() {
     const { deps, sets, options } = this.run;
     const { clock, emit, store } = deps;
@@ -102,7 +103,7 @@ export class EpochLoops {
   }
 }
 
-/** Gateways of all lanes except the authority's. */
+/** Returns the target gateways of all lanes, except for the authority gateway. */
 function gatewaysBut(authority: Target, lanes: readonly LaneEnds[]): readonly Target[] {
   const targets = new Map(lanes.map((lane) => [lane.targetChainId, targetOf(lane)]));
   targets.delete(authority.chainId);

@@ -27,7 +27,7 @@ const BATCH_DELIVERED = topicOf("BatchDelivered");
 const EPOCH_ROTATED = topicOf("EpochRotated");
 const LIMITS_SET = topicOf("LimitsSet");
 
-/** Topics of the gateway events that lanes consist of. */
+/** The log filter for the gateway events that determine a lane's state. */
 export const LANE_TOPICS = [[MESSAGE_SENT, BATCH_DELIVERED, EPOCH_ROTATED, LIMITS_SET]] as const;
 
 /** True if a log of {@link LANE_TOPICS} belongs to this lane. Checks the topics only, since the data may be long. */
@@ -52,11 +52,12 @@ function attributesOf(attributes: readonly string[]): Pick<Message, "gasLimit" |
   return { gasLimit, deadline, reclaimable };
 }
 
-/** Index of the payload's offset among the first words of a `MessageSent` log. */
+/** The index of the 32-byte word in a `MessageSent` log's data that holds the ABI offset of the payload. */
 const PAYLOAD_WORD = 2;
 
 /**
- * Splits the payload off a `MessageSent` log. Its length is up to the message's sender, and ethers would take a second
+ * Extracts the payload from a `MessageSent` log's data, and returns the remaining data with the payload's length set to
+ * zero. This keeps the payload away from ethers. The message's sender controls its size, and ethers would need a second
  * and 200 MB of memory to convert 4 MB to hex.
  */
 function cutPayload(data: string): { readonly payload: string; readonly rest: Uint8Array } {

@@ -9,7 +9,8 @@ import { laneEvent, type LaneEvent } from "./gatewayLogs";
 import { opposite } from "./lane";
 
 /**
- * Reading position on a lane's source: its state at the end of `block` and the number of result records up to there.
+ * A position on a lane's source chain. It holds the lane's state at the end of `block` and the number of
+ * acknowledgments recorded up to that point.
  */
 export interface LaneCursor {
   readonly block: bigint;
@@ -17,7 +18,7 @@ export interface LaneCursor {
   readonly resultCount: bigint;
 }
 
-/** Mismatch between logs and a proven state. */
+/** A mismatch between a lane's logs and its state as verified by a storage proof. */
 export interface Disagreement {
   readonly reason:
     | "log_out_of_range"
@@ -37,7 +38,10 @@ export interface Disagreement {
 export type Advance =
   | {
       readonly ok: true;
-      /** Records up to the last multiple of the cadence, where `cursor` is. */
+      /**
+       * The records to store. They extend to `cursor`, which is the last block whose number is a multiple of the header
+       * interval.
+       */
       readonly records: readonly BlockRecord[];
       readonly cursor: LaneCursor;
       /** State of the lane at the end of the last block. */
@@ -58,7 +62,10 @@ export function initialCursor(lane: LaneEnds, block: bigint): LaneCursor {
   return { block, state, resultCount: 0n };
 }
 
-/** Replaces the zeros that are proven before `addLane` by the lane's seeds. */
+/**
+ * Normalizes a lane state that was read from the gateway's storage. Before `addLane` is called, the lane's storage is
+ * all zeros, so its hash chain heads are replaced with their initial seeds.
+ */
 export function normalized(lane: LaneEnds, state: LaneState): LaneState {
   if (state.headerInterval !== 0n) return state;
   return { ...initialCursor(lane, 0n).state, epoch: state.epoch };
@@ -74,7 +81,10 @@ function disagree(reason: Disagreement["reason"], context: Disagreement["context
   throw new Disagreed({ reason, context });
 }
 
-/** Blocks `from … to` with the same state at the end of each; all changes happened in `from`. */
+/**
+ * A range of blocks, `from` to `to` inclusive, that all end with the same lane state. Any changes in the range happened
+ * in block `from`.
+ */
 interface Stretch {
   readonly from: bigint;
   readonly to: bigint;
@@ -143,8 +153,8 @@ function stretchesOf(cursor: LaneCursor, to: bigint, events: readonly LaneEvent[
 }
 
 /**
- * Difference between the state computed from logs and the proven one; undefined if they match, which proves all logs
- * before it.
+ * Compares the lane state computed from logs with the state verified by a storage proof, and returns the first
+ * difference. Returns undefined if they match, which proves that all logs up to that point are correct and complete.
  */
 export function disagreementOf(state: LaneState, proven: LaneState): Disagreement | undefined {
   for (const [key, reason] of [
@@ -160,7 +170,10 @@ export function disagreementOf(state: LaneState, proven: LaneState): Disagreemen
   return undefined;
 }
 
-/** Header at a multiple of the cadence; undefined if nothing changed since the last one or the lane is empty. */
+/**
+ * Returns the lane header for a block whose number is a multiple of the header interval. Returns undefined if the lane
+ * is empty or has not changed since the previous such block.
+ */
 function headerAt(lane: LaneEnds, block: bigint, state: LaneState, before: LaneState): Header | undefined {
   const { toSeq, acc, ackSeq, resAcc, epoch } = state;
   const changed = toSeq !== before.toSeq || ackSeq !== before.ackSeq || epoch !== before.epoch;
@@ -202,8 +215,10 @@ function recordsOf(
 }
 
 /**
- * Derives a lane's messages, results and headers after `cursor` up to block `to` from a gateway's logs. Each record is
- * stored in one transaction. The result is proven once the state at `end`, or a later one, matches the proven state.
+ * Derives a lane's messages, acknowledgments and lane headers from the gateway's logs, for the blocks after `cursor` up
+ * to `to`. Each returned record must be stored in a single database transaction.
+ *
+ * The result is unverified until the state at `end`, or a later state, has been matched against a storage proof.
  */
 export function advance(lane: LaneEnds, cursor: LaneCursor, to: bigint, logs: readonly ChainLog[]): Advance {
   try {

@@ -18,7 +18,10 @@ export const opposite = (lane: LaneEnds): LaneEnds => ({
   targetGateway: lane.sourceGateway,
 });
 
-/** Throws LANE_MISMATCH if the proven lane of a gateway leads to a gateway other than `other`. */
+/**
+ * Throws LANE_MISMATCH if the lane, as proven from the storage of gateway `own`, points to a gateway other than
+ * `other`. A lane that has not been added yet passes the check.
+ */
 export function requireLaneTo(other: Target, own: Target, { remoteTag }: ProvenLane): void {
   const expected = gatewayTag(other.gateway);
   if (remoteTag === expected || remoteTag === NO_LANE) return;

@@ -10,7 +10,10 @@ import { Deliverer } from "./deliverer/deliverer";
 import { DEFAULT_LIMITS } from "./deliverer/deliveryPlan";
 import { Watcher } from "./watcher/watcher";
 
-/** Loops of one lane: they watch, sign, collect signatures and deliver. */
+/**
+ * Runs the background loops of one lane, which watch the source chain, sign lane headers, collect peers' signatures and
+ * deliver messages.
+ */
 export class LaneLoops {
   private readonly source: CassiniChain;
   private readonly target: CassiniChain;
@@ -69,7 +72,7 @@ export class LaneLoops {
     return run.loop("attestor", step, { lane });
   }
 
-  /** Collects signatures from all known peers, by one loop for each. */
+  /** Collects signatures from all known peers, running a separate loop for each peer. */
   private async collect(): Promise<void> {
     const { signal, deps, options } = this.run;
     const running = new Map<string, { readonly stop: AbortController; readonly done: Promise<void> }>();

@@ -33,7 +33,7 @@ const LINES: LogLines<Progress["kind"]> = {
   rotation_delivered: ["info", "rotation delivered"],
 };
 
-/** Parts that an event shows to make progress. */
+/** Maps each event that indicates progress to the background loop that made the progress. */
 const WORKING: Partial<Record<Progress["kind"], Part>> = {
   watched: "watcher",
   read_ahead: "watcher",

@@ -18,7 +18,10 @@ export interface OperatorView {
   readonly publicUrl: string;
 }
 
-/** Reads an answer of `operatorOf`. A candidate may register an endpoint that is not UTF-8, for which ethers throws: it is dropped. */
+/**
+ * Converts the return value of the registry's `operatorOf`. A candidate can register a public URL that is not valid
+ * UTF-8, which makes ethers throw when the field is read. Such a URL is replaced with an empty string.
+ */
 export function operatorView(view: Returned<ValidatorRegistryAbi, "operatorOf">): OperatorView {
   const { status, signer } = view;
   try {

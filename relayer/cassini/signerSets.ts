@@ -7,8 +7,9 @@ import { decodeCallResult } from "../../runtime/chain/callResult";
 const BELIEVED_MS = 30_000;
 
 /**
- * Signer sets by epoch, read by call from single endpoints. A false set only causes useless or ignored signatures: the
- * contract checks deliveries. Sets are read again after a while.
+ * A cache of signer sets by epoch. Each set is read from a single RPC endpoint without verification, and is read again
+ * when its cache entry expires. A wrong set can only cause unnecessary or ignored signatures, because the gateway
+ * contract verifies every delivery.
  */
 export class SignerSets {
   private readonly known = new Map<string, { readonly signers: readonly string[]; readonly until: number }>();
@@ -18,7 +19,10 @@ export class SignerSets {
     private readonly clock: Clock,
   ) {}
 
-  /** Signer set of `epoch` on a gateway, ascending; empty if there is none. */
+  /**
+   * Returns a gateway's signer set for `epoch`, in ascending order of address. The result is empty if the epoch has no
+   * signer set.
+   */
   async of(gateway: Target, epoch: bigint, signal: AbortSignal): Promise<readonly string[]> {
     const key = `${gateway.chainId}:${gateway.gateway}:${epoch}`;
     const known = this.known.get(key);
@@ -40,7 +44,7 @@ export class SignerSets {
     return [];
   }
 
-  /** Drops a cached set that proved wrong. */
+  /** Removes a signer set from the cache, for use when it has turned out to be wrong. */
   forget(gateway: Target, epoch: bigint): void {
     this.known.delete(`${gateway.chainId}:${gateway.gateway}:${epoch}`);
   }

@@ -6,7 +6,10 @@ import { observer } from "./observeCassini";
 import type { CassiniChain, CassiniDeps } from "./cassiniRun";
 import { runCassini } from "./runCassini";
 
-/** Starts the roles attestor and deliverer. Their routes are served by processes without them too. */
+/**
+ * Starts the attestor and deliverer roles. The attestation HTTP routes are served even if this process has neither
+ * role.
+ */
 export function startCassini(context: Context): Role {
   const { config, store, clock } = context;
   const { attestor, deliverer } = config.roles;

@@ -7,14 +7,17 @@ export interface ChainConfig {
   readonly name: string;
   readonly chainId: bigint;
   readonly endpoints: readonly ChainEndpoint[];
-  /** Number of endpoint operators that must agree; default: more than half. */
+  /** The number of RPC providers that must agree. Defaults to more than half of them. */
   readonly quorum: number;
   readonly finality: "finalized" | "safe" | "latest";
-  /** Verifies BSC's finality by validator votes, starting from this block; undefined: endpoints are trusted. */
+  /**
+   * Settings for verifying BSC finality from validator votes, starting at `trustedBlock`. If undefined, the RPC
+   * endpoints are trusted.
+   */
   readonly votes?: { readonly trustedBlock: string; readonly epochLength?: number | undefined } | undefined;
   readonly gateway: string;
   readonly registry: string | undefined;
-  /** The registry's `Liveness` contract; undefined: this operator sends no liveness transactions. */
+  /** The address of the `Liveness` contract. If undefined, this relayer sends no liveness transactions. */
   readonly liveness: string | undefined;
   /** `StateChannels` contract, which a watchtower watches. */
   readonly stateChannels: string | undefined;
@@ -24,8 +27,8 @@ export interface ChainConfig {
   /** Blocks per `eth_getLogs`. */
   readonly logRange: number;
   /**
-   * Age in seconds at which the latest final block means that the chain or its endpoints are stalled; undefined: no
-   * limit.
+   * The maximum age of the latest finalized block, in seconds. Beyond it, the chain or its RPC endpoints are considered
+   * stalled. If undefined, there is no limit.
    */
   readonly finalWithinSeconds: number | undefined;
   /** Minimum and maximum gas price of transactions, in wei. */
@@ -33,22 +36,22 @@ export interface ChainConfig {
   readonly maxGasPrice: bigint;
   /** Maximum price of blob gas, in wei. */
   readonly maxBlobGasPrice: bigint;
-  /** Address that receives delivery fees on this chain; default: the sender. */
+  /** The address that receives delivery fees on this chain. Defaults to the sender account. */
   readonly payout: string | undefined;
 }
 
-/** Data availability of batches; `cheapest` decides per batch. */
+/** How the sequencer publishes batch data on layer 1. `cheapest` chooses between calldata and blobs for each batch. */
 export type DataRoute = "calldata" | "blobs" | "cheapest";
 
 /** Limits and admission rules of a sequencer, documented in `config.example.yaml`. */
 export interface SequencerConfig {
   readonly directory: string;
   readonly mode: DataRoute;
-  /** `COSStaking` contract; undefined: stake gives no quota. */
+  /** The address of the `COSStaking` contract. If undefined, staking COS grants no transaction quota. */
   readonly staking: string | undefined;
   readonly batch: {
     readonly transactions: number;
-    /** Undefined: as many as layer 1 accepts. */
+    /** The maximum size of a batch, in bytes. If undefined, it is the largest size that layer 1 accepts. */
     readonly bytes: number | undefined;
     readonly blobs: number;
     readonly entries: number;
@@ -62,9 +65,11 @@ export interface SequencerConfig {
     readonly dailyGas: number;
     readonly sponsored: ReadonlySet<bigint>;
   };
-  /** Highest stake of a fast table by asset, in its smallest units. */
+  /**
+   * The maximum wager at a fast table (one with turns shorter than an hour), by asset, in the asset's smallest unit.
+   */
   readonly fastStakes: ReadonlyMap<number, bigint>;
-  /** Transactions per second from one network address. */
+  /** The maximum number of transactions per second from one IP address. */
   readonly perIp: number;
   readonly threads: number;
   readonly kzgThreads: number;
@@ -74,26 +79,29 @@ export interface SequencerConfig {
   readonly takeOver: boolean;
 }
 
-/** The rollup of the home chain's record, which certifiers and challengers follow. */
+/**
+ * The settings for the rollup that certifiers and challengers follow. Its address comes from the home chain's
+ * deployment file.
+ */
 export interface RollupConfig {
   readonly chainId: bigint;
   readonly address: string;
   /** Block in which the rollup was deployed. */
   readonly startBlock: bigint;
   readonly pollMs: number;
-  /** Folder of the re-executed state. */
+  /** The directory that stores the re-executed layer 2 state. */
   readonly directory: string;
-  /** Memory for parts of that state. */
+  /** The size of the in-memory cache for the layer 2 state, in megabytes. */
   readonly cacheMegabytes: number;
-  /** Folder for snapshots; undefined: none are written. */
+  /** The directory to which state snapshots are written. If undefined, no snapshots are written. */
   readonly snapshots: string | undefined;
   readonly snapshotHours: number;
-  /** Additional nodes that serve snapshots and queue entries. */
+  /** The URLs of additional rollup nodes that serve snapshots and L1 queue entries. */
   readonly peers: readonly string[];
-  /** Address that receives rewards; default: the sender. */
+  /** The address that receives fraud proof rewards. Defaults to the sender account. */
   readonly payout: string | undefined;
   readonly freeze: boolean;
-  /** Settings of the role sequencer. */
+  /** The settings of the sequencer role. */
   readonly sequencer?: SequencerConfig;
 }
 
@@ -132,6 +140,9 @@ export interface RelayerConfig {
 export const followsRollup = ({ roles }: Pick<RelayerConfig, "roles">): boolean =>
   roles.certifier || roles.challenger || roles.sequencer;
 
-/** Returns the chain that a lane or the rollup names; loading requires that it is configured. */
+/**
+ * Returns the configuration of a chain that a lane or the rollup refers to. Configuration loading guarantees that such
+ * a chain exists.
+ */
 export const chainOf = ({ chains }: Pick<RelayerConfig, "chains">, chainId: bigint): ChainConfig =>
   chains.find((chain) => chain.chainId === chainId) as ChainConfig;

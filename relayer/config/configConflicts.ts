@@ -5,16 +5,19 @@ import { validateEndpoints, type AddIssue } from "../../runtime/config/endpointR
 
 type Role = keyof ConfigDocument["roles"];
 
-/** Reports settings that conflict, each by the key to change. A role has such a rule beside it. */
+/**
+ * A validation rule that reports conflicting settings, each under the key that must be changed. Each role defines its
+ * rule in its own module.
+ */
 export type ConfigRule = (document: ConfigDocument, addIssue: AddIssue) => void;
 
 /** Settings that a role requires, with the remedy if one is missing. */
 export type Needs = Partial<Record<"rollup" | "send" | "signer" | "sender", string>>;
 
-/** Remedy for a role of layer 2 without a rollup. */
+/** The remedy shown when a layer 2 role is enabled but no rollup is configured. */
 export const NEEDS_ROLLUP = "Add the home chain, whose deployment file contains the rollup, to chains.";
 
-/** Creates a rule that reports what a role requires and lacks. */
+/** Creates a rule that reports each setting that an enabled role requires but that is missing. */
 export const requires =
   (role: Role, needs: Needs): ConfigRule =>
   (document, addIssue) => {
@@ -60,7 +63,7 @@ function validateChains({ chains }: ConfigDocument, addIssue: AddIssue): void {
 
 function validateChain(chain: Chains[number], addIssue: AddIssue): void {
   const min = chain.minGasPriceGwei ?? defaultMinGasPrice(chain.chainId);
-  // Leave headroom for replacements: two bumps of an eighth each.
+  // Leave headroom for replacing a stuck transaction twice, with a fee increase of 12.5% each time.
   if (64n * chain.maxGasPriceGwei < 81n * min) {
     const message =
       `The value is too low. The minimum gas price on this chain is ${formatUnits(min, "gwei")} gwei. Set at ` +

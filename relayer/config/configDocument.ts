@@ -2,10 +2,14 @@ import { resolve } from "node:path";
 import type { ConfigFile } from "./configSchema";
 import { readDeploymentFile } from "./deploymentFile";
 
-/** A configuration file with the facts of its records, and the defaults that follow from them. */
+/** A configuration file combined with the contents of its deployment files and the defaults derived from them. */
 export type ConfigDocument = ReturnType<typeof withDeployments>;
 
-/** Completes a file by the records that it names, relative to `directory`. Throws CONFIG_INVALID for a wrong record. */
+/**
+ * Reads the deployment files that a configuration file refers to and merges their contents into it. Paths are resolved
+ * against `directory`.
+ * @throws CONFIG_INVALID if a deployment file is unreadable, invalid or unfinished.
+ */
 export function withDeployments(file: ConfigFile, directory: string) {
   const chains = file.chains.map(({ deployment, ...chain }, index) => {
     const { chainId, contracts } = readDeploymentFile(resolve(directory, deployment), `chains.${index}.deployment`);

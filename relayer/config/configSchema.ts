@@ -159,7 +159,10 @@ const rollup = z.strictObject({
   sequencer: sequencerSchema.optional(),
 });
 
-/** Schema of the configuration file, value by value. */
+/**
+ * The schema of the configuration file. It validates each value on its own and does not check for conflicts between
+ * settings.
+ */
 export const documentSchema = z.strictObject({
   operator: z.string("Expected a name for logs and metrics").min(1, "Expected a name for logs and metrics"),
   roles: z
@@ -201,5 +204,8 @@ export const documentSchema = z.strictObject({
     .default("info"),
 });
 
-/** A parsed file whose values are valid individually. */
+/**
+ * A parsed configuration file whose values are individually valid. Conflicts between settings have not been checked
+ * yet.
+ */
 export type ConfigFile = z.output<typeof documentSchema>;

@@ -16,12 +16,16 @@ const deploymentFileSchema = z.object({
   handedOver: z.boolean().default(true),
 });
 
-/** The part of a deployment file that programs read: contracts by name, with lowercase address and first block. */
+/**
+ * The parts of a deployment file that the relayer and services use. Contracts are listed by name, each with its
+ * lowercase address and deployment block.
+ */
 export type Deployed = z.output<typeof deploymentFileSchema>;
 
 /**
- * Reads the deployment file of a finished deployment. Throws CONFIG_INVALID with the remedy.
- * @param key The setting that names the file.
+ * Reads the deployment file of a finished deployment.
+ * @param key The name of the setting that specifies the file, for use in error messages.
+ * @throws CONFIG_INVALID, with a remedy, if the file is unreadable or invalid, or if the deployment is unfinished.
  */
 export function readDeploymentFile(path: string, key: string): Deployed {
   const rejected = (problem: string, cause?: unknown) => configError([`${key}: ${path} ${problem}`], cause);
@@ -33,7 +37,7 @@ export function readDeploymentFile(path: string, key: string): Deployed {
       error instanceof z.ZodError || error instanceof SyntaxError ? "is not a valid deployment file" : "cannot be read";
     throw rejected(`${problem}. Use the file that the deploy task wrote: deploy/deployments/<network>.json`, error);
   }
-  // Contracts may be missing, and with them the roles that are on by default.
+  // An unfinished deployment may lack contracts, which would silently disable roles that are on by default.
   if (!deploymentFile.handedOver)
     throw rejected(
       "describes an unfinished deployment. The deployer must run `npx hardhat deploy` again to finish it.",

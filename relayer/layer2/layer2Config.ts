@@ -11,7 +11,7 @@ const requiresForChallenger = requires("challenger", {
   sender: "Configure the key that pays for fraud proofs.",
 });
 
-/** Reports what the roles certifier and challenger lack. */
+/** Reports missing settings that the certifier and challenger roles require. */
 export const validateRollup: ConfigRule = (document, addIssue) => {
   requiresForCertifier(document, addIssue);
   requiresForChallenger(document, addIssue);

@@ -1,6 +1,9 @@
 import type { Store } from "../store/store";
 
-/** Functions of `Store.rollup` that layer 2's roles use. They sign through a `CertifierKey`. */
+/**
+ * The methods of `Store.rollup` that the layer 2 roles may use. Signing is not among them, because those roles sign
+ * through a `CertifierKey`.
+ */
 export const ROLLUP_RECORDS = [
   "keepEntries",
   "dropEntry",

@@ -22,7 +22,10 @@ import { StartingState, type StateSources } from "./startingState";
 /** Longest backoff after a failure. */
 const MAX_BACKOFF_MS = 10_000;
 
-/** Errors after which the state is opened again: its first batch was rolled back, or its storage failed. */
+/**
+ * The error codes after which the node reopens its state. They mean that its starting batch was rolled back or that its
+ * storage failed.
+ */
 const BEGIN_AGAIN: ReadonlySet<string> = new Set<RelayerErrorCode>([
   "STATE_ROLLED_BACK",
   "STATE_DAMAGED",
@@ -35,11 +38,14 @@ export interface RollupDeps extends StateSources {
   readonly pollMs: number;
   readonly reader: ChainReader & StateReader & BodyReader & BlobReader;
   readonly blobProver: BlobProver;
-  /** Recovers signers in threads; absent: in this one. */
+  /** Recovers transaction signers in worker threads. If absent, they are recovered in the current thread. */
   readonly recovery?: SignatureRecovery;
   readonly clock: Clock;
   readonly beforeBatch?: BeforeBatch;
-  /** Keeps the state over a restart; default: in memory, with the final state where `snapshots` or `provesFinal` need it. */
+  /**
+   * The storage that persists the state across restarts. Defaults to in-memory storage, which also maintains the final
+   * state if `snapshots` or `provesFinal` is set.
+   */
   readonly storage?: ReplicaStorage;
   readonly provesFinal?: boolean;
   readonly certifier?: { readonly signer: CertifierKey; readonly txManager?: TxManager };
@@ -59,7 +65,7 @@ interface Running {
 
 /** Follows one rollup; certifies and challenges its batches. */
 export class RollupRunner {
-  /** For other roles of this process that work on the same rollup. */
+  /** The rollup readers, which are exposed so that other roles in this process can share them. */
   readonly readers: RollupReaders;
   private readonly storage: ReplicaStorage;
   private readonly steps = new Mutex();
@@ -94,8 +100,9 @@ export class RollupRunner {
   }
 
   /**
-   * Calls `read` between two steps of the node, when its ledger has the state of a batch that it found true. The next
-   * step waits for it. Undefined before the first step.
+   * Calls `read` between two steps of the follower, when its ledger holds the state of a batch that it has verified as
+   * valid. The next step waits until `read` has finished. Before the first step, this resolves to undefined without
+   * calling `read`.
    */
   between<Result>(read: (node: Follower) => Result | Promise<Result>): Promise<Result | undefined> {
     return this.steps.runExclusive(async () => (this.node?.at === undefined ? undefined : read(this.node)));
@@ -124,7 +131,7 @@ export class RollupRunner {
       ...(challenger === undefined ? [] : [loop("challenger", (until) => this.challenge(challenger.txManager, until))]),
       ...(certifier === undefined ? [] : [loop("certifier", (until) => this.certify(until))]),
     ]);
-    // Otherwise the next start executes the last minute again.
+    // Save on shutdown, so that the next start does not have to re-execute the last minute of batches.
     await this.node?.replica.save(true).catch((error: unknown) => emit({ kind: "failed", part: "node", error }));
   }
 

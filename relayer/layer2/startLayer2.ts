@@ -16,15 +16,15 @@ import { mainCalls } from "./thread/mainCalls";
 import type { MainCalls } from "./thread/threadCalls";
 
 const NAME = "layer 2";
-/** Time that a starting sequencer waits for an unreachable chain. */
+/** How long a sequencer waits for an unreachable chain at startup. */
 const START_MS = 600_000;
-/** Longest wait of a status route for the thread, which works in turns of milliseconds. */
+/** How long a status route waits for the L2 thread, which normally yields every few milliseconds. */
 const RESPONSE_TIMEOUT_MS = 3_000;
 const NEVER = new AbortController().signal;
 
 /**
- * Starts the roles certifier, challenger and sequencer in their thread. The routes for peers are served by this thread,
- * also in a process without these roles.
+ * Starts the certifier, challenger and sequencer roles in a dedicated L2 thread. The routes for peers are served by the
+ * main thread, even in a process that has none of these roles.
  */
 export async function startLayer2(context: Context, rollup: RollupConfig): Promise<Role> {
   const { config, store } = context;
@@ -36,7 +36,8 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
   const { roles, api, peers } = config;
   const accounts = { signer: context.signer?.address, sender: context.txManagers.get(chainId)?.address };
   const settings = { roles, api, peers, rollup, chain: chainOf(config, chainId), ...accounts };
-  // Started by this thread: it would end with layer 2's, perhaps inside SQLite, which aborts the process.
+  // Start this from the main thread. As a child of the L2 thread, it could be killed inside SQLite, aborting the
+  // process.
   const checkpoints = new Checkpoints();
   let sockets: SocketServer | undefined;
   const calls: MainCalls = {
@@ -65,7 +66,7 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
   };
 }
 
-/** Asks the thread for its progress; callers share one question until it is answered. */
+/** Returns a function that queries the L2 thread for its progress. Concurrent callers share one pending request. */
 function progressOf(thread: Layer2Thread): () => Promise<RollupProgress | undefined> {
   let asked: Promise<RollupProgress | undefined> | undefined;
   return () => {

@@ -18,10 +18,12 @@ import { NODE_PAGE } from "./follower/nodeMessages";
 import { readSnapshot, type Snapshot, type SnapshotHeader } from "./follower/snapshots/snapshot";
 import type { SnapshotFiles } from "./follower/snapshots/snapshotFiles";
 
-/** Timeout for one snapshot. Peers are asked in turn, and nothing is challenged until one succeeds. */
+/**
+ * Timeout for loading one snapshot. Peers are tried one at a time, and no batch can be challenged until one succeeds.
+ */
 const SNAPSHOT_MS = 30 * 60_000;
 
-/** A rollup, and the places that may have its state. */
+/** Identifies a rollup and the sources from which its state can be loaded. */
 export interface StateSources {
   readonly rollup: RollupTarget;
   /** Block of the rollup's deployment. */
@@ -30,7 +32,7 @@ export interface StateSources {
   readonly crypto: LedgerCrypto;
   readonly emit: EmitRollup;
   readonly peers: () => readonly NodePeer[];
-  /** Absent: no snapshots are read from disk or written. */
+  /** If absent, snapshots are neither read from nor written to disk. */
   readonly snapshots?: SnapshotFiles;
   /** Timeout for one snapshot; default: half an hour. */
   readonly snapshotMs?: number;
@@ -46,14 +48,17 @@ export class StartingState {
       readonly view: RollupView;
       readonly constants: RollupConstants;
       readonly batches: BatchReader;
-      /** Final block with which states are compared. */
+      /** The finalized block against which saved states and snapshots are verified. */
       readonly block: VerifiedBlock;
     },
   ) {}
 
   /**
-   * Continues from the state that was saved. If there is none, or all of it is final by now, it starts from a newer
-   * snapshot that is final on chain, from disk or a peer; without one from the initial batch.
+   * Opens the state from which the follower continues.
+   *
+   * The saved state is used directly if its last batch is not final yet. Otherwise, this looks on disk and at peers for
+   * a newer snapshot that is final on chain. If there is none, it falls back to the saved state, or to the initial
+   * batch if nothing was saved.
    */
   async open(signal: AbortSignal): Promise<Begun> {
     const { storage, view, batches, block, startBlock } = this.deps;
@@ -73,7 +78,9 @@ export class StartingState {
     return { ...storage.clear(), journal: storage.begin({ batch: first.batch, hash }) };
   }
 
-  /** Opens the saved state; undefined if there is none, or if its first batch is not the chain's. */
+  /**
+   * Opens the saved state. Returns undefined if there is none, or if its first batch does not match the batch on chain.
+   */
   private async saved(signal: AbortSignal): Promise<Begun | undefined> {
     const { storage, view, block } = this.deps;
     const saved = storage.open();
@@ -113,7 +120,10 @@ export class StartingState {
     return undefined;
   }
 
-  /** Reads a snapshot in the place of the present state, which is cleared only for one that is trusted. */
+  /**
+   * Reads a snapshot and replaces the current state with it. The current state is cleared only after the snapshot's
+   * header has been verified.
+   */
   private async read(
     pieces: AsyncIterable<Uint8Array>,
     isTrusted: (header: SnapshotHeader) => Promise<boolean>,

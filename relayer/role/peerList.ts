@@ -1,25 +1,28 @@
 import { peerRequest, type PeerRequest, type PeerSettings } from "./peerRequest";
 
-/** Endpoints of other operators, from the configuration and the registry. */
+/** The public URLs of other operators, taken from the configuration and the validator registry. */
 export class PeerList {
   private registered: readonly string[] = [];
   private listener: ((peerUrls: readonly string[]) => void) | undefined;
 
   constructor(private readonly config: Required<PeerSettings>) {}
 
-  /** Replaces the registered endpoints. */
+  /** Replaces the list of URLs obtained from the registry. */
   announce(peerUrls: readonly string[]): void {
     this.registered = peerUrls;
     this.listener?.(peerUrls);
   }
 
-  /** Calls `listener` with the registered endpoints, now and at each change. It replaces an earlier listener. */
+  /** Calls `listener` with the registered URLs immediately and after every change. Replaces any earlier listener. */
   watch(listener: (peerUrls: readonly string[]) => void): void {
     this.listener = listener;
     listener(this.registered);
   }
 
-  /** Returns a function that lists the present peers. It makes one for each endpoint, and for those of `more`. */
+  /**
+   * Returns a function that lists the current peers. `make` is called once for each peer URL, including the additional
+   * URLs in `more`.
+   */
   madeBy<Peer>(
     make: (publicUrl: string, request: PeerRequest) => Peer,
     more: readonly string[] = [],

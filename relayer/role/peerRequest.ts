@@ -3,25 +3,28 @@ import { within } from "../../runtime/async/abort";
 import { httpRequest, publicRequest } from "../../runtime/http/httpRequest";
 import type { ChainConfig, RelayerConfig } from "../config/config";
 
-/** Longest wait for a peer's answer. */
+/** Timeout for a peer's response. */
 export const PEER_TIMEOUT_MS = 5_000;
 
-/** URL of a route at an operator's endpoint, which may have a path of its own. */
+/** Returns the URL of a route under an operator's public URL, which may itself contain a path. */
 export const peerUrl = (baseUrl: string, route: string): URL =>
   new URL(route, baseUrl.endsWith("/") ? baseUrl : `${baseUrl}/`);
 
 /** Sends a GET to a peer. */
 export type PeerRequest = typeof publicRequest;
 
-/** The settings that name hosts. */
+/** The settings that list hosts which the operator trusts. */
 export interface PeerSettings extends Pick<RelayerConfig, "peers"> {
   readonly api?: Pick<RelayerConfig["api"], "publicUrl">;
   readonly chains: readonly { readonly chainId: bigint | number; readonly endpoints: ChainConfig["endpoints"] }[];
 }
 
 /**
- * Returns the way to ask peers. A validator registers any URL, so a private host is reached only if the operator has
- * named it: as a peer, also in `more`, as its own endpoint, or as the node of a test network.
+ * Returns the function used to send requests to peers.
+ *
+ * A validator can register any URL, so hosts on private networks are blocked unless the operator has configured them. A
+ * host counts as configured if it is a static peer, is listed in `more`, is this relayer's own public URL, or is an RPC
+ * node in a setup that uses only test chains.
  */
 export function peerRequest({ peers, api, chains }: PeerSettings, more: readonly string[] = []): PeerRequest {
   const isTrial = chains.every(({ chainId }) => isTestChain(BigInt(chainId)));
@@ -30,7 +33,10 @@ export function peerRequest({ peers, api, chains }: PeerSettings, more: readonly
   return (url, signal) => (named.includes(url.hostname) ? httpRequest : publicRequest)(url, signal);
 }
 
-/** Asks an operator's endpoint in the same way as the roles do; rejects with the reason unless it answers 200. */
+/**
+ * Requests an operator's health or readiness route in the same way as the roles contact peers. Rejects with the reason
+ * unless the response has status 200.
+ */
 export function requireOk(
   request: PeerRequest,
   baseUrl: string,

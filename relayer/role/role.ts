@@ -16,7 +16,7 @@ import type {
 import type { LeasedTxManager } from "../../runtime/txManager/leasedTxManager";
 import type { Store } from "../store/store";
 
-/** Reads one chain at blocks that are final. */
+/** Reads one chain at finalized blocks. */
 export type Reader = ChainReader & EpochReader & StateReader & BodyReader & BlobReader;
 
 /** Everything that the roles of one process share. */
@@ -29,20 +29,20 @@ export interface Context {
   readonly peers: PeerList;
   /** Absent if this process signs nothing. */
   readonly signer: (AttestationSigner & CertificateSigner) | undefined;
-  /** By chain id, like `txManagers`. */
+  /** Chain readers by chain ID. */
   readonly readers: ReadonlyMap<bigint, Reader>;
-  /** Empty if sending is off. */
+  /** Transaction managers by chain ID. Empty if sending is disabled. */
   readonly txManagers: ReadonlyMap<bigint, LeasedTxManager>;
 }
 
-/** A started role. Without it in the configuration, it may still serve what the store has. */
+/** A started relayer role. A role that is disabled in the configuration may still serve data from the store. */
 export interface Role {
   readonly name: string;
-  /** Adds its routes to the HTTP API, which does not listen yet. */
+  /** Registers the role's routes. Called before the HTTP API starts listening. */
   readonly routes?: (api: FastifyInstance) => void;
   /** Rejects with the reason if the role cannot serve at present. */
   readonly check?: () => Promise<void>;
-  /** Works until `signal` aborts; rejects on an error that needs the operator. */
+  /** Runs the role until `signal` aborts. Rejects on an error that requires operator action. */
   readonly run: (signal: AbortSignal) => Promise<void>;
   readonly close?: () => Promise<void>;
 }

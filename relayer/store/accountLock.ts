@@ -6,13 +6,16 @@ import type { Schema } from "./schema";
 
 export const senderOf = (account: TransactionAccount): string => account.sender.toLowerCase();
 
-/** Locks the account until the transaction ends: SQLite has a single writer anyway, PostgreSQL locks the row. */
+/**
+ * Locks a sending account until the database transaction ends. PostgreSQL locks the account's row, and SQLite allows
+ * only one writer anyway.
+ */
 export async function lockAccount(
   tx: Transaction<Schema>,
   account: TransactionAccount,
 ): Promise<Selectable<Schema["accounts"]>> {
   const sender = senderOf(account);
-  // Not a column of the key: SQLite would check each transaction that refers to it.
+  // Update a non-key column. Updating the key would make SQLite check every transaction row that refers to it.
   const unchanged = { term: sql<bigint>`accounts.term` };
   return tx
     .insertInto("accounts")
@@ -22,7 +25,10 @@ export async function lockAccount(
     .executeTakeFirstOrThrow();
 }
 
-/** Locks the account for the holder of `lease`; throws SENDING_ELSEWHERE if another process holds it by now. */
+/**
+ * Locks a sending account on behalf of the holder of `lease`.
+ * @throws `SENDING_ELSEWHERE` if another process has taken over the lease.
+ */
 export async function lockUnder(tx: Transaction<Schema>, lease: SenderLease): Promise<void> {
   const { holder, term } = await lockAccount(tx, lease);
   if (holder === lease.holder && term === lease.term) return;

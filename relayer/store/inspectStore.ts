@@ -22,7 +22,7 @@ export async function inspectStore(location: StoreLocation): Promise<string> {
     "sqlite" in location ? readSqlite(location.sqlite) : openPostgres(location.postgres, () => undefined);
   try {
     if (engine.kind === "postgres") {
-      // Rolled back at once: it tests whether this user and server accept writes.
+      // Test whether this user can write to this server, and roll the write back immediately.
       const written = engine.db.transaction().execute(async (tx) => {
         await sql`create table write_attempt (id bigint)`.execute(tx);
         throw new RolledBack();

@@ -3,7 +3,7 @@ import { RelayerError } from "../../runtime/errors";
 import { MIGRATIONS, type Migration } from "./migrations";
 import type { Schema, StoreEngine } from "./schema";
 
-/** Arbitrary constant of this program; PostgreSQL only. */
+/** Key of the PostgreSQL advisory lock that is held during migrations. The value is arbitrary. */
 const ADVISORY_LOCK = 7_117_003n;
 
 interface Versioned {
@@ -51,7 +51,7 @@ export async function storeVersion(engine: StoreEngine): Promise<number> {
   return tables.some((table) => table.name === "schema_version") ? appliedVersion(engine.db) : 0;
 }
 
-/** Throws STORE_INCOMPATIBLE if the store has another version than this program. */
+/** Throws `STORE_INCOMPATIBLE` if the database's schema version differs from the one that this program uses. */
 export async function requireVersion(engine: StoreEngine): Promise<void> {
   const version = await storeVersion(engine);
   if (version === MIGRATIONS.length) return;

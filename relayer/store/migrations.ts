@@ -4,7 +4,10 @@ export interface Migration {
   readonly statements: readonly string[];
 }
 
-/** In order. Never edit a released one: version n of a database has the first n applied. */
+/**
+ * All schema migrations, in order. Never edit a released migration, because a database at version n has already applied
+ * the first n.
+ */
 export const MIGRATIONS: readonly Migration[] = [
   {
     name: "1.0",

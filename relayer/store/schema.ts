@@ -6,7 +6,7 @@ import type { SqlEngine } from "../../runtime/sql/sqlEngine";
  */
 export interface Schema {
   lanes: {
-    /** `laneId` of the next four columns. */
+    /** The `laneId` derived from the source and target chain IDs and gateways. */
     id: string;
     source_chain_id: bigint;
     source_gateway: string;
@@ -14,11 +14,11 @@ export interface Schema {
     target_gateway: string;
     /** Last processed block of the source; null if none. */
     cursor: bigint | null;
-    /** Epoch and cadence of the lane at the end of that block; null with it. */
+    /** The lane's epoch and header interval at the end of block `cursor`. Both are null while `cursor` is null. */
     epoch: bigint | null;
     header_interval: bigint | null;
   };
-  /** Logs that watchers have read beyond their cursors. Unproven. */
+  /** Logs that lane watchers have read beyond their cursors and have not proven yet. */
   unproven_logs: {
     lane: string;
     first_block: bigint;
@@ -55,7 +55,7 @@ export interface Schema {
     acc: string;
     ack_seq: bigint;
     res_acc: string;
-    /** 1: reproduced by this operator; 0: only claimed by another operator's attestation. */
+    /** 1 if this operator has reproduced the header, or 0 if it is known only from another operator's attestation. */
     verified: bigint;
   };
   signed: {
@@ -106,11 +106,11 @@ export interface Schema {
     sender: string;
     /** Process that holds the lease; null if none. */
     holder: string | null;
-    /** Number of changes of the holder. */
+    /** The lease's term number, incremented each time the lease is taken. */
     term: bigint;
     /** Unix milliseconds of the database's clock at which the lease expires. */
     expires_at: bigint | null;
-    /** Roles of the holder, separated by spaces. */
+    /** Roles of the process that holds the lease, separated by spaces. */
     roles: string | null;
   };
   transactions: {
@@ -151,7 +151,7 @@ export interface Schema {
     chain_id: bigint;
     sender: string;
     key: string;
-    /** From 0. */
+    /** The blob's index within its transaction, starting at 0. */
     idx: bigint;
     content: string;
     commitment: string;
@@ -161,15 +161,15 @@ export interface Schema {
     chain_id: bigint;
     contract: string;
     channel_id: string;
-    /** Decimal, 20 digits. */
+    /** The state's version as a decimal string, zero-padded to 20 digits. */
     version: string;
     challenge_seconds: bigint;
     response: string;
-    /** Unix milliseconds, like the next two columns. */
+    /** When the next poll is due, in Unix milliseconds. `ended_at` and `stored_at` use the same unit. */
     check_at: bigint;
     ended_at: bigint | null;
     stored_at: bigint;
-    /** Answers sent so far, over all versions. */
+    /** Number of challenge responses sent so far, across all versions. */
     responses: bigint;
   };
   /** Queue entries of rollups, as encoded by layer 1. */

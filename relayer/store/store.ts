@@ -18,7 +18,10 @@ import { openSqlite, readSqlite, sqliteFiles } from "../../runtime/sql/sqlite";
 import { TransactionRepository } from "./repositories/transactionRepository";
 import { UnprovenLogRepository } from "./repositories/unprovenLogRepository";
 
-/** All repositories of the store; each method is one transaction or part of one. */
+/**
+ * All repositories of the store. Each repository method runs as one database transaction or as part of an enclosing
+ * one.
+ */
 export class Repositories {
   readonly lanes: LaneRepository;
   readonly blocks: BlockRepository;
@@ -60,7 +63,9 @@ async function migrated(engine: StoreEngine): Promise<StoreEngine> {
 export class Store extends Repositories {
   private readonly listeners = new Set<() => void>();
 
-  /** @param engine Also for a service that keeps its own tables in this database. */
+  /**
+   * @param engine The underlying database. It is public so that a service can keep its own tables in the same database.
+   */
   constructor(readonly engine: StoreEngine) {
     super(engine.db, engine.kind, () => this.announce());
     engine.notifier?.listen(() => this.wake());
@@ -102,8 +107,8 @@ export class Store extends Repositories {
   }
 
   /**
-   * Runs `step` in one SQL transaction. Use only the given repositories inside: on SQLite, the store's own would
-   * deadlock.
+   * Runs `step` in one SQL transaction. Inside `step`, use only the repositories passed to it, because using the
+   * store's own repositories would deadlock on SQLite.
    */
   async transaction<T>(step: (repositories: Repositories) => Promise<T>): Promise<T> {
     let attested = false;
@@ -113,7 +118,7 @@ export class Store extends Repositories {
     return result;
   }
 
-  /** Tests whether the store is writable; rejects if not, or if it has another version than this program. */
+  /** Checks that the store is writable and has the schema version that this program uses. Rejects otherwise. */
   async check(): Promise<void> {
     await requireVersion(this.engine);
     // SQLite skips a write that changes nothing, so the count must change.
@@ -128,8 +133,8 @@ export class Store extends Repositories {
   }
 
   /**
-   * Calls `listener` after this or another process stored a signature, sometimes without a reason. Returns a function
-   * that stops it.
+   * Calls `listener` after this or another process has stored a signature. Spurious calls are possible.
+   * @returns A function that removes the listener.
    */
   onAttested(listener: () => void): () => void {
     this.listeners.add(listener);

@@ -5,8 +5,10 @@ import type { Store } from "./store";
 type Attempts = { readonly transactions: Pick<Store["transactions"], "find"> };
 
 /**
- * Submits under the key's first attempt that has not reverted. A key is executed at most once, so a call that reverted,
- * for example because another operator was faster, needs another attempt.
+ * Submits a transaction, starting a new attempt if all earlier attempts with the same key have reverted.
+ *
+ * The transaction manager executes each key at most once. A call that reverted, for example because another operator
+ * was faster, therefore needs a new key, which is formed by appending an attempt number.
  */
 export async function submitAttempt(
   store: Attempts,

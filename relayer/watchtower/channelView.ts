@@ -5,7 +5,7 @@ export interface ChannelView {
   readonly phase: bigint;
   /** Version of the disputed state. */
   readonly version: bigint;
-  /** Unix seconds; last one in which an answer counts during a dispute. */
+  /** During a dispute, the last second in which a response is accepted, in Unix seconds. */
   readonly deadline: bigint;
 }
 

@@ -10,21 +10,21 @@ import { isPhase, type ChannelView } from "./channelView";
 import type { EmitWatchtower } from "./watchtowerEvents";
 import { MAX_RESPONSES, viewChannel, type WatchedChain } from "./submissions";
 
-/** Most channels polled per step, and concurrently. */
+/** Maximum number of channels polled in one step, and maximum number polled concurrently. */
 const CHANNELS_PER_STEP = 128;
 const CONCURRENT_POLLS = 8;
-/** Polls per channel during one challenge time, independent of logs. */
+/** Number of times that each channel is polled per challenge period, regardless of event logs. */
 const POLLS_PER_CHALLENGE = 4n;
-/** Time for which a closed channel is kept: a reorg may reopen it. */
+/** How long a closed channel stays in the store, because a reorg may reopen it. */
 const FORGET_AFTER_MS = 3_600_000;
 
-/** Drift of the wall clock that does not count as being set back. */
+/** Backward drift of the wall clock that is tolerated before the clock is considered to have been set back. */
 const CLOCK_STEP_MS = 1_000;
 
-/** Delay from an answer to the next poll of its channel. */
+/** Delay between sending a challenge response and polling its channel again. */
 const RETRY_MS = 5_000;
 
-/** Reverts of answers that are not needed any more. */
+/** Contract errors which mean that a challenge response is no longer needed. */
 const OVERTAKEN: ReadonlySet<RevertName<StateChannelsAbi>> = new Set([
   "WrongChannelPhase",
   "WindowOver",
@@ -33,16 +33,21 @@ const OVERTAKEN: ReadonlySet<RevertName<StateChannelsAbi>> = new Set([
 const CHALLENGED = STATE_CHANNELS.getEvent("Challenged").topicHash;
 
 /**
- * Answers stale challenges of one contract. Logs reveal challenges quickly. Polling each channel several times per
- * challenge time finds those that an endpoint omitted, and those from before the start. All state is read at final
- * blocks, so no single endpoint can hide or invent a challenge or a closed channel.
+ * Watches one `StateChannels` contract and responds to challenges that use an outdated channel state.
+ *
+ * Event logs reveal challenges quickly. Each channel is also polled several times per challenge period, which finds
+ * challenges that an RPC endpoint omitted or that were made before startup. All state is read at finalized blocks, so
+ * no single RPC endpoint can hide or invent a challenge or a closed channel.
  */
 export class ChannelGuard {
-  /** Last block whose logs were read; undefined since the start. */
+  /** The last block whose logs were read, or undefined before the first step. */
   private cursor: bigint | undefined;
-  /** False after a failure to read logs, which is reported once. */
+  /** False after reading logs has failed, so that consecutive failures are reported only once. */
   private hasLogs = true;
-  /** Signal of the current lease term. A new one means that another process may have been responsible meanwhile. */
+  /**
+   * The abort signal of the current lease term. If it changes, another process may have been responsible for the
+   * channels in between.
+   */
   private term: AbortSignal | undefined;
   /** Wall clock minus monotonic clock at the last step; it decreases when the wall clock is set back. */
   private epoch = Number.NEGATIVE_INFINITY;
@@ -58,7 +63,7 @@ export class ChannelGuard {
     },
   ) {}
 
-  /** Polls the channels that are due. Does not wait for the answers that it sends. */
+  /** Polls the channels that are due. Does not wait for the challenge responses that it sends. */
   async step(signal: AbortSignal): Promise<void> {
     const { store, clock, emit } = this.deps;
     const { reader, chainId } = this.chain;
@@ -83,8 +88,9 @@ export class ChannelGuard {
   }
 
   /**
-   * Makes the channels due that were challenged in blocks `from … to`; all of them if one page of logs does not cover
-   * these blocks. Without logs each channel is polled at its due time.
+   * Makes the channels that were challenged in blocks `from` to `to` due for a poll. If one page of logs does not cover
+   * those blocks, all channels are made due. If logs are unavailable, each channel is still polled on its regular
+   * schedule.
    */
   private async readChallenges(from: bigint, to: bigint, signal: AbortSignal): Promise<void> {
     const { store, emit } = this.deps;
@@ -102,7 +108,7 @@ export class ChannelGuard {
     }
   }
 
-  /** Resolves when no answer is pending. */
+  /** Resolves when no challenge response is pending. */
   async settled(): Promise<void> {
     while (this.responding.size > 0) await Promise.all(this.responding.values());
   }
@@ -151,7 +157,7 @@ export class ChannelGuard {
       .catch(async (error: unknown) => {
         if (signal.aborted) return;
         emit({ kind: "failed", chainId, channelId, error, retryInMs: RETRY_MS });
-        // If the store is unavailable, a later poll retries: there are several per challenge time.
+        // If the store is unavailable, a later poll retries, as there are several per challenge period.
         await again().catch(() => undefined);
       })
       .finally(() => this.responding.delete(channelId));
@@ -175,7 +181,7 @@ export class ChannelGuard {
   }
 }
 
-/** True if no newer state counts any more. */
+/** Returns true if the contract no longer accepts a newer state for the channel. */
 function hasEnded(view: ChannelView, timestamp: bigint): boolean {
   if (isPhase(view, "disputed")) return timestamp > view.deadline;
   return !isPhase(view, "open");

@@ -9,7 +9,7 @@ import type { WatchedChain } from "./submissions";
 /** Longest backoff after a failure. */
 const MAX_BACKOFF_MS = 5_000;
 
-/** A chain whose channels this process answers for. */
+/** A chain on which this process responds to channel challenges. */
 export interface GuardedChain extends WatchedChain {
   readonly reader: ChainReader & StateReader;
   readonly txManager: TxManager;
@@ -17,7 +17,10 @@ export interface GuardedChain extends WatchedChain {
   readonly pollMs: number;
 }
 
-/** Watches the channels of all chains until `signal` aborts; resolves when all answers are settled. */
+/**
+ * Watches the channels on all chains until `signal` aborts. Resolves once all pending challenge responses have
+ * finished.
+ */
 export async function runWatchtower(
   deps: {
     readonly chains: readonly GuardedChain[];

@@ -5,10 +5,16 @@ import { runWatchtower, type GuardedChain } from "./runWatchtower";
 import { submissionRoutes } from "./submissionRoutes";
 import { Submissions, type WatchedChain } from "./submissions";
 
-/** Time without a running watchtower after which states are rejected: another process may take over meanwhile. */
+/**
+ * Submitted states are rejected once no watchtower has been running for this long. The delay gives another process time
+ * to take over.
+ */
 const GUARD_GRACE_MS = 30_000;
 
-/** Starts the role watchtower: it accepts channel states and answers stale challenges, perhaps in two processes. */
+/**
+ * Starts the watchtower role, which accepts channel states from players and responds to challenges that use an outdated
+ * state. The two tasks may run in separate processes.
+ */
 export function startWatchtower({ config, log, metrics, clock, store, readers, txManagers }: Context): Role {
   const { watchtower } = config.roles;
   const { channels: takesChannels } = config.api;
@@ -30,7 +36,7 @@ export function startWatchtower({ config, log, metrics, clock, store, readers, t
   };
 }
 
-/** Channel contract of a chain; empty if not configured. */
+/** Returns a chain's `StateChannels` contract as a one-element list, or an empty list if none is configured. */
 function watchedChain(
   { chainId, stateChannels, pollMs }: ChainConfig,
   readers: ReadonlyMap<bigint, Reader>,

@@ -3,9 +3,9 @@ import { MAX_PARTICIPANTS } from "../../protocol/game/channelFault";
 import { isHexBytes } from "../../protocol/hex";
 import { address as account } from "../../runtime/json";
 
-/** Messages of the watchtower's endpoint: JSON with integers as decimal strings. */
+/** Request formats of the watchtower's HTTP API. Requests are JSON, with integers as decimal strings. */
 
-/** Largest request: twice the size of a state and channel at their limits. */
+/** Maximum request size in bytes: twice the size of the largest possible state and channel. */
 export const SUBMISSION_BYTES = 16_384;
 
 /** Decimal digits of 2^256. */

@@ -5,10 +5,10 @@ import { toJson } from "../../runtime/json";
 import { SUBMISSION_BYTES } from "./submissionMessages";
 import type { Submissions } from "./submissions";
 
-/** Adds the routes by which players hand in channel states. */
+/** Adds the routes through which players submit channel states. */
 export function submissionRoutes(api: FastifyInstance, submissions: Pick<Submissions, "submit" | "storedState">): void {
   const closing = closingSignal(api);
-  // Open to any origin: all participants signed what is submitted here, and nothing here is secret.
+  // Allow any origin, because submissions are signed by all participants and contain nothing secret.
   const open = { "access-control-allow-origin": "*", "access-control-allow-headers": "content-type" };
   api.options("/channels", async (_request, reply) => reply.headers(open).status(204).send());
   api.post("/channels", { bodyLimit: SUBMISSION_BYTES }, async (request, reply) => {

@@ -16,14 +16,14 @@ import type { EmitWatchtower } from "./watchtowerEvents";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import { storedStateQuery, submissionCodec, type Submission } from "./submissionMessages";
 
-/** Submissions per address: per second, and at once. */
+/** Rate limit on submissions per IP address: the sustained rate per second and the burst size. */
 const PER_SECOND = 20;
 const BURST = 40;
-/** Most watched channels per contract. */
+/** Maximum number of watched channels per contract. */
 const MAX_CHANNELS = 10_000;
 /**
- * Maximum responses per channel. An honest player needs two, if its newest state arrives after the first response.
- * Without a limit, colluding participants could have any number of states answered at this operator's cost.
+ * Maximum number of challenge responses per channel. An honest player needs two if their newest state arrives after the
+ * first response. Without a limit, colluding participants could make this operator pay for any number of responses.
  */
 export const MAX_RESPONSES = 3;
 
@@ -63,14 +63,17 @@ export class Submissions {
       readonly clock: Pick<Clock, "now" | "monotonic">;
       readonly emit: EmitWatchtower;
       readonly maxChannels?: number;
-      /** True if a watchtower is running for the chain; absent: this process is one. */
+      /** Returns true if a watchtower is running for the chain. Absent if this process is itself the watchtower. */
       readonly isGuarded?: (chainId: bigint) => Promise<boolean>;
     },
   ) {
     this.rate = new RateLimit(PER_SECOND, BURST, deps.clock);
   }
 
-  /** Stores a submitted state, or rejects with an HttpError. Durable when it resolves. */
+  /**
+   * Validates and stores a submitted channel state. The state is durably stored when the promise resolves.
+   * @throws An `HttpError` if the state is rejected.
+   */
   async submit(body: unknown, from: string, signal: AbortSignal): Promise<StoredVersion> {
     try {
       if (!this.rate.allows(from)) {
@@ -155,7 +158,9 @@ export class Submissions {
     return { channelId: id, version };
   }
 
-  /** Rejects if no watchtower is running: players rely on accepted states being answered for. */
+  /**
+   * Rejects if no watchtower is running, because players rely on an accepted state being used to respond to challenges.
+   */
   private async requireGuard(chainId: bigint): Promise<void> {
     const { isGuarded } = this.deps;
     if (isGuarded === undefined || (await isGuarded(chainId))) return;
@@ -166,7 +171,7 @@ export class Submissions {
     );
   }
 
-  /** Requires a funded channel for which a newer state still counts. */
+  /** Rejects unless the channel is funded on chain and the contract would still accept the given state version. */
   private async requireOpen(chain: WatchedChain, id: string, version: bigint, signal: AbortSignal): Promise<void> {
     const view = await viewChannel(chain.channels, id, (to, data) => chain.reader.call(to, data, signal));
     const now = BigInt(Math.floor(this.deps.clock.now() / 1_000));

@@ -6,7 +6,10 @@ const requiresSender = requires("watchtower", {
   sender: "Configure the key that pays for responses to challenges.",
 });
 
-/** Reports what the role watchtower lacks, or a process that accepts states for another one's watchtower. */
+/**
+ * Reports missing configuration for the watchtower role, or for a process that accepts channel states on behalf of a
+ * watchtower in another process.
+ */
 export const validateWatchtower: ConfigRule = (document, addIssue) => {
   const { api, chains, roles } = document;
   const hasChannels = chains.some(({ contracts }) => contracts.StateChannels !== undefined);

@@ -5,7 +5,7 @@ export function linkAbort(signal: AbortSignal): { readonly controller: AbortCont
   const controller = new AbortController();
   const abort = (): void => controller.abort(signal.reason);
   if (signal.aborted) abort();
-  // Many waits share one signal and each unlinks, so this is no leak.
+  // Many callers share one signal and each removes its listener, so a high listener count is not a leak.
   setMaxListeners(0, signal, controller.signal);
   signal.addEventListener("abort", abort, { once: true });
   return { controller, unlink: () => signal.removeEventListener("abort", abort) };
@@ -20,8 +20,11 @@ export class TimedOut extends Error {
 }
 
 /**
- * Runs `step` with a timeout; throws TimedOut. `AbortSignal.any` over an `AbortSignal.timeout` does not work: the
- * latter may be garbage-collected, and the timeout with it.
+ * Runs `step` with a timeout.
+ *
+ * Combining `AbortSignal.any` with `AbortSignal.timeout` is not a substitute, because the timeout signal may be garbage
+ * collected before it fires.
+ * @throws `TimedOut` if the step fails after the timeout has aborted its signal.
  */
 export async function within<Result>(
   milliseconds: number,

@@ -1,6 +1,9 @@
 import { Mutex } from "../../sdk/mutex";
 
-/** Runs jobs one at a time. Each client has one place in the line, so its further jobs wait behind those of all others. */
+/**
+ * Runs jobs one at a time, taking turns between clients. Each client has at most one job in the queue, so its further
+ * jobs wait behind those of all other clients.
+ */
 export class FairQueue {
   private readonly mutex = new Mutex();
   private readonly lastOf = new Map<string, Promise<unknown>>();

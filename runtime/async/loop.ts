@@ -12,8 +12,8 @@ export interface RetryOptions {
 }
 
 /**
- * Repeats `step` until `signal` aborts. A failed step is reported and retried after a backoff, so a loop never ends by
- * an error, except by one that `isFatal`.
+ * Repeats `step` until `signal` aborts. A failed step is reported and retried after a backoff. An error ends the loop
+ * only if `options.isFatal` returns true for it.
  */
 export async function repeat(
   step: (signal: AbortSignal) => Promise<void>,
@@ -36,7 +36,10 @@ export async function repeat(
   }
 }
 
-/** Calls `ask` until it succeeds. Retries retriable errors until `signal` aborts; rejects with any other one. */
+/**
+ * Calls `ask` until it succeeds. Retriable errors are retried with backoff until `signal` aborts, and any other error
+ * is rethrown.
+ */
 export async function insist<Result>(
   ask: () => Promise<Result>,
   options: RetryOptions,

@@ -1,4 +1,4 @@
-/** Wakes waiting loops; rings between two waits are not lost. */
+/** Wakes waiting loops. A notification that arrives between two waits is not lost. */
 export class Notifier {
   private notifications = 0;
   private waiting = new Set<() => void>();
@@ -10,7 +10,10 @@ export class Notifier {
     for (const wake of waiting) wake();
   }
 
-  /** Creates a listener that hears every ring once, however late it waits. */
+  /**
+   * Creates a listener. Its `wait` resolves to true as soon as there has been a notification since the previous wait,
+   * or to false on timeout or abort.
+   */
   listen(): { wait(milliseconds: number, signal: AbortSignal): Promise<boolean> } {
     let seen = this.notifications;
     return {

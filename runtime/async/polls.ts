@@ -1,6 +1,9 @@
 import type { Clock } from "../ports";
 
-/** Number of the current poll. All loops of a process with the same interval count alike, and so share their requests. */
+/**
+ * Returns the number of the current polling interval. All loops in a process that use the same interval get the same
+ * number, so they can share requests.
+ */
 export const currentPoll = (clock: Pick<Clock, "monotonic">, pollMs: number): number =>
   Math.floor(clock.monotonic() / pollMs);
 

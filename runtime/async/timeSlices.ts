@@ -1,13 +1,16 @@
 import { setImmediate } from "node:timers/promises";
 
-/** Longest time that work keeps the thread, in milliseconds. */
+/** Maximum time that work runs before yielding to the event loop, in milliseconds. */
 const LONGEST_TURN_MS = 10;
 
-/** Divides long work into turns, so that timers and requests of the same thread do not wait until its end. */
+/**
+ * Splits long-running work into time slices, so that timers and requests on the same thread do not have to wait for it
+ * to finish.
+ */
 export class TimeSlices {
   private began = performance.now();
 
-  /** Call between two steps of the work: resolves after other work had its turn, if this one was long enough. */
+  /** Yields to the event loop if the current time slice is used up. Call this between steps of the work. */
   async next(): Promise<void> {
     if (performance.now() - this.began < LONGEST_TURN_MS) return;
     await setImmediate();

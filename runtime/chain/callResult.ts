@@ -1,7 +1,10 @@
 import type { AbiTypes, ContractAbi, FunctionName, ParsedError, Returned, ErrorName } from "../../protocol/contractAbi";
 import { RelayerError, ContractRevert } from "../errors";
 
-/** Decodes the result of a view function. A malformed answer is the endpoint's fault and retriable. */
+/**
+ * Decodes the return data of a view function. Malformed data is treated as a fault of the RPC endpoint and throws a
+ * retriable error.
+ */
 export function decodeCallResult<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
   contract: ContractAbi<Abi>,
   name: Name,
@@ -36,7 +39,10 @@ export function revertName<Abi extends AbiTypes>(contract: ContractAbi<Abi>, rev
   return (contractError(contract, revert)?.name ?? revert.data) as RevertName<Abi>;
 }
 
-/** Returns a revert, which is an answer; rethrows any other error. */
+/**
+ * Returns `error` if it is a contract revert, and rethrows any other error. Use it with `catch` to treat a revert as a
+ * result.
+ */
 export function revertOf(error: unknown): ContractRevert {
   if (error instanceof ContractRevert) return error;
   throw error;

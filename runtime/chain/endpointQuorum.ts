@@ -43,28 +43,36 @@ import { VotedBlocks, type VotesOptions } from "./finality/votedBlocks";
 import { revertOf } from "./callResult";
 
 export interface EndpointQuorumOptions extends EndpointPoolOptions {
-  /** Number of endpoint operators that must agree on a block. */
+  /** Number of distinct RPC providers that must agree on a block. */
   readonly quorum: number;
   /** Default `finalized`. */
   readonly finality?: Finality;
-  /** Verifies BSC's finality by votes; absent: a quorum of endpoints is trusted. */
+  /**
+   * Settings for verifying BSC finality from validator votes. If absent, a quorum of RPC endpoints is trusted instead.
+   */
   readonly votes?: VotesOptions | undefined;
-  /** Shares requests among the loops of a process, and saves them without news; absent: each read asks endpoints. */
+  /**
+   * Settings for sharing requests among the loops of a process and skipping requests while nothing has changed on
+   * chain. If absent, every read goes to the RPC endpoints.
+   */
   readonly polling?: PollingOptions;
-  /** Most blocks per `eth_getLogs`. Default 5,000. */
+  /** Maximum number of blocks per `eth_getLogs` request. Defaults to 5,000. */
   readonly logRange?: number;
 }
 
-/** Error codes if all endpoints refused a proof; a false proof among them makes no difference. */
+/** Error codes which mean that no endpoint supplied a valid proof, whether the proofs were unavailable or invalid. */
 const NO_PROOF: ReadonlySet<string> = new Set(["PROOF_UNAVAILABLE", "PROOF_INVALID"]);
-/** Calls after which another endpoint is asked first, so that a lying or stalled one is replaced soon. */
+/**
+ * Number of calls after which the next endpoint becomes the first choice, so that a dishonest or stalled endpoint is
+ * soon replaced.
+ */
 const ASKED_IN_A_ROW = 64;
-/** Cached answers of calls at final blocks. */
+/** Maximum number of cached results of calls at finalized blocks. */
 const CACHED_RESPONSES = 256;
 
 /**
- * Reads a chain through several endpoints, none of which is trusted alone. With BSC's votes not even all of them
- * together are trusted: every block, storage value and call is proven.
+ * Reads a chain through several RPC endpoints without trusting any single one. When BSC vote verification is enabled,
+ * even a quorum of endpoints is not trusted, and every block, storage value and call is proven.
  */
 export class EndpointQuorum implements ChainReader, EpochReader, StateReader, BodyReader, BlobReader {
   readonly chainId: bigint;
@@ -81,7 +89,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
   private readonly data: BlockData;
   /** Number of the newest known final block. */
   private reached = -1n;
-  /** Calls to single endpoints so far. */
+  /** Number of calls made to a single endpoint so far, used to rotate the first choice. */
   private asked = 0;
 
   constructor(options: EndpointQuorumOptions) {
@@ -117,7 +125,10 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     return newest;
   }
 
-  /** True if an endpoint says that the process's contracts have emitted no logs after the final block. */
+  /**
+   * Returns true if an RPC endpoint reports that this process's contracts have emitted no logs since the finalized
+   * block.
+   */
   async isQuiet(signal: AbortSignal): Promise<boolean> {
     await this.heads?.newest(signal).catch(() => undefined);
     return this.heads?.isQuiet === true;
@@ -131,7 +142,10 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     return (await this.headerAt(number, signal)).timestamp;
   }
 
-  /** A final block of any age. If its votes are too old to verify, a quorum of endpoints decides. */
+  /**
+   * Returns the header of a finalized block of any age. If the block is too old for its votes to be verified, falls
+   * back to a quorum of endpoints.
+   */
   private async headerAt(number: bigint, signal: AbortSignal): Promise<VerifiedHeader> {
     try {
       return await this.final.at(number, signal);
@@ -188,7 +202,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
   }
 
   cachedCall(to: string, data: string, signal: AbortSignal): Promise<string> {
-    // Counted even if it is cached, so that the endpoint of `call` changes as often without news.
+    // Count cached calls too, so that `call` rotates endpoints just as often while the chain is quiet.
     const turn = this.nextTurn();
     if (this.heads === undefined) return this.callInTurn(to, data, turn, signal);
     const ask = (round: number, own: AbortSignal): Promise<string> => this.callInTurn(to, data, round, own);
@@ -207,7 +221,10 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     }
   }
 
-  /** Loops share each answer, and the requests for it, which survive the call that started them. */
+  /**
+   * Calls a contract at a finalized block. Identical calls share one request and its cached result, and the request
+   * continues even if the caller that started it aborts.
+   */
   callAt(to: string, data: string, block: VerifiedBlock, signal: AbortSignal): Promise<string> {
     const { calls, responses } = this;
     const key = `${block.hash} ${to.toLowerCase()} ${data}`;
@@ -271,7 +288,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     return this.data.fromBlobs(transaction, accept, signal);
   }
 
-  /** Answer of a quorum of endpoints about the state at the end of `block`. */
+  /** Returns the response that a quorum of RPC providers agrees on, for the state at the end of `block`. */
   private async agreedAt(
     method: "eth_call" | "eth_getCode",
     params: readonly unknown[],
@@ -286,7 +303,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
       try {
         return await ask(toQuantity(block.number));
       } catch (error) {
-        // The node has dropped that state: ask for its latest final one.
+        // The node has pruned that state, so fall back to its latest finalized state.
         if (!(error instanceof RpcError)) throw error;
         return ask(this.finality);
       }

@@ -2,13 +2,16 @@ import { isBsc, isLocalChain } from "../../protocol/chains";
 
 export interface ChainEndpoint {
   readonly url: string;
-  /** Company or person that runs the endpoint; endpoints of one operator count as one. */
+  /**
+   * The RPC provider, meaning the company or person that runs the endpoint. All endpoints of one provider count once
+   * toward a quorum.
+   */
   readonly operator: string;
   /** True for the relayer operator's own node. */
   readonly own: boolean;
 }
 
-/** An endpoint as configured; a plain URL counts as its own operator. */
+/** An RPC endpoint as written in the configuration. A plain URL counts as a separate provider. */
 export type GivenEndpoint = string | ChainEndpoint;
 
 /** Reports a problem with the value at a path. */
@@ -27,14 +30,17 @@ export const endpointOf = (given: GivenEndpoint): ChainEndpoint =>
 const countOperators = (endpoints: readonly ChainEndpoint[]): number =>
   new Set(endpoints.map(({ operator }) => operator)).size;
 
-/** Default quorum: more than half of the endpoint operators. */
+/** Returns the default quorum, which is more than half of the RPC providers. */
 export const majorityOf = (endpoints: readonly ChainEndpoint[]): number =>
   Math.floor(countOperators(endpoints) / 2) + 1;
 
-/** Reserved host names (RFC 2606) and unfilled placeholders of the example. */
+/** Matches reserved host names (RFC 2606) and placeholders left over from the example configuration. */
 const PLACEHOLDER = /<|^https?:\/\/([^/:]+\.)?(example|example\.(com|net|org))([/:]|$)/;
 
-/** Reports endpoints that are placeholders, can never agree, or would have to be trusted alone. */
+/**
+ * Reports RPC endpoints that are placeholders or duplicates, a quorum that cannot be reached, and setups that would
+ * trust a single provider.
+ */
 export function validateEndpoints(chain: GivenChain, addIssue: AddIssue): void {
   const endpoints = chain.rpcUrls.map(endpointOf);
   if (endpoints.length === 0) return;
@@ -61,8 +67,8 @@ export function validateEndpoints(chain: GivenChain, addIssue: AddIssue): void {
 }
 
 /**
- * Reports a set of endpoints in which one operator could forge what this relayer signs. On a live chain without
- * verified votes, their agreement is the only evidence.
+ * Reports a set of endpoints in which a single RPC provider could forge the data that this relayer signs. On a live
+ * chain without vote verification, agreement between providers is the only evidence.
  */
 function requireIndependentEndpoints({ chainId, rpcUrls }: GivenChain, quorum: number, addIssue: AddIssue): void {
   const byHost = new Map<string, string>();

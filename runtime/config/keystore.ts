@@ -8,7 +8,7 @@ import { headerDigest, rotationDigest } from "../../protocol/crosschain/header";
 import { RelayerError } from "../errors";
 import type { AttestationSigner, CertificateSigner } from "../ports";
 
-/** A key in an encrypted file, or as it is on local chains. */
+/** Where a private key comes from: an encrypted keystore file, or plain text on local chains. */
 export type KeySource =
   | { readonly keystore: string; readonly passwordFile: string | undefined }
   | { readonly privateKey: string };
@@ -18,7 +18,7 @@ const SCRYPT_N = 131_072;
 const LIGHT_SCRYPT_N = 2;
 
 export interface KeyOptions {
-  /** Asks for a keystore's password; absent without a terminal. */
+  /** Prompts for a keystore's password. Undefined if there is no terminal. */
   readonly prompt: ((question: string) => Promise<string>) | undefined;
   readonly warn: (message: string, context: Readonly<Record<string, unknown>>) => void;
 }

@@ -3,7 +3,7 @@ import * as z from "zod";
 
 const WANTED = "expected an amount of the native token with at most 9 decimals, such as 0.001";
 
-/** Schema of an amount of the native coin; it parses to wei. */
+/** Schema for an amount of the native token. It parses to wei. */
 export const nativeAmount = z
   .number(WANTED)
   .min(0, WANTED)

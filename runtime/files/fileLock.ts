@@ -8,8 +8,8 @@ export const isBusy = (error: unknown): boolean =>
   error instanceof Error && "code" in error && String(error.code).startsWith("SQLITE_BUSY");
 
 /**
- * An exclusive lock on a file, held like SQLite's own locks: the operating system releases it however the
- * process ends.
+ * An exclusive lock on a file, implemented with SQLite's file locking. The operating system releases the lock when the
+ * process ends for any reason.
  */
 export class FileLock {
   private constructor(private readonly database: LibsqlDatabase.Database) {}

@@ -1,4 +1,7 @@
-/** Headers of a stranger's file that is named by its hash: no browser shows or runs it, and any page may read it. */
+/**
+ * Response headers for an untrusted, content-addressed file. They stop browsers from displaying or executing the file,
+ * and allow any origin to read it.
+ */
 export const FILE_HEADERS = {
   "content-type": "application/octet-stream",
   "content-disposition": "attachment",
@@ -8,7 +11,10 @@ export const FILE_HEADERS = {
   "access-control-allow-origin": "*",
 } as const;
 
-/** Headers of a host's other answers, errors too. Any page may read them and upload: nothing needs a login. */
+/**
+ * Headers for all other responses of a file server, including errors. Any origin may read them and upload files,
+ * because no route requires a login.
+ */
 export const FILE_SERVER_HEADERS = {
   "x-content-type-options": "nosniff",
   "content-security-policy": FILE_HEADERS["content-security-policy"],

@@ -6,7 +6,7 @@ import { WITHOUT_SCHEMAS } from "./withoutSchemas";
 /**
  * Creates a relayer's HTTP server, without routes.
  * @param proxies Trusted reverse proxies.
- * @param log Gets the errors that are answered with 500.
+ * @param log Receives the errors that result in a 500 response.
  */
 export function createHttpApi(proxies: readonly string[], log: ErrorLog): FastifyInstance {
   const api = fastify({

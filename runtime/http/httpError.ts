@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply } from "fastify";
 import type { z } from "zod";
 
-/** An error answer of the HTTP API. */
+/** An error that the HTTP API sends to the client with the given status and code. */
 export class HttpError extends Error {
   constructor(
     readonly status: number,
@@ -17,7 +17,10 @@ export const notFound = (code: string, message: string): HttpError => new HttpEr
 export const rateLimited = (): HttpError =>
   new HttpError(429, "RATE_LIMITED", "There are too many requests from your IP address. Try again later.");
 
-/** Parses a part of a request; throws an HttpError that names the invalid parameter. */
+/**
+ * Parses part of a request with a schema.
+ * @throws An `HttpError` with status 400 that lists the invalid parameters.
+ */
 export function parseRequest<T extends z.ZodType>(schema: T, given: unknown): z.output<T> {
   const parsed = schema.safeParse(given);
   if (parsed.success) return parsed.data;
@@ -33,14 +36,14 @@ export function sendHttpError(reply: FastifyReply, { status, code, message }: Ht
   return reply.status(status).send({ error: code, message });
 }
 
-/** The part of a log that takes failed requests. */
+/** The subset of a logger that is needed to log failed requests. */
 export interface ErrorLog {
   error(fields: { readonly error: unknown }, message: string): void;
 }
 
 /**
- * Answers errors of routes: an HttpError as it is, a malformed request with 400, anything else with 500 and a log
- * entry.
+ * Registers the error handler for all routes. An `HttpError` is sent as it is, and a malformed request gets a
+ * `BAD_REQUEST` error. Any other error is logged and results in a 500 response.
  */
 export function registerErrorHandlers(app: FastifyInstance, log: ErrorLog): void {
   app.setErrorHandler((error, _request, reply) => {
@@ -49,7 +52,7 @@ export function registerErrorHandlers(app: FastifyInstance, log: ErrorLog): void
     if (status !== undefined && status < 500) {
       return sendHttpError(reply, new HttpError(status, "BAD_REQUEST", (error as Error).message));
     }
-    // A caller that leaves ends the stream of its answer, which is no fault of this process.
+    // A client that disconnects aborts its response stream, which is not a fault of this process.
     if (!reply.raw.destroyed || (error as Error).name !== "AbortError") log.error({ error }, "request failed");
     return sendHttpError(
       reply,

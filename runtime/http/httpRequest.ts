@@ -6,7 +6,7 @@ import { createGunzip } from "node:zlib";
 import { proxyFor, tunnelling, type Tunnelled } from "./outboundProxy";
 import { PrivateIpError, isPublicIp, publicLookup } from "./publicIp";
 
-/** An answer exceeds the caller's size limit. */
+/** Thrown when a response exceeds the caller's size limit. */
 export class ResponseTooLargeError extends Error {
   constructor(maxBytes: number) {
     super(`the response is larger than ${maxBytes} bytes`);
@@ -16,43 +16,55 @@ export class ResponseTooLargeError extends Error {
 
 export interface HttpResponse {
   readonly status: number;
-  /** Decompressed. Read it to its end, or destroy it. */
+  /** The decompressed response body. The caller must either read it to the end or destroy it. */
   readonly body: Readable;
 }
 
-/** Idle connections are closed before a server does so, which many do after five seconds. */
+/** Closes idle connections before the server does. Many servers close them after five seconds. */
 const CONNECTIONS = { keepAlive: true, timeout: 4_000 };
 const clientsWith = (options: http.AgentOptions) => ({
   plain: { request: http.request, agent: tunnelling(new http.Agent(options)) },
   secure: { request: https.request, agent: tunnelling(new https.Agent(options)) },
 });
 const ANYWHERE = clientsWith(CONNECTIONS);
-/** Has its own connections: one that is reused is not looked up again. */
+/**
+ * Clients that only connect to public IP addresses. They need their own connection pool, because a reused connection
+ * skips the DNS lookup that enforces this.
+ */
 const PUBLIC = clientsWith({ ...CONNECTIONS, lookup: publicLookup });
-/** Hosts on this machine. Compression would only cost both ends time: BSC's node compresses each answer if asked. */
+/**
+ * Matches hosts on this machine, from which compression is not requested. It would only cost time on both ends, as a
+ * BSC node compresses every response when asked to.
+ */
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
-/** Most bytes by which a compressed body may be longer than its content. */
+/** Maximum number of bytes by which a compressed body may exceed its decompressed content. */
 const MAX_SURPLUS_BYTES = 4 * 1024 * 1024;
 /**
- * Bytes that are decompressed at a time. Each piece waits for a turn of the event loop: in Node's pieces of 16 kB, a
- * busy thread would not read six blobs within a request's time limit.
+ * Number of bytes decompressed at a time. Each chunk waits for a turn of the event loop. With Node's default of 16 kB,
+ * a busy thread could not read six blobs within the request timeout.
  */
 const PIECE_BYTES = 256 * 1024;
-/** Most chunks in a piece: an endpoint may send each byte by itself. */
+/**
+ * Maximum number of network chunks that are buffered before decompression, because an endpoint could send every byte
+ * separately.
+ */
 const PIECE_CHUNKS = 1_024;
 
 /**
- * Sends a GET, or a POST of `json`. Credentials in the URL become basic authentication; redirects are not followed.
- * Other hosts than this machine are reached through the environment's proxy, if there is one (`proxyFor`).
- * `signal` also ends the reading of the body. Node's `fetch` takes several times the CPU, and a relayer polls all day.
+ * Sends a GET request, or a POST request if `json` is given. This is used instead of Node's `fetch`, which takes
+ * several times as much CPU, because a relayer polls continuously.
+ *
+ * Credentials in the URL are sent as basic authentication, and redirects are not followed. Remote hosts are reached
+ * through the proxy configured in the environment, if any (see `proxyFor`). Aborting `signal` also stops reading the
+ * body.
  */
 export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promise<HttpResponse> {
   return send(ANYWHERE, url, signal, json);
 }
 
 /**
- * Like {@link httpRequest}, for a URL that a stranger has chosen: rejects with PrivateIpError unless it leads to the
- * public internet. A proxy resolves names by itself, and must refuse private ones.
+ * Like {@link httpRequest}, but for an untrusted URL. Rejects with `PrivateIpError` unless the URL leads to the public
+ * internet. An outbound proxy resolves host names itself, so the proxy must block private addresses.
  */
 export async function publicRequest(url: URL, signal: AbortSignal): Promise<HttpResponse> {
   const host = url.hostname.replace(/^\[|\]$/g, "");
@@ -63,7 +75,7 @@ export async function publicRequest(url: URL, signal: AbortSignal): Promise<Http
 function send({ plain, secure }: typeof ANYWHERE, url: URL, signal: AbortSignal, json?: string): Promise<HttpResponse> {
   const { request, agent } = url.protocol === "https:" ? secure : plain;
   const isLocal = LOOPBACK.test(url.hostname);
-  // Some providers' firewalls refuse requests without a user agent. A site's services name themselves in it.
+  // Some providers' firewalls reject requests without a user agent. A site's services use their process title.
   const agentName = /^cos-gamenet-\w+$/.test(process.title) ? process.title : "cos-gamenet-relayer";
   const headers = { "user-agent": agentName, ...(!isLocal && { "accept-encoding": "gzip" }) };
   const post = json !== undefined && { method: "POST", headers: { ...headers, "content-type": "application/json" } };
@@ -75,14 +87,17 @@ function send({ plain, secure }: typeof ANYWHERE, url: URL, signal: AbortSignal,
       resolve({ status: response.statusCode ?? 0, body });
     });
     sent.on("error", reject);
-    // An answer that switches protocols ends the request without an error.
+    // A response that switches protocols closes the request without an error.
     const closed = (): void => reject(new Error("the connection was closed without a response"));
     sent.once("close", closed).once("response", () => sent.off("close", closed));
     sent.end(json);
   });
 }
 
-/** Decompresses a body. Empty blocks without end would reach no reader's limit, so they have their own. */
+/**
+ * Decompresses a gzip body. An endless stream of empty blocks would never reach the reader's size limit, so input that
+ * produces no output has its own limit.
+ */
 function decompressed(body: Readable): Readable {
   let surplus = 0;
   const counting = (sign: 1 | -1): Transform =>
@@ -97,7 +112,10 @@ function decompressed(body: Readable): Readable {
   return pipeline(body, inPieces(), counting(1), gunzip, counting(-1), () => undefined);
 }
 
-/** Joins chunks to pieces of `PIECE_BYTES` or `PIECE_CHUNKS`, and a last one. */
+/**
+ * Merges small chunks until `PIECE_BYTES` bytes or `PIECE_CHUNKS` chunks have accumulated, and flushes the remainder at
+ * the end.
+ */
 function inPieces(): Transform {
   const held: Buffer[] = [];
   let size = 0;

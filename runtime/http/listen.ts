@@ -6,7 +6,10 @@ export interface Listening {
   readonly port: number;
 }
 
-/** Lets a server listen, and returns its URL. Throws CONFIG_INVALID, naming the setting `key`, if the port is taken. */
+/**
+ * Starts a server listening and returns its URL.
+ * @throws `CONFIG_INVALID` if the port is in use. The message refers to the setting `key`.
+ */
 export async function listen(app: FastifyInstance, { host, port }: Listening, key: string): Promise<string> {
   try {
     return await app.listen({ host, port });

@@ -4,10 +4,13 @@ import { Notifier } from "../async/notifier";
 /** Poll interval as a fallback for lost notifications from other processes. */
 const POLL_MS = 2_000;
 
-/** Most requests that may wait at a time; further ones are answered at once. */
+/** Maximum number of requests that may wait at the same time. Further requests get an immediate response. */
 const WAITING_LIMIT = 256;
 
-/** Holds requests until there is something to answer, for a bounded time and a bounded number of requests. */
+/**
+ * Holds requests open until there is data to return. Both the waiting time and the number of waiting requests are
+ * limited.
+ */
 export class LongPoll {
   private waiting = 0;
 

@@ -5,14 +5,18 @@ import type { Duplex } from "node:stream";
 import { connect, type ConnectionOptions } from "node:tls";
 import { urlToHttpOptions } from "node:url";
 
-/** Options of a request that goes through a proxy. An agent is not given the request's own `signal`. */
+/**
+ * Extra options for a request that goes through a proxy. They include the abort signal, because Node does not pass a
+ * request's own `signal` to the agent.
+ */
 export interface Tunnelled {
   readonly tunnel?: { readonly proxy: URL; readonly signal: AbortSignal } | undefined;
 }
 
 /**
- * Returns the proxy for a URL: `https_proxy` for HTTPS, else `http_proxy`, and none for the hosts and domains of `no_proxy`.
- * Names in capitals count too. Throws if the variable is not an HTTP URL.
+ * Returns the proxy for a URL from the environment. HTTPS URLs use `https_proxy` if it is set, and `http_proxy` is used
+ * otherwise. Hosts and domains listed in `no_proxy` use no proxy. Uppercase variable names work too.
+ * @throws If the selected variable is not an HTTP URL.
  */
 export function proxyFor(url: URL, environment: NodeJS.ProcessEnv): URL | undefined {
   const read = (name: string): string => environment[name] || environment[name.toUpperCase()] || "";
@@ -29,12 +33,15 @@ export function proxyFor(url: URL, environment: NodeJS.ProcessEnv): URL | undefi
   )
     return undefined;
   const proxy = named.includes("://") ? named : `http://${named}`;
-  // The value may contain a password.
+  // Leave the value out of the error message, because it may contain a password.
   if (!/^https?:/.test(proxy) || !URL.canParse(proxy)) throw new Error("https_proxy or http_proxy is not an HTTP URL");
   return new URL(proxy);
 }
 
-/** Makes an agent connect through the proxy that a request's `tunnel` names. TLS still ends at the target. */
+/**
+ * Makes an agent connect through the proxy given in a request's `tunnel` option. TLS is still terminated at the target
+ * host.
+ */
 export function tunnelling(agent: http.Agent): http.Agent {
   const direct = agent.createConnection.bind(agent);
   agent.createConnection = (options: http.ClientRequestArgs & Tunnelled, callback) => {
@@ -57,7 +64,7 @@ function openTunnel({ proxy, signal }: NonNullable<Tunnelled["tunnel"]>, target:
     host: target,
     ...(auth && { "proxy-authorization": `Basic ${Buffer.from(auth).toString("base64")}` }),
   };
-  // Without a name of its own, TLS would expect the target's certificate from the proxy.
+  // Without an explicit `servername`, TLS would check the proxy's certificate against the target's host name.
   const servername = isIP(hostname ?? "") === 0 ? (hostname ?? "") : "";
   const options = { hostname, port, servername, headers, signal, method: "CONNECT", path: target, agent: false };
   return new Promise((resolve, reject) => {

@@ -2,7 +2,7 @@ import { lookup } from "node:dns";
 import type { LookupFunction } from "node:net";
 import { fromByteArray, isValid, parse } from "ipaddr.js";
 
-/** A URL that a stranger has chosen leads to this machine, or into a private network. */
+/** Thrown when an untrusted URL leads to this machine or to a private network. */
 export class PrivateIpError extends Error {
   constructor(host: string) {
     super(`${host} has no public IP address and is not listed in the configuration`);
@@ -10,7 +10,9 @@ export class PrivateIpError extends Error {
   }
 }
 
-/** True for an IP address of the public internet. One that NAT64 translates counts as its IPv4 address. */
+/**
+ * Returns true for an IP address on the public internet. A NAT64 address is judged by the IPv4 address that it embeds.
+ */
 export function isPublicIp(ip: string): boolean {
   if (!isValid(ip)) return false;
   const address = parse(ip);

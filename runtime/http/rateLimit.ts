@@ -1,7 +1,7 @@
 import { LRUCache } from "lru-cache";
 import type { Clock } from "../ports";
 
-/** Most keys in memory; the least recently used one is dropped first. */
+/** Maximum number of keys held in memory. The least recently used key is evicted first. */
 const MAX_KEYS = 10_000;
 
 /** Token bucket per key: `perSecond` actions a second, up to `burst` at once. */
@@ -23,7 +23,10 @@ export class RateLimit {
     return left >= count;
   }
 
-  /** Counts more actions for one that was allowed and turned out dear. The key waits until they are paid for. */
+  /**
+   * Charges extra actions to a key after an allowed action turned out to be expensive. The bucket may go negative, and
+   * the key is then blocked until it refills.
+   */
   charge(key: string, actions: number): void {
     const bucket = this.buckets.get(key);
     if (bucket !== undefined) bucket.left -= actions;

@@ -4,18 +4,21 @@ import proxyAddr from "@fastify/proxy-addr";
 import { WebSocket, WebSocketServer } from "ws";
 import { clientIp } from "./clientIp";
 
-/** Most connections, in total and per network address (`clientIp`). */
+/** Default maximum number of connections, in total and per IP address (see `clientIp`). */
 const MAX_CONNECTIONS = 2_000;
 const MAX_PER_IP = 64;
 /** Unsent bytes after which a slow client is disconnected; it can subscribe again and request what it missed. */
 const MAX_BUFFERED = 4 * 1_048_576;
-/** Unsent bytes from which pings get no answer: a client that does not read would make their answers pile up. */
+/**
+ * Pings are not answered while this many bytes are unsent. Otherwise, pongs would pile up for a client that does not
+ * read.
+ */
 const MAX_BUFFERED_FOR_PONG = 4_096;
 const PING_MS = 30_000;
 const TOO_MANY = 1_013;
 const RESTARTING = 1_012;
 
-/** The paths at which each server takes upgrades. */
+/** The paths at which each HTTP server accepts upgrade requests. */
 const pathsOf = new WeakMap<Server, Set<string>>();
 
 /**
@@ -28,7 +31,10 @@ export function rejectUpgrade(socket: Duplex, status: number): void {
   socket.on("error", () => socket.destroy()).end(response, () => socket.destroy());
 }
 
-/** Hands a server's upgrades at one path to `take`, with the client's IP address. Those at unserved paths get a 404. */
+/**
+ * Passes a server's upgrade requests for the path `served` to `take`, together with the client's IP address. Upgrade
+ * requests for a path that nothing serves get a 404 response.
+ */
 export function onUpgrade(
   server: Server,
   served: string,
@@ -42,12 +48,15 @@ export function onUpgrade(
     // Not parsed as a URL: an invalid one would throw outside of any handler.
     const [path] = (request.url ?? "/").split("?", 1);
     if (path !== served) return void (paths.has(path ?? "") || rejectUpgrade(socket, 404));
-    // As `request.ip` of a route, which an upgrade never reaches. A socket that is closed already has no address.
+    // Upgrades bypass routes, so compute the equivalent of `request.ip`. An already closed socket has no address.
     take(request, socket, head, proxyAddr(request, isProxy) ?? "unknown");
   });
 }
 
-/** Takes what the clients of a `SocketServer` do. A client is a number that is never used again. */
+/**
+ * Handles the connections and messages of a `SocketServer`'s clients. Each client is identified by a number that is
+ * never reused.
+ */
 export interface SocketHandler {
   opened?(client: number, source: string, request: IncomingMessage): void;
   /** A client's next message waits until the promise resolves; if it rejects, the client is disconnected. */
@@ -57,11 +66,11 @@ export interface SocketHandler {
 
 export interface SocketSettings {
   readonly path: string;
-  /** Longest message of a client. */
+  /** Maximum size of a client message, in bytes. */
   readonly maxBytes: number;
   /** Trusted reverse proxies. */
   readonly proxies: readonly string[];
-  /** Limits in the place of the defaults. */
+  /** Optional overrides for the default limits. */
   readonly maxConnections?: number;
   readonly maxPerIp?: number;
   readonly maxBuffered?: number;
@@ -71,13 +80,16 @@ interface Connection {
   readonly socket: WebSocket;
   readonly source: string;
   alive: boolean;
-  /** Messages that the handler has not taken yet: at most those of one read from the network. */
+  /** Messages that the handler has not finished processing. These are at most the messages from one network read. */
   readonly untaken: string[];
-  /** Resolves when it has taken them. */
+  /** Resolves when the handler has processed all messages in `untaken`. */
   taken: Promise<void>;
 }
 
-/** Keeps the WebSocket connections of a server's clients within limits. It does not look into their messages. */
+/**
+ * Manages a server's WebSocket connections and enforces limits on them. It passes messages to a handler without
+ * interpreting them.
+ */
 export class SocketServer {
   private readonly upgrades: WebSocketServer;
   private readonly connections = new Map<number, Connection>();
@@ -109,7 +121,10 @@ export class SocketServer {
     this.connections.get(client)?.socket.terminate();
   }
 
-  /** Tells all clients to connect and subscribe again, since the handler has lost what it knew of them. */
+  /**
+   * Closes all connections with a restart code, so that clients reconnect and subscribe again. Use it when the handler
+   * has lost its client state.
+   */
   disconnect(): void {
     for (const { socket } of this.connections.values()) socket.close(RESTARTING, "restarting");
   }
@@ -146,7 +161,7 @@ export class SocketServer {
     });
   }
 
-  /** Passes a client's messages one at a time, and reads no others meanwhile. */
+  /** Passes a client's messages to the handler one at a time, and pauses the socket until they are processed. */
   private async pass(client: number, { socket, source, untaken }: Connection): Promise<void> {
     socket.pause();
     try {

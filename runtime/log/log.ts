@@ -50,7 +50,10 @@ function loggableError(error: Error, depth: number): Record<string, unknown> {
   };
 }
 
-/** Creates a log of JSON lines: the message is constant, everything that varies is a field, secrets are redacted. */
+/**
+ * Creates a logger that writes JSON lines and redacts secrets. Keep log messages constant, and put everything that
+ * varies in fields.
+ */
 export function createLog(
   options: { readonly operator: string; readonly level: string },
   destination: DestinationStream,

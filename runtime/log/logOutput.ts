@@ -44,7 +44,7 @@ export function standardOutput(): LogOutput {
     reported = dropped;
     readListener(dropped);
   });
-  // The disk is full or the reader is gone: the next line tries again.
+  // Ignore write errors, such as a full disk or a closed pipe. The next line tries again.
   destination.on("error", () => undefined);
   return {
     write(line) {

@@ -2,12 +2,15 @@ import { RelayerError, failureCode } from "../errors";
 import type { Log } from "./log";
 import type { Metrics } from "../metrics/metrics";
 
-/** Log lines by kind of event: the compiler requires one for each kind. */
+/** Maps each kind of event to a log level and message. The compiler requires an entry for every kind. */
 export type LogLines<Kind extends string> = Readonly<
   Record<Kind, readonly [level: "debug" | "info" | "warn" | "error", message: string]>
 >;
 
-/** Counts and logs the failure of a part that is retried; an error that needs the operator is logged at level error. */
+/**
+ * Counts and logs the failure of a component that will be retried. Errors that require operator action are logged at
+ * the `error` level, and others at `warn`.
+ */
 export function observeFailure(
   { log, metrics }: { readonly log: Log; readonly metrics: Metrics },
   part: string,

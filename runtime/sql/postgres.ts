@@ -17,7 +17,7 @@ const CONNECTIONS = 10;
  * between two statements may take seconds on a busy machine; other processes wait longer than this for a lock.
  */
 const IDLE_TRANSACTION_MS = 20_000;
-/** Time after which a silent server counts as unavailable. */
+/** Time without a response after which the database server is considered unavailable. */
 const RESPONSE_TIMEOUT_MS = 30_000;
 
 /** Parses `int8` as bigint; leaves other types to pg. */
@@ -29,8 +29,8 @@ const bigintTypes: typeof types = Object.assign(Object.create(types) as typeof t
 });
 
 /**
- * Opens a connection pool to a PostgreSQL server. `onError` receives errors of broken connections, idle or in use. An
- * `queryTimeoutMs` of 0 disables the timeout.
+ * Opens a connection pool to a PostgreSQL server. `onError` receives the errors of broken connections, whether idle or
+ * in use. A `queryTimeoutMs` of 0 disables the timeout.
  */
 export function openPostgres<Tables>(
   url: string,
@@ -85,7 +85,8 @@ class BoundedDriver extends PostgresDriver {
     super({ pool });
   }
 
-  // Set in the transaction: poolers reject it as a connection parameter, or share the connection with others.
+  // The timeout is set per transaction, because connection poolers reject it as a connection parameter or share the
+  // connection with other clients.
   override async beginTransaction(connection: DatabaseConnection): Promise<void> {
     const begin = `begin; set local idle_in_transaction_session_timeout = ${this.idleMs}`;
     await connection.executeQuery(CompiledQuery.raw(begin));
@@ -93,8 +94,8 @@ class BoundedDriver extends PostgresDriver {
 }
 
 /**
- * Wraps the pool so that a connection is discarded after an unanswered statement: the next answer might belong to that
- * one.
+ * Wraps the pool so that a connection is discarded after a statement gets no response. Otherwise, a late response could
+ * be mistaken for the result of the next statement.
  */
 function withoutBroken(pool: Pool): PostgresPool {
   return {
@@ -111,7 +112,7 @@ function bounded(client: PoolClient): PostgresPoolClient {
       try {
         return await client.query(text, [...parameters]);
       } catch (error) {
-        // Errors of the server have a code.
+        // Errors returned by the server have a code, so an error without one means that no response arrived.
         isTimedOut = !(error instanceof Error && "code" in error);
         throw error;
       }

@@ -7,7 +7,7 @@ const CHANNEL = "relayer_events";
 const UNHEARD =
   "PostgreSQL notifications are not arriving. Connect to the server directly, or through a pooler in session mode. " +
   "Until then, this process sees signatures from other processes two seconds late.";
-/** Time after which notifications count as lost. */
+/** If no notification arrives within this time after connecting, notifications are reported as not working. */
 const HEARD_MS = 5_000;
 /** Pause before reconnecting. */
 const RETRY_MS = 1_000;
@@ -67,7 +67,7 @@ export class PostgresNotifier implements SqlNotifier {
     const idleTimer = setTimeout(() => this.onError(new Error(UNHEARD)), HEARD_MS);
     void ended.then(() => clearTimeout(idleTimer));
     client.once("notification", () => clearTimeout(idleTimer));
-    // On another connection: a pooler that shares connections would deliver notifications of the same one.
+    // Send a test notification on another connection. On the same one, it would arrive even through a sharing pooler.
     this.notify();
     // Notifications may have been missed while disconnected.
     if (this.wasConnected) listener();

@@ -7,14 +7,14 @@ export type StoreLocation = { readonly sqlite: string } | { readonly postgres: s
 export interface SqlEngine<Tables = unknown> {
   readonly kind: "sqlite" | "postgres";
   readonly db: Kysely<Tables>;
-  /** Notifications between processes. They may be lost and only reduce waiting. */
+  /** Sends notifications between processes. Notifications may be lost, so they serve only to reduce latency. */
   readonly notifier?: SqlNotifier;
   close(): Promise<void>;
 }
 
-/** Notifies other processes of news. */
+/** Notifies other processes that the database has changed. */
 export interface SqlNotifier {
   notify(): void;
-  /** Called after another process rang, or after a ring may have been missed. */
+  /** Calls `listener` after another process has sent a notification, or when a notification may have been missed. */
   listen(listener: () => void): void;
 }

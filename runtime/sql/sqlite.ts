@@ -19,7 +19,7 @@ class ImmediateDriver extends SqliteDriver {
     super({ database: database as SqliteDatabase });
   }
 
-  // Not as prepared statements: a rejected one keeps its snapshot until it is garbage-collected.
+  // These do not use prepared statements, because a failed one keeps its snapshot until it is garbage collected.
   override async beginTransaction(): Promise<void> {
     for (let attempt = 1; ; attempt++) {
       try {
@@ -37,12 +37,12 @@ class ImmediateDriver extends SqliteDriver {
   }
 
   override async rollbackTransaction(): Promise<void> {
-    // On a full disk SQLite has rolled back by itself, and the error of a second time would hide that cause.
+    // On a full disk, SQLite has already rolled back. A second rollback would fail and hide the real cause.
     if (this.database.inTransaction) this.database.exec("rollback");
   }
 }
 
-/** A SQLite database file and its companions while it is open. */
+/** Returns the paths of a SQLite database file and of the `-wal` and `-shm` files that exist while it is open. */
 export const sqliteFiles = (path: string): [string, string, string] => [path, `${path}-wal`, `${path}-shm`];
 
 /** Opens or creates a SQLite file; commits survive a power failure. */
@@ -56,7 +56,7 @@ export function openSqlite<Tables>(path: string): SqlEngine<Tables> {
 /** Opens an existing SQLite file read-only, without creating companion files. */
 export function readSqlite<Tables>(path: string): SqlEngine<Tables> {
   for (const file of sqliteFiles(path).filter(existsSync)) requireUsable("read", file);
-  // Without a write-ahead log no process has it open, and a normal read would create one with this user as its owner.
+  // If there is no WAL file, no process has the database open, and a normal read would create one owned by this user.
   const mode = existsSync(`${path}-wal`) ? "mode=ro" : "immutable=1";
   return engineOf(new LibsqlDatabase(`${pathToFileURL(path).href}?${mode}`, { timeout: BUSY_TIMEOUT_MS }));
 }

@@ -11,8 +11,8 @@ export interface Question {
 export type Outcome = { readonly response: unknown } | { readonly error: Error };
 
 /**
- * Main function of a `JobThread`'s program. A job that throws is answered with its error and affects neither the thread
- * nor other jobs.
+ * Main function of the script that a `JobThread` runs. If a job throws, its error is returned to the caller, and
+ * neither the thread nor other jobs are affected.
  */
 export function serveJobs(jobs: Jobs): void {
   if (parentPort === null) throw new Error("This module must run in a worker thread. Start it with JobThread.");

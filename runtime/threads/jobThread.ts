@@ -9,14 +9,15 @@ interface Waiting {
 }
 
 /**
- * A thread that runs jobs in order; its program defines them with `serveJobs`. If the thread ends, a new one runs its
- * pending jobs again, so a job must have no effect that may not be repeated. They are rejected if that one ends, too,
- * before it has answered any.
+ * Runs jobs in order in a worker thread, whose script defines them with `serveJobs`.
+ *
+ * If the thread exits, a new one is started and runs the pending jobs again, so every job must be safe to repeat. If
+ * the replacement also exits before completing any job, the pending jobs are rejected.
  */
 export class JobThread<Known extends Jobs> {
   private readonly jobs: Waiting[] = [];
   private worker: Worker | undefined;
-  /** True if the thread has replaced another one and has not answered yet. */
+  /** True if the current thread replaced one that exited and has not completed a job yet. */
   private isSecondTry = false;
   private closed = false;
 

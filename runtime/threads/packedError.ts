@@ -1,6 +1,9 @@
 import { ContractRevert, RelayerError } from "../errors";
 
-/** An error as plain data. A message between threads would lose its class, code and context. */
+/**
+ * An error represented as plain data. Sending an `Error` between threads directly would lose its class, code and
+ * context.
+ */
 export interface PackedError {
   readonly name: string;
   readonly message: string;
@@ -35,7 +38,10 @@ export function unpackError({ name, message, stack, cause, relayer, revertData }
   return Object.assign(error, { name }, stack !== undefined && { stack });
 }
 
-/** A copy of the context; empty if it holds something that no message can carry, such as a function. */
+/**
+ * Returns a copy of an error's context, or an empty object if it contains a value that cannot be cloned, such as a
+ * function.
+ */
 function copyable(context: RelayerError["context"]): RelayerError["context"] {
   try {
     return structuredClone(context);

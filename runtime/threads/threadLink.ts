@@ -7,13 +7,16 @@ import { packError, unpackError, type PackedError } from "./packedError";
 export type Offered = Readonly<Record<string, (...given: never[]) => unknown>>;
 
 type Message =
-  /** Without an id it gets no answer. */
+  /** A function call. A call without an `id` gets no response. */
   | { readonly name: string; readonly given: readonly unknown[]; readonly id?: number; readonly hasSignal?: boolean }
   | { readonly aborted: number }
   | { readonly id: number; readonly response: unknown }
   | { readonly id: number; readonly error: PackedError };
 
-/** The other end of a link has ended; a call that it did not answer may or may not have had its effect. */
+/**
+ * Thrown when the thread at the other end of a link has ended. A call that got no response may or may not have taken
+ * effect.
+ */
 export class ThreadEnded extends Error {
   constructor(cause: unknown) {
     super(`the thread has ended: ${describeError(cause)}`, { cause });
@@ -22,8 +25,8 @@ export class ThreadEnded extends Error {
 }
 
 /**
- * One end of a link between two threads, which call each other's functions. An `AbortSignal` as the last argument
- * reaches the other end, and errors of the relayer keep their class.
+ * One end of a link over which two threads call each other's functions. An `AbortSignal` passed as the last argument is
+ * forwarded to the other thread. `RelayerError` and `ContractRevert` keep their class when thrown across the link.
  */
 export class ThreadLink<Other extends Offered> {
   private readonly asked = new Map<number, { resolve(response: unknown): void; reject(error: Error): void }>();
@@ -67,12 +70,15 @@ export class ThreadLink<Other extends Offered> {
     }
   }
 
-  /** Calls a function of the other end that neither answers nor fails. */
+  /** Calls a function in the other thread without waiting for a result. The function must not throw. */
   tell<Name extends keyof Other & string>(name: Name, ...given: Parameters<Other[Name]>): void {
     this.post({ name, given });
   }
 
-  /** Call it when the other end is gone. Aborts the calls that it made, and resolves when all of them are over. */
+  /**
+   * Closes the link after the other thread has ended. Rejects this thread's pending calls, aborts the calls that the
+   * other thread made, and resolves when those have finished.
+   */
   async end(cause: unknown): Promise<void> {
     const ended = (this.ended ??= new ThreadEnded(cause));
     for (const { reject } of this.asked.values()) reject(ended);

@@ -3,12 +3,12 @@ import { type EndpointPool } from "../chain/endpoints/endpointPool";
 import { RpcError } from "../chain/endpoints/rpc";
 import { describeError } from "../errors";
 
-/** Result of broadcasting a transaction; `unavailable` if no endpoint answered. */
+/** The result of broadcasting a transaction. `kind` is `unavailable` if no endpoint responded. */
 export interface Broadcast {
   readonly kind: "taken" | "unavailable" | Exclude<BroadcastRejection, "known">;
-  /** Answers of all endpoints. */
+  /** The error messages from all endpoints, joined into one string. */
   readonly reason: string;
-  /** Lowest price that a pool asked for, in wei per gas, if any did. */
+  /** The lowest minimum price that any transaction pool requested, in wei per gas. */
   readonly minPrice?: bigint;
 }
 
@@ -16,7 +16,10 @@ interface BroadcastResponse extends Broadcast {
   readonly kind: Exclude<Broadcast["kind"], "unavailable">;
 }
 
-/** Sends a signed transaction to every endpoint. One acceptance is enough, unless most call the price too low. */
+/**
+ * Sends a signed transaction to every endpoint that is not paused. One acceptance is enough, unless a majority of the
+ * responses reject it as underpriced.
+ */
 export async function broadcast(pool: EndpointPool, raw: string, signal: AbortSignal): Promise<Broadcast> {
   let responses: readonly BroadcastResponse[];
   try {
@@ -40,7 +43,7 @@ export async function broadcast(pool: EndpointPool, raw: string, signal: AbortSi
   const kind = kindOf(responses);
   const reason = responses.flatMap((response) => (response.reason === "" ? [] : [response.reason])).join("; ");
   const named = responses.flatMap(({ minPrice }) => (minPrice === undefined ? [] : [minPrice]));
-  // The lowest one: a single accepting pool is enough, and no single pool can drive up the price.
+  // Use the lowest minimum, because one accepting pool is enough and no single pool should drive up the price.
   const minPrice = named.reduce<bigint | undefined>((a, b) => (a === undefined || b < a ? b : a), undefined);
   return { kind, reason, ...(minPrice !== undefined && { minPrice }) };
 }
@@ -52,7 +55,10 @@ function rejectionOf(error: RpcError): BroadcastResponse {
   return { kind, reason: error.message, ...(minPrice !== undefined && { minPrice }) };
 }
 
-/** The most frequent result; but one acceptance outweighs rejections unless more than half call it underpriced. */
+/**
+ * Combines the endpoints' responses into one result. A majority of `underpriced` responses takes priority, then any
+ * acceptance, and then the most frequent rejection.
+ */
 function kindOf(responses: readonly BroadcastResponse[]): BroadcastResponse["kind"] {
   const counts = new Map<BroadcastResponse["kind"], number>();
   for (const { kind } of responses) counts.set(kind, (counts.get(kind) ?? 0) + 1);

@@ -2,8 +2,8 @@ import { RpcError } from "../chain/endpoints/rpc";
 import { describeError } from "../errors";
 
 /**
- * Reason for which a node rejected a raw transaction. Error texts differ by node software. `busy`: the node accepts
- * nothing at the moment; `other`: it will never accept this transaction.
+ * The reason why a node rejected a raw transaction, normalized across node implementations. `busy` means that the node
+ * is temporarily accepting nothing. `other` means that it will never accept this transaction.
  */
 export type BroadcastRejection =
   | "known"
@@ -44,7 +44,7 @@ export function classifyRejection(error: unknown): BroadcastRejection {
   return KINDS.find(([, pattern]) => pattern.test(message))?.[0] ?? "other";
 }
 
-/** Minimum tip named by an `underpriced` rejection, in wei per gas (geth, BSC). */
+/** Extracts the minimum tip, in wei per gas, from an `underpriced` error message (geth and BSC). */
 export function minPriceOf(error: unknown): bigint | undefined {
   const named = /minimum needed:? (\d{1,30})\b/.exec(describeError(error))?.[1];
   return named === undefined ? undefined : BigInt(named);

@@ -22,8 +22,11 @@ type Call = Pick<
 >;
 
 /**
- * Signs a row's call, or a no-op in its place (EIP-155, EIP-1559); with blobs if the fees include a blob price
- * (EIP-4844). ethers would keep the thread for a quarter of a block to encode a full transaction.
+ * Signs a stored transaction's call, or a no-op in its place, as an EIP-155 or EIP-1559 transaction. If the fees
+ * include a blob gas price, it is signed as an EIP-4844 transaction.
+ *
+ * The encoding is done here because ethers would block the thread for a quarter of a block time to encode a
+ * maximum-size transaction.
  */
 export function signAttempt(
   { signingKey }: TransactionSigner,
@@ -63,7 +66,10 @@ export function broadcastForm(row: TransactionRow, { raw, kind, maxFeePerBlobGas
   return maxFeePerBlobGas === undefined ? raw : withSidecar(raw, carriedBy(row, kind));
 }
 
-/** Pools replace a blob transaction only by another one with blobs, so a no-op carries one empty blob. */
+/**
+ * Returns the blobs that an attempt carries. Transaction pools only replace a blob transaction with another blob
+ * transaction, so a no-op carries one empty blob.
+ */
 function carriedBy({ key, blobs }: Call, kind: TransactionAttempt["kind"]): readonly SidecarBlob[] {
   if (kind === "noop") return [EMPTY_BLOB];
   if (blobs === undefined) throw new TypeError(`The blobs of transaction ${key} are no longer stored.`);

@@ -4,13 +4,16 @@ import type { Clock, GasMarket, GasPrices, TransactionCall, TransactionOutcome, 
 import type { LeaseClaimant, SenderLease, SenderLeases } from "./senderLease";
 import type { TransactionAccount, TransactionStore } from "./transactionStore";
 
-/** Duration and renewal interval of a lease. Another process takes over from a dead one after the duration. */
+/**
+ * Duration and renewal interval of a lease. If the holder dies, another process can take over once the duration has
+ * passed.
+ */
 const LEASE_MS = 5_000;
 const RENEW_MS = 1_000;
 
 /** Events for the operator. */
 export type LeaseEvent =
-  /** This process holds the lease from now on, or lost it. */
+  /** This process has acquired the lease (`sending`) or lost it (`replaced`). */
   | { readonly kind: "sending" | "replaced"; readonly term: bigint }
   /** Another process holds the lease. */
   | { readonly kind: "standby" }
@@ -25,15 +28,15 @@ export interface LeasedTxManagerOptions {
   /** True if all earlier processes are known to have ended, so their leases can be overruled. */
   readonly isAlone: boolean;
   readonly clock: Clock;
-  /** Creates a fresh sender over this store. */
+  /** Creates a new transaction manager that uses the given store. */
   readonly makeTxManager: (store: TransactionStore) => TxManager;
   readonly market: GasMarket;
   readonly observe: (event: LeaseEvent) => void;
 }
 
-/** The time during which this process holds the lease. */
+/** One uninterrupted period during which this process holds the lease. */
 interface Term {
-  /** Counts the terms of this process. */
+  /** Sequence number of this term within this process. */
   readonly number: number;
   readonly txManager: TxManager;
   readonly signal: AbortSignal;
@@ -42,9 +45,12 @@ interface Term {
 }
 
 /**
- * Sends from an account that several processes share, while this one holds the lease. Each term starts with a new
- * sender that finishes what the previous holder left open. The store rejects writes of a process that lost its lease
- * unnoticed. Transactions are stored before they are broadcast, so one may be sent twice but never with other contents.
+ * A transaction manager for an account that several processes share. It sends only while this process holds the
+ * account's lease.
+ *
+ * Each term starts with a new transaction manager, which first completes the transactions that the previous holder left
+ * open. If a process loses its lease without noticing, the store rejects its writes. Transactions are stored before
+ * they are broadcast, so one may be sent twice, but never with different contents.
  */
 export class LeasedTxManager implements TxManager, GasMarket {
   private term: Term | undefined;
@@ -58,7 +64,9 @@ export class LeasedTxManager implements TxManager, GasMarket {
     return this.options.account.sender;
   }
 
-  /** The present term, once it has finished what the previous holder left open; undefined if there is none. */
+  /**
+   * The current term, once the transactions left open by the previous lease holder are complete. Undefined otherwise.
+   */
   get sending(): Pick<Term, "number" | "signal"> | undefined {
     const { term } = this;
     return term?.isReady === true && !term.signal.aborted ? term : undefined;
@@ -72,7 +80,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
     signal.throwIfAborted();
     const { term } = this;
     if (term?.isReady !== true) return undefined;
-    // The term already ends with the process's own signal.
+    // The term's signal already aborts with the signal that was passed to `run`.
     return signal === this.until ? term.signal : AbortSignal.any([signal, term.signal]);
   }
 
@@ -135,10 +143,10 @@ export class LeasedTxManager implements TxManager, GasMarket {
       if (end.aborted) break;
       try {
         if (!(await leases.renew(lease, LEASE_MS))) lost.abort(new Error("another process took the lease"));
-        // The store may have applied writes whose answers were lost: a new term starts from its state.
+        // The store may have applied writes whose responses were lost, so start a new term from the stored state.
         if (wasAway) lost.abort(new Error("the store was unavailable"));
       } catch (error) {
-        // The store decides whether the lease is still held; until it answers, nothing can be written.
+        // Only the store knows whether the lease is still held. Nothing can be written until it responds.
         wasAway = true;
         observe({ kind: "lease_failed", reason: describeError(error) });
       }

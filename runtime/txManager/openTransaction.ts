@@ -37,26 +37,38 @@ const isAbove = (offered: TransactionAttempt, market: Fees): boolean =>
 /** Rounds up to thousandths of a gwei. */
 const roundUp = (price: bigint): bigint => (price / 1_000_000n + 1n) * 1_000_000n;
 
-/** An open row: signs, broadcasts and replaces its transaction until it is settled. */
+/** Manages one open transaction: signs, broadcasts and replaces it until it is mined or abandoned. */
 export class OpenTransaction {
   readonly outcome: Promise<TransactionOutcome>;
-  /** Monotonic times for a used nonce without a receipt: first seen, and next check of its user. */
+  /**
+   * Set while the nonce has been used but no receipt is confirmed. Holds the monotonic times at which this was first
+   * seen and at which to check next which transaction used the nonce.
+   */
   missing: { readonly since: number; askAt: number } | undefined;
   private resolve: (outcome: TransactionOutcome) => void = () => undefined;
   private reject: (error: unknown) => void = () => undefined;
   private working: Promise<void> = Promise.resolve();
-  /** True if a pool has the latest attempt; `wasTaken`: one may have had any attempt with the current nonce. */
+  /**
+   * `isTaken` is true if a transaction pool has the latest attempt. `wasTaken` is true if a pool may ever have had any
+   * attempt with the current nonce.
+   */
   private isTaken = false;
   private wasTaken: boolean;
   /** Monotonic times: when a pool accepted the latest attempt, and until when it is not rebroadcast. */
   private takenAt = Number.NEGATIVE_INFINITY;
   private restsUntil = Number.NEGATIVE_INFINITY;
-  /** Time since which pools reject it for good, and their reason. */
+  /**
+   * Set while transaction pools reject the transaction permanently. Holds the time of the first rejection and the
+   * reason.
+   */
   private rejected: { readonly since: number; readonly reason: string } | undefined;
-  /** Time since which pools are busy or accept no more from this sender, and their reason. */
+  /**
+   * Set while transaction pools are busy or accept no more transactions from this account. Holds the time of the first
+   * rejection and the reason.
+   */
   private putOff: { readonly since: number; readonly reason: string } | undefined;
   private bumps = 0;
-  /** Last alert; each is reported once. */
+  /** The reason of the last alert, so that the same alert is not reported repeatedly. */
   private alerted: string | undefined;
   private isClosed = false;
 
@@ -101,7 +113,10 @@ export class OpenTransaction {
     });
   }
 
-  /** Retries at once if no pool has it: the account may have been funded meanwhile. */
+  /**
+   * Retries immediately if no transaction pool has the transaction, because the account may have been funded in the
+   * meantime.
+   */
   hurry(): void {
     if (!this.isTaken) this.start();
   }
@@ -124,7 +139,7 @@ export class OpenTransaction {
     this.resolve(mined);
   }
 
-  /** Gives the transaction up. The caller gets a retriable error and may submit it again. */
+  /** Abandons the transaction. The caller gets a retriable error and may submit it again. */
   async abandon(why: string): Promise<void> {
     const { key, nonce } = this.current;
     await this.deps.store.settleAbandoned(this.current);
@@ -135,9 +150,9 @@ export class OpenTransaction {
   }
 
   /**
-   * Rebroadcasts what nodes may have dropped and raises the price of a stuck transaction.
-   * @param isNext It has the account's next nonce.
-   * @param isHoldingUp Pools have a later transaction of the account, which waits for this one.
+   * Rebroadcasts the transaction if nodes may have dropped it, and raises its price if it is stuck.
+   * @param isNext Whether this transaction has the account's next nonce.
+   * @param isHoldingUp Whether a later transaction from this account is in a pool and waiting for this one.
    */
   async push(isNext: boolean, isHoldingUp: boolean, signal: AbortSignal): Promise<void> {
     await this.working;
@@ -147,7 +162,7 @@ export class OpenTransaction {
       await this.working;
     }
     const { latest } = this;
-    // Pools that accept later ones are not busy: they reject this one.
+    // If pools accept later transactions, they are not really busy, so treat this one as rejected.
     const rejected = this.rejected ?? (isHoldingUp && !this.wasTaken ? this.putOff : undefined);
     if (this.isClosed || latest === undefined || (!this.isTaken && rejected === undefined)) return;
     const { clock, limits, market, fees: policy } = this.deps;
@@ -157,8 +172,8 @@ export class OpenTransaction {
       return this.abandon(`was rejected by every transaction pool: ${rejected.reason}`);
 
     const fees = await (latest.maxFeePerBlobGas === undefined ? market.fees(signal) : market.blobFees(signal));
-    // A later transaction may be waiting for an earlier one: its own price is the reason only if it is below the
-    // market's.
+    // A later transaction may just be waiting for an earlier one. Its own price can be the cause only if it is below
+    // the market price.
     if (!isNext && rejected === undefined && isAbove(latest, fees)) return;
     const mayRise = latest.kind === "call" && rejected === undefined && this.bumps < limits.maxBumps;
     const raised = mayRise ? bumpedFees(latest, fees, policy, "call") : undefined;
@@ -181,7 +196,7 @@ export class OpenTransaction {
       this.reportRejected(describeError(error));
       // If the store is unavailable, keep the transaction open: its nonce must not stay unused.
       if (!(error instanceof RelayerError && error.code === "INSUFFICIENT_BALANCE")) return;
-      // The row keeps its nonce in the store, and the next submit with the key continues it.
+      // The stored transaction keeps its nonce, and the next submit with the same key resumes it.
       this.close();
       this.reject(error);
     });
@@ -193,7 +208,10 @@ export class OpenTransaction {
     this.onClosed(this);
   }
 
-  /** True if it should be sent again. Blobs are large and are sent only if nodes have dropped them. */
+  /**
+   * Returns true if the transaction should be broadcast again. Blob transactions are large, so they are resent only if
+   * nodes have dropped them.
+   */
   private async isDue(signal: AbortSignal): Promise<boolean> {
     const { clock, limits } = this.deps;
     const { latest } = this;
@@ -236,7 +254,7 @@ export class OpenTransaction {
       createdAt: clock.now(),
     };
     if (!(await store.addAttempt(row, attempt))) {
-      // Another process continued this row.
+      // Another process has since changed this stored transaction.
       this.current = (await store.find(row)) ?? row;
       return;
     }
@@ -253,7 +271,7 @@ export class OpenTransaction {
     this.restsUntil = isLost ? Number.NEGATIVE_INFINITY : clock.monotonic() + limits.rebroadcastMs;
     const isKnown = response.kind === "other" && (await this.isKnown(attempt, signal));
     if (response.kind === "taken" || response.kind === "nonceUsed" || isKnown) return this.take();
-    // A silent endpoint may have accepted it.
+    // An endpoint that did not respond may still have accepted the transaction.
     this.wasTaken ||= response.kind === "unavailable";
     if (response.kind !== "unavailable" && response.kind !== "busy") this.isTaken = false;
     const rejection = { since: clock.monotonic(), reason: response.reason };

@@ -1,8 +1,8 @@
 import type { TransactionAccount, TransactionStore } from "./transactionStore";
 
 /**
- * Exclusive right of one process to send from an account. Each change of the holder increases `term`, so the store can
- * reject a former holder that does not know yet.
+ * The exclusive right of one process to send from an account. `term` increases whenever the lease changes hands, so the
+ * store can reject a former holder that has not noticed the loss yet.
  */
 export interface SenderLease extends TransactionAccount {
   /** Id of the process that holds the lease. */
@@ -14,15 +14,18 @@ export interface SenderLease extends TransactionAccount {
 export interface LeaseClaimant {
   /** Unique for each start of a process. */
   readonly holder: string;
-  /** The process's roles, for comparison: all processes that share an account have the same ones. */
+  /**
+   * The process's roles. All processes that share an account should have the same roles, so they are compared to detect
+   * a misconfiguration.
+   */
   readonly roles: string;
 }
 
 /** Leases of sender accounts, shared by all processes of an operator. Expiry is measured by the database's clock. */
 export interface SenderLeases {
   /**
-   * Takes the lease if it is free or expired, or in any case with `overrule`. Otherwise returns the roles of its
-   * holder.
+   * Takes the lease if it is free or expired, or unconditionally if `overrule` is set. Otherwise, returns the roles of
+   * the process that holds it.
    */
   take(
     account: TransactionAccount,

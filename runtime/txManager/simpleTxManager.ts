@@ -27,7 +27,10 @@ export interface TxManagerOptions extends Omit<EndpointPoolOptions, "observe"> {
   readonly stuckMs?: number;
   /** Time after which an unmined transaction is rebroadcast. Default 3,000. */
   readonly rebroadcastMs?: number;
-  /** Time that a used nonce may have no receipt before the blocks are searched for its transaction. Default 10,000. */
+  /**
+   * How long a used nonce may have no receipt before blocks are searched for the transaction that used it, in
+   * milliseconds. Defaults to 10,000.
+   */
   readonly displacedMs?: number;
   /** Replacements of one call before a no-op takes its nonce. Default 5. */
   readonly maxBumps?: number;
@@ -112,7 +115,7 @@ export class SimpleTxManager implements TxManager, GasMarket {
     const wanted: TransactionRequest = { ...this.account, key, ...call, ...carried, createdAt: clock.now() };
     let row = await store.reserve(wanted, next);
     if (row.status === "mined" || row.status === "abandoned") {
-      // An abandoned transaction may have been mined after all.
+      // An abandoned transaction may have been mined anyway.
       const receipt = await this.receipts.find(row, signal);
       const isDone = receipt?.kind === "call" || row.status === "mined";
       if (receipt !== undefined && isDone) return this.track({ ...row, status: "mined", outcome: receipt.mined });
@@ -133,7 +136,9 @@ export class SimpleTxManager implements TxManager, GasMarket {
     return transaction;
   }
 
-  /** Waits for a result and keeps polling meanwhile: nothing runs in the background without a waiter. */
+  /**
+   * Waits for a result while keeping the polling loop running. The loop runs only while at least one caller is waiting.
+   */
   private async waitFor<Result>(result: Promise<Result>, signal: AbortSignal): Promise<Result> {
     signal.throwIfAborted();
     this.waiters += 1;
@@ -167,13 +172,13 @@ export class SimpleTxManager implements TxManager, GasMarket {
     }
   }
 
-  /** Settles mined transactions and pushes the others. */
+  /** Settles mined transactions, and rebroadcasts or reprices the others as needed. */
   private async poll(signal: AbortSignal): Promise<void> {
     const next = await this.nonces.next(signal);
     const all = [...this.open.values()].sort((a, b) => (a.row.nonce < b.row.nonce ? -1 : 1));
     await Promise.all(all.filter(({ row }) => row.nonce < next).map((each) => this.settle(each, next, signal)));
     const waiting = all.filter(({ row }) => row.nonce >= next && this.open.has(row.key));
-    // The count may have been too high for a moment: reset what followed from it.
+    // The nonce reported earlier may have been briefly too high, so reset any state derived from it.
     for (const each of waiting) each.missing = undefined;
     const near = await this.gaps.close(next, waiting, signal);
     for (const [index, each] of near.entries()) {
@@ -182,7 +187,10 @@ export class SimpleTxManager implements TxManager, GasMarket {
     }
   }
 
-  /** Finds the transaction that used a nonce, normally this one. */
+  /**
+   * Handles a transaction whose nonce has been used on chain. Normally the transaction itself used the nonce. If
+   * another one did, it is resent with a new nonce.
+   */
   private async settle(transaction: OpenTransaction, next: bigint, signal: AbortSignal): Promise<void> {
     const { clock, limits, store, observe } = this.deps;
     const { row } = transaction;
@@ -215,7 +223,10 @@ export class SimpleTxManager implements TxManager, GasMarket {
     });
   }
 
-  /** True if another stored transaction used the row's nonce, such as a gap's no-op that was given up too early. */
+  /**
+   * Returns true if another stored transaction used this transaction's nonce, such as a gap-filling no-op that was
+   * abandoned too early.
+   */
   private async hasUsed({ key, nonce }: TransactionRow, signal: AbortSignal): Promise<boolean> {
     const others = (await this.deps.store.findByNonce(this.account, nonce)).filter((row) => row.key !== key);
     const users = await Promise.all(others.map((row) => this.receipts.userOf({ ...row, nonce }, signal)));

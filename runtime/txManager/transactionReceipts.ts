@@ -3,7 +3,10 @@ import { bytes, fields, list, quantity, toQuantity } from "../chain/endpoints/qu
 import type { TransactionOutcome } from "../ports";
 import type { TransactionAttempt, TransactionRow } from "./transactionStore";
 
-/** Recent blocks whose state nodes keep (BSC: 128), searched for the block that used a nonce. */
+/**
+ * Number of recent blocks searched for the block that used a nonce. Nodes keep the state of only recent blocks (128 on
+ * BSC).
+ */
 const RETAINED_STATES = 120n;
 
 export interface Receipt {
@@ -13,7 +16,10 @@ export interface Receipt {
   readonly isAgreed: boolean;
 }
 
-/** Finds receipts and nonce users of a row's transactions; no single endpoint is trusted. */
+/**
+ * Looks up the receipts of a stored transaction's attempts, and determines which transaction used a nonce. No single
+ * RPC endpoint is trusted.
+ */
 export class Receipts {
   constructor(
     private readonly pool: EndpointPool,
@@ -32,8 +38,10 @@ export class Receipts {
   }
 
   /**
-   * Determines whose transaction used the row's nonce, even before there is a receipt: `foreign` if most endpoints show
-   * another one, `unknown` if none shows any.
+   * Determines which transaction used a stored transaction's nonce, even before a receipt is available.
+   * - `foreign`: a majority of endpoints show a different transaction, or no attempt was ever signed with this nonce.
+   * - `own`: otherwise, if any endpoint shows one of this transaction's attempts.
+   * - `unknown`: neither is the case.
    */
   async userOf(row: TransactionRow, signal: AbortSignal): Promise<"own" | "foreign" | "unknown"> {
     // Nothing was ever signed with this nonce.
@@ -54,7 +62,7 @@ export class Receipts {
       const found = await endpoint.ask("eth_getTransactionByHash", [hash], signal);
       if (found !== null && (fields(found, "transaction").blockNumber ?? null) !== null) return "own";
     }
-    // The index by hash may lag like the receipts; the block that used the nonce does not.
+    // A node's transaction hash index may lag like its receipts, so look in the block that used the nonce.
     const block = await this.blockOf(endpoint, nonce, signal);
     if (block === undefined) return "unknown";
     const body = fields(await endpoint.ask("eth_getBlockByNumber", [toQuantity(block), true], signal), "block");
@@ -105,7 +113,7 @@ async function receiptOf(
 const wordingOf = (outcome: TransactionOutcome | undefined): string =>
   outcome === undefined ? "" : Object.values(outcome).join();
 
-/** Distinct answers with their counts, most frequent first. */
+/** Returns the distinct responses with their counts, most frequent first. */
 function ranked<Result>(
   responses: readonly Result[],
   wording: (response: Result) => string,

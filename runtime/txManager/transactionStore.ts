@@ -1,13 +1,16 @@
 import type { SidecarBlob, TransactionOutcome } from "../ports";
 
 /**
- * Persistent state of a sender. A row is the transaction of one key, with its current nonce and every signed attempt.
- * Each method is one atomic step and durable when its promise resolves.
+ * Persistent state of a transaction manager. Each row holds the transaction for one key, with its current nonce and
+ * every signed attempt. Each method is atomic, and its changes are durable when its promise resolves.
  */
 
 /**
- * `reserved`: has a nonce, nothing signed. `pending`: signed, perhaps broadcast, not seen mined. `mined`: an attempt is
- * on chain. `abandoned`: a no-op took the nonce. The first two are open.
+ * The status of a stored transaction. `reserved` and `pending` transactions are called open.
+ * - `reserved`: it has a nonce, but nothing has been signed with it yet.
+ * - `pending`: it is signed and may have been broadcast, but has not been seen mined.
+ * - `mined`: one of its attempts is on chain.
+ * - `abandoned`: it was given up, usually because a no-op took its nonce.
  */
 export type TransactionStatus = "reserved" | "pending" | "mined" | "abandoned";
 
@@ -25,7 +28,7 @@ export interface TransactionId extends TransactionAccount {
 export interface TransactionRequest extends TransactionId {
   readonly to: string;
   readonly data: string;
-  /** Wei; absent: none. */
+  /** Amount to send, in wei. Defaults to 0. */
   readonly value?: bigint;
   readonly gasLimit: bigint;
   /** Blobs in its sidecar. */
@@ -57,7 +60,7 @@ export interface TransactionAttempt {
 export interface TransactionRow extends TransactionRequest {
   readonly nonce: bigint;
   readonly status: TransactionStatus;
-  /** Oldest first, including those of earlier nonces. */
+  /** All signed attempts, oldest first, including those signed with earlier nonces. */
   readonly attempts: readonly TransactionAttempt[];
   /** Present exactly if the status is `mined`. */
   readonly outcome: TransactionOutcome | undefined;
@@ -69,20 +72,21 @@ export const isOpen = ({ status }: Pick<TransactionRow, "status">): boolean =>
 /** Storage of transactions. At most one open row has a given nonce of an account, across all processes. */
 export interface TransactionStore {
   /**
-   * Creates a `reserved` row with the lowest nonce from `floor` on that no open or mined row of this account has; a
-   * `floor` that is too high leaves a gap that later calls fill. If the key has a row already, returns it unchanged and
-   * ignores the rest of the request.
+   * Creates a `reserved` row with the lowest nonce at or above `floor` that no open or mined row of this account uses.
+   * If `floor` is too high, it leaves a gap that later calls fill. If a row with this key already exists, it is
+   * returned unchanged and the rest of the request is ignored.
    */
   reserve(request: TransactionRequest, floor: bigint): Promise<TransactionRow>;
   /**
-   * Like {@link reserve}, but with exactly this nonce; undefined, without any change, if another open row of the
-   * account has it.
+   * Like {@link reserve}, but uses exactly the given nonce. Returns undefined, without changing anything, if another
+   * open row of the account has that nonce.
    */
   reserveAt(request: TransactionRequest, nonce: bigint): Promise<TransactionRow | undefined>;
   /**
-   * Assigns a row with `nonce` a new one, chosen as in {@link reserve}, and makes it `reserved`; its attempts stay. It
-   * may keep its nonce if that is the lowest. No change if the row has another nonce by now. Returns the row
-   * afterwards.
+   * Gives a row a new nonce, chosen as in {@link reserve}, and sets its status to `reserved`. The row keeps its
+   * attempts, and may get the same nonce again if that is the lowest free one. Nothing changes if the row's nonce is no
+   * longer `nonce`.
+   * @returns The row after the update.
    */
   reassign(id: TransactionId, nonce: bigint, floor: bigint): Promise<TransactionRow>;
   /**

@@ -3,7 +3,7 @@ interface Of {
   readonly nonce: bigint;
 }
 
-/** Events of an account's transactions; those with `alert` need the operator. */
+/** Events about an account's transactions. Events with `alert` require operator action. */
 export type TxManagerEvent =
   | (Of & { readonly kind: "sent" | "bumped" | "given_up"; readonly hash: string })
   | (Of & { readonly kind: "rejected"; readonly reason: string })

@@ -1,8 +1,8 @@
 import type { TxManager } from "../ports";
 
 /**
- * Runs `step` while this process holds the sender's lease, after finishing what a crash left open. Undefined if it does
- * not hold the lease, or lost it before the step ended.
+ * Runs `step` while this process holds the lease on the sending account, after completing any transactions left open by
+ * a crash. Returns undefined if the process does not hold the lease, or if the step fails after the lease was lost.
  */
 export async function whileSending<Result>(
   txManager: Pick<TxManager, "recover">,

@@ -3,7 +3,7 @@ import type { GameBoard, Secrets, SimplePlayer } from "../games/gameBoard";
 import type { BoardTable } from "./connect";
 
 const HASH_BYTES = 32;
-/** Time that a program seems to think. */
+/** Default delay before a bot moves, so that it appears to think. */
 const THINK_MS = 700;
 
 /**
@@ -20,7 +20,10 @@ export function secretsOf({ note }: Pick<BoardTable, "note">): Secrets {
   };
 }
 
-/** Plays the move that `make` returns, if any, with the secret that it keeps as the note. */
+/**
+ * Plays the move that `make` returns, if any. A secret that `make` stores is saved as the move's note. Returns whether
+ * a move was sent.
+ */
 async function playWith(
   table: BoardTable,
   make: (secrets: Secrets) => Promise<Uint8Array | undefined>,

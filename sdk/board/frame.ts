@@ -50,7 +50,7 @@ export function frameBoard(frame: Frame, { url, play, onEscape, isBot, language 
     port1.close();
     frame.remove();
   };
-  // The last two, so that a board which loads late can tell what the last move has changed.
+  // Buffer the last two positions, so that a board that loads late can tell what the last move changed.
   let [loads, early] = [0, [] as readonly Position[]];
   frame.addEventListener("load", () => {
     if (++loads > 1) {

@@ -8,28 +8,34 @@ import {
 } from "../../protocol/game/tableProtocol";
 import { isHexBytes } from "../../protocol/hex";
 
-/** A table as one seat sees it. */
+/** The state of a table from the point of view of one seat. */
 export type Position = Pick<TableMessage, "seat" | "seats" | "state" | "note" | "nonce" | "shares" | "canPlay">;
 
-/** A move of a board, with bytes in hex. */
+/** A move submitted by a board, which is a game's user interface. Byte fields are hex strings. */
 export interface Move {
   readonly move: string;
   readonly note?: string | undefined;
   readonly reveals?: boolean;
-  /** The position's that the move was made for; absent: any. */
+  /** The nonce of the position that the move was made for. If omitted, the move applies to the current position. */
   readonly nonce?: number;
 }
 
-/** Takes a move for one seat at one table, if the rules allow it. */
+/**
+ * Submits a move for one seat at one table. Resolves to `undefined` if the move is accepted, or to an error code if it
+ * is rejected.
+ */
 export type Play = (move: Move) => Promise<BoardError | undefined>;
 
 const fits = (value: unknown, bytes: number): value is string =>
   typeof value === "string" && value.length <= 2 + 2 * bytes && isHexBytes(value);
 
-/** Speaks the table protocol with a board that is not trusted, in a frame or in an engine. */
+/**
+ * Implements the host's side of the table protocol. It sends positions to an untrusted board (a game's user interface,
+ * running in an iframe or a game engine), and validates and rate-limits the board's requests.
+ */
 export class BoardHost {
   private shown = "";
-  /** Times of the last requests that were not over the limit. */
+  /** The timestamps of the most recent requests that passed the rate limit, in milliseconds. */
   private readonly asked: number[] = [];
 
   constructor(
@@ -39,7 +45,7 @@ export class BoardHost {
     private readonly now = (): number => performance.now(),
   ) {}
 
-  /** Sends a position, unless the board has it. */
+  /** Sends a position to the board, unless it is identical to the last position that was sent. */
   show(position: Position): void {
     const text = JSON.stringify(position);
     if (text === this.shown) return;
@@ -47,7 +53,7 @@ export class BoardHost {
     this.send({ type: "table", ...position, ...this.settings });
   }
 
-  /** Answers any message that has a number as its `id`. */
+  /** Handles a request from the board and sends the response. Messages without a numeric `id` are ignored. */
   async receive(message: unknown): Promise<void> {
     const request = (message ?? {}) as Record<string, unknown>;
     const { id } = request;

@@ -5,7 +5,7 @@ import type { Rules } from "../rules/rules";
 import { Mutex } from "../mutex";
 import type { Move, Position } from "./host";
 
-/** Returns the shares of a state in basis points; null before the end. */
+/** Returns each seat's share of the payout in basis points, or `null` if the game is not over in this state. */
 export async function sharesOf(rules: Rules, state: string, seats: number): Promise<readonly number[] | null> {
   const outcome = await rules.outcome(hexToBytes(state), BigInt(seats));
   return outcome?.over === true ? outcome.shareBps.map(Number) : null;

@@ -16,7 +16,10 @@ export interface BridgeQuote extends BridgePrice {
  */
 export type TransferStatus = Exclude<MessageProgress, "retriable" | "failed"> | "reclaimable" | "refunded";
 
-/** How tokens report a missing allowance. Older ones revert with a text, or with no data. */
+/**
+ * The revert names that can indicate an insufficient allowance. Older tokens revert with a reason string (`Error`) or
+ * with no data (`unknown`).
+ */
 const MISSING_ALLOWANCE: readonly unknown[] = ["ERC20InsufficientAllowance", "Error", "unknown"];
 
 /**

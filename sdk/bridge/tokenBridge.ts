@@ -52,7 +52,10 @@ const INDEPENDENT_OF_GAS: readonly unknown[] = ["EnforcedPause", "InboundLimitEx
  * throw `CHAIN_REVERTED` if a contract reverts, and pass on any other error of the provider.
  */
 export class TokenBridge {
-  /** A bridgeable token has the same bridge functions as a lockbox, except for the one that takes a permit. */
+  /**
+   * The bridge contract, bound with the lockbox ABI. That ABI also works for a bridgeable token, which has the same
+   * bridge functions except for the one that takes a permit.
+   */
   private readonly contract: BoundContract<LockboxAbi>;
 
   /** Creates a client from known addresses, without making any request. `connect` looks the addresses up. */

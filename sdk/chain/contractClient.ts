@@ -13,18 +13,26 @@ import { SdkError } from "../errors";
 import { explainContractError } from "./contractErrors";
 import { UNFUNDED } from "./preparedCall";
 
-/** Most blocks per `eth_getLogs`: the limit of BSC's endpoints. */
+/** The maximum number of blocks per `eth_getLogs` request, which is the limit of BSC's RPC endpoints. */
 const LOG_BLOCKS = 5_000;
-/** Fewest blocks to try: an endpoint that refuses so few serves no logs. */
+/**
+ * The smallest block range to try. An RPC endpoint that rejects a range this small is assumed not to serve logs at all.
+ */
 const MIN_LOG_BLOCKS = 250;
-/** Receipts that are requested at the same time. */
+/** The number of transaction receipts to request concurrently. */
 const RECEIPTS_AT_ONCE = 16;
-/** First distance from the newest block at which an earlier one is looked for; it doubles. */
+/**
+ * The initial step size, in blocks, when searching backwards from the latest block for a timestamp. It doubles after
+ * each step.
+ */
 const FIRST_DISTANCE = 16;
 
-/** Client of one contract: reads through the provider, writes through a signer. */
+/** A typed client for one contract. It reads through a provider and sends transactions through a signer. */
 export class ContractClient<Abi extends AbiTypes> {
-  /** @param calls ABIs of the contracts that it calls, whose errors it passes on. */
+  /**
+   * @param calls The ABIs of other contracts that this contract calls. They are used to decode errors that bubble up
+   * from those contracts.
+   */
   constructor(
     readonly address: string,
     readonly abi: ContractAbi<Abi>,
@@ -33,8 +41,8 @@ export class ContractClient<Abi extends AbiTypes> {
   ) {}
 
   /**
-   * Returns a function's only result, or all of them if it has several. Throws CHAIN_REVERTED with the contract's error,
-   * or CHAIN_FAILED.
+   * Calls a function with `eth_call`. Returns its only result, or all of them if it has several.
+   * @throws `CHAIN_REVERTED` with the contract's error if the call reverts, or `CHAIN_FAILED` if the request fails.
    */
   async read<Name extends FunctionName<Abi>>(method: Name, args: Args<Abi, Name>): Promise<Returned<Abi, Name>> {
     const data = this.abi.encodeFunctionData(method, args);
@@ -46,7 +54,11 @@ export class ContractClient<Abi extends AbiTypes> {
     }
   }
 
-  /** Sends and waits for `confirmations`. Throws CHAIN_REVERTED with the contract's error, CHAIN_UNFUNDED or CHAIN_FAILED. */
+  /**
+   * Sends a transaction and waits for the given number of confirmations.
+   * @throws `CHAIN_REVERTED` with the contract's error if the transaction reverts, `CHAIN_UNFUNDED` if the signer
+   * cannot pay for it, or `CHAIN_FAILED` for any other failure.
+   */
   async write<Name extends FunctionName<Abi>>(
     signer: Signer,
     method: Name,
@@ -66,8 +78,11 @@ export class ContractClient<Abi extends AbiTypes> {
   }
 
   /**
-   * Reads the contract's logs with these topics backwards from the newest block, until `isEnough` or `fromBlock`. After
-   * a failure it halves the block range, down to {@link MIN_LOG_BLOCKS}.
+   * Fetches the contract's logs that match `topics`, searching backwards from the latest block until `isEnough` returns
+   * true or `fromBlock` is reached. The logs are returned oldest first.
+   *
+   * If a request fails, it is retried with half the block range, as long as the range stays at or above
+   * {@link MIN_LOG_BLOCKS}.
    */
   async logsBackwards(
     topics: readonly (string | null)[],
@@ -98,8 +113,9 @@ export class ContractClient<Abi extends AbiTypes> {
   }
 
   /**
-   * Reads the contract's logs with these topics from all receipts of one second, for endpoints that serve no logs. Takes
-   * as many requests as there are transactions.
+   * Returns the contract's logs that match `topics` from all blocks whose timestamp equals `second`. This is a fallback
+   * for RPC endpoints that do not support `eth_getLogs`. It reads transaction receipts instead, which takes one request
+   * for each transaction in those blocks.
    */
   async logsOfSecond(topics: readonly (string | null)[], second: bigint): Promise<readonly Log[]> {
     const isMeant = (log: Log): boolean =>
@@ -114,7 +130,7 @@ export class ContractClient<Abi extends AbiTypes> {
     return found;
   }
 
-  /** Timestamp of the latest block, in unix seconds: the contracts' clock. */
+  /** Returns the timestamp of the latest block, in Unix seconds. Contracts use this as the current time. */
   async time(): Promise<bigint> {
     return BigInt((await this.block("latest")).timestamp);
   }
@@ -127,7 +143,7 @@ export class ContractClient<Abi extends AbiTypes> {
     return block;
   }
 
-  /** Finds the newest block that is not later than a second. */
+  /** Finds the latest block whose timestamp is at or before `second`, a Unix time. */
   private async blockAt(second: bigint): Promise<Block> {
     const isLater = ({ timestamp }: Block): boolean => BigInt(timestamp) > second;
     let later = await this.block("latest");
@@ -172,7 +188,10 @@ export class ContractClient<Abi extends AbiTypes> {
     });
   }
 
-  /** Null if the revert data is empty or malformed. */
+  /**
+   * Decodes revert data with the known ABIs. Returns `null` if the data is empty or malformed, or if no ABI declares
+   * the error.
+   */
   private errorIn(data: string): ErrorDescription | null {
     try {
       return (

@@ -12,7 +12,9 @@ export interface ContractErrorExplanation {
   readonly remedy: string;
 }
 
-/** Explains a contract error by its name; undefined if the catalogue does not have it. */
+/**
+ * Returns the meaning and remedy of a contract error by its name, or `undefined` if the error is not in the catalogue.
+ */
 export function explainContractError(name: string): ContractErrorExplanation | undefined {
   const explanation = findExplanation(CONTRACT_ERRORS, name);
   return explanation === undefined ? undefined : { means: explanation[0], remedy: explanation[1] };

@@ -1,7 +1,10 @@
 import { SdkError } from "../errors";
 import { pause } from "./pause";
 
-/** Returns the result of `work`, or rejects with CHAIN_FAILED after a time: an endpoint may never answer. */
+/**
+ * Adds a timeout to a promise, because an RPC endpoint may never respond. Returns the result of `work`, or rejects with
+ * `CHAIN_FAILED` after `milliseconds`.
+ */
 export async function inTime<Result>(work: Promise<Result>, milliseconds: number): Promise<Result> {
   const done = new AbortController();
   const timeout = pause(milliseconds, done.signal).then(() => {

@@ -2,15 +2,22 @@ import type { BscFinality } from "../../protocol/bsc/finality";
 import { provesNothing } from "../../protocol/bsc/finalityError";
 import type { RpcHeader } from "../../protocol/proofs/blockHeader";
 
-/** Longest run of headers that prove nothing; longer than the time until a newly announced set votes. */
+/**
+ * The maximum number of consecutive block headers to skip while searching for votes that prove finality. It is longer
+ * than the delay before a newly announced BSC validator set starts to vote.
+ */
 const LONGEST_GAP = 256;
 
 /**
- * Proves a header by the first votes that make it final, and returns its hash. They usually stand two blocks later; but
- * a header may carry none, or those for any of its last three ancestors (BEP-590).
- * @param shown The header, and the one two blocks later.
+ * Proves that a BSC block header is final, using the first later header whose validator votes finalize it, and returns
+ * its hash.
+ *
+ * Those votes are usually in the header two blocks later. However, a header may contain no votes, or votes for any of
+ * its last three ancestors (BEP-590), so the search continues with the following headers.
+ *
+ * The first argument is a pair of the header to prove and the header two blocks later.
  * @param prove {@link BscFinality.prove} or {@link BscFinality.follow}.
- * @throws FinalityError
+ * @throws `FinalityError` if the header cannot be proven final.
  */
 export async function byLaterVotes(
   [header, usual]: readonly [RpcHeader, RpcHeader],

@@ -3,7 +3,10 @@ import { findExplanation, type ErrorCatalogue } from "../../protocol/contractErr
 import { revertData } from "../../protocol/revertData";
 import { SdkError } from "../errors";
 
-/** How nodes report a sender that cannot pay. The second wording is Hardhat's. */
+/**
+ * Matches the error messages with which nodes report that a sender has insufficient funds. The second wording is
+ * Hardhat's.
+ */
 export const UNFUNDED = /insufficient funds|doesn't have enough funds/i;
 
 /** The ERC-20 allowance that a call needs, because the called contract transfers tokens from the sender. */
@@ -38,7 +41,7 @@ export interface Permit {
   readonly s: Bytes;
 }
 
-/** What is needed to decode and explain the errors of some contracts. */
+/** The ABIs and explanations that are needed to decode and describe the errors of a group of contracts. */
 export interface KnownErrors {
   /** The ABIs of the called contract, and of the contracts whose errors it passes on. */
   readonly abis: readonly AnyAbi[];

@@ -1,8 +1,9 @@
 import { JsonRpcProvider, type Subscriber, type Subscription } from "ethers";
 
 /**
- * A provider that survives a failed poll for a receipt, as when the node is silent or `destroy` cancels the poll. In
- * ethers' own subscriber that is an unhandled rejection, which ends the process.
+ * A JSON-RPC provider that tolerates a failed poll for a transaction receipt, for example when the node is unavailable
+ * or `destroy` cancels the poll. With the default subscriber of ethers, such a failure causes an unhandled rejection,
+ * which terminates the process.
  */
 export class ReceiptProvider extends JsonRpcProvider {
   override _getSubscriber(subscription: Subscription): Subscriber {
@@ -35,7 +36,7 @@ class ReceiptSubscriber implements Subscriber {
   }
 
   private readonly poll = async (): Promise<void> => {
-    // Polled again at the next block.
+    // A failed request is ignored, because the poll is repeated at the next block.
     const receipt = await this.provider.getTransactionReceipt(this.hash).catch(() => null);
     if (receipt !== null) await this.provider.emit(this.hash, receipt);
   };

@@ -4,37 +4,43 @@ import { SWAP_FACTORY } from "../../protocol/abi/swapFactory";
 import { SWAP_PAIR } from "../../protocol/abi/swapPair";
 import { SWAP_ROUTER } from "../../protocol/abi/swapRouter";
 
-/** Price impact above which pages and tasks warn, in basis points. */
+/** The price impact above which the web app and the CLI tasks show a warning, in basis points. */
 export const HIGH_IMPACT_BPS = 300n;
-/** Time after which the router refuses a swap that was held back. */
+/** How long a swap stays valid, in seconds. The router reverts if the transaction is delayed for longer. */
 export const SWAP_SECONDS = 1_200n;
 const BPS = 10_000n;
 
-/** A price for an exact input. The zero address is the chain's coin; amounts are in the tokens' smallest units. */
+/**
+ * A quote for swapping an exact input amount. The zero address stands for the native token. Amounts are in each token's
+ * smallest unit.
+ */
 export interface SwapQuote {
   readonly tokenIn: string;
   readonly tokenOut: string;
   readonly amountIn: bigint;
   readonly amountOut: bigint;
-  /** Tokens on the way, the coin as its wrapped form. */
+  /** The tokens on the swap route, in order. The native token appears as its wrapped ERC-20 token. */
   readonly path: readonly string[];
-  /** One pool for each step. */
+  /** The address of the pool for each hop of the route. */
   readonly pools: readonly string[];
-  /** Loss against the pools' present price, with their fees, in basis points. */
+  /** The price impact in basis points: how far the output falls short of the pools' spot price, including pool fees. */
   readonly impactBps: bigint;
 }
 
-/** The bounds of a swap. `deadline` is in Unix seconds. */
+/** The minimum output, recipient and deadline of a swap. `deadline` is in Unix seconds. */
 export interface SwapLimits {
   readonly minOut: bigint;
   readonly to: string;
   readonly deadline: bigint;
 }
 
-/** Returns the least output at a slippage tolerance, rounded up: never 0 for an output above 0. */
+/**
+ * Returns the minimum output amount for a slippage tolerance in basis points. The result is rounded up, so a small
+ * positive output is never rounded to 0.
+ */
 export const minAmountOut = (amount: bigint, slippageBps: bigint): bigint => amount - (amount * slippageBps) / BPS;
 
-/** An exchange of Uniswap v2's kind, on which each token trades against COS (QOS paper, 1.6). */
+/** A client for a Uniswap V2-style exchange on which every token is paired with COS (QOS paper, section 1.6). */
 export class SwapRouter {
   /** @param call Executes `eth_call`. */
   constructor(
@@ -43,19 +49,22 @@ export class SwapRouter {
     private readonly call: (to: string, data: string) => Promise<string>,
   ) {}
 
-  /** Returns the address of the coin's wrapped form. */
+  /** Returns the address of the wrapped native token, such as WBNB. */
   async wrapped(): Promise<string> {
     return this.read(this.address, SWAP_ROUTER, "WETH");
   }
 
-  /** Returns a token's pool with COS; undefined if nobody has made it. */
+  /** Returns the address of the pool that pairs a token with COS, or `undefined` if that pool has not been created. */
   async poolOf(token: string): Promise<string | undefined> {
     const factory = await this.read(this.address, SWAP_ROUTER, "factory");
     const pool = await this.read(factory, SWAP_FACTORY, "getPair", token, this.cos);
     return pool === ZeroAddress ? undefined : pool;
   }
 
-  /** Quotes the way over COS between two different tokens; undefined if a pool on it is missing or empty. */
+  /**
+   * Quotes a swap between two different tokens, routed through COS. Returns `undefined` if a pool on the route is
+   * missing or has no liquidity.
+   */
   async quote(tokenIn: string, tokenOut: string, amountIn: bigint): Promise<SwapQuote | undefined> {
     const ends = [tokenIn, tokenOut].map((token) => (token === ZeroAddress ? this.wrapped() : token));
     const [first = "", last = ""] = await Promise.all(ends);
@@ -70,7 +79,7 @@ export class SwapRouter {
       if (low === 0n || high === 0n) return undefined;
       pools.push(pool);
       atSpot = BigInt(sold) < BigInt(bought) ? (atSpot * high) / low : (atSpot * low) / high;
-      // Fees differ between routers. Asked step by step, because a router reverts where dust becomes 0 on the way.
+      // Query the router, since fees vary. Quote each hop separately, as it reverts if dust rounds to 0 mid-route.
       if (amountOut > 0n)
         [, amountOut = 0n] = await this.read(this.address, SWAP_ROUTER, "getAmountsOut", amountOut, [sold, bought]);
     }
@@ -78,7 +87,10 @@ export class SwapRouter {
     return { tokenIn, tokenOut, amountIn, amountOut, path, pools, impactBps };
   }
 
-  /** Encodes a swap. Only the router's variants for tokens with a fee compare `minOut` with what the receiver really gets. */
+  /**
+   * Encodes a swap. It always uses the router's fee-on-transfer functions, because only those compare `minOut` with the
+   * amount that the recipient actually receives.
+   */
   swap({ tokenIn, tokenOut, amountIn, path }: SwapQuote, { minOut, to, deadline }: SwapLimits) {
     const limits = [minOut, path, to, deadline] as const;
     if (tokenIn === ZeroAddress) {

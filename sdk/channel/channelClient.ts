@@ -251,7 +251,10 @@ export class ChannelClient implements DisputedClient {
     await this.participant.drain();
   }
 
-  /** Resolves when no guard is needed any more. Throws NOT_CLOSED if the signal or `abandon` comes first. */
+  /**
+   * Resolves when the channel no longer needs its guard, because it is closed or cancelled on chain.
+   * @throws `NOT_CLOSED` if `signal` is aborted or `abandon` is called first.
+   */
   private async closedOnChain(signal: AbortSignal | undefined): Promise<void> {
     const isOver = (): boolean => !this.needsGuard || this.left.signal.aborted;
     await this.participant.changed.until(isOver, signal).catch(() => undefined);
@@ -268,19 +271,19 @@ export class ChannelClient implements DisputedClient {
     }
   }
 
-  /** Starts the guard, and the repetition of lost messages. */
+  /** Starts the guard that watches the chain, and a timer that resends messages while the client waits for a peer. */
   private watch({ guard, repeatMs = REPEAT_MS, rules }: ChannelOptions): void {
     const { signal } = this.left;
     if (guard !== undefined) void guardChannel(this, rules, guard, signal);
     const timer = setInterval(() => {
       if (this.participant.isWaiting) this.sync();
     }, repeatMs);
-    // In Node, a silent peer alone keeps no process alive. Browsers return a number.
+    // In Node.js, waiting for an unresponsive peer must not keep the process alive. Browser timers are numbers.
     if (typeof timer === "object") timer.unref();
     signal.addEventListener("abort", () => clearInterval(timer));
   }
 
-  /** Resumes work that waited for a fully signed state or for the peers' records. */
+  /** Resumes work that was waiting for a fully signed state or for the peers to send their stored channel states. */
   private async goOn(): Promise<void> {
     this.early.release();
     await this.invitations.beginIfAccepted();

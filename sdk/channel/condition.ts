@@ -5,7 +5,10 @@ interface Waiter {
   resolve(): void;
 }
 
-/** Lets callers wait for a condition that other code fulfils and reports by `notify`. */
+/**
+ * An asynchronous condition variable. Callers wait with `until`, and code that changes the relevant state calls
+ * `notify` so that their conditions are checked again.
+ */
 export class Condition {
   private readonly waiters = new Set<Waiter>();
 
@@ -17,7 +20,10 @@ export class Condition {
     }
   }
 
-  /** Resolves when `isMet` returns true. Rejects with PEER_TIMEOUT and `context` if the signal is aborted first. */
+  /**
+   * Resolves when `isMet` returns true.
+   * @throws `PEER_TIMEOUT`, with the given `context`, if `signal` is aborted first.
+   */
   until(isMet: () => boolean, signal?: AbortSignal, context: Readonly<Record<string, unknown>> = {}): Promise<void> {
     if (isMet()) return Promise.resolve();
     return new Promise((resolve, reject) => {

@@ -1,20 +1,21 @@
 import type { ChannelRecord } from "./record";
 import type { RoundTerms } from "./step";
 
-/** The stored record of a participant. */
+/** Read and write access to a participant's stored channel state. */
 interface Recorded {
   readonly record: ChannelRecord;
   update(changes: Partial<ChannelRecord>): Promise<void>;
 }
 
 /**
- * The terms of the next round, to which this participant has agreed before it signs them. The consent ends when the
- * caller gives up; an acceptance also by itself.
+ * Tracks the terms of the next round that this participant has agreed to but not yet signed. Consent comes from either
+ * sending an invitation or accepting one. It ends when the caller cancels it, and an acceptance also expires after
+ * `acceptanceMs`.
  */
 export class Consent {
   /**
-   * Time of the acceptance, by a monotonic clock; infinite while the own invitation stands. After a restart it counts
-   * from then.
+   * When the terms were accepted, on a monotonic clock. It is infinite while this participant's own invitation is open,
+   * so that the invitation does not expire. After a restart, the expiry period starts again.
    */
   private acceptedAt = performance.now();
 
@@ -23,12 +24,12 @@ export class Consent {
     private readonly acceptanceMs: number,
   ) {}
 
-  /** Accepted terms of the next round; null if there are none, or their time is over. */
+  /** The accepted terms of the next round, or `null` if there are none or the acceptance has expired. */
   get terms(): RoundTerms | null {
     return performance.now() - this.acceptedAt < this.acceptanceMs ? this.recorded.record.accepted : null;
   }
 
-  /** True while a local caller waits for a round on these terms. */
+  /** True while this participant has invited the others to a round on these terms and is waiting for it to start. */
   get isInviting(): boolean {
     return this.terms !== null && this.acceptedAt === Number.POSITIVE_INFINITY;
   }

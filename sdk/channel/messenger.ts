@@ -15,7 +15,10 @@ export class Messenger {
     for (const peer of this.participant.options.peers.keys()) this.send(peer, message);
   }
 
-  /** Signs a message and sends it. States carry signatures of their own and do not need this. */
+  /**
+   * Signs a message and sends it to a peer. Messages that contain a state do not need this, because the state has its
+   * own signatures.
+   */
   async sendSigned(peer: number, unsigned: UnsignedMessage): Promise<void> {
     const { checks, options } = this.participant;
     const signature = await options.key.sign(checks.messageDigest(unsigned));
@@ -31,7 +34,10 @@ export class Messenger {
     await this.sendSigned(peer, { type: "refuse", of, version, code });
   }
 
-  /** Sends the own record. `reply` asks the peer to send its record back. */
+  /**
+   * Sends this participant's stored channel state to a peer. If `reply` is true, the peer is requested to send its own
+   * in return.
+   */
   hello(peer: number, reply: boolean): void {
     const { agreed, pending, closing } = this.participant.record;
     this.send(peer, { type: "hello", agreed, pending, closing, reply });

@@ -9,33 +9,42 @@ import { Consent } from "./consent";
 import { PhaseObservations } from "./disputes/phaseObservations";
 import { encodeRecord, type ChannelRecord } from "./record";
 
-/** The participant that proposes when no single player has the turn: it sets the order, and has no other power. */
+/**
+ * The player number of the first participant, which proposes steps when it is not one specific player's turn. It
+ * decides the order of those steps, and has no other privileges.
+ */
 export const FIRST = 0;
-/** Game state between rounds. */
+/** The value of `gameState` when no round is in progress. */
 export const NO_ROUND = "0x";
-/** Time after which an acceptance ends: nobody can begin a round hours later. */
+/**
+ * The default lifetime of an accepted invitation, in milliseconds. It prevents a peer from starting the round hours
+ * later.
+ */
 const ACCEPTANCE_MS = 300_000;
-/** Number of own states that are recognised in a dispute without logs. */
+/**
+ * The number of recently signed states to keep in memory, so that they can be recognized in a dispute without reading
+ * logs.
+ */
 const MAX_SIGNED = 16;
 
-/** The reason for a refusal; undefined if the message or step was accepted. */
+/** The error code with which a message or step was rejected, or `undefined` if it was accepted. */
 export type Verdict = SdkErrorCode | undefined;
 
-/** The local participant's stored record of a channel, and a queue that runs its operations one at a time. */
+/** Holds the local participant's stored channel state, and a queue that runs its operations one at a time. */
 export class Participant {
-  /** This participant's number; -1 if the key does not belong to the channel. */
+  /** This participant's player number, or -1 if its key is not a signer of the channel. */
   readonly me: number;
   readonly count: number;
   readonly checks: ChannelChecks;
-  /** Notified of every change. */
+  /** A condition that is notified whenever this participant's state changes. */
   readonly changed = new Condition();
-  /** Peers that have sent their record. */
+  /** The player numbers of the peers that have sent their stored channel state. */
   readonly heard = new Set<number>();
-  /** Refusals by peers of the open proposal, request and invitation. */
+  /** The error codes with which peers rejected this participant's current proposal, request or invitation. */
   readonly rejections = new Map<"propose" | "request" | "invite", SdkErrorCode>();
   readonly consent: Consent;
   readonly phase: PhaseObservations;
-  /** Requests and invitations that follow an older state than this version are void. */
+  /** Requests and invitations that are based on a version older than this one are no longer valid. */
   voidBefore = 0n;
   private readonly mutex = new Mutex();
   private signed: readonly ChannelState[] = [];
@@ -58,26 +67,29 @@ export class Participant {
     return this.stored;
   }
 
-  /** The newest state signed by all. */
+  /** The latest state that all participants have signed. */
   get state(): ChannelState {
     return this.stored.agreed.state;
   }
 
-  /** The newest states that this participant has signed, or that all have. */
+  /** The recent states that this participant, or all participants, have signed. */
   get known(): readonly ChannelState[] {
     const { agreed, pending } = this.stored;
     return [agreed.state, ...(pending === null ? [] : [pending.state]), ...this.signed];
   }
 
   /**
-   * True once every peer has sent its record, which detects a restored old backup, and while the channel is open on
-   * chain. Otherwise nothing is signed.
+   * True if this participant may sign states. Every peer must have sent its stored channel state, which reveals whether
+   * this client was restored from an old backup. The channel must also be open on chain.
    */
   get isReady(): boolean {
     return this.hasHeardAll && this.phase.isOpen;
   }
 
-  /** True while a message of a peer is missing, which may be lost. */
+  /**
+   * True while this participant is waiting for a message from a peer. Such a message may have been lost, so the client
+   * syncs periodically in this state.
+   */
   get isWaiting(): boolean {
     const { closing, pending, request } = this.stored;
     if (closing !== null) return closing.signatures.includes(null);
@@ -89,28 +101,34 @@ export class Participant {
     return this.heard.size === this.options.peers.size;
   }
 
-  /** True once this participant has signed to close, or the channel is in dispute: it signs no more states. */
+  /**
+   * True once this participant has signed to close, or the channel is in dispute or has ended. It then signs no more
+   * states.
+   */
   get isEnding(): boolean {
     return this.endingVerdict !== undefined;
   }
 
-  /** The reason to sign no more states; undefined while states are signed. */
+  /** The reason why this participant no longer signs states, or `undefined` if it still does. */
   get endingVerdict(): "STOPPED" | "CLOSING" | undefined {
     if (this.stored.stopped || this.phase.isEnding) return "STOPPED";
     return this.stored.closing === null ? undefined : "CLOSING";
   }
 
-  /** Throws STOPPED or CLOSING. */
+  /** Throws `STOPPED` or `CLOSING` if this participant no longer signs states. */
   requireSigning(): void {
     if (this.endingVerdict !== undefined) throw new SdkError(this.endingVerdict);
   }
 
-  /** An empty list of signatures, one place per participant. */
+  /** Returns an empty signature list, which has one `null` for each participant. */
   noSignatures(): null[] {
     return new Array<null>(this.count).fill(null);
   }
 
-  /** Remembers a state that this participant signs. */
+  /**
+   * Adds a state that this participant has signed to the list of recent states, so that it can be recognized in a
+   * dispute.
+   */
   remember(state: ChannelState): void {
     this.signed = [state, ...this.signed].slice(0, MAX_SIGNED);
   }
@@ -128,14 +146,14 @@ export class Participant {
     return this.mutex.waitForUnlock();
   }
 
-  /** Changes the record; resolves when the change is stored. */
+  /** Applies changes to the stored channel state, and resolves when they have been persisted. */
   async update(changes: Partial<ChannelRecord>): Promise<void> {
     this.stored = { ...this.stored, ...changes };
     this.changed.notify();
     try {
       await this.options.store.save(this.checks.id, encodeRecord(this.stored));
     } catch (error) {
-      // An unstored signature might be given again for another state, so this participant stops for good.
+      // After losing a signature, this participant could sign a conflicting state, so it stops permanently.
       this.failure = error;
       throw error;
     }

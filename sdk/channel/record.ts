@@ -12,37 +12,49 @@ import {
   termsSchema,
 } from "./messages/channelMessages";
 
-/** Final balances, and the signatures collected so far, by participant. */
+/**
+ * A cooperative close in progress, with the final balances and the signatures collected so far. Both lists are in
+ * player order.
+ */
 export interface Closing {
-  /** Version of the agreed state, which the balances replace. */
+  /** The version of the agreed state that the final balances supersede. */
   readonly version: bigint;
   readonly balances: readonly bigint[];
   readonly signatures: readonly (string | null)[];
 }
 
-/** A step that the first participant was asked to propose, and the agreed version at that time. */
+/**
+ * A step that this participant has requested the first participant to propose, together with the agreed version at the
+ * time of the request.
+ */
 export interface MoveRequest {
   readonly version: bigint;
   readonly step: Step;
 }
 
-/** A participant's durable record of a channel. Each signature is stored here before it is sent. */
+/**
+ * The channel state that a participant keeps in durable storage. Each of its own signatures is stored here before it is
+ * sent.
+ */
 export interface ChannelRecord {
-  /** The newest state signed by all. */
+  /** The latest state that all participants have signed. */
   readonly agreed: SignedState;
-  /** The next state, which this participant has signed but not all others. */
+  /** The proposed next state, which this participant has signed but at least one other has not. */
   readonly pending: Proposal | null;
-  /** The open request to the first participant. */
+  /** The outstanding request for the first participant to propose a step, if any. */
   readonly request: MoveRequest | null;
-  /** Accepted terms of the next round: a `begin` with other terms is not signed. */
+  /** The accepted terms of the next round. This participant does not sign a `begin` step with any other terms. */
   readonly accepted: RoundTerms | null;
-  /** Set once this participant has signed to close; from then on it signs nothing else. */
+  /** The cooperative close, once this participant has signed it. From then on, it signs nothing else. */
   readonly closing: Closing | null;
-  /** True once this participant has opened a dispute on chain: from then on it signs nothing. */
+  /** True once this participant has started a dispute on chain. From then on, it signs nothing. */
   readonly stopped: boolean;
 }
 
-/** Version 1.0.0 could store a request for a move that cannot be encoded. No peer accepts one, so it is dropped. */
+/**
+ * Matches a stored request for a move that cannot be encoded, which SDK version 1.0.0 could write. No peer accepts such
+ * a request, so it is discarded on load.
+ */
 const malformedRequest = z
   .object({ step: z.object({ kind: z.literal("move"), move: z.string().refine((move) => !isEncodableMove(move)) }) })
   .transform(() => null);
@@ -65,7 +77,10 @@ export function encodeRecord(record: ChannelRecord): string {
   return toText(record);
 }
 
-/** Throws STORE_CORRUPT. */
+/**
+ * Parses a stored channel state.
+ * @throws `STORE_CORRUPT` if the text is not a valid stored channel state.
+ */
 export function decodeRecord(text: string): ChannelRecord {
   try {
     return recordSchema.parse(JSON.parse(text));

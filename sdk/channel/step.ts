@@ -1,16 +1,19 @@
 import type { ChannelState } from "../../protocol/game/channel";
 
-/** Stake and options of a round. */
+/** The wager and game options of a round. */
 export interface RoundTerms {
-  /** Stake of each player, in units of the channel's token. */
+  /** Each player's wager, in the smallest unit of the channel's token. */
   readonly stake: bigint;
-  /** Options of the game, 0x hex. */
+  /** The game's options, as 0x-prefixed hex. */
   readonly setup: string;
 }
 
 /**
- * A transition between states: a round begins, a player moves, or a finished round is paid out. A `void` step takes the
- * place of a proposed state to which a participant no longer consents, and changes nothing but the version.
+ * A transition from one channel state to the next:
+ * - `begin` starts a round.
+ * - `move` applies a player's move.
+ * - `settle` applies the outcome of a finished round to the balances.
+ * - `void` supersedes a proposed state that a participant no longer consents to. It changes only the version.
  */
 export type Step =
   | { readonly kind: "begin"; readonly stake: bigint; readonly setup: string }
@@ -18,7 +21,7 @@ export type Step =
   | { readonly kind: "settle" }
   | { readonly kind: "void" };
 
-/** A proposed state with the signatures collected so far, by participant. */
+/** A proposed state, with the signatures collected so far in player order. */
 export interface Proposal {
   readonly proposer: number;
   readonly step: Step;

@@ -58,7 +58,10 @@ export class Watchtower {
   }
 }
 
-/** Takes `code` and `message` from the watchtower's answer, if a watchtower answered. */
+/**
+ * Creates a `WATCHTOWER_REJECTED` error with the `code` and `message` of the response. If the response is not a
+ * watchtower's JSON error, an excerpt of its body is used as the message.
+ */
 function rejected(response: FetchResponse): SdkError {
   const { error: code, message = excerpt(response.text) } = fieldsOf(response);
   return new SdkError("WATCHTOWER_REJECTED", { context: { status: response.status, code, message } });

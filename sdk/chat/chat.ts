@@ -8,42 +8,62 @@ import { Lists, MAX_TEAM_NAME_LENGTH, type ListName, type Team } from "./lists";
 import { openMessage, wrapper, type Message } from "./messages";
 import { accountOf, identityOf } from "./profile";
 
-/** Messages of a page of history, and profiles of a query. */
+/** The number of messages per page of history, and the number of profiles per query. */
 export const PAGE = 30;
-/** Messages in memory, and pages that one call reads. An honest relay keeps fewer. */
+/**
+ * The maximum number of messages to keep in memory, and the maximum number of history pages that one call loads. An
+ * honest Nostr relay stores fewer messages than these limits allow.
+ */
 const [MAX_MESSAGES, MAX_PAGES] = [2_000, 150];
 const AGAIN_MS = 15_000;
-/** Text of a request, for other Nostr clients. */
+/** The text of a friend request, which is displayed by other Nostr clients. */
 const REQUEST = "Let us be friends on COS GameNet.";
 
 export interface ChatOptions extends ChatRealm, Pick<LinkHandlers, "connect"> {
-  /** Such as `https://play.example`. */
+  /** The origin of the site, such as `https://play.example`. */
   readonly origin: string;
   readonly account: string;
   readonly secret: Uint8Array;
-  /** Number of a message that this device has seen. History is read at least back to it. */
+  /**
+   * The arrival number of a message that this device has already seen. History is loaded at least as far back as that
+   * message.
+   */
   readonly seen?: number | undefined;
   onChange(): void;
-  /** Takes a line at a table, unless its author is blocked. */
+  /** Called with each table chat message, unless its author is blocked. */
   onLine?(from: string, text: string): void;
 }
 
-/** Signs by EIP-712 as the account, and returns the compact signature. */
+/**
+ * Signs the EIP-712 data that binds a chat key to an account. It must sign as that account, and return a compact
+ * signature.
+ */
 export type SignBinding = (data: ReturnType<typeof bindingData>) => Promise<string>;
 
-/** An account's friends, teams and messages on a site's relay. Others are named by their keys. Calls reject with ChatError. */
+/**
+ * A chat client that manages an account's friends, teams and messages on a site's Nostr relay. Other users are
+ * identified by their Nostr public keys. Methods reject with `ChatError`.
+ */
 export class Chat {
   readonly key: string;
   readonly lists: Lists;
-  /** `unbound`: the relay has no profile for this key and account. */
+  /**
+   * The connection state. `unbound` means that the Nostr relay has no profile that binds this chat key to the account.
+   */
   state: "connecting" | "unbound" | "ready" = "connecting";
   hasEarlier = true;
-  /** Accounts by keys, as their profiles prove; undefined for a key without one. */
+  /**
+   * The account address for each chat key, as proven by the key's profile. The value is `undefined` for a key that has
+   * no valid profile.
+   */
   readonly accounts = new Map<string, string | undefined>();
   readonly friendStates = new Map<string, FriendState>();
   private readonly messages = new Map<string, Message>();
   private link: ChatLink | undefined;
-  /** Numbers of the oldest message that was read, and of the newest up to which none is missing. */
+  /**
+   * The arrival number of the oldest message loaded so far. `seen`, below, is the number of the newest message up to
+   * which no message is missing.
+   */
   private oldest = NEWEST;
   private seen: number;
   private edits: Promise<unknown> = Promise.resolve();
@@ -54,7 +74,7 @@ export class Chat {
     this.seen = options.seen ?? NEWEST;
   }
 
-  /** Connects, and stays connected until `close`. It may be called again after that. */
+  /** Connects to the Nostr relay, and stays connected until `close` is called. A closed client can be opened again. */
   open(): void {
     const { origin, secret, connect, onChange, onLine } = this.options;
     this.link ??= new ChatLink(origin, secret, {
@@ -75,7 +95,7 @@ export class Chat {
     this.enter("connecting");
   }
 
-  /** Publishes the profile, in the place of any earlier one of the account. */
+  /** Publishes a profile that binds this chat key to the account. It replaces any earlier profile of the account. */
   async bind(sign: SignBinding): Promise<void> {
     const { account, secret } = this.options;
     const [earlier] = await this.query({ kinds: [CHAT_KINDS.profile], "#i": [identityOf(account)] });
@@ -87,14 +107,17 @@ export class Chat {
     await this.load();
   }
 
-  /** Returns an account's key; undefined if it has not turned chat on. */
+  /** Returns an account's chat key, or `undefined` if the account has not enabled chat. */
   async keyOf(account: string): Promise<string | undefined> {
     const found = await this.query({ kinds: [CHAT_KINDS.profile], "#i": [identityOf(account)] });
     this.takeProfiles(found);
     return found.find(({ event }) => this.accounts.get(event.pubkey) === account.toLowerCase())?.event.pubkey;
   }
 
-  /** Adds a friend, and asks or tells them. Returns their key. */
+  /**
+   * Adds an account to the friend list and sends it a friend request, which also serves to accept a request from that
+   * account. Returns the account's chat key.
+   */
   async befriend(account: string): Promise<string> {
     const key = await this.keyOf(account);
     if (key === undefined || key === this.key) throw new ChatError(key ? "OWN_ACCOUNT" : "NO_CHAT");
@@ -105,20 +128,27 @@ export class Chat {
     return key;
   }
 
-  /** Ends a friendship, or declines a request. The other is sent nothing. */
+  /** Removes a friend, or declines a friend request. No message is sent to the other user. */
   async dismiss(key: string): Promise<void> {
     await this.edit("friends", key, false);
     const tags = Object.entries({ p: key, purpose: "dismissal" });
     await this.connected().publish(wrapper(this.options.secret, "Request dismissed.", tags)(this.key));
   }
 
-  /** Blocks a key, which ends a friendship; or leaves a team, by its id. */
+  /**
+   * Blocks or unblocks a chat key. Blocking also removes the key from the friend list. To leave a team, pass the team's
+   * ID as `entry`.
+   */
   async block(entry: string, isBlocked = true): Promise<void> {
     await this.edit("blocked", entry, isBlocked);
     if (isBlocked) await this.edit("friends", entry, false);
   }
 
-  /** Founds a team, or changes an own one. Returns its id. @param others The members' keys, without the own. */
+  /**
+   * Creates a team, or updates a team that this user created if `id` is given.
+   * @param others The chat keys of the members, excluding this user's key.
+   * @returns The team's ID.
+   */
   async saveTeam(name: string, others: readonly string[], id?: string): Promise<string> {
     const [title, members] = [name.trim(), [...new Set([this.key, ...others])]];
     if (
@@ -135,14 +165,17 @@ export class Chat {
     await this.writeTeam("", [], id);
   }
 
-  /** Sends a text to a key or a team. Returns the number of members who did not get it. */
+  /**
+   * Sends a text message to a user or a team, identified by a chat key or a team ID. Returns the number of team members
+   * to whom it could not be delivered.
+   */
   async send(conversation: string, text: string): Promise<number> {
-    // JSON makes six characters of a control character.
+    // Also limit the encoded length, because JSON escapes a control character as six characters.
     const isTooLong = text.length > CHAT_LIMITS.text || JSON.stringify(text).length > 2 * (CHAT_LIMITS.text + 1);
     if (text.trim() === "" || isTooLong) throw new ChatError("BAD_TEXT");
     const [creator = "", nonce] = conversation.split("-");
     if (nonce === undefined) return this.post([conversation], text, []);
-    // Read anew for each message, so that a removed member gets no later one.
+    // Reload the team for each message, so that a removed member receives no further messages.
     await this.loadTeams([creator]).finally(this.options.onChange);
     const team = this.teamOf(conversation);
     if (team === undefined) throw new ChatError("NOT_A_MEMBER");
@@ -150,13 +183,16 @@ export class Chat {
     return this.post(others, text, Object.entries({ team: team.id, subject: team.name }));
   }
 
-  /** Sends a line at a table, which no relay stores. False if the other does not listen. */
+  /**
+   * Sends a table chat message, which the Nostr relay forwards without storing it. Returns false if the recipient is
+   * not listening.
+   */
   async sendLine(to: string, text: string): Promise<boolean> {
     const { link } = this.connected();
     return (await link.publish(link.seal(CHAT_KINDS.table, to, text))) === "taken";
   }
 
-  /** Reads another page of history. */
+  /** Loads the next page of older messages. */
   async loadEarlier(): Promise<void> {
     await this.loadPages(this.oldest, NEWEST).finally(this.options.onChange);
   }
@@ -165,7 +201,10 @@ export class Chat {
     return this.lists.teams.find((team) => team.id === id);
   }
 
-  /** Returns the messages of friends and teams, oldest first. A team's are those of its present members. */
+  /**
+   * The messages exchanged with friends and teams, oldest first. In a team, only the messages of its current members
+   * are included.
+   */
   get shown(): readonly Message[] {
     const { teams, entries } = this.lists;
     const isShown = ({ conversation, from, purpose }: Message): boolean =>
@@ -176,7 +215,10 @@ export class Chat {
     return this.sorted().filter(isShown);
   }
 
-  /** Returns each stranger's last message, unless it was dismissed or the stranger is blocked. */
+  /**
+   * The pending friend requests, which consist of the latest message from each user who is not a friend. Dismissed
+   * messages and blocked users are excluded.
+   */
   get requests(): readonly Message[] {
     const last = new Map<string, Message>();
     for (const message of this.sorted()) {
@@ -235,7 +277,10 @@ export class Chat {
     await this.loadProfiles();
   }
 
-  /** Reads back until it has a page from friends and teams, and all that is newer than `seen`. Strangers fill no page. */
+  /**
+   * Loads history backwards from the arrival number `before`, until it has a full page of messages from friends and
+   * teams as well as every message newer than `seen`. Messages from other users do not count towards the page.
+   */
   private async loadPages(before: number, seen: number): Promise<void> {
     for (let [pages, wanted] = [0, PAGE]; pages < MAX_PAGES && (wanted > 0 || before > seen); pages++) {
       const found = await this.query({ kinds: [CHAT_KINDS.wrap], limit: PAGE, before });
@@ -247,7 +292,7 @@ export class Chat {
       for (const each of found) {
         const message = this.keep(each);
         if (message && (this.lists.trusts(message.from) || this.teamOf(message.conversation))) wanted--;
-        // Opening takes milliseconds, and a page must stay able to take input.
+        // Decrypting a message takes milliseconds, so yield to keep the user interface responsive.
         await new Promise((resolve) => setTimeout(resolve));
       }
       [before, this.oldest] = [next, Math.min(next, this.oldest)];
@@ -255,7 +300,7 @@ export class Chat {
     await this.loadProfiles();
   }
 
-  /** Reads the profiles of all keys that are shown, once each. */
+  /** Loads the profile of every chat key that may be displayed. Each key is looked up only once. */
   private async loadProfiles(): Promise<void> {
     const { entries, teams } = this.lists;
     const keys = [
@@ -284,13 +329,13 @@ export class Chat {
     if (this.state === "ready") this.seen = Math.max(this.seen, found.number);
     const isChanged = `${friends}` !== `${this.lists.entries.friends}`;
     this.options.onChange();
-    // After a failure the next connection reads it all again.
+    // A failure can be ignored, because everything is reloaded on the next connection.
     (isChanged ? this.followFriends() : this.loadProfiles()).then(this.options.onChange, () => undefined);
   }
 
   private keep(found: Found): Message | undefined {
     const message = openMessage(found, this.options.secret, this.key);
-    // A message that is wrapped again keeps its first place.
+    // A message that is delivered again in a new gift wrap keeps its original position.
     if (message === undefined || message.number > (this.messages.get(message.id)?.number ?? NEWEST)) return undefined;
     this.messages.set(message.id, message);
     if (this.messages.size <= MAX_MESSAGES) return message;
@@ -299,7 +344,10 @@ export class Chat {
     return message;
   }
 
-  /** Puts an entry on a list, or takes it off. The list is read first: another device may have changed it. */
+  /**
+   * Adds an entry to the friend list or block list, or removes it. The list is reloaded first, because another device
+   * may have changed it.
+   */
   private edit(name: ListName, entry: string, isListed: boolean): Promise<void> {
     const edited = this.edits.then(async () => {
       await this.loadLists();
@@ -321,7 +369,10 @@ export class Chat {
     return `${this.key}-${event.tags[1]?.[1]}`;
   }
 
-  /** Sends a message to each reader, and then keeps a copy. Returns the number of refusals; throws if all refuse. */
+  /**
+   * Sends a message to each recipient, and then stores a copy for this user on the Nostr relay. Returns the number of
+   * failed deliveries, or throws if all of them fail.
+   */
   private async post(readers: readonly string[], text: string, tags: string[][]): Promise<number> {
     const wrap = wrapper(this.options.secret, text, [...readers.map((key) => ["p", key]), ...tags]);
     const rejections: unknown[] = [];

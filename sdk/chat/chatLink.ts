@@ -5,7 +5,7 @@ import { eventSchema, hex32, parseJson, type NostrEvent } from "../../protocol/n
 import { RESPONSE_TIMEOUT_MS, RelayLink, type LinkHandlers } from "../nostr/relayLink";
 import { ChatError } from "./chatError";
 
-/** Most events that are taken as the answer to one query. */
+/** The maximum number of events to accept in response to one query. */
 const MAX_FOUND = 200;
 const CODES = { "rate-limited": "LIMITED", blocked: "FULL", mute: "NO_CHAT", error: "UNAVAILABLE" } as const;
 
@@ -17,29 +17,35 @@ const frameSchema = z.union([
   z.tuple([z.literal("FRIENDS"), z.array(z.tuple([hex32, z.enum(["online", "offline", "none"])]))]),
 ]);
 
-/** A filter of NIP-01. With `before` the relay goes by the order of arrival, and tells each event's number. */
+/**
+ * A NIP-01 filter. If the extension field `before` is set, the Nostr relay selects events by their order of arrival and
+ * includes each event's arrival number.
+ */
 export type Query = Filter & { readonly before?: number };
 export const NEWEST = Number.MAX_SAFE_INTEGER;
 
-/** An event whose signature is not checked yet, with its number of arrival. */
+/** An event received from the Nostr relay, with its arrival number. Its signature has not been verified yet. */
 export interface Found {
   readonly event: NostrEvent;
   readonly number: number;
 }
 
 export interface ChatLinkHandlers extends Pick<LinkHandlers, "connect" | "onState"> {
-  /** Takes an event that the relay has just stored. */
+  /** Called with each new event that the Nostr relay has just stored. */
   onFound(found: Found): void;
   onFriends(states: readonly (readonly [key: string, state: FriendState])[]): void;
-  /** Takes a line at a table, which `from` has signed. */
+  /** Called with each table chat message. `from` is the chat key that signed it. */
   onLine(from: string, text: string): void;
 }
 
-/** Queries and writes stored events. Both reject with ChatError. */
+/** A connection to a Nostr relay for querying and publishing stored events. Both operations reject with `ChatError`. */
 export class ChatLink {
   readonly link: RelayLink;
   private readonly waiting = new Map<string, { readonly found: Found[]; end(rejection?: string): void }>();
-  /** A relay allows few subscriptions, so queries take turns. */
+  /**
+   * The tail of the query queue. Queries run one at a time, because a Nostr relay allows only a few concurrent
+   * subscriptions.
+   */
   private turn: Promise<unknown> = Promise.resolve();
   private count = 0;
 

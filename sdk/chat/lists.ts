@@ -11,20 +11,26 @@ const entriesSchema = z.array(z.array(z.string()));
 export type ListName = "friends" | "blocked";
 
 export interface Team {
-  /** The founder's key, a dash, and random digits. */
+  /** The team's ID, which consists of the creator's chat key, a dash and eight random hex digits. */
   readonly id: string;
   readonly creator: string;
   readonly name: string;
-  /** Keys, with the founder's. */
+  /** The chat keys of the members, including the creator. */
   readonly members: readonly string[];
 }
 
-/** One key's lists (NIP-51) and teams: it reads their events, and writes the next ones. */
+/**
+ * Holds a user's friend list, block list (both NIP-51) and teams. It updates them from Nostr events, and creates the
+ * events that change them.
+ */
 export class Lists {
-  /** Keys; among the blocked also the ids of teams that were left. */
+  /** The chat keys on each list. The block list also contains the IDs of the teams that the user has left. */
   readonly entries: Record<ListName, readonly string[]> = { friends: [], blocked: [] };
   private readonly key: string;
-  /** Time of the newest event of each list, and the teams, both by author and slot. */
+  /**
+   * The timestamp of the latest event for each list and team. This map and `teamsBySlot` are keyed by the event's
+   * author and slot (the list's name or the team's `d` tag).
+   */
   private readonly times = new Map<string, number>();
   private readonly teamsBySlot = new Map<string, Team>();
 
@@ -32,7 +38,7 @@ export class Lists {
     this.key = getPublicKey(secret);
   }
 
-  /** The teams of this key and of its friends that it is in. */
+  /** The teams that this user belongs to and that were created by the user or by a friend. */
   get teams(): readonly Team[] {
     return [...this.teamsBySlot.values()].filter(
       ({ id, creator }) => this.trusts(creator) && !this.entries.blocked.includes(id),
@@ -43,7 +49,10 @@ export class Lists {
     return key === this.key || this.entries.friends.includes(key);
   }
 
-  /** Takes a list or a team, unless it is forged, a stranger's, or older than a known one. */
+  /**
+   * Applies a list or team event. The event is ignored if its signature is invalid, if its author is not trusted, or if
+   * a newer event is already known.
+   */
   take(event: NostrEvent): void {
     const slot = event.kind === CHAT_KINDS.blocked ? "blocked" : tagOf(event, "d");
     const isOwn = event.pubkey === this.key && (event.kind === CHAT_KINDS.blocked || slot === FRIENDS);
@@ -65,7 +74,10 @@ export class Lists {
     else this.teamsBySlot.delete(place);
   }
 
-  /** Takes all teams of some founders. A relay does not hand out the team from which this key was removed. */
+  /**
+   * Replaces all known teams of the given creators with the teams in `events`. Teams that are missing from `events` are
+   * dropped, because the Nostr relay no longer returns a team to a member who was removed from it.
+   */
   takeTeams(creators: readonly string[], events: readonly NostrEvent[]): void {
     const places = events.map((event) => `${event.pubkey} ${tagOf(event, "d")}`);
     for (const [place, { creator }] of this.teamsBySlot)
@@ -73,7 +85,10 @@ export class Lists {
     for (const event of events) this.take(event);
   }
 
-  /** Returns the event of a list with these entries. Throws LIST_FULL. */
+  /**
+   * Creates the signed event that sets a list to these entries.
+   * @throws `LIST_FULL` if there are too many entries.
+   */
   listEvent(name: ListName, entries: readonly string[]): NostrEvent {
     if (entries.length > CHAT_LIMITS.entries) throw new ChatError("LIST_FULL");
     const text = JSON.stringify(entries.map((entry) => [entry.includes("-") ? "team" : "p", entry]));
@@ -83,7 +98,12 @@ export class Lists {
     return this.sign(CHAT_KINDS.set, name, [["d", FRIENDS], ...marks], content);
   }
 
-  /** Returns the event of an own team, new or known; without members it ends. Throws TOO_MANY_TEAMS. */
+  /**
+   * Creates the signed event for a new team, or for this user's existing team `id`. An empty member list deletes the
+   * team.
+   * @throws `TOO_MANY_TEAMS` if the user cannot create another team, or `NOT_A_MEMBER` if `id` is not one of the user's
+   * own teams.
+   */
   teamEvent(name: string, members: readonly string[], id?: string): NostrEvent {
     const slot = TEAM_SLOTS.find((each) => this.teamsBySlot.get(`${this.key} ${each}`)?.id === id);
     if (slot === undefined) throw new ChatError(id === undefined ? "TOO_MANY_TEAMS" : "NOT_A_MEMBER");
@@ -110,6 +130,6 @@ export class Lists {
   }
 }
 
-/** Returns the keys in `p` tags, each once. */
+/** Returns the valid public keys in an event's `p` tags, without duplicates. */
 export const keysIn = (tags: readonly string[][]): string[] =>
   [...new Set(valuesOf(tags, "p"))].filter((key) => hex32.safeParse(key).success);

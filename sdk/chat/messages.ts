@@ -5,42 +5,55 @@ import type { NostrEvent } from "../../protocol/nostr/nostr";
 import type { Found } from "./chatLink";
 import { keysIn } from "./lists";
 
-/** Latest time that a date can show, in Unix seconds. */
+/** The latest time that a JavaScript `Date` can represent, in Unix seconds. */
 const LAST_SECOND = 8.64e12;
 
 export interface Message {
   readonly id: string;
-  /** Order of arrival at the relay. A sender chooses `time`, and could stay on top with it. */
+  /**
+   * The message's position in the order of arrival at the Nostr relay. Sort by this field, because the sender chooses
+   * `time` and could use it to keep a message on top.
+   */
   readonly number: number;
-  /** Unix seconds. */
+  /** The time of the message according to its sender, in Unix seconds. */
   readonly time: number;
   readonly from: string;
-  /** The other's key, or a team's id. */
+  /** The other user's chat key for a direct message, or the team's ID for a team message. */
   readonly conversation: string;
   readonly text: string;
-  /** `request`: it asks for friendship. `dismissal`: a note to oneself that the other's earlier messages are no request. */
+  /**
+   * The kind of message:
+   * - `text`: an ordinary message.
+   * - `request`: a friend request.
+   * - `dismissal`: a note that the user sends to themselves, so that the other user's earlier messages no longer appear
+   *   as a friend request.
+   */
   readonly purpose: "text" | "request" | "dismissal";
 }
 
-/** Returns a function that wraps one message (NIP-17) for each of its readers. */
+/** Creates a private message (NIP-17), and returns a function that gift-wraps it for one recipient at a time. */
 export function wrapper(secret: Uint8Array, content: string, tags: string[][]): (reader: string) => NostrEvent {
-  // Without the nonce, the same words twice in a second would be one message.
+  // Without a nonce, sending the same text twice in one second would produce the same message ID.
   const nonce = ["nonce", crypto.randomUUID().slice(-8)];
   const rumor = createRumor({ kind: CHAT_KINDS.message, content, tags: [...tags, nonce] }, secret);
   return (reader) => createWrap(createSeal(rumor, secret, reader), reader);
 }
 
-/** Opens a gift wrap for `key`; undefined if it is forged, damaged, or no message. */
+/**
+ * Decrypts a gift-wrapped message (NIP-17) that is addressed to `key`. Returns `undefined` if the event is forged, is
+ * malformed or does not contain a chat message.
+ */
 export function openMessage({ event, number }: Found, secret: Uint8Array, key: string): Message | undefined {
   try {
-    // It checks the seal's signature, and that the seal's author is the message's. The hash checks the fields' types.
+    // `unwrapEvent` verifies the seal's signature and that its signer wrote the message. Hashing checks the field
+    // types.
     const rumor = unwrapEvent(event, secret);
     const [id, { pubkey: from, tags, kind, content, created_at }] = [getEventHash(rumor), rumor];
     const [readers, [team], [purpose]] = [keysIn(tags), valuesOf(tags, "team"), valuesOf(tags, "purpose")];
     const conversation = team ?? (from === key ? readers[0] : from);
     if (kind !== CHAT_KINDS.message || conversation === undefined) return undefined;
     if (from !== key && !readers.includes(key)) return undefined;
-    // A team's id never looks like a key, or a stranger could write into a friend's conversation.
+    // A team ID must never look like a key, or an attacker could insert messages into a conversation with a friend.
     if (team !== undefined && !/^[0-9a-f]{64}-[0-9a-f]{8}$/.test(team)) return undefined;
     return {
       ...{ id, number, from, conversation, text: content.slice(0, CHAT_LIMITS.text) },

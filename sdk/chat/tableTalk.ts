@@ -3,12 +3,15 @@ import { MAX_CHAT_LENGTH, parseJson } from "../../protocol/nostr/nostr";
 import type { Chat } from "./chat";
 import { ChatError } from "./chatError";
 
-/** The fixed phrases. A page shows each in its reader's language. */
+/** The IDs of the preset chat phrases. The web app displays each phrase in the reader's language. */
 export const PHRASES = ["hello", "luck", "nice", "oops", "thanks", "goodGame"] as const;
 export type Phrase = (typeof PHRASES)[number];
 const MAX_LINES = 50;
 
-/** Each frame says if its author allows text. `asks` wants the other's answer to that. */
+/**
+ * The format of a table chat frame. `allows` indicates whether the sender allows free text, and `asks` requests that
+ * the recipient reply with its own setting.
+ */
 const frameSchema = z.object({
   ...{ table: z.string(), time: z.number(), allows: z.boolean(), asks: z.optional(z.boolean()) },
   ...{ phrase: z.optional(z.enum(PHRASES)), text: z.optional(z.string().check(z.maxLength(MAX_CHAT_LENGTH))) },
@@ -19,22 +22,25 @@ export interface Line extends Said {
   readonly account: string;
 }
 
-/** A player at the table who has turned chat on. */
+/** Another player at the table who has enabled chat. */
 interface Neighbour {
   readonly account: string;
   allows: boolean;
-  /** Time of its last frame: a relay cannot repeat one. */
+  /** The timestamp of the last frame received from this player. It prevents the Nostr relay from replaying frames. */
   time: number;
 }
 
-/** The talk at one table. Strangers exchange fixed phrases, and text only once both allow it. */
+/**
+ * The chat at one game table. Players who are not friends can exchange preset phrases, and can send free text only
+ * after both have allowed it.
+ */
 export class TableTalk {
   lines: readonly Line[] = [];
   allows = false;
   readonly neighbours = new Map<string, Neighbour>();
   private time = 0;
 
-  /** @param seats The own account, and those of the other players. */
+  /** @param seats The address of this player's account, and the addresses of the other players. */
   constructor(
     private readonly chat: Chat,
     private readonly table: string,
@@ -42,7 +48,7 @@ export class TableTalk {
     private readonly onChange: () => void,
   ) {}
 
-  /** Finds the other players' keys, and asks them if they allow text. */
+  /** Looks up the other players' chat keys, and requests each player's setting for free text. */
   async greet(): Promise<void> {
     for (const account of this.seats.others) {
       const key = await this.chat.keyOf(account);
@@ -52,7 +58,9 @@ export class TableTalk {
     await this.send([...this.neighbours.keys()], { asks: true });
   }
 
-  /** True if text passes between this player and a key. Friends allow it to each other. */
+  /**
+   * Returns true if both this player and the owner of `key` allow free text. Friends always allow it for each other.
+   */
   takesText(key: string): boolean {
     return this.allowsTo(key) && this.neighbours.get(key)?.allows === true;
   }
@@ -63,7 +71,10 @@ export class TableTalk {
     await this.send([...this.neighbours.keys()], {});
   }
 
-  /** Says a phrase to all, or a text to those who take it. False if nobody has got it. */
+  /**
+   * Sends a preset phrase to all players, or free text to the players with whom it is allowed. Returns false if nobody
+   * received the message.
+   */
   async say(said: { readonly phrase: Phrase } | { readonly text: string }): Promise<boolean> {
     if ("text" in said && (said.text.trim() === "" || said.text.length > MAX_CHAT_LENGTH))
       throw new ChatError("BAD_TEXT");
@@ -73,11 +84,11 @@ export class TableTalk {
     return isHeard;
   }
 
-  /** Takes what `ChatOptions.onLine` gets. */
+  /** Handles an incoming table chat frame. Call it with the arguments of `ChatOptions.onLine`. */
   async hear(from: string, json: string): Promise<void> {
     const frame = parseJson(frameSchema, json);
     if (frame?.table !== this.table) return;
-    // A player may turn chat on at the table.
+    // A player may have enabled chat after joining the table, so look up the keys again.
     if (!this.neighbours.has(from) && frame.asks && this.neighbours.size < this.seats.others.length) await this.greet();
     const neighbour = this.neighbours.get(from);
     if (neighbour === undefined || frame.time <= neighbour.time) return;

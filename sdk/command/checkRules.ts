@@ -44,7 +44,10 @@ export async function checkRules(path: string): Promise<string> {
   return `${admitted}\n${describeCallGas(callGas)}`;
 }
 
-/** Reads compiled rules. Throws CommandError. */
+/**
+ * Reads compiled rules from a Hardhat or Foundry artifact, or from a file with hex bytecode.
+ * @throws `CommandError` if the file cannot be read or is invalid JSON.
+ */
 export function readRules(path: string): Artifact & { readonly code: string } {
   const text = read(path).trim();
   if (!text.startsWith("{")) return { code: withPrefix(text) };

@@ -4,8 +4,9 @@ import { CommandError } from "./commandError";
 import { TEMPLATE_CONTRACT, TEMPLATE_NAME } from "./gameTemplate";
 
 /**
- * Writes a new game into a folder that does not exist yet. Returns the next steps.
- * @param installed Folder of the installed package, which has the template.
+ * Creates a game project from the template, in a folder that does not exist yet. Returns instructions for the next
+ * steps.
+ * @param installed The folder of the installed package, which contains the template.
  */
 export function createGame(installed: string, folder: string): string {
   const name = basename(resolve(folder));
@@ -23,7 +24,7 @@ export function createGame(installed: string, folder: string): string {
   const template = join(installed, "template");
   for (const file of readdirSync(template, { recursive: true, encoding: "utf8" })) {
     if (statSync(join(template, file)).isDirectory()) continue;
-    // npm leaves `.gitignore` out of packages.
+    // The template's `.gitignore` is shipped as `gitignore`, because npm omits `.gitignore` files from packages.
     const target = join(folder, rename(file).replace(/^gitignore$/, ".gitignore"));
     mkdirSync(dirname(target), { recursive: true });
     const content = readFileSync(join(template, file));
@@ -33,7 +34,10 @@ export function createGame(installed: string, folder: string): string {
   return `Created ${folder}. Next steps:\n\n  cd ${folder}\n  npm install\n  npm start`;
 }
 
-/** Returns the tarball that this package was installed from; undefined if it came from the registry. */
+/**
+ * Returns the path of the tarball that this package was installed from, or `undefined` if it was installed from the
+ * registry.
+ */
 function tarballOf(installed: string): string | undefined {
   const modules = dirname(installed);
   const lock = join(modules, ".package-lock.json");

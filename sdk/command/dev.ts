@@ -17,9 +17,10 @@ const SETTLE_MS = 100;
 const IGNORED = /^(node_modules|\.)|^published\.json$/;
 
 /**
- * Serves a page with all seats of a folder's game side by side, in the sandbox of a site, and reloads it after each
- * change. A change of a Solidity file runs `npm run compile`. Returns the page's URL.
- * @param installed Folder of the package's modules.
+ * Starts a local preview server for the game in `folder`, and returns its URL. The preview shows all seats side by
+ * side, in the same sandbox that a site uses, and reloads when the game changes. A change to a Solidity file also runs
+ * `npm run compile`.
+ * @param installed The folder that contains the installed package's JavaScript modules.
  */
 export async function dev(
   folder: string,

@@ -20,7 +20,7 @@ function add<Tag extends keyof HTMLElementTagNameMap>(
   return parent.appendChild(Object.assign(document.createElement(tag), { textContent }));
 }
 
-/** Adds a menu, and returns the value that is chosen. */
+/** Adds a drop-down menu whose selection is stored in the query string, and returns the selected value. */
 function menu(parent: Element, name: string, options: readonly (readonly [value: unknown, label: string])[]): string {
   const select = Object.assign(add(add(parent, "label", `${name} `), "select"), { name });
   for (const [value, label] of options)
@@ -52,7 +52,7 @@ async function show(): Promise<void> {
   );
   Object.assign(add(form, "button", "New game"), { type: "button", onclick: () => location.reload() });
   const items: bigint[] = [];
-  // The last one is a spectator's.
+  // Create one board for each seat, and a last one for a spectator.
   const boards = Array.from({ length: seats + 1 }, (_, seat) => {
     const [box, name] = [add(main, "section"), seat < seats ? `Seat ${seat + 1}` : "Spectator"];
     if (seat === seats) add(box, "span", name);

@@ -1,14 +1,16 @@
-/** Name of the game in `template`, as a package. */
+/** The package name of the game in the `template` folder. */
 export const TEMPLATE_NAME = "my-game";
-/** Name of its contract. */
+/** The name of the template's rules contract. */
 export const TEMPLATE_CONTRACT = "MyGame";
 
-/** Rewrites the template's rules for `contracts/games` of this repository. */
+/**
+ * Adapts the template's rules contract for use in this repository's `contracts/games` folder, and renames it to `name`.
+ */
 export function rulesFor(template: string, name: string): string {
   return template.replaceAll("cos-gamenet/contracts/game/", "../game/").replaceAll(TEMPLATE_CONTRACT, name);
 }
 
-/** Rewrites the template's test for `test/games` of this repository, where Mocha runs it. */
+/** Adapts the template's test for use in this repository's `test/games` folder, where Mocha runs it. */
 export function testFor(template: string, name: string): string {
   return template
     .replace('import { before, describe, it } from "node:test";\n', "")

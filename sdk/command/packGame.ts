@@ -13,10 +13,13 @@ export const GAME_FILE = "game.json";
 const sourceSchema = z.looseObject({
   /** Path of the compiled rules. */
   contract: z.string(),
-  /** Share of each pot that is the game's revenue, in basis points. It never changes after `publish`. */
+  /** The share of each pot that goes to the game as revenue, in basis points. It cannot be changed after `publish`. */
   rakeBps: z.int().min(0).default(0),
   picture: z.string(),
-  /** A whole HTML file, or a script that is bundled with its imports and styles. */
+  /**
+   * The path of the game's user interface. It is either a complete HTML file, or a script that is bundled with its
+   * imports and styles.
+   */
   board: z.string(),
   items: z
     .array(
@@ -59,14 +62,21 @@ export interface PackedGame {
   readonly manifest: Manifest;
   /** CID of the manifest. */
   readonly cid: string;
-  /** All files by their CIDs, the manifest first. */
+  /** The contents of all files, keyed by CID. The manifest is the first entry. */
   readonly files: ReadonlyMap<string, Uint8Array>;
 }
 
-/** Reads a folder's `game.json`. Throws CommandError. */
+/**
+ * Reads and validates the `game.json` file in a folder.
+ * @throws `CommandError` if the file is missing or invalid.
+ */
 export const readGameFile = (folder: string): GameSource => checked(sourceSchema, readJson(join(folder, GAME_FILE)));
 
-/** Builds a game's board and manifest from its folder. The same sources give the same CIDs. Throws CommandError. */
+/**
+ * Builds a game's board and manifest from the sources in its folder. The build is deterministic, so the same sources
+ * produce the same CIDs.
+ * @throws `CommandError` if a source file is missing or invalid.
+ */
 export async function packGame(folder: string): Promise<PackedGame> {
   const source = readGameFile(folder);
   const files = new Map<string, Uint8Array>();
@@ -96,7 +106,7 @@ export async function packGame(folder: string): Promise<PackedGame> {
   return { source, manifest, cid, files: new Map([[cid, text], ...files]) };
 }
 
-/** Returns one HTML file with a script and all that it imports. */
+/** Bundles a script and everything that it imports into a single HTML file. */
 export async function bundle(folder: string, entry: string): Promise<Uint8Array> {
   const inlined = ["png", "webp", "jpg", "svg", "mp3", "ogg", "woff2", "glb"].map(
     (type) => [`.${type}`, "dataurl"] as const,
@@ -111,7 +121,7 @@ export async function bundle(folder: string, entry: string): Promise<Uint8Array>
     (type) => outputFiles.find(({ path }) => path.endsWith(type))?.text ?? "",
   );
   const head = `<meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>Board</title><style>${style}</style>`;
-  // esbuild escapes the end of a script, but not the start of a comment, after which that end may be missed.
+  // esbuild escapes `</script>` but not `<!--`, which can make the HTML parser miss the script's closing tag.
   return new TextEncoder().encode(
     `<!doctype html><html lang="en">${head}<body><script>${script?.replaceAll("<!--", "\\x3C!--")}</script>`,
   );

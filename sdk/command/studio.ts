@@ -29,7 +29,10 @@ export const MAX_SPEND = "0.05";
 const POLL_MS = 500;
 const TIMEOUT_MS = 300_000;
 
-/** A studio's connection to a site and its home chain. */
+/**
+ * A game studio's connection to a site and its home chain, with the wallet and contract clients that the CLI commands
+ * use.
+ */
 export interface Studio {
   readonly server: Server;
   readonly network: ReadyNetwork;
@@ -47,7 +50,10 @@ export const serverAt = (site: string): Server => ({
   connect: (url) => new WebSocket(url),
 });
 
-/** Reads a site's description. Throws CommandError unless it is ready for players. */
+/**
+ * Fetches a site's network configuration.
+ * @throws `CommandError` if the site is unreachable or is not ready for players yet.
+ */
 export async function networkOf(server: Server): Promise<ReadyNetwork> {
   const network = await ask<Network>(server, "/network").catch(() => undefined);
   if (network?.state === "ready") return network;
@@ -58,7 +64,11 @@ export async function networkOf(server: Server): Promise<ReadyNetwork> {
   );
 }
 
-/** Polls until `read` gives a value. Throws CommandError after five minutes. */
+/**
+ * Polls `read` until it returns something other than `undefined` or `false`, and returns that value.
+ * @param what What is being waited for, which is used in the timeout message.
+ * @throws `CommandError` after five minutes.
+ */
 export async function waitFor<Value>(what: string, read: () => Promise<Value | undefined | false>): Promise<Value> {
   for (const limit = AbortSignal.timeout(TIMEOUT_MS); !limit.aborted; await pause(POLL_MS, limit)) {
     const value = await read();
@@ -67,7 +77,10 @@ export async function waitFor<Value>(what: string, read: () => Promise<Value | u
   throw new CommandError(`Timed out waiting for ${what}. Run the command again to continue where it stopped.`);
 }
 
-/** Returns the studio's private key: that of the variable `STUDIO_KEY`, or else the folder's own, which is made once. */
+/**
+ * Returns the studio's private key from the `STUDIO_KEY` environment variable. If that is not set, it reads the
+ * `studio.key` file in `folder`, which is generated on first use.
+ */
 export function keyOf(folder: string, say: Studio["say"]): string {
   const file = join(folder, KEY_FILE);
   if (!process.env.STUDIO_KEY && !existsSync(file)) {
@@ -96,7 +109,10 @@ interface StudioOptions extends Pick<Studio, "say"> {
   readonly folder?: string;
 }
 
-/** A wallet with a cap on total value plus gas, because the site controls the chain, RPC URL, recipients and prices. */
+/**
+ * A wallet that caps the total of value and gas that it can spend. The cap is needed because the site controls the
+ * chain, RPC URL, recipients and prices.
+ */
 class LimitedWallet extends Wallet {
   constructor(
     key: string,
@@ -134,7 +150,10 @@ function pinContracts(folder: string, { chainId, rollup }: ReadyNetwork, contrac
     );
 }
 
-/** Connects to a site's home chain, runs `work`, and disconnects. A local network's faucet pays for a new key. */
+/**
+ * Connects to a site's home chain, runs `work`, and disconnects. On a local network, an account without funds is topped
+ * up from the faucet.
+ */
 export async function withStudio<Result>(
   { site, rpc, key, say, spend = MAX_SPEND, folder = "." }: StudioOptions,
   work: (studio: Studio) => Promise<Result>,

@@ -7,33 +7,46 @@ import { SCHEMA_REGISTRY } from "../../protocol/abi/schemaRegistry";
 import * as format from "../../protocol/apps/eas/attestations";
 import type { Branch, AttestationKind, EasAttestation } from "../../protocol/apps/eas/attestations";
 
-/** More than one line can have, so a longer trace shows a fork among these. */
+/**
+ * The maximum number of attestations to request from the indexer. It exceeds the maximum length of one chain of trace
+ * steps, so any longer trace already shows a fork within these entries.
+ */
 const MAX_LISTED = 100;
 
 export interface EasSource {
   readonly eas: string;
   /** Address of `QSCFactory`. */
   readonly factory: string;
-  /** The chain's time, in Unix seconds. */
+  /** The chain's current time, in Unix seconds. */
   readonly now: number;
   call(to: string, data: string): Promise<string>;
-  /** Asks an index's `/api/attestations`; absent: no later steps, forks or consents are found. */
+  /**
+   * Queries an indexer's `/api/attestations` route. Without it, later trace steps, forks and consents cannot be found.
+   */
   readonly list?: ((query: string) => Promise<EasAttestationPage>) | undefined;
 }
 
-/** A record that counts, with the records around it. */
+/** A valid EAS attestation, together with the attestations that relate to it. */
 export interface Examined {
   readonly attestation: EasAttestation;
   readonly trace?: Branch;
-  /** The subject's consents that are in force. */
+  /** The consents given by the attestation's subject that are currently in force. */
   readonly consents: readonly EasAttestation[];
-  /** True if it needs a consent, and has none. */
+  /** True if the attestation requires its subject's consent and has none in force. */
   readonly isWithheld: boolean;
-  /** The index's list of steps or consents: `cut` after 100, or `behind` the chain. */
+  /**
+   * How complete the indexer's list of trace steps or consents is:
+   * - `whole`: no entries are known to be missing.
+   * - `cut`: the list was truncated after 100 entries.
+   * - `behind`: the indexer is unavailable or lags behind the chain.
+   */
   readonly listing: "whole" | "cut" | "behind";
 }
 
-/** Reads records from the chain, each once. An index only suggests ids, so it can hide a record but not forge one. */
+/**
+ * Reads EAS attestations from the chain and caches them. An indexer is used only to discover attestation IDs, so it can
+ * hide an attestation but cannot forge one.
+ */
 export class EasReader {
   private readonly responses = new Map<string, Promise<string>>();
 
@@ -48,7 +61,10 @@ export class EasReader {
     return validUntil > this.source.now;
   }
 
-  /** Has `send` register a kind's schema, unless anybody has done so before or meanwhile. */
+  /**
+   * Registers the EAS schema for a kind of attestation by calling `send`, unless the schema is already registered. A
+   * failure of `send` is ignored if someone else registered the schema in the meantime.
+   */
   async register(
     kind: AttestationKind,
     send: (call: Record<"to" | "data", string>) => Promise<unknown>,
@@ -64,7 +80,11 @@ export class EasReader {
     });
   }
 
-  /** Returns all that a record refers to, the oldest first, and itself; undefined if one does not follow the one before. */
+  /**
+   * Follows an attestation's references backwards, and returns the whole chain, from the oldest attestation to this
+   * one. Returns `undefined` if an attestation in the chain is missing or is not a valid successor of the one it refers
+   * to, or if the chain is too long.
+   */
   async lineOf(attestation: EasAttestation): Promise<readonly [EasAttestation, ...EasAttestation[]] | undefined> {
     const line: [EasAttestation, ...EasAttestation[]] = [attestation];
     while (line[0].refersTo !== undefined) {
@@ -76,7 +96,12 @@ export class EasReader {
     return line;
   }
 
-  /** Examines a record; a consent's id leads to its record. `stray` is a step or consent that does not follow what it refers to. */
+  /**
+   * Loads an attestation together with its trace or consents. If `uid` identifies a consent, the attestation that it
+   * consents to is examined instead.
+   * @returns The result, `unknown` if no such attestation is found, or `stray` for a trace step or consent that is not
+   * a valid successor of the attestation it refers to.
+   */
   async examine(uid: string): Promise<Examined | "unknown" | "stray"> {
     const asked = await this.attestation(uid);
     if (asked === undefined) return "unknown";
@@ -96,7 +121,10 @@ export class EasReader {
     return { attestation: first, consents, isWithheld: consents.length === 0, listing };
   }
 
-  /** Reads the records that the index lists, and adds those that it should list. */
+  /**
+   * Reads from the chain the attestations that the indexer lists for `query`, and adds any of the `known` attestations
+   * that the indexer omitted.
+   */
   private async listed(query: string, known: readonly EasAttestation[]) {
     const page = await this.source
       .list?.(`${query}&order=oldest&limit=${MAX_LISTED}`)

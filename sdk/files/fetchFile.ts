@@ -2,22 +2,28 @@ import { BLOCK_BYTES, digestOf, isRoot, leavesOf, rootOf, type FileId } from "..
 import { bytesToHex } from "../../protocol/hex";
 import { ServerError } from "../site/server";
 
-/** Time that a host has for one block; it gains a millisecond for each so many bytes that arrive, since a phone may be slow. */
+/**
+ * The timeout for downloading one block from a file server, in milliseconds. To allow for slow mobile connections, it
+ * is extended by one millisecond for every `BYTES_PER_MS` bytes received.
+ */
 const [BLOCK_MS, BYTES_PER_MS] = [10_000, 20];
-/** Enough for the root of the largest file. */
+/** The size limit for an IPFS root block, in bytes. It is enough for the root of the largest allowed file. */
 const ROOT_BYTES = 8_192;
 
 export interface FileServers {
-  /** Origins without a path, in the order in which they are asked. */
+  /** The origins of the file servers, without a path, in the order in which they are tried. */
   readonly origins: readonly string[];
   readonly signal?: AbortSignal;
   readonly blockMs?: number;
 }
 
 /**
- * Downloads a file from trustless gateways, and checks each block. Throws ServerError: `BLOCKED` if a host says so and
- * none gives it, `FILE_MISSING` if none gives it, `WRONG_SIZE` if it has another size or layout. A block that is longer than its size
- * is not read to its end, so it counts as missing.
+ * Downloads a file from IPFS trustless gateways, and verifies each block against its CID. A block that exceeds its
+ * expected size is not read to the end, so it counts as missing.
+ * @throws `ServerError` with one of these codes:
+ * - `BLOCKED` if no server provides a block and at least one reports it as blocked.
+ * - `FILE_MISSING` if no server provides a block.
+ * - `WRONG_SIZE` if the file's size or block layout is not the expected one.
  */
 export async function fetchFile(servers: FileServers, { cid, size }: FileId): Promise<Uint8Array> {
   const wrong = new ServerError("WRONG_SIZE");
@@ -40,14 +46,20 @@ export async function fetchFile(servers: FileServers, { cid, size }: FileId): Pr
   return file;
 }
 
-/** Downloads a file of one block whose size nothing names, such as an item's metadata. Throws as `fetchFile`. */
+/**
+ * Downloads a single-block file whose size is not known in advance, such as an item's metadata. It throws the same
+ * errors as `fetchFile`.
+ */
 export const fetchBlock = (servers: FileServers, cid: string, maxBytes: number): Promise<Uint8Array> =>
   fromAny([...servers.origins], servers, cid, maxBytes);
 
 const sha256 = async (bytes: Uint8Array): Promise<string> =>
   bytesToHex(new Uint8Array(await crypto.subtle.digest("SHA-256", bytes as Uint8Array<ArrayBuffer>)));
 
-/** Moves the host that answers to the front of `origins`, so that a silent one costs its time once for a file. */
+/**
+ * Downloads a block from the first server that returns the correct bytes. That server is moved to the front of
+ * `origins`, so that an unresponsive server causes only one timeout per file.
+ */
 async function fromAny(origins: string[], servers: FileServers, cid: string, max: number): Promise<Uint8Array> {
   let code = "FILE_MISSING";
   for (const [at, origin] of origins.entries()) {
@@ -62,7 +74,10 @@ async function fromAny(origins: string[], servers: FileServers, cid: string, max
   throw new ServerError(code);
 }
 
-/** Reads an answer of at most `max` bytes. Returns its status if that is not 200; undefined if it is longer. */
+/**
+ * Fetches a URL and returns a response body of at most `max` bytes. Returns the HTTP status instead if it is not 200,
+ * or `undefined` if the body is longer.
+ */
 export async function readAtMost(
   url: string,
   max: number,
@@ -74,7 +89,7 @@ export async function readAtMost(
   let timer = setTimeout(end, blockMs);
   signal?.addEventListener("abort", end);
   try {
-    // A redirect would lead to an address that the host chooses.
+    // Do not follow redirects, because they would let the file server direct the request to any address.
     const { status, body } = await fetch(url, { signal: ended.signal, redirect: "error" });
     if (status !== 200 || body === null) return status;
     const [reader, bytes] = [body.getReader(), new Uint8Array(max)];

@@ -7,13 +7,16 @@ type Bytes = Uint8Array<ArrayBuffer>;
 
 const bytesOf = (text: string): Bytes => Uint8Array.from(new TextEncoder().encode(text));
 
-/** The first bytes of each private file. */
+/** The magic bytes at the start of every private file. */
 export const PRIVATE_MARK = bytesOf("COSPRIV1");
 const HEADER_BYTES = PRIVATE_MARK.length + 32;
 const NAME_BYTES = 255;
-/** Most bytes by which a private file is longer than its content: header, name, and the cipher's tag. */
+/**
+ * The maximum number of bytes that encryption adds to a file's content, for the header, the file name and the
+ * authentication tag.
+ */
 export const MAX_ADDED_BYTES = HEADER_BYTES + 1 + NAME_BYTES + 16;
-/** A key encrypts one text only, so the nonce need not vary. */
+/** The AES-GCM parameters. A constant nonce is safe here, because each key encrypts only one plaintext. */
 const CIPHER = { name: "AES-GCM", iv: new Uint8Array(12) };
 
 export interface NamedFile {
@@ -35,13 +38,14 @@ function joined(...parts: readonly Uint8Array[]): Bytes {
 
 export const isPrivate = (start: Uint8Array): boolean => PRIVATE_MARK.every((byte, at) => start[at] === byte);
 
-/** Derives the key of a private file, as 0x hex. It opens no other file. */
+/** Derives the encryption key of a private file, as 0x-prefixed hex. The key cannot decrypt any other file. */
 export const fileKeyOf = async (material: string, file: Uint8Array): Promise<string> =>
   bytesToHex(await derive(material, "key", file.slice(PRIVATE_MARK.length, HEADER_BYTES)));
 
 /**
- * Encrypts a file with the end of its name. The same owner, name and content give the same bytes.
- * @param material The owner's private key, or a wallet's compact signature. As 0x hex.
+ * Encrypts a file's content together with its name, of which only the last 255 bytes are kept. Encryption is
+ * deterministic, so the same owner, name and content always produce the same bytes.
+ * @param material The owner's private key, or a wallet's compact signature, as 0x-prefixed hex.
  */
 export async function encryptFile(material: string, { name, content }: NamedFile): Promise<Uint8Array> {
   const named = bytesOf(name).slice(-NAME_BYTES);
@@ -52,7 +56,9 @@ export async function encryptFile(material: string, { name, content }: NamedFile
   return joined(header, new Uint8Array(await crypto.subtle.encrypt(CIPHER, key, plain)));
 }
 
-/** Decrypts a private file; undefined if it is none, or the key is another's. */
+/**
+ * Decrypts a private file. Returns `undefined` if the data is not a private file, or if the key does not decrypt it.
+ */
 export async function decryptFile(key: string, file: Uint8Array): Promise<NamedFile | undefined> {
   if (!isPrivate(file)) return undefined;
   const opening = crypto.subtle.decrypt(CIPHER, await cipherKey(key), file.subarray(HEADER_BYTES) as Bytes);

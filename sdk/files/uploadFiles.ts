@@ -3,7 +3,10 @@ import { fileIdOf } from "../../protocol/files/blocks";
 import { pause } from "../chain/pause";
 import { ServerError } from "../site/server";
 
-/** Failures that pass: the host's endpoint may lack the newest block, and its index the newest drop. */
+/**
+ * The error codes that can be temporary, so the upload is retried. `NOT_NAMED` and `OVER_PLEDGE` are included because
+ * the file server's RPC endpoint may not have the latest block yet, and its indexer may not have seen the latest unpin.
+ */
 const PASSING = [
   "NOT_NAMED",
   "OVER_PLEDGE",
@@ -14,19 +17,24 @@ const PASSING = [
   "RATE_LIMITED",
 ];
 const PAUSES_MS = [500, 1_000, 2_000, 4_000, 8_000];
-/** Characters of a refusal that are read. */
+/** The number of characters of a response body after which reading stops. */
 const REJECTION_LENGTH = 1_024;
 
 export interface UploadOptions {
   readonly signal?: AbortSignal;
-  /** Pauses before each further attempt at a file; default: five, of 15 seconds together. */
+  /**
+   * The delay before each retry of a file, in milliseconds. The default is five retries with about 15 seconds of delay
+   * in total.
+   */
   readonly pausesMs?: readonly number[];
 }
 
 /**
- * Uploads files to a host in their order, after the transaction that names the first one was mined: a scene before its
- * models, metadata before model and picture. Throws ServerError, with the host's words as its cause: `NOT_NAMED`,
- * `OVER_PLEDGE`, `WRONG_BYTES`, `BLOCKED`, `FULL`, `BUSY`, `RATE_LIMITED`, or a code that ends in `_SILENT`.
+ * Uploads files to a file server in the given order. Call it after the transaction that references the first file has
+ * been mined. A file must come before the files that it references, so pass a scene before its models, and metadata
+ * before its model and picture.
+ * @throws `ServerError` with the code `NOT_NAMED`, `OVER_PLEDGE`, `WRONG_BYTES`, `BLOCKED`, `FULL`, `BUSY` or
+ * `RATE_LIMITED`, or a code that ends in `_UNAVAILABLE`. Its `cause` is the file server's message.
  */
 export async function uploadFiles(
   origin: string,
@@ -67,7 +75,7 @@ async function put(url: string, file: Uint8Array, signal: AbortSignal): Promise<
   }
 }
 
-/** Reads the start of an answer, which may be endless. */
+/** Reads only the beginning of a response body, because an untrusted server could send an endless one. */
 async function startOf({ body }: Response): Promise<string> {
   let text = "";
   for (const reader = body?.getReader(); reader !== undefined && text.length < REJECTION_LENGTH;) {

@@ -2,7 +2,10 @@ import { concat, getBytes, hexlify, keccak256, randomBytes } from "ethers";
 import { SdkError } from "../errors";
 import type { GameBoard } from "./gameBoard";
 
-/** Strengths of the thieves by their places: the usual crew, and those of the items 1 (Giant) and 2 (Twins). */
+/**
+ * The strength of each thief by position, for each crew: the default crew, the crew of item 1 (Giant), and the crew of
+ * item 2 (Twins).
+ */
 export const CREWS = [
   [1, 2, 3, 4, 5, 6, 7],
   [1, 2, 3, 4, 5, 5, 8],
@@ -10,33 +13,33 @@ export const CREWS = [
 ] as const;
 const PLAYERS = [0, 1] as const;
 const PLACES = [0, 1, 2, 3, 4, 5, 6] as const;
-/** A score above this wins at once. */
+/** Half of the total loot. A player whose score exceeds this wins immediately. */
 export const HALF_THE_LOOT = 14;
 
 export interface HeistPlayer {
   /** Index into `CREWS`. */
   readonly crew: number;
-  /** Places of the thieves who have not been sent. */
+  /** The crew positions of the thieves who have not been sent to a safe yet. */
   readonly thieves: readonly number[];
   readonly score: number;
-  /** Strength of the thief at the last safe; 0 before the first. */
+  /** The strength of the thief that the player sent to the previous safe, or 0 in the first round. */
   readonly last: number;
-  /** Undefined before the player has chosen in this round. */
+  /** The player's commitment for this round, or `undefined` if the player has not chosen yet. */
   readonly commitment: string | undefined;
   readonly hasOpened: boolean;
 }
 
 export interface HeistView {
   readonly players: readonly HeistPlayer[];
-  /** Values of the safes that come later. */
+  /** The values of the safes that remain for later rounds. */
   readonly safes: readonly number[];
-  /** Value of the present safe, with that of ties before it. */
+  /** The value of the current safe, plus any loot carried over from tied rounds. */
   readonly loot: number;
   /** The players who missed the deadline or resigned, which ended the game. */
   readonly late: readonly number[];
 }
 
-/** A thief's place, from 0 to 6. */
+/** A thief's position in the crew, from 0 to 6. */
 export type HeistChoice = number;
 
 const placesIn = (bits = 0): number[] => PLACES.filter((place) => (bits >> place) & 1);

@@ -7,7 +7,7 @@ const HEAD_BYTES = 9;
 const HASH_BYTES = 32;
 export const FACES = [1, 2, 3, 4, 5, 6] as const;
 
-/** The claim that at least `quantity` of all dice show `face`. */
+/** A bid, which claims that at least `quantity` of all players' dice show `face`. */
 export interface LiarsDiceBid {
   readonly quantity: number;
   readonly face: number;
@@ -17,24 +17,33 @@ export type LiarsDiceChoice = LiarsDiceBid | "doubt";
 
 export interface LiarsDiceView {
   /**
-   * `commit`: all commit to secrets. `mix`: all mix them into the dice. `bid`: players bid in turns. `show`: all show
-   * after a doubt.
+   * The current phase of the round:
+   * - `commit`: every player commits to a secret.
+   * - `mix`: every player reveals the preimage of their commitment, and these values together randomize the dice.
+   * - `bid`: the players take turns bidding.
+   * - `show`: every player reveals their dice after a bid is challenged.
+   * - `over`: the game has ended.
    */
   readonly phase: (typeof PHASES)[number];
-  /** Number of the round, from 0. */
+  /** The round number, counted from 0. */
   readonly round: number;
-  /** Number of dice by player; a player without dice is out. */
+  /** The number of dice that each player has. A player with no dice is eliminated. */
   readonly dice: readonly number[];
-  /** The player who bids next; after a doubt, the player who doubted. */
+  /** The player who bids next. After a challenge, it is the player who challenged. */
   readonly turn: number;
   readonly bid: (LiarsDiceBid & { readonly bidder: number }) | undefined;
-  /** Number of dice shown so far with the bid's face. */
+  /** The number of dice revealed so far that show the face of the challenged bid. */
   readonly found: number;
-  /** The players who have moved, in phases in which all move. */
+  /**
+   * The players who have already moved in the current phase. It applies to the phases in which every player must move.
+   */
   readonly moved: readonly number[];
-  /** Each player's commitment; replaced by its preimage when the player mixes. */
+  /** Each player's commitment. It is replaced by its preimage when the player moves in the `mix` phase. */
   readonly hashes: readonly string[];
-  /** The last doubted bid with all dice; undefined before the first one, and from the next doubt until all have shown. */
+  /**
+   * The most recently challenged bid, with all players' dice. It is `undefined` before the first challenge, and from
+   * each new challenge until all players have revealed their dice.
+   */
   readonly showdown: LiarsDiceShowdown | undefined;
 }
 
@@ -109,8 +118,8 @@ export const liarsDice: GameBoard<LiarsDiceView, LiarsDiceChoice> = {
 };
 
 /**
- * Returns a player's dice; undefined before all have mixed, for a player without dice, or if the player committed on
- * another device.
+ * Computes a player's dice from their secret. Returns `undefined` before the `mix` phase is complete, if the player has
+ * no dice left, or if the player committed on another device.
  */
 export async function ownDice(
   view: LiarsDiceView,
@@ -144,16 +153,22 @@ async function commit(view: LiarsDiceView, player: number, secrets: Secrets): Pr
   return commitment;
 }
 
-/** Returns a player's secret of this round; undefined if the player has none or committed on another device. */
+/**
+ * Returns a player's secret for the current round, or `undefined` if the player has not committed or committed on
+ * another device.
+ */
 export async function ownSecret(view: LiarsDiceView, player: number, secrets: Secrets): Promise<string | undefined> {
   const hash = view.hashes[player];
   if (hash === undefined || hash === ZeroHash) return undefined;
-  // Secrets are stored under the commitment, which its preimage replaces in the state.
+  // Secrets are stored under their commitment. After mixing, the state holds its preimage, so hash that again.
   const isMixed = view.phase === "mix" ? view.moved.includes(player) : view.phase !== "commit";
   return secrets.find(isMixed ? bound(hash, view, player) : hash);
 }
 
-/** Hashes a value with round and player, so that no other player can reveal a copied commitment. */
+/**
+ * Hashes a value together with the round and the player number, so that a player who copies someone else's commitment
+ * cannot reveal it.
+ */
 function bound(value: string, { round }: LiarsDiceView, player: number): string {
   return keccak256(concat([value, Uint8Array.of(round, player)]));
 }

@@ -2,7 +2,7 @@ import { concat, getBytes, hexlify, keccak256, randomBytes } from "ethers";
 import { SdkError } from "../errors";
 import type { GameBoard, Secrets } from "./gameBoard";
 
-/** Each hand beats the one before it, and rock beats scissors. The rules count them from 1. */
+/** The three hands. Each beats the one before it, and rock beats scissors. The rules contract numbers them from 1. */
 export const HANDS = ["rock", "paper", "scissors"] as const;
 const PLAYERS = [0, 1] as const;
 const HEAD_BYTES = 7;
@@ -11,23 +11,26 @@ const HASH_BYTES = 32;
 export type RockPaperScissorsChoice = (typeof HANDS)[number];
 
 export interface RockPaperScissorsView {
-  /** Most rounds of the game. */
+  /** The maximum number of rounds in the game. */
   readonly rounds: number;
   readonly played: number;
-  /** Rounds won, by player. */
+  /** The number of rounds that each player has won. */
   readonly wins: readonly number[];
-  /** Each player's commitment in this round; undefined before the player has chosen. */
+  /** Each player's commitment in the current round, or `undefined` for a player who has not chosen yet. */
   readonly commitments: readonly (string | undefined)[];
-  /** Each player's choice, once revealed in this round; when both have revealed, the next round begins. */
+  /**
+   * Each player's choice in the current round, or `undefined` until it is revealed. The next round begins as soon as
+   * both players have revealed.
+   */
   readonly choices: readonly (RockPaperScissorsChoice | undefined)[];
   /** The players who missed the deadline or resigned, which ended the game. */
   readonly late: readonly number[];
 }
 
 export interface RockPaperScissorsRound {
-  /** Undefined for a draw. */
+  /** The player who won the round, or `undefined` for a draw. */
   readonly winner: number | undefined;
-  /** Choices by player; undefined if the earlier view showed neither. */
+  /** Each player's choice, or `undefined` if the earlier view contained neither choice. */
   readonly choices: readonly RockPaperScissorsChoice[] | undefined;
 }
 
@@ -86,7 +89,10 @@ export const rockPaperScissors: GameBoard<RockPaperScissorsView, RockPaperScisso
   },
 };
 
-/** Returns a player's choice in this round; undefined before the choice, or if it was made on another device. */
+/**
+ * Returns a player's choice in the current round from their stored secret. Returns `undefined` if the player has not
+ * chosen yet, or chose on another device.
+ */
 export async function ownChoice(
   view: RockPaperScissorsView,
   player: number,
@@ -97,8 +103,10 @@ export async function ownChoice(
 }
 
 /**
- * Returns the round that ended between two views; undefined if none or several did. The later view does not contain it,
- * so one choice must be in `before`, revealed there or filled in by the caller; the other one follows from the winner.
+ * Reconstructs the round that ended between two views. Returns `undefined` unless exactly one round ended.
+ *
+ * The later view no longer contains that round's choices. To recover them, `before` must contain one choice, either
+ * revealed in the game or filled in by the caller. The other choice is deduced from the winner.
  */
 export function endedRound(
   before: RockPaperScissorsView,

@@ -5,7 +5,7 @@ import { FACES, liarsDice, ownDice, type LiarsDiceChoice, type LiarsDiceView } f
 import { rockPaperScissors, type RockPaperScissorsChoice, type RockPaperScissorsView } from "./rockPaperScissors";
 import { lineIn, ticTacToe, type TicTacToeChoice, type TicTacToeView } from "./ticTacToe";
 
-/** The middle and the corners, on which most lines meet. */
+/** The center and corner cells, which are part of the most winning lines. */
 const GOOD_CELLS: readonly number[] = [0, 2, 4, 6, 8];
 
 /**

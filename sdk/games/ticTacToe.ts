@@ -17,9 +17,12 @@ const LINES = [
 type Line = readonly [number, number, number];
 
 export interface TicTacToeView {
-  /** Nine cells, row by row, with the player who marked each. Player 0 begins. */
+  /**
+   * The nine cells, row by row. Each holds the number of the player who marked it, or `undefined` if it is empty.
+   * Player 0 moves first.
+   */
   readonly cells: readonly (number | undefined)[];
-  /** The cells of the winning line; the first if one move completes two. */
+  /** The cells of the winning line, if any. If one move completes two lines, this is the first of them. */
   readonly line: Line | undefined;
   /** The player who missed the deadline, or resigned. */
   readonly late: number | undefined;
@@ -34,7 +37,7 @@ export type TicTacToeChoice = number;
  */
 export const ticTacToe: GameBoard<TicTacToeView, TicTacToeChoice> = {
   read(state) {
-    // The cells of player 0, those of player 1, then the player who was late, counted from 1.
+    // From the lowest bit: player 0's cells, player 1's cells, and the timed-out player's number plus 1 (0 if none).
     const bits = state.reduce((value, byte) => value * 256 + byte, 0);
     const cells = Array.from({ length: CELLS }, (_, cell) =>
       [0, 1].find((player) => ((bits >> (player * CELLS)) & ALL_CELLS & (1 << cell)) !== 0),

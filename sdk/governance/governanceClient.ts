@@ -27,7 +27,7 @@ import type { KnownErrors, PreparedCall } from "../chain/preparedCall";
 import type { GovernorRules, Grant, Proposal, ProposalStatus, VotingPower } from "./governanceTypes";
 
 const GUARDIAN_ROLE = 2;
-/** The state `active`, in the bitmap of the error `GovernorUnexpectedProposalState`. */
+/** The bitmap of expected states in a `GovernorUnexpectedProposalState` error, with only the `active` state set. */
 const ACTIVE_BITMAP = toBeHex(1 << PROPOSAL_STATES.indexOf("active"), 32);
 
 const ERRORS: KnownErrors = {

@@ -6,13 +6,16 @@ const BYTES = 64;
 const S_AT = 32;
 const PARITY_BIT = 0x80;
 
-/** A signature as 64 bytes `r ‖ s` and the parity that selects the key. */
+/** An ECDSA signature split into its 64 bytes `r ‖ s` and the y-parity that is needed to recover the public key. */
 export interface SplitSignature {
   readonly rs: Uint8Array;
   readonly parity: 0 | 1;
 }
 
-/** Encodes a signature by EIP-2098: the parity is stored in the highest bit of `s`, which a low `s` leaves free. */
+/**
+ * Encodes a signature in the compact format of EIP-2098. The y-parity is stored in the highest bit of `s`, which is
+ * always zero in a low `s` value.
+ */
 export function joinSignature(rs: Uint8Array, parity: number): string {
   const joined = rs.slice();
   if (parity === 1) joined[S_AT] = (joined[S_AT] as number) | PARITY_BIT;
@@ -20,7 +23,8 @@ export function joinSignature(rs: Uint8Array, parity: number): string {
 }
 
 /**
- * Decodes an EIP-2098 signature; undefined if it is not 64 bytes long or its `s` is high, as the contracts refuse both.
+ * Decodes a compact signature (EIP-2098). Returns `undefined` if it is not 64 bytes long or has a high `s` value,
+ * because the contracts reject such signatures.
  */
 export function splitSignature(signature: string): SplitSignature | undefined {
   const rs = bytesOf(signature);
@@ -31,8 +35,8 @@ export function splitSignature(signature: string): SplitSignature | undefined {
 }
 
 /**
- * Returns the address of a 65-byte public key in lower case. Faster than ethers' `computeAddress`, which decompresses
- * every key first.
+ * Returns the lowercase address of a 65-byte uncompressed public key. This is faster than `computeAddress` in ethers,
+ * which decompresses every key first.
  */
 export function addressOfKey(publicKey: Uint8Array): string {
   return `0x${keccak256(publicKey.subarray(1)).slice(-40)}`;

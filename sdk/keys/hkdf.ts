@@ -1,4 +1,4 @@
-/** Derives bytes from a secret by HKDF-SHA-256, with the label as its info. */
+/** Derives `length` bytes from a secret with HKDF-SHA-256, using `label` as the `info` parameter. */
 export async function hkdf(
   secret: Uint8Array,
   label: string,

@@ -44,7 +44,8 @@ function native(secp256k1: Secp256k1): Signatures {
  */
 export function nodeSignatures(): Signatures {
   try {
-    // Requires the native part by name: without it the package falls back to code slower than noble's.
+    // Load the native binding directly. If it is missing, the package's main entry falls back to code slower than
+    // noble.
     const secp256k1 = createRequire(__filename)("secp256k1/bindings.js") as Secp256k1;
     return native(secp256k1);
   } catch {

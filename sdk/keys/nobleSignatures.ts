@@ -19,7 +19,10 @@ export const nobleSignatures: Signatures = {
   recover: recoverByNoble,
 };
 
-/** Recovers a lowercase address; undefined for a signature that the contracts refuse. */
+/**
+ * Recovers the signer of a digest as a lowercase address. Returns `undefined` for a signature that the contracts would
+ * reject.
+ */
 export function recoverByNoble(digest: string, signature: string): string | undefined {
   const split = splitSignature(signature);
   if (split === undefined) return undefined;

@@ -8,7 +8,7 @@ import { hkdf } from "./hkdf";
 const LABEL = "cos-gamenet/layer2/1";
 const ENTROPY_BYTES = 16;
 const PRF_BYTES = 32;
-/** Path of a wallet's first account (BIP-44). */
+/** The BIP-44 derivation path of a wallet's first Ethereum account. */
 const PATH = "m/44'/60'/0'/0/0";
 
 /**
@@ -51,6 +51,6 @@ export async function keyOfWords(words: string): Promise<string> {
   const phrase = words.trim().toLowerCase().split(/\s+/).join(" ");
   if (!validateMnemonic(phrase, wordlist)) throw new SdkError("BAD_WORDS");
   const { privateKey } = HDKey.fromMasterSeed(await mnemonicToSeedWebcrypto(phrase)).derive(PATH);
-  // Always present: only neutered keys have no private key.
+  // The private key is always present, because only public-only (neutered) HD keys lack one.
   return bytesToHex(privateKey as Uint8Array);
 }

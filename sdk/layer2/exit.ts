@@ -11,7 +11,7 @@ import type { LeafNamed } from "./sequencerApi";
  */
 export type Exit = LeafNamed<"Exit">;
 
-/** Bytes of an exit's leaf in hex, by which the vault knows it. */
+/** Returns the encoded state leaf of a withdrawal as hex. The vault identifies the withdrawal by these bytes. */
 export function exitBytes(exit: Exit): string {
   return hexlify(encodeLeaf({ ...exit, owner: getBytes(exit.owner), receiver: getBytes(exit.receiver) }));
 }

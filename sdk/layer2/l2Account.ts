@@ -525,7 +525,10 @@ export class L2Account {
     return this.queue.runExclusive(async () => (await this.sender.signNext(transaction, expected)).signed);
   }
 
-  /** Sends a transaction that names a slot, which is looked up after all earlier calls: they may fill or empty it. */
+  /**
+   * Sends a transaction that refers to a session key slot. The slot is looked up only after all earlier calls have
+   * finished, because they may fill or clear it.
+   */
   private sendWithSlot(
     build: (account: LeafOf<"Account">) => Transaction,
     expected: LeafContext = {},
@@ -535,7 +538,10 @@ export class L2Account {
     );
   }
 
-  /** Sends a transaction that names an owner. A name is resolved in the call's turn, so that the calls keep their order. */
+  /**
+   * Sends a transaction that refers to an owner, given as an address or name. The name is resolved inside the queue, so
+   * that transactions are sent in the order of the calls.
+   */
   private sendTo(owner: string, build: (address: Uint8Array) => readonly [Transaction, LeafContext]): Promise<Receipt> {
     return this.queue.runExclusive(async () => {
       const address = getBytes(await addressOf(owner, this.sequencer.names));
@@ -543,7 +549,10 @@ export class L2Account {
     });
   }
 
-  /** Submits a transaction that creates a leaf. `build` gets the addresses of `accounts`, joined. */
+  /**
+   * Submits a transaction that creates a state leaf, and returns the leaf's index along with the receipt. `build`
+   * receives the resolved addresses of `accounts`, concatenated.
+   */
   private create(accounts: readonly string[], build: (addresses: Uint8Array) => Transaction, expected: LeafContext) {
     return this.queue.runExclusive(async () => {
       const owners = await Promise.all(accounts.map((account) => addressOf(account, this.sequencer.names)));
@@ -556,14 +565,21 @@ export class L2Account {
   }
 }
 
-/** Slot of a key that the account must have. */
+/**
+ * Returns the slot of one of the account's session keys.
+ * @throws `NOT_A_SIGNER` if the account does not have the key.
+ */
 function slotOf(account: LeafOf<"Account">, key: string): number {
   const slot = keySlot(account, key);
   if (slot === 0) throw new SdkError("NOT_A_SIGNER", { context: { key } });
   return slot;
 }
 
-/** Slot for a grant that ends no other key: an expired one may still play at its seats. */
+/**
+ * Chooses a slot for a session key without replacing a different key. Expired keys are not replaced either, because
+ * they can still make moves in their existing seats.
+ * @throws `NO_FREE_SLOT` if all slots hold other keys.
+ */
 function slotFor(account: LeafOf<"Account">, key: string): number {
   const slot = keySlot(account, key) || keySlot(account, ZeroAddress) || account.keys.length + 1;
   if (slot > MAX_KEYS)
@@ -571,7 +587,10 @@ function slotFor(account: LeafOf<"Account">, key: string): number {
   return slot;
 }
 
-/** Throws AMOUNT_NOT_PAYABLE for an amount with more digits than a transfer carries. */
+/**
+ * Returns `amount` unchanged if a transfer can encode it exactly.
+ * @throws `AMOUNT_NOT_PAYABLE` if it has too many significant digits.
+ */
 function exact(amount: bigint): bigint {
   const nearest = payable(amount);
   if (nearest !== amount) throw new SdkError("AMOUNT_NOT_PAYABLE", { context: { amount, nearest } });

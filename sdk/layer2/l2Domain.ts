@@ -10,16 +10,16 @@ export interface L2Venue {
   readonly rollup: string;
 }
 
-/** EIP-712 domain of a rollup's transactions. Source: contracts/layer2/DESIGN.md. */
+/** Returns the EIP-712 domain for a rollup's transactions, as specified in contracts/layer2/DESIGN.md. */
 export function l2Domain({ chainId, rollup }: L2Venue): TypedDataDomain {
   return { name: "COS GameNet", version: "1", chainId, verifyingContract: rollup };
 }
 
 export const hashing: Pick<LedgerCrypto, "keccak256"> = { keccak256: (bytes) => getBytes(keccak256(bytes)) };
 
-/** Digests of the transactions of one rollup. */
+/** Creates an object that computes the EIP-712 digests of one rollup's transactions. */
 export function l2Digests(venue: L2Venue): TransactionDigests {
   const separator = getBytes(TypedDataEncoder.hashDomain(l2Domain(venue)));
-  // Digests need no recovery of signers.
+  // Computing digests never recovers a signer, so `recover` is a stub.
   return new TransactionDigests({ ...hashing, recover: () => undefined }, separator);
 }

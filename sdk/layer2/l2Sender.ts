@@ -13,7 +13,9 @@ import { leafContextFor } from "./leafContextFor";
 import type { L2Signer } from "./l2Signer";
 import type { SequencerApi, Receipt } from "./sequencerApi";
 
-/** The signer of a transaction, with its slot. */
+/**
+ * The account and nonce that a transaction is signed with, plus the signer's key slot. Slot 0 is the account's owner.
+ */
 interface SignedAs extends SignerAccount {
   readonly slot: number;
 }
@@ -21,15 +23,18 @@ interface SignedAs extends SignerAccount {
 const ACCOUNT = "account";
 
 /**
- * Signs and submits an account's transactions, so that a sequencer's lie cannot have both a transaction and its
- * replacement executed. Its caller waits for each call before the next.
+ * Signs and submits one account's transactions. It tracks nonces so that a dishonest sequencer cannot get both a
+ * transaction and its retry executed. Calls must not overlap, so wait for each one to finish before making the next.
  */
 export class L2Sender {
-  /** Cache of leaves, as they were at their first use. */
+  /** A cache of state leaves by index. Each entry holds the leaf as it was when it was first read. */
   private readonly known = new Map<number, Leaf | undefined>();
-  /** The highest nonce of the account that was used in a signature, and its slot. */
+  /** The highest account nonce that this sender has signed, together with the key slot that it belongs to. */
   private highest: SignedAs | undefined;
-  /** The last signed transaction without an acknowledgement, by the seat or the account whose nonce it has. */
+  /**
+   * The last signed transaction that the sequencer has not acknowledged, for each nonce counter. A counter belongs
+   * either to a seat or to the account (see `counterOf`).
+   */
   private readonly open = new Map<string, SignedAs & { readonly hash: string }>();
 
   constructor(
@@ -38,7 +43,7 @@ export class L2Sender {
     private readonly signer: L2Signer,
   ) {}
 
-  /** Signs and submits. Throws as `L2Account.send`. */
+  /** Signs a transaction and submits it to the sequencer. It throws the same errors as `L2Account.send`. */
   async submit(
     transaction: Transaction,
     expected: LeafContext,
@@ -64,7 +69,12 @@ export class L2Sender {
     return { signed, signedAs, counter };
   }
 
-  /** Throws unless a signature for this nonce excludes all earlier ones that are not acknowledged. */
+  /**
+   * Checks that it is safe to sign with this nonce, which means that the new transaction and any earlier unacknowledged
+   * one cannot both be executed.
+   * @throws `NONCE_WENT_BACK` if a higher nonce was already signed, or `NONCE_MOVED` if an unacknowledged transaction
+   * has a different nonce or slot.
+   */
   private requireSafe(counter: string, { slot, nonce }: SignedAs): void {
     const { highest } = this;
     if (counter === ACCOUNT && highest?.slot === slot && nonce < highest.nonce) {
@@ -83,7 +93,7 @@ export class L2Sender {
       throw cause;
     });
     if (result !== undefined && "status" in result) return result;
-    // The cached leaves may have changed.
+    // The rejection may mean that the cached leaves are out of date.
     this.known.clear();
     throw new SdkError("L2_REJECTED", { context: { kind, ...result, ...named } });
   }
@@ -93,7 +103,10 @@ export class L2Sender {
     return encodeSigned({ transaction, signature: await this.signer.sign(transaction, leafContext, account) });
   }
 
-  /** Returns the signer with its next nonce. The session of a move or a leave must have been read just before. */
+  /**
+   * Returns the signer's account, key slot and next nonce. Moves and leaving a session use the seat's nonce, so for
+   * those the session must have been loaded into the cache just before.
+   */
   private async nextSigner(transaction: Transaction): Promise<SignedAs> {
     const { address } = this.signer;
     const cached = this.known.get(this.index);
@@ -111,7 +124,7 @@ export class L2Sender {
     return { ...signer, nonce: seat?.nonce ?? 0n };
   }
 
-  /** Reads the account anew. */
+  /** Fetches the account's current state leaf from the sequencer, and updates the cache. */
   async account(): Promise<LeafOf<"Account">> {
     const account = await this.sequencer.stateOf(this.index);
     if (account?.kind !== "Account") throw new SdkError("UNKNOWN_L2_ACCOUNT", { context: { account: this.index } });
@@ -120,7 +133,7 @@ export class L2Sender {
   }
 
   private async leafContext(transaction: Transaction, expected: LeafContext): Promise<LeafContext> {
-    // A session's seats change, and a cached item may have another holder.
+    // Always reload a session, whose seats change, and an item being bought, which may have changed hands.
     if ("session" in transaction) this.known.delete(transaction.session);
     if (transaction.kind === "ItemBuy") this.known.delete(transaction.item);
     for (let isFresh = false; ; isFresh = true) {
@@ -136,23 +149,29 @@ export class L2Sender {
   }
 }
 
-/** Names the nonce that a transaction uses: its seat's, or its signer's in the account. */
+/**
+ * Returns a key that identifies the nonce counter that a transaction uses. Moves and leaving a session use the seat's
+ * counter. All other transactions use the signer's counter in the account.
+ */
 function counterOf(transaction: Transaction, { opening }: LeafContext): string {
   if (transaction.kind === "SessionMove") return `${String(opening)} seat ${transaction.player}`;
   return transaction.kind === "SessionLeave" ? `${String(opening)} balance ${transaction.balance}` : ACCOUNT;
 }
 
-/** Slot from 1 of a key; 0 if the account does not have it. */
+/** Returns the slot of a session key, counted from 1, or 0 if the account does not have the key. */
 export function keySlot({ keys }: LeafOf<"Account">, key: string): number {
   return keys.findIndex(({ address }) => hexlify(address) === key.toLowerCase()) + 1;
 }
 
-/** Slot of a signer: 0 for the owner; undefined for a stranger. */
+/**
+ * Returns the key slot with which an address signs for the account. It is 0 for the owner, and `undefined` for an
+ * address that is neither the owner nor a session key.
+ */
 function signerSlot(account: LeafOf<"Account">, address: string): number | undefined {
   return hexlify(account.owner) === address.toLowerCase() ? 0 : keySlot(account, address) || undefined;
 }
 
-/** Compares two values of a field; bytes by content. */
+/** Compares two values of a leaf context field. Byte arrays are compared by content. */
 function equal(one: LeafContext[string] | undefined, other: LeafContext[string]): boolean {
   return one instanceof Uint8Array && other instanceof Uint8Array ? hexlify(one) === hexlify(other) : one === other;
 }

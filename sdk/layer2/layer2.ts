@@ -14,9 +14,16 @@ import { ASSET, RollupClient } from "./rollupClient";
 import { SequencerApi, type L2Holder, type L2Leaf } from "./sequencerApi";
 
 const POLL_MS = 1_000;
-/** A withdrawal takes seven days on live networks: its polls become rarer, down to this. */
+/**
+ * The longest interval between polls for a withdrawal, in milliseconds. A withdrawal takes seven days on live networks,
+ * so the polling backs off until it reaches this interval.
+ */
 const SLOWEST_POLL_MS = 60_000;
-/** Balances of an account by which a sequencer finds it. A stranger can hand over an account that has no room for more. */
+/**
+ * The number of balances per account that the sequencer takes into account when it looks up accounts. An account that
+ * already has this many is skipped, because an attacker can transfer an account with no room for more balances to any
+ * wallet.
+ */
 const RANKED_BALANCES = 16;
 
 /**
@@ -190,10 +197,11 @@ export class Layer2 {
       const fill = await this.contracts.fillOf(exit);
       if (fill.claimed || (isFillEnough && fill.payer !== undefined)) return;
       const proof = await this.sequencer.proof(await this.indexOf(exit), "final");
-      // The vault pays what the proof's leaf says: with these bytes, a claim that succeeds has paid this exit.
+      // The vault pays out according to the proven leaf, so if the bytes match, a successful claim pays this
+      // withdrawal.
       if (proof?.leaf === exitBytes(exit)) {
         return void (await this.contracts.claimExit(payer, proof).catch(async (error: unknown) => {
-          // Anyone can claim it, and may have been first.
+          // Anyone can claim a withdrawal, so ignore the error if someone else claimed it first.
           if (!(await this.contracts.fillOf(exit)).claimed) throw error;
         }));
       }
@@ -202,7 +210,7 @@ export class Layer2 {
     }
   }
 
-  /** Returns an exit's present leaf, which a rollback may have changed. */
+  /** Returns the current leaf index of a withdrawal, which may have changed after a rollback. */
   private async indexOf(exit: Exit): Promise<number> {
     const isIt = (leaf: L2Leaf | undefined): boolean => leaf?.kind === "Exit" && exitBytes(leaf) === exitBytes(exit);
     if (isIt(await this.sequencer.leaf(exit.index))) return exit.index;
@@ -211,7 +219,10 @@ export class Layer2 {
     return found.index;
   }
 
-  /** Returns the account that a first deposit has opened, among those that strangers may have opened meanwhile. */
+  /**
+   * Finds the account that a first deposit opened. It is identified by its balance, because anyone may have opened
+   * other accounts for the wallet in the meantime.
+   */
   private async creditedWith(wallet: Signer, asset: number, amount: bigint): Promise<L2Account> {
     const accounts = await this.sequencer.accountsOf((await wallet.getAddress()).toLowerCase());
     const found = accounts.find((account) => heldBy(account, asset) >= amount);
@@ -220,12 +231,17 @@ export class Layer2 {
   }
 }
 
-/** Amount of the balance that `L2Account.balance` returns. */
+/**
+ * Returns the amount in an account's first balance for an asset, which is the balance that `L2Account.balance` returns.
+ */
 function heldBy({ balances }: L2Holder, asset: number): bigint {
   return balances.find((balance) => balance.asset === asset)?.amount ?? 0n;
 }
 
-/** Returns the account's balance in an asset, and opens it if needed: a deposit without one opens a second account. */
+/**
+ * Returns the leaf index of the account's balance in an asset, and opens that balance if necessary. A deposit that does
+ * not specify a balance would open a second account.
+ */
 async function balanceOf(account: L2Account, asset: number): Promise<number> {
   const balance = await account.balance(asset);
   return balance?.index ?? ((await account.openBalance(asset)).leaves[0] as number);

@@ -5,10 +5,10 @@ import { SdkError } from "../errors";
 import type { SequencerApi } from "./sequencerApi";
 
 /**
- * Reads from the sequencer the content of the leaves that a transaction names. It is signed with the transaction, which
- * has no effect if the leaves differ at execution. Throws UNKNOWN_L2_LEAF if a leaf does not exist or is of another
- * kind.
- * @param known Cache of leaves; leaves read here are added.
+ * Fetches from the sequencer the contents of the state leaves that a transaction refers to. The signature covers these
+ * contents, so the transaction has no effect if the leaves are different when it is executed.
+ * @param known A cache of leaves by index. Leaves that this function fetches are added to it.
+ * @throws `UNKNOWN_L2_LEAF` if a leaf does not exist or is of the wrong kind.
  */
 export async function leafContextFor(
   sequencer: SequencerApi,

@@ -18,7 +18,7 @@ import type { LeafEvidence } from "./sequencerApi";
 import { exitBytes, type Exit } from "./exit";
 import { hashing } from "./l2Domain";
 
-/** An event of the vault that reports a new queue entry. */
+/** A `RollupVault` event that reports a new entry in the L1 queue. */
 type QueueEvent = Extract<ParsedLog<RollupVaultAbi>, { args: { entry: bigint } }>;
 
 /** The layer 2 asset IDs of BNB and COS. Other tokens get an ID when they are listed in the vault. */
@@ -272,7 +272,10 @@ export class RollupClient {
     await this.vault.write(owner, "withdraw", [token, await this.addressOf(to)]);
   }
 
-  /** Pays for a call of the vault that adds to the queue; returns the entry's number from its event. */
+  /**
+   * Calls a vault function that adds an entry to the L1 queue, and pays the entry fee. Returns the entry's number,
+   * which is read from the emitted event.
+   */
   private async enqueue<Name extends FunctionName<RollupVaultAbi>>(
     sender: Signer,
     method: Name,

@@ -19,7 +19,7 @@ const hex = z
   .refine(isHexBytes);
 const index = z.number().int().nonnegative();
 
-/** A key slot; without a key its `expiry` is 0. */
+/** One of an account's session key slots. The `expiry` of an empty slot is 0. */
 const KEY = z.object({
   address: hex,
   expiry: whole,
@@ -191,7 +191,7 @@ const SESSION = z.object({
  */
 export type L2Session = z.infer<typeof SESSION>;
 
-/** Parses a session that a socket has pushed; undefined if it is none. */
+/** Parses a session that was pushed over a WebSocket. Returns `undefined` if the value is not a valid session. */
 export const parseSession = (json: unknown): L2Session | undefined => SESSION.safeParse(json).data;
 
 const BATCH = z.object({
@@ -221,7 +221,7 @@ const INFO = z.object({
   chainId: whole,
   rollup: hex,
   mode: z.enum(["calldata", "blobs", "cheapest"]),
-  /** Highest stake of a fast table, by asset; 0 in any other. */
+  /** The maximum wager at a fast table, for each asset. The limit is 0 for assets that are not listed here. */
   fastStakes: z.array(z.object({ asset: index, stake: whole })),
   pending: z.object({ batch: whole, time: whole.optional(), nextLeaf: index, queue: whole, transactions: index }),
   sealed: whole,
@@ -235,9 +235,14 @@ const INFO = z.object({
  */
 export type L2Info = z.infer<typeof INFO>;
 
-/** Pages of a whole list: a quarter of a million exits or seats. */
+/**
+ * The maximum number of pages to fetch when reading a complete list. It allows for about 250,000 withdrawals or seats.
+ */
 const MAX_PAGES = 1_000;
-/** Pages of a list of items that are shown; strangers can add any number. */
+/**
+ * The number of pages of an item list that are loaded for display. A limit is needed because anyone can add any number
+ * of items to such a list.
+ */
 const FIRST_PAGES = 4;
 
 const FAILURE = z.object({ error: z.string(), message: z.string() });
@@ -452,7 +457,10 @@ export class SequencerApi {
     return about(await this.find(`/rollup/proofs/${leaf}?at=${at}`, PROOF), { index: leaf });
   }
 
-  /** Reads a list until its cursor ends or goes back. Throws SEQUENCER_FAILED if it goes on without end. */
+  /**
+   * Fetches every page of a list, until the cursor is missing or stops advancing.
+   * @throws `SEQUENCER_FAILED` if the list has not ended after `MAX_PAGES` pages.
+   */
   private async allPages<Page extends Pick<LeafPage, "next">>(path: string, form: z.ZodType<Page>): Promise<Page[]> {
     const pages: Page[] = [];
     for (let after = 0; pages.length < MAX_PAGES;) {
@@ -498,7 +506,10 @@ export class SequencerApi {
   }
 }
 
-/** Returns the items on the first pages of a list, and whether it ends there. */
+/**
+ * Returns the item leaves on the first few pages of a list in `rows`. `isComplete` is true if the list has no further
+ * pages.
+ */
 export async function firstItems(readPage: (after: number) => Promise<LeafPage>) {
   const rows: LeafNamed<"Item">[] = [];
   let after: number | undefined = 0;
@@ -510,7 +521,10 @@ export async function firstItems(readPage: (after: number) => Promise<LeafPage>)
   return { rows, isComplete: after === undefined };
 }
 
-/** Returns an answer; throws SEQUENCER_FAILED unless it has the values that were asked for. */
+/**
+ * Checks that a response is about what was requested, and returns it.
+ * @throws `SEQUENCER_FAILED` if any field in `asked` has a different value in the response.
+ */
 function about<Value extends object | undefined>(response: Value, asked: Partial<NonNullable<Value>>): Value {
   const isOther = ([name, value]: [string, unknown]): boolean => (response as Record<string, unknown>)[name] !== value;
   if (response === undefined || !Object.entries(asked).some(isOther)) return response;
@@ -522,7 +536,7 @@ function read<Value>(path: string, status: number, text: string, form: z.ZodType
   try {
     value = JSON.parse(text);
   } catch (cause) {
-    // The answer of a proxy in front of the sequencer, such as a rate limit.
+    // An error that is not JSON comes from a proxy in front of the sequencer, for example from its rate limiter.
     if (status !== 200) throw new SdkError("SEQUENCER_REJECTED", { context: { path, status, message: excerpt(text) } });
     throw new SdkError("SEQUENCER_FAILED", { context: { path, status }, cause });
   }

@@ -1,6 +1,9 @@
 const WINDOW_MS = 5_000;
 
-/** Returns a function that is true at most `max` times in five seconds. It bounds the signatures that a relay can make its client check. */
+/**
+ * Creates a rate limiter, which is a function that returns true at most `max` times per five-second window. It limits
+ * the number of signatures that a Nostr relay can make a client verify.
+ */
 export function allowance(max: number): () => boolean {
   let [since, used] = [performance.now(), 0];
   return () => {

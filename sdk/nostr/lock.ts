@@ -4,13 +4,19 @@ import { bytesToHex, hexToBytes, wordToHex } from "../../protocol/hex";
 import type { Lock } from "../../protocol/apps/world/scene";
 import { RelayError } from "./relayError";
 
-/** A locked file begins with a one-time Nostr key, and with the item and the file's key sealed by it for the key host. */
+/**
+ * The header of a locked (token-gated) file. After `LOCK1`, it contains a one-time Nostr public key, followed by the
+ * item ID and the file's encryption key. The latter two are encrypted for the key server with the one-time key.
+ */
 const HEADER = /^LOCK1([0-9a-f]{64})([\w+/]{260})$/;
 const [HEADER_BYTES, NONCE_BYTES, TAG_BYTES] = [329, 12, 16];
-/** Bytes by which a locked file is longer than its content. */
+/** The number of bytes that locking adds to a file's content. */
 export const LOCK_BYTES = HEADER_BYTES + NONCE_BYTES + TAG_BYTES;
 
-/** Encrypts a file by AES-256-GCM with a new key, which only the lock's key host can read. Asks no server. */
+/**
+ * Locks a file by encrypting it with AES-256-GCM under a new random key. The key is stored in the file's header, where
+ * only the lock's key server can decrypt it. This makes no network request.
+ */
 export async function lockFile(bytes: Uint8Array, { item, keyServer }: Lock): Promise<Uint8Array> {
   const key = bytesToHex(crypto.getRandomValues(new Uint8Array(32))).slice(2);
   const sealer = generateSecretKey();
@@ -22,21 +28,30 @@ export async function lockFile(bytes: Uint8Array, { item, keyServer }: Lock): Pr
   return file;
 }
 
-/** Decrypts a locked file with the key from `Visit.keyOf`. Throws BAD_LOCK. */
+/**
+ * Decrypts a locked file with the key that `Visit.keyOf` returned.
+ * @throws `BAD_LOCK` if the file is corrupt or the key is wrong.
+ */
 export function unlockFile(file: Uint8Array, key: string): Promise<Uint8Array> {
   return cipher("decrypt", file, key, file.subarray(HEADER_BYTES + NONCE_BYTES)).catch((cause: unknown): never => {
     throw new RelayError("BAD_LOCK", { cause });
   });
 }
 
-/** Returns the part of a locked file that its key host needs. Throws BAD_LOCK. */
+/**
+ * Returns the header of a locked file, which is the only part that its key server needs.
+ * @throws `BAD_LOCK` if the file has no valid header.
+ */
 export function headerOf(file: Uint8Array): string {
   const header = new TextDecoder().decode(file.subarray(0, HEADER_BYTES));
   if (!HEADER.test(header)) throw new RelayError("BAD_LOCK");
   return header;
 }
 
-/** Reads a header with a key host's secret key; undefined if it is damaged, or for another host. */
+/**
+ * Decrypts a locked file's header with a key server's secret key, and returns the item ID and the file's key. Returns
+ * `undefined` if the header is corrupt or was encrypted for another key server.
+ */
 export function openHeader(header: string, secret: Uint8Array): { item: bigint; key: string } | undefined {
   try {
     const [, sealer = "", sealed = ""] = HEADER.exec(header) ?? [];

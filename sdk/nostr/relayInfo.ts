@@ -6,13 +6,20 @@ import { RelayError } from "./relayError";
 const MAX_BYTES = 4_096;
 const wornSchema = z.object({ uri: z.nullable(z.string()) });
 
-/** Returns a relay's own key host, and the chain and `GameAssets` that it reads. Throws NOSTR_RELAY_UNAVAILABLE. */
+/**
+ * Fetches the public key of a Nostr relay's own key server, together with the chain ID and the `GameAssets` address
+ * that it reads from.
+ * @throws `NOSTR_RELAY_UNAVAILABLE` if the request fails.
+ */
 export async function relayInfo(origin: string): Promise<{ keyServer: string; chainId: number; assets: string }> {
   const { self: keyServer, ...realm } = await read(origin, "", relayInfoSchema);
   return { keyServer, ...realm };
 }
 
-/** Returns the URI of an item's metadata; undefined unless the account holds the item. Throws NOSTR_RELAY_UNAVAILABLE. */
+/**
+ * Returns the metadata URI of a wearable item, or `undefined` if the account does not own the item.
+ * @throws `NOSTR_RELAY_UNAVAILABLE` if the request fails.
+ */
 export async function wornUri(origin: string, account: string, item: string): Promise<string | undefined> {
   return (await read(origin, `/wearables/${account}/${item}`, wornSchema)).uri ?? undefined;
 }

@@ -7,11 +7,14 @@ import type { SocketLike } from "../transport/webSocketTransport";
 import { allowance } from "./allowance";
 
 const [FIRST_RETRY_MS, LAST_RETRY_MS] = [500, 30_000];
-/** Longest wait for a relay's answer. */
+/** How long to wait for a response from a Nostr relay, in milliseconds. */
 export const RESPONSE_TIMEOUT_MS = 10_000;
-/** Longest frame of a relay; the longest honest one has a stored event of 16 KiB. */
+/** The maximum size of a frame from a Nostr relay. The largest legitimate frame contains a stored event of 16 KiB. */
 export const MAX_RELAY_FRAME_BYTES = 17_408;
-/** Events that are opened in five seconds, and conversation keys that are kept. */
+/**
+ * The maximum number of events to verify and decrypt per five seconds, and the maximum number of conversation keys to
+ * cache.
+ */
 const [MAX_EVENTS, MAX_CONVERSATIONS] = [300, 256];
 
 const frameSchema = z.union([
@@ -23,23 +26,32 @@ const frameSchema = z.union([
 ]);
 
 export type Near = z.output<typeof nearSchema>;
-/** A relay's answer to an event. */
+/**
+ * The result of publishing an event: `taken` if the Nostr relay accepted it, `limited` if it was rate-limited, or
+ * `lost` if it was rejected for another reason or could not be sent.
+ */
 export type Delivery = "taken" | "limited" | "lost";
 
 export interface LinkHandlers {
-  /** Opens a WebSocket. Default: the global class, which Node has from version 22. */
+  /** Opens a WebSocket. Defaults to the global `WebSocket` class, which Node.js has from version 22. */
   readonly connect?: ((url: string) => SocketLike) | undefined;
   onState(isConnected: boolean): void;
   onNear?(frame: Near): void;
-  /** Takes each frame as it came. */
+  /** Called with the raw text of each frame. */
   onFrame?(text: string): void;
-  /** True if an event is worth the check of its signature. */
+  /** Returns true if an event is relevant. Other events are dropped before their signature is verified. */
   wants(event: NostrEvent): boolean;
-  /** Takes an event that its author has signed and encrypted for this key. */
+  /**
+   * Called with each event that is addressed to this key and has a valid signature, together with its decrypted
+   * content.
+   */
   onEvent(event: NostrEvent, text: string): void;
 }
 
-/** A connection to a relay under one key, which it renews until it is closed. It trusts nothing that the relay sends. */
+/**
+ * An authenticated connection to a Nostr relay for one key. It reconnects automatically until it is closed, and treats
+ * everything that the relay sends as untrusted.
+ */
 export class RelayLink {
   readonly key: string;
   isConnected = false;
@@ -48,12 +60,12 @@ export class RelayLink {
   private readonly deliveries = new Map<string, (delivery: Delivery) => void>();
   private readonly mayOpen = allowance(MAX_EVENTS);
   private socket: SocketLike | undefined;
-  /** Id of the event that answered this connection's challenge. */
+  /** The ID of the event that was sent in response to this connection's authentication challenge. */
   private proof: string | undefined;
   private retryMs = FIRST_RETRY_MS;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** @param origin Such as `https://play.example`. */
+  /** @param origin The origin of the site that hosts the Nostr relay, such as `https://play.example`. */
   constructor(
     origin: string,
     private readonly secret: Uint8Array,
@@ -69,7 +81,10 @@ export class RelayLink {
     if (this.isConnected) this.socket?.send(JSON.stringify(frame));
   }
 
-  /** Encrypts and signs a text for one receiver; undefined if that is no public key. */
+  /**
+   * Creates a signed event whose content is encrypted for one recipient. Returns `undefined` if `to` is not a valid
+   * public key.
+   */
   seal(kind: number, to: string, text: string, ...tags: string[][]): NostrEvent | undefined {
     try {
       return this.sign(kind, [["p", to], ...tags], encrypt(text, this.conversationWith(to)));
@@ -86,7 +101,7 @@ export class RelayLink {
         this.deliveries.delete(event.id);
         resolve(delivery);
       };
-      // A connection that died without a word is noticed here.
+      // This timeout detects a connection that has died without being closed.
       const timer = setTimeout(() => this.retry(), RESPONSE_TIMEOUT_MS);
       this.deliveries.set(event.id, settle);
       this.send("EVENT", event);
@@ -114,7 +129,7 @@ export class RelayLink {
     });
   }
 
-  /** Gives the connection up, and opens another after a pause. */
+  /** Closes the current connection, and reconnects after a delay with exponential backoff. */
   retry(): void {
     const wasConnected = this.isConnected;
     this.close();
@@ -137,7 +152,7 @@ export class RelayLink {
     } else if (frame?.[0] === "EOSE" && !this.isConnected) {
       clearTimeout(this.timer);
       this.isConnected = true;
-      // Only a connection that lasts shortens the pauses again.
+      // Reset the backoff only after the connection has stayed up for a while.
       this.timer = setTimeout(() => (this.retryMs = FIRST_RETRY_MS), RESPONSE_TIMEOUT_MS);
       this.handlers.onState(true);
     } else if (frame?.[0] === "NEAR") this.handlers.onNear?.(frame);

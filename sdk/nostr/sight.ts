@@ -3,17 +3,22 @@ import { allowance } from "./allowance";
 import type { Near } from "./relayLink";
 import { vouchesFor } from "./voucher";
 
-/** Vouchers that are checked in five seconds, and verdicts that are kept. */
+/**
+ * The maximum number of vouchers to verify per five seconds, and the maximum number of verification results to cache.
+ */
 const [MAX_CHECKS, MAX_VERDICTS] = [200, 1_000];
 const LATER_MS = 1_000;
 
-/** A visitor in sight. */
+/** A nearby visitor of the virtual world. */
 export interface Visitor {
   readonly key: string;
   readonly pose: Pose;
-  /** Address in lower case, if that account has signed for the key. */
+  /**
+   * The visitor's account address in lowercase. It is set only if that account has signed a valid voucher for the
+   * visitor's key.
+   */
   readonly account?: string;
-  /** Id of the item that it claims to wear; `wornUri` tells if the account holds it. */
+  /** The ID of the item that the visitor claims to wear. Use `wornUri` to check that the account owns it. */
   readonly wears?: string;
 }
 
@@ -23,7 +28,10 @@ interface Seen {
   readonly card: Card | null;
 }
 
-/** The visitors that a relay reports, with those accounts whose signatures hold. */
+/**
+ * Tracks the nearby visitors that a Nostr relay reports. A visitor's account is exposed only after its voucher, the
+ * account's signature for the visitor's key, has been verified.
+ */
 export class Sight {
   private seen = new Map<number, Seen>();
   private readonly verdicts = new Map<string, boolean>();
@@ -64,7 +72,7 @@ export class Sight {
     );
   }
 
-  /** Checks the new vouchers, one in each turn of the event loop. */
+  /** Verifies the vouchers that have not been checked yet, yielding to the event loop after each one. */
   private async check(): Promise<void> {
     const next = () => [...this.seen.values()].find((each) => each.card && !this.verdicts.has(claimOf(each)));
     this.isChecking = true;

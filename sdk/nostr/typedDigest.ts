@@ -8,7 +8,10 @@ interface Domain {
   readonly verifyingContract: string;
 }
 
-/** Hashes a struct of one-word fields by EIP-712. Ethers' general encoder would add its weight to the pages. */
+/**
+ * Computes the EIP-712 digest of a struct whose fields each fit in one 32-byte word. This avoids the general encoder of
+ * ethers, which would increase the web app's bundle size.
+ */
 export function typedDigest(domain: Domain, type: string, ...fields: readonly (string | number)[]): string {
   const separator = struct(
     "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)",

@@ -9,32 +9,45 @@ import { relayInfo } from "./relayInfo";
 import { RESPONSE_TIMEOUT_MS, RelayLink, type Delivery, type LinkHandlers } from "./relayLink";
 import { Sight, type Visitor } from "./sight";
 
-/** Attempts at a question while the connection is down or the relay limits the rate, and the pause between two. */
+/**
+ * The number of attempts to send a request to a key server while the connection is down or rate-limited, and the delay
+ * between attempts in milliseconds.
+ */
 const [ATTEMPTS, PAUSE_MS] = [20, 500];
-/** Most visitors whose chat is taken in one visit. None is forgotten, or its lines could be replayed. */
+/**
+ * The maximum number of visitors from whom chat messages are accepted during one visit. Entries are never evicted,
+ * because an evicted visitor's messages could be replayed.
+ */
 const MAX_HEARD = 50_000;
 
 export interface VisitHandlers extends Pick<LinkHandlers, "connect"> {
-  /** Takes all visitors in sight, whenever one of them changes. */
+  /** Called with the full list of nearby visitors whenever any of them changes. */
   onNear(visitors: readonly Visitor[]): void;
-  /** Takes a line of a visitor in sight. */
+  /** Called with each chat message from a nearby visitor. */
   onChat(from: string, text: string): void;
   onState(isConnected: boolean): void;
 }
 
-/** Joins the relay of a site or a private server under a new key. @param origin Such as `https://play.example`. */
+/**
+ * Starts a visit to the virtual world by connecting to the Nostr relay of a site or a self-hosted mirror with a new
+ * random key.
+ * @param origin The origin of the site or mirror, such as `https://play.example`.
+ */
 export const joinRelay = (origin: string, handlers: VisitHandlers): Visit => new Visit(origin, handlers);
 
 const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
-/** One visit of the world. It sees others, and they see it, from its first `move`. */
+/**
+ * One user's session in the virtual world. The user can see other visitors, and be seen by them, after the first call
+ * to `move`.
+ */
 export class Visit {
   readonly key: string;
   private readonly link: RelayLink;
   private readonly sight: Sight;
-  /** Number of each visitor's last line. */
+  /** The sequence number of the last chat message from each visitor, by key. */
   private readonly heard = new Map<string, number>();
-  /** Open questions, by the key host and the event's id. */
+  /** The callbacks of pending key requests, keyed by the key server's public key and the request's event ID. */
   private readonly questions = new Map<string, (response: KeyResponse | undefined) => void>();
   private lines = 0;
   private saying: Promise<unknown> = Promise.resolve();
@@ -61,19 +74,29 @@ export class Visit {
     this.key = this.link.key;
   }
 
-  /** The account that vouches for this visit now, in lower case. */
+  /**
+   * The lowercase address of the account that has signed a voucher for this visit, or `undefined` if there is no
+   * unexpired voucher.
+   */
   get account(): string | undefined {
     return this.voucher && 1_000 * this.voucher.until > Date.now() ? this.voucher.account : undefined;
   }
 
-  /** Sets the pose, to a hundredth. It is sent at most ten times a second, and only if it has changed. */
+  /**
+   * Sets the visitor's pose, rounded to two decimal places. The pose is sent at most ten times per second, and only if
+   * it has changed.
+   */
   move(pose: Pose): void {
     const fit = (part: number) => Math.round(100 * Math.max(-MAX_POSE, Math.min(MAX_POSE, part || 0))) / 100;
     this.pose = [fit(pose[0]), fit(pose[1]), fit(pose[2]), fit(pose[3])];
     if (this.throttle === undefined) this.sendChanges();
   }
 
-  /** Sends a line to each visitor in sight. Resolves to the number that the relay took it for. Throws BAD_TEXT. */
+  /**
+   * Sends a chat message to each nearby visitor.
+   * @returns The number of recipients for whom the Nostr relay accepted the message.
+   * @throws `BAD_TEXT` if the text is empty or too long.
+   */
   async say(text: string): Promise<number> {
     if (text.length === 0 || text.length > MAX_CHAT_LENGTH) throw new RelayError("BAD_TEXT");
     const [line, receivers] = [["n", `${++this.lines}`], this.sight.keys()];
@@ -81,7 +104,7 @@ export class Visit {
     await (this.saying = this.saying.then(async () => {
       for (const key of receivers) {
         deliveries.push(this.link.publish(this.link.seal(KINDS.chat, key, text, line)));
-        // All signatures at once would stall the page's drawing.
+        // Yield after each signature, because signing all copies at once would stall rendering.
         await pause(0);
       }
     }));
@@ -89,8 +112,10 @@ export class Visit {
   }
 
   /**
-   * Lets an account sign that this visit's key speaks for it for a day, unless it has. Nothing is published until
-   * `show`. Throws NOSTR_RELAY_UNAVAILABLE, and the errors of `sign`.
+   * Requests an account's signature on a voucher, which lets this visit's key represent the account for one day. It
+   * does nothing if the account already has a valid voucher for this visit. The voucher is not shown to other visitors
+   * until `show` is called.
+   * @throws `NOSTR_RELAY_UNAVAILABLE` if the Nostr relay does not respond, or any error of `sign`.
    */
   async vouch(account: string, sign: (data: ReturnType<typeof visitData>) => Promise<string>): Promise<void> {
     if (this.account === account.toLowerCase()) return;
@@ -100,13 +125,19 @@ export class Visit {
     this.show(this.shown);
   }
 
-  /** Shows the vouching account to others, with the id of a worn item; undefined withdraws both. */
+  /**
+   * Shows the account from `vouch` to other visitors, optionally with the ID of an item that it wears. Pass `undefined`
+   * to hide both.
+   */
   show(shown: { readonly wears?: string | undefined } | undefined): void {
     this.shown = shown;
     if (this.throttle === undefined) this.sendChanges();
   }
 
-  /** Asks the lock's key host for the key of a locked file, for `unlockFile`. Throws RelayError. */
+  /**
+   * Requests the decryption key of a locked file from the lock's key server. Pass the result to `unlockFile`.
+   * @throws `RelayError` if the visit has no voucher, or if the key server rejects the request or does not respond.
+   */
   async keyOf({ item, keyServer }: Lock, file: Uint8Array): Promise<string> {
     const { voucher } = this;
     if (voucher === undefined) throw new RelayError("NOT_VOUCHED");
@@ -157,7 +188,7 @@ export class Visit {
     if (text.length <= MAX_CHAT_LENGTH) this.handlers.onChat(event.pubkey, text);
   }
 
-  /** Returns a key host's answer; undefined if none comes. */
+  /** Sends a request to a key server through the Nostr relay. Returns the response, or `undefined` if none arrives. */
   private async ask(keyServer: string, question: Question): Promise<KeyResponse | undefined> {
     const event = this.link.seal(KINDS.question, keyServer, JSON.stringify(question));
     if (event === undefined) return undefined;

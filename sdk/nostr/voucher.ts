@@ -2,7 +2,10 @@ import { recoverAddress } from "ethers";
 import { VOUCHER_SECONDS, visitData, type Voucher } from "../../protocol/nostr/nostr";
 import { typedDigest } from "./typedDigest";
 
-/** True if the voucher's account has signed it for `key`, and it holds at `now`, in Unix milliseconds. */
+/**
+ * Returns true if the voucher was signed by its account for the visitor key `key`, and is valid at `now`, which is in
+ * Unix milliseconds.
+ */
 export function vouchesFor(voucher: Voucher, key: string, now: number): boolean {
   const left = voucher.until - now / 1_000;
   if (left <= 0 || left > 2 * VOUCHER_SECONDS) return false;

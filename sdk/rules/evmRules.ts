@@ -18,12 +18,18 @@ import type { GasMeter, Rules } from "./rules";
 const MAX_WORD = (1n << 256n) - 1n;
 const NOTHING = new Uint8Array(0);
 
-/** Creates an EVM for any number of rules: in WebAssembly, or without it where the environment forbids it. */
+/**
+ * Creates an EVM that can run any number of rules contracts. It uses WebAssembly, and falls back to plain JavaScript if
+ * the environment does not allow that.
+ */
 export async function createRulesEvm(api?: WebAssemblyApi): Promise<RulesEvm> {
   return WasmEvm.create(api).catch(() => new BigIntEvm());
 }
 
-/** Runs rules by their deployed bytecode. The caller must have checked that the code is pure (`inspectCode`). */
+/**
+ * Implements `Rules` by executing a rules contract's deployed bytecode. The caller must first check with `inspectCode`
+ * that the code contains no forbidden opcode.
+ */
 export class EvmRules implements Rules {
   constructor(
     private readonly evm: RulesEvm,
@@ -60,7 +66,10 @@ export class EvmRules implements Rules {
     return readOutcome(this.callRules(stateInput("outcome", state), meter), players);
   }
 
-  /** Returns a call's result; empty bytes, which no function of the rules may return, if it fails. */
+  /**
+   * Calls the rules and returns the return data. If the call reverts or fails, it returns empty bytes, which are not a
+   * valid result of any rules function.
+   */
   private callRules(data: Uint8Array, meter?: GasMeter): Uint8Array {
     const { kind, output, gasUsed } = this.evm.run(this.code, data, this.callGas);
     if (meter !== undefined) meter.used += BigInt(gasUsed);

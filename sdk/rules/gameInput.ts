@@ -18,15 +18,15 @@ const SELECTORS = {
 };
 
 /**
- * Encodes a call of `IGame.start` as `abi.encodeCall` does. Written by hand, because a general encoder takes as long as
- * a whole move of a small game.
+ * Encodes a call to `IGame.start` in the same way as `abi.encodeCall`. The encoding is written by hand, because a
+ * general ABI encoder takes as long as executing a whole move of a small game.
  */
 export function startInput(setup: Uint8Array, players: bigint): Uint8Array {
   return encode(SELECTORS.start, [setup, players]);
 }
 
 export function startWithItemsInput(setup: Uint8Array, items: readonly bigint[]): Uint8Array {
-  // An array of words is encoded as its bytes are, except for its length.
+  // A `uint256[]` is encoded like `bytes` with the same content, except for the length word.
   const input = encode(SELECTORS.startWithItems, [setup, new Uint8Array(WORD * items.length)]);
   const words = [BigInt(items.length), ...items];
   words.forEach((word, i) => setWord(input, input.length - WORD * (words.length - i), word));

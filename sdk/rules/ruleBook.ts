@@ -50,7 +50,7 @@ export class RuleBook {
     if (known !== undefined) return known;
     const fetched = this.fetch(key);
     this.known.set(key, fetched);
-    // Failures are not cached: the endpoint may answer later.
+    // Failures are not cached, because the RPC endpoint may respond to a later request.
     fetched.catch(() => this.known.delete(key));
     return fetched;
   }
@@ -84,7 +84,10 @@ export async function rulesOfCode(code: string, callGas?: number): Promise<Rules
   return new EvmRules(await createRulesEvm(), bytes, callGas, MAX_MOVE_BYTES);
 }
 
-/** Throws RULES_MISSING or RULES_IMPURE unless the registry admits this code. */
+/**
+ * Checks that bytecode passes the game registry's opcode check.
+ * @throws `RULES_MISSING` if the code is empty, or `RULES_IMPURE` if it contains a forbidden opcode.
+ */
 export function requirePure(code: Uint8Array, context: Readonly<Record<string, unknown>>): void {
   const purity = inspectCode(code);
   if (purity.kind === "empty") throw new SdkError("RULES_MISSING", { context });

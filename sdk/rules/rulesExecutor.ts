@@ -3,19 +3,20 @@ import type { RulesResult, RulesCall } from "../../protocol/layer2/transition/ru
 import { SdkError } from "../errors";
 import type { GasMeter, Rules } from "./rules";
 
-/** Answers the ledger's calls to game rules exactly as layer 1 would. */
+/** Executes the calls that layer 2 makes to game rules, with exactly the results that they would have on layer 1. */
 export interface RulesExecutor {
   execute(call: RulesCall, meter?: GasMeter): Promise<RulesResult>;
 }
 
-/** Source of game rules by address; throws if their code is unavailable or not pure. */
+/** Loads game rules by their address. It throws if the code is unavailable or contains a forbidden opcode. */
 export interface RulesSource {
   rulesAt(address: string, callGas: number): Promise<Rules>;
 }
 
 /**
- * Runs the bytecode of layer 1 locally. A call to an address without code has no answer, as on chain. Code that is not
- * pure could give different answers elsewhere, so it is rejected and execution stops.
+ * A `RulesExecutor` that runs the rules' layer 1 bytecode locally. As on chain, a call to an address without code has
+ * no result. Code with a forbidden opcode could give different results on other nodes, so it causes an error that stops
+ * execution.
  */
 export class RulesBookExecutor implements RulesExecutor {
   constructor(private readonly source: RulesSource) {}

@@ -4,7 +4,10 @@ import type { GasMeter, Rules } from "./rules";
 
 /** Maximum number of moves in a trial game. */
 const TRIAL_MOVES = 128;
-/** Moves that are tried, in this order: each single byte, a commitment, no bytes. */
+/**
+ * The candidate moves, in the order in which they are tried: every single byte, a 32-byte value that stands in for a
+ * commitment, and the empty move.
+ */
 const MOVES = [
   ...Array.from({ length: 256 }, (_, byte) => Uint8Array.of(byte)),
   new Uint8Array(32).fill(1),
@@ -13,7 +16,10 @@ const MOVES = [
 
 /** Result of the trial games. They can find bugs, but cannot prove that there are none. */
 export interface Trials {
-  /** Gas of the heaviest call that succeeded: a lower bound for the game's `callGas`; 0 if no game starts. */
+  /**
+   * The gas used by the most expensive successful call, which is a lower bound for the game's `callGas`. It is 0 if no
+   * game could be started.
+   */
   readonly gas: number;
   /** Describes a move accepted after the game ended, if one was found. Print it after the name of the rules. */
   readonly fault: string | undefined;
@@ -22,8 +28,9 @@ export interface Trials {
 }
 
 /**
- * Plays a game with the default setup for each number of players, and tries moves after its ends: the last move, and a
- * deadline that is missed in the first or in the last running state.
+ * Checks that the rules reject moves after a game has ended. It plays one game with the default setup for each number
+ * of players. It then tries further moves after three endings: the final move, a timeout in the first state, and a
+ * timeout in the last state before the end.
  */
 export async function playTrials(rules: Rules): Promise<Trials> {
   const games = new TrialGames(rules);
@@ -73,7 +80,10 @@ class TrialGames {
     }
   }
 
-  /** Tries all moves in a state if the game is over there; resolves to false if it is not. */
+  /**
+   * If the game is over in this state, tries every candidate move and records a fault if one is accepted. Returns true
+   * if the game is over.
+   */
   private async tryAfter(end: End, state: Uint8Array, players: bigint): Promise<boolean> {
     const outcome = await this.measure((meter) => this.rules.outcome(state, players, meter));
     if (outcome?.over !== true) return false;
@@ -90,7 +100,7 @@ class TrialGames {
     return true;
   }
 
-  /** Finds a move that the rules accept. It tries every player, the one who has the turn first. */
+  /** Finds a move that the rules accept. It tries every player, starting with the one whose turn it is. */
   private async anyMove(state: Uint8Array, players: bigint): Promise<Move | undefined> {
     const turn = (await this.rules.turn(state)) ?? 0n;
     for (let seat = 0n; seat < players; seat++) {
@@ -103,7 +113,7 @@ class TrialGames {
     return undefined;
   }
 
-  /** Runs a call, and notes the gas that it used if it succeeds. */
+  /** Runs a call to the rules and, if it succeeds, updates the highest gas usage seen so far. */
   private async measure<Result>(call: (meter: GasMeter) => Promise<Result | undefined>): Promise<Result | undefined> {
     const meter = { used: 0n };
     const response = await call(meter);

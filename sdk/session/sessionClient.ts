@@ -46,7 +46,7 @@ export type SessionPhase = "none" | "open" | "playing" | "settled" | "voided";
 
 const PHASES: readonly SessionPhase[] = ["none", "open", "playing", "settled", "voided"];
 
-/** Reads of a session that keeps changing, after which a view fails. */
+/** The number of attempts to read a consistent snapshot of a session that keeps changing, after which `view` fails. */
 const READ_ATTEMPTS = 10;
 
 /** A snapshot of a session in the `GameEngine` contract. */
@@ -215,7 +215,10 @@ export class SessionClient {
     };
   }
 
-  /** Reads again if the session changed meanwhile. Naming a block would fail at endpoints with several nodes. */
+  /**
+   * Reads a session with its players and state, and retries if the session changed between the calls. Pinning the calls
+   * to one block is not an option, because that can fail on RPC endpoints that are backed by several nodes.
+   */
   private async readParts(sessionId: bigint) {
     const read = <Name extends "sessionOf" | "accountsOf" | "stateOf">(method: Name) =>
       this.engine.read(method, [sessionId]);

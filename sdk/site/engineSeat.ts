@@ -23,7 +23,10 @@ export interface EngineOptions {
 
 type Request = Readonly<Record<string, unknown>>;
 
-/** Plays one table at a time for an engine, which comes and goes: the table protocol, with `ticket` and `resign`. */
+/**
+ * Plays one table at a time on behalf of a local game engine, which may disconnect and reconnect. It implements the
+ * table protocol, extended with the `findMatch` and `resign` requests.
+ */
 export class EngineSeat {
   private host: BoardHost | undefined;
   private table: Table | undefined;
@@ -31,14 +34,18 @@ export class EngineSeat {
 
   constructor(private readonly options: EngineOptions) {}
 
-  /** Goes on with a table of this key and game that is running, if there is one. */
+  /** Resumes the player's running table in this game, if the session key has one. */
   async resume(): Promise<void> {
     const { player, game } = this.options;
     const running = (await tablesOf(player)).find((each) => each.game.gameId === BigInt(game.id));
     if (running !== undefined) await this.sit(running);
   }
 
-  /** Makes this engine the seat's, and shows it the table. Returns the functions for its messages and for its end. */
+  /**
+   * Connects a game engine to the seat, replacing any previous one, and sends it the current position.
+   * @param send Sends a message to the engine.
+   * @returns `receive`, to call with each message from the engine, and `close`, to call when the engine disconnects.
+   */
   attach(send: (message: HostMessage | object) => void) {
     const host = new BoardHost(send, async (move) => (this.table ? this.table.play(move) : "BUSY"), {
       isBot: false,
@@ -59,7 +66,10 @@ export class EngineSeat {
     };
   }
 
-  /** Waits for a table with one of the site's terms; resolves once the game has begun, or to the reason why not. */
+  /**
+   * Starts matchmaking with table settings that the site offers. Resolves to `undefined` once the game has started, or
+   * to an error code if it has not.
+   */
   private async findMatch({ stake = "0", seats, moveSeconds, room }: Request): Promise<string | undefined> {
     const { server, network, game, player, signal } = this.options;
     if (this.matchmaking !== undefined || this.table?.view.phase === "playing" || this.table?.view.phase === "waiting")

@@ -6,27 +6,31 @@ import { openedAccount, type Owner } from "./playerAccount";
 import { ServerError, type Server } from "./server";
 import { apiOf } from "./siteL2";
 
-/** Life of a key that the portal grants to a game. */
+/** The lifetime of a session key that the login portal grants to a game, in seconds. */
 export const GAME_KEY_SECONDS = 7 * 86_400;
 
 export interface GameKey {
-  /** Its address, which the game has chosen. */
+  /** The address of the session key, which the game chooses. */
   readonly key: string;
   readonly gameId: number;
-  /** In wei. */
+  /** The total that the key may wager, in wei. */
   readonly budget: bigint;
-  /** Unix seconds. */
+  /** When the key expires, in Unix seconds. */
   readonly expiry: bigint;
 }
 
 /**
- * Grants a key that can only stake in one game; it never ends or changes a key of another game or of a device. Throws
- * ServerError `FOREIGN_KEY`, SdkError `NO_FREE_SLOT`, and as `L2Account.send`.
+ * Authorizes a session key that can only play and wager in one game. It never replaces or modifies a key that belongs
+ * to another game or to one of the player's devices.
+ * @throws `ServerError` with `FOREIGN_KEY` if the key cannot be granted to this game, for example because it is already
+ * used for something else.
+ * @throws `SdkError` with `NO_FREE_SLOT` if the account has no free key slot, or the errors of `L2Account.send`.
  */
 export async function grantGameKey(server: Server, network: ReadyNetwork, owner: Owner, terms: GameKey): Promise<void> {
   const [api, key, gameId] = [apiOf(server), terms.key.toLowerCase(), BigInt(terms.gameId)];
   const accounts = await api.accountsOf(owner.address.toLowerCase());
-  // Keys are public, and granting one again would replace its rights.
+  // Key addresses are public, so a game could submit an existing key, and granting it again would replace its
+  // permissions.
   const isTaken = accounts.some(({ keys }) => keys.some((each) => each.address === key && each.gameId !== gameId));
   if (isTaken || gameId === 0n || [ZeroAddress, owner.address.toLowerCase()].includes(key))
     throw new ServerError("FOREIGN_KEY");

@@ -1,6 +1,9 @@
 import { ServerError, ask, type Server } from "./server";
 
-/** Makes a JSON-RPC call to layer 1. Throws ServerError. */
+/**
+ * Makes a JSON-RPC call to layer 1 through the site's `/rpc` route.
+ * @throws `ServerError` if the request fails or returns no result.
+ */
 export async function askLayer1<Result = string>(
   server: Server,
   method: string,
@@ -11,7 +14,10 @@ export async function askLayer1<Result = string>(
   return result;
 }
 
-/** Returns the Unix second that is `seconds` ahead on layer 1. The sequencer's clock must not decide when a signature ends. */
+/**
+ * Returns the timestamp of the latest layer 1 block plus `seconds`, in Unix seconds. Use it for signed deadlines, which
+ * must not depend on the sequencer's clock.
+ */
 export async function after(server: Server, seconds: number): Promise<bigint> {
   const { timestamp } = await askLayer1<{ readonly timestamp: string }>(server, "eth_getBlockByNumber", [
     "latest",

@@ -18,7 +18,7 @@ import { ServerError, socketAt, type Server } from "./server";
 import { waitsOn } from "./tableSettings";
 
 const RETRY_MS = 700;
-/** Attempts to read a table at which the player may sit. */
+/** The number of attempts to read a table at which the player may have a seat. */
 const READ_ATTEMPTS = 30;
 const MAX_PAUSE_MS = 8_000;
 
@@ -87,7 +87,7 @@ export async function findTable(seeking: Seeking): Promise<SessionId | undefined
   return undefined;
 }
 
-/** Talks to the lobby until the socket closes, the game has begun, or a step fails. */
+/** Runs one WebSocket connection to the lobby, until the socket closes, the game starts or a step fails. */
 async function visit({ server, player, ticket, onStage, signal }: Seeking, seat: Seat): Promise<void> {
   const [socket, mutex] = [socketAt(server, LOBBY_PATH), new Mutex()];
   const send = (message: ToLobby): void => void (socket.readyState === 1 && socket.send(JSON.stringify(message)));
@@ -124,16 +124,22 @@ async function visit({ server, player, ticket, onStage, signal }: Seeking, seat:
   }
 }
 
-/** The one seat of a wish. */
+/** Manages the seat for one matchmaking ticket, and ensures that the player takes at most one seat at a time. */
 class Seat {
-  /** The table at which the player may sit. */
+  /** The table that the player has opened or tried to join, and at which the player may therefore have a seat. */
   private table: SessionId | undefined;
-  /** True once a seat there was acknowledged. One owner can take several. */
+  /**
+   * True once the sequencer has acknowledged the seat. It prevents joining again, since layer 2 lets one owner take
+   * several seats at a table.
+   */
   private isTaken = false;
 
   constructor(private readonly seeking: Seeking) {}
 
-  /** Opens a table for these guests, and returns its leaf. */
+  /**
+   * Opens a table for the given invited players, and returns its leaf index. Returns `undefined` if the player already
+   * has a table, or if the ticket does not allow those players.
+   */
   async open(guests: readonly string[]): Promise<number | undefined> {
     const { server, player, ticket, item = NO_ITEM } = this.seeking;
     if (this.table !== undefined || !this.areWanted(guests)) return undefined;
@@ -147,7 +153,10 @@ class Seat {
     return this.table.index;
   }
 
-  /** Joins the table at a leaf, if it has the wish's terms. */
+  /**
+   * Joins the table at a leaf index if its settings match the matchmaking ticket. Returns the index, or `undefined` if
+   * the player did not join.
+   */
   async join(index: number): Promise<number | undefined> {
     const { server, player, ticket, item, signal, onSeat } = this.seeking;
     if (this.isTaken) return undefined;
@@ -164,10 +173,11 @@ class Seat {
         this.isTaken = true;
         return index;
       } catch (error) {
-        // Another player's item changes the terms, and a table starts only while the queue is taken.
+        // Retry, because another player's item changes the signed terms, and a game cannot start while the L1 queue
+        // lags.
         const code = error instanceof SdkError ? (error.context.error ?? error.code) : undefined;
         if (["TERMS_CHANGED", "FORGED", "WRONG_TIME"].includes(String(code))) continue;
-        // The opener can leave or replace the table at any moment. The error that this causes is not the guest's fault.
+        // The opener can leave or replace the table at any moment. Ignore an error that was caused by this.
         if ((await player.api.session(index))?.opening === found.opening) throw error;
         return undefined;
       }
@@ -175,7 +185,11 @@ class Seat {
     return undefined;
   }
 
-  /** Returns the table if it runs with this player; else leaves it. Throws `NOBODY_SAT` after a stake has been at risk. */
+  /**
+   * Returns the table if its game has started with this player in it. Otherwise, it leaves the table and returns
+   * `undefined`.
+   * @throws `NOBODY_SAT` if the table did not start and the ticket has a wager, because that wager has been at risk.
+   */
   async resolve(): Promise<SessionId | undefined> {
     const [{ player, ticket }, { table }] = [this.seeking, this];
     if (table === undefined) return undefined;
@@ -183,16 +197,18 @@ class Seat {
       const found = await this.read(table);
       if (!found?.players.some(({ account }) => account === player.account.index)) break;
       if (found.phase === "running") return { index: found.index, opening: found.opening };
-      // Refused if the last player has just sat down.
+      // The sequencer rejects this if the last player has just joined.
       if (!isLast) await player.account.leaveSession(table, player.balance).catch(ignoreRejection);
     }
-    // That it has come back is the sequencer's word.
+    // The wager's refund is only reported by the sequencer and not verified, so do not risk another one.
     if (ticket.stake !== "0") throw new ServerError("NOBODY_SAT");
     this.isTaken = false;
     return (this.table = undefined);
   }
 
-  /** One lost answer must not abandon a game that runs. */
+  /**
+   * Reads a session with retries, so that a single failed request does not cause the player to abandon a running game.
+   */
   private async read(table: SessionId, attempt = 1): Promise<L2Session | undefined> {
     return this.seeking.player.api.session(table).catch(async (error: unknown) => {
       if (attempt === READ_ATTEMPTS) throw error;
@@ -201,7 +217,10 @@ class Seat {
     });
   }
 
-  /** True unless the wish names its players, and one of these is not among them. */
+  /**
+   * Returns true if the matchmaking ticket allows all of these players. A ticket without a list of players allows
+   * anyone.
+   */
   private areWanted(owners: readonly string[]): boolean {
     const { players } = this.seeking.ticket;
     return players === undefined || owners.every((owner) => players.includes(owner));

@@ -5,7 +5,7 @@ import { request } from "../transport/fetch";
 import { keyName, returning, type PlayerAccount, type KeyStore } from "./playerAccount";
 import { ServerError, ask, type Server } from "./server";
 
-/** The part of a browser's window that a login uses. */
+/** The subset of the browser's `window` object that `logIn` uses. */
 interface LoginWindow {
   readonly location: { readonly href: string; assign(url: string): void };
   readonly history: { replaceState(data: null, unused: string, url: string): void };
@@ -49,7 +49,7 @@ export interface Login {
   readonly tokens?: { readonly idToken: string; readonly accessToken: string };
 }
 
-/** A login for which the player is at the portal. */
+/** A login in progress, which is stored while the player is away at the login portal. */
 interface Pending {
   readonly state: string;
   readonly verifier: string;
@@ -98,7 +98,7 @@ export async function logIn(server: Server, options: LoginOptions): Promise<Logi
   const storedAddress = await store.get("player");
   const player = storedAddress === undefined ? undefined : await returning(server, network, storedAddress, store);
   if (player !== undefined && player.budget >= stake && options.again !== true) return { player, store };
-  // A key that is in use keeps its slot and its seats; so does one whose login was broken off after the grant.
+  // Reuse the current key, or that of a login interrupted after the grant, so that it keeps its slot and its seats.
   const secret = (player && (await store.get(keyName(network, player.address)))) ?? pending?.secret ?? random();
   const next: Pending = { state: random(), verifier: random(), secret };
   await store.put("pending", JSON.stringify(next));
@@ -112,7 +112,10 @@ export async function logIn(server: Server, options: LoginOptions): Promise<Logi
   return undefined;
 }
 
-/** Exchanges the portal's code. The ID token comes straight from the issuer, so its signature needs no check here. */
+/**
+ * Exchanges the portal's authorization code for tokens. The ID token comes directly from the issuer, so its signature
+ * does not need to be verified here.
+ */
 async function redeem(server: Server, client: object, response: URLSearchParams, verifier: string) {
   const [issuer, code] = [server.origin + IDENTITY_PATH, response.get("code")];
   if (response.get("error") === "access_denied") throw new ServerError("LOGIN_DECLINED");

@@ -13,11 +13,11 @@ import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { apiOf, venueOf } from "./siteL2";
 import { requestFunds } from "./sponsor";
 
-/** Asset number of BNB on layer 2. */
+/** The layer 2 asset ID of BNB. */
 const ASSET = 0;
 const DAY_SECONDS = 86_400;
 const KEY_DAYS = 30;
-/** Stakes that a session key may make before the owner renews it. */
+/** A session key's budget, as a number of wagers. After that many, the owner has to renew the key. */
 export const BUDGET_STAKES = 5n;
 
 /**
@@ -72,7 +72,10 @@ export interface PlayerAccount {
 
 export type Seat = L2Session["players"][number];
 
-/** Clients by account and key. They are kept, because each remembers the signatures that were not acknowledged. */
+/**
+ * A cache of `L2Account` clients for each key store, by account and session key. Clients are reused because each one
+ * tracks the signed transactions that the sequencer has not acknowledged.
+ */
 const clients = new WeakMap<KeyStore, Map<string, L2Account>>();
 
 /** Creates an in-memory `KeyStore`. Its contents are lost when the process exits or the page reloads. */
@@ -145,7 +148,10 @@ export async function enter(
   });
 }
 
-/** Gives a seat of the owner to this browser's session key, at the expense of its budget. Asks for the passkey once. */
+/**
+ * Assigns one of the owner's seats to this browser's session key, and charges the wager to that key's budget. A key is
+ * granted first if necessary. The owner's signer is requested only once, so there is at most one passkey prompt.
+ */
 export async function takeOverSeat(
   server: Server,
   network: ReadyNetwork,
@@ -165,16 +171,20 @@ export async function takeOverSeat(
 
 export interface Choosing {
   /**
-   * Leaf of the account. Default: one with this key that can pay `stake`, else the richest, since strangers can open
-   * nearly empty accounts for an address.
+   * The leaf index of the account to use. Defaults to an account that has this session key and can pay `stake`, or else
+   * the one with the largest BNB balance. The balance matters because anyone can open nearly empty accounts for an
+   * address.
    */
   readonly account?: number | undefined;
   readonly stake?: bigint;
-  /** Source of the accounts. Default: the sequencer. */
+  /** The client from which the owner's accounts are read. Defaults to the sequencer. */
   readonly reader?: SequencerApi | undefined;
 }
 
-/** Returns the player by the session key in this browser; undefined if the account does not have that key. */
+/**
+ * Restores a signed-in player from the session key that is stored in this browser. Returns `undefined` if no key is
+ * stored, or if the account does not have that key.
+ */
 export async function returning(
   server: Server,
   network: ReadyNetwork,
@@ -212,7 +222,7 @@ export async function leaveBrowser(
   await keys.remove(keyName(network, owner));
 }
 
-/** Returns the wei in an owner's richest balance, which pays the stakes. */
+/** Returns the largest BNB balance among an owner's accounts, in wei. This is the balance that pays wagers. */
 export async function richestBalance(api: SequencerApi, owner: string): Promise<bigint> {
   const [account] = await accountsByBalance(api, owner);
   return account === undefined ? 0n : nativeBalanceIn(account);
@@ -223,17 +233,23 @@ export async function ownKeyOf(network: ReadyNetwork, owner: string, keys: KeySt
   return (await storedSigner(network, owner, keys))?.address.toLowerCase();
 }
 
-/** True if the guest may move at a seat: it was taken by this browser's key, or given to it. */
+/**
+ * Returns true if the player's session key may move in a seat, because the key took the seat or the seat was assigned
+ * to it.
+ */
 export const playsAt = ({ key }: Pick<PlayerAccount, "key">, seat: Seat): boolean =>
   seat.owner === key || (seat.slot !== 0 && seat.key === key);
 
-/** Returns an owner's seat. One with a key comes first: strangers can hand the owner an account that sits there too. */
+/**
+ * Returns an owner's seat in a session. A seat with a session key is preferred, because an attacker can transfer to the
+ * owner another account that has a seat at the same table.
+ */
 export function seatOf({ players }: L2Session, owner: string | undefined): Seat | undefined {
   const own = players.filter((seat) => seat.owner === owner?.toLowerCase());
   return own.find(({ slot }) => slot !== 0) ?? own[0];
 }
 
-/** Returns the sessions in which this browser plays. */
+/** Returns the sessions in which the player's session key can play a seat. */
 export async function tablesOf(player: PlayerAccount): Promise<readonly L2Session[]> {
   const { api, account } = player;
   const sessions = await Promise.all((await api.sessionsOf(account.index)).map((index) => api.session(index)));
@@ -244,7 +260,10 @@ export function ignoreRejection(error: unknown): void {
   if (!(error instanceof SdkError) || error.code !== "L2_REJECTED") throw error;
 }
 
-/** Grants this browser's key a budget. @param account The account, signed for by its owner at `address`. */
+/**
+ * Authorizes this browser's session key with a budget, creating the key if necessary, and returns the signed-in player.
+ * `account` must sign as its owner, whose address is `address`.
+ */
 async function grant(
   server: Server,
   network: ReadyNetwork,
@@ -253,7 +272,7 @@ async function grant(
 ): Promise<PlayerAccount> {
   const accounts = await accountsByBalance(apiOf(server), address);
   const stored = await storedSigner(network, address, keys);
-  // A key that is in use keeps its seats. One that was revoked is never granted again.
+  // Reuse a key that is still authorized, so that it keeps its seats. Never grant a revoked key again.
   const signer =
     stored !== undefined && accounts.some((each) => keyIn(each, stored))
       ? stored
@@ -278,14 +297,20 @@ async function storedSigner(network: ReadyNetwork, owner: string, keys: KeyStore
   return secret === undefined ? undefined : signerOf(network, secret, keys.signatures);
 }
 
-/** Creates a key, and stores it before it is granted: a granted key that was lost would waste a slot. */
+/**
+ * Generates a session key and stores it. It is stored before it is granted, because a key that was granted and then
+ * lost would waste one of the account's slots.
+ */
 async function newKey(network: ReadyNetwork, owner: string, keys: KeyStore): Promise<L2Signer> {
   const secret = hexlify(crypto.getRandomValues(new Uint8Array(32)));
   await keys.put(keyName(network, owner), secret);
   return signerOf(network, secret);
 }
 
-/** Returns the leaf of the owner's richest account. The sponsor opens one for an owner without. */
+/**
+ * Returns the leaf index of the owner's account with the largest BNB balance. If the owner has no such account, the
+ * site's sponsor is requested to open one.
+ */
 export async function openedAccount(server: Server, owner: string): Promise<number> {
   let [account] = await accountsByBalance(apiOf(server), owner);
   if (account === undefined) {
@@ -296,7 +321,7 @@ export async function openedAccount(server: Server, owner: string): Promise<numb
   return account.index;
 }
 
-/** Returns the owner's accounts with a balance of coins, richest first. */
+/** Returns the owner's accounts that have a BNB balance, sorted by that balance from largest to smallest. */
 async function accountsByBalance(api: SequencerApi, owner: string): Promise<readonly L2Holder[]> {
   const accounts = await api.accountsOf(owner.toLowerCase());
   return accounts.filter(balanceIn).sort((a, b) => Number(nativeBalanceIn(b) - nativeBalanceIn(a)));
@@ -310,5 +335,5 @@ const nativeBalanceIn = (account: L2Holder): bigint => balanceIn(account)?.amoun
 const keyIn = ({ keys }: L2Holder, signer: L2Signer): L2Holder["keys"][number] | undefined =>
   keys.find(({ address }) => address === signer.address.toLowerCase());
 
-/** Name of an owner's session key in a `KeyStore`. */
+/** Returns the name under which an owner's session key is stored in a `KeyStore`. */
 export const keyName = ({ id }: ReadyNetwork, owner: string): string => `game-key:${id}:${owner}`;

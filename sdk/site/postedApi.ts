@@ -5,22 +5,28 @@ import { SequencerApi, type L2Holder, type L2Session } from "../layer2/sequencer
 import type { SessionId } from "../layer2/terms";
 import { ServerError, ask, type Server } from "./server";
 
-/** Pages of an owner's leaves that are read; strangers can add any number. */
+/**
+ * The maximum number of pages of an owner's state leaves to read. A limit is needed because anyone can create any
+ * number of leaves for an owner.
+ */
 const PAGES = 4;
 
-/** A running session as the last posted batch has it. */
+/** A running game session according to the latest batch that was posted on layer 1. */
 export interface PostedTable {
-  /** Number of moves, as `progressOf` counts them. */
+  /** A counter that increases with every move. It is the sum of the seats' nonces (see `progressOf`). */
   readonly progress: bigint;
   /** The next nonce of each seat. */
   readonly nonces: readonly bigint[];
   /** The game's state, in hex. */
   readonly state: string;
-  /** Unix second in which its turn ends; too early after a halt of all games. */
+  /**
+   * The deadline of the current turn, in Unix seconds. It does not include time added by halts of all games, so it can
+   * be earlier than the real deadline.
+   */
   readonly deadline: bigint;
   readonly moveSeconds: number;
   readonly stake: bigint;
-  /** Resolves to true if validators have certified the batch that last changed it. */
+  /** Resolves to true if validators have certified the batch that last changed the session. */
   isCertified(): Promise<boolean>;
   whole(): Promise<L2Session>;
 }
@@ -28,9 +34,15 @@ export interface PostedTable {
 export const progressOf = (seats: readonly { readonly nonce: bigint }[]): bigint =>
   seats.reduce((sum, { nonce }) => sum + nonce, 0n);
 
-/** Reads layer 2 from the batches that the site's index has executed, so that signing needs no sequencer. */
+/**
+ * Reads the layer 2 state from the site's indexer, which executes the batches posted on layer 1. This makes it possible
+ * to sign transactions without the sequencer.
+ */
 export class PostedApi extends SequencerApi {
-  /** @param from The server of single leaves: the index, or the sponsor, which knows no certificates. */
+  /**
+   * @param from The service from which individual leaves are read: `api` for the indexer, or `sponsor` for the sponsor,
+   * which has no information about certificates.
+   */
   constructor(
     private readonly server: Server,
     private readonly from: "api" | "sponsor" = "api",
@@ -63,7 +75,10 @@ export class PostedApi extends SequencerApi {
     });
   }
 
-  /** Returns a session that runs; undefined otherwise. @param id Its identity, or a leaf. */
+  /**
+   * Returns a session if it is running in the posted state, and `undefined` otherwise.
+   * @param id The session's ID, or a leaf index.
+   */
   async table(id: SessionId | number): Promise<PostedTable | undefined> {
     const index = typeof id === "number" ? id : id.index;
     const { leaf, batch } = (await this.read(index)) ?? {};
@@ -82,7 +97,10 @@ export class PostedApi extends SequencerApi {
     };
   }
 
-  /** Its deadlines leave out halts of all games, so they may be too early, and are never too late. */
+  /**
+   * Builds a full `L2Session` from a session leaf. Its deadlines do not include time added by halts of all games, so
+   * they may be too early but are never too late.
+   */
   private async sessionOf(index: number, session: LeafOf<"Session">): Promise<L2Session> {
     const players = session.seats.map(async ({ balance, key: bytes, nonce }, player) => {
       const [{ account }, key] = [await this.leafOf("Balance", balance), hexlify(bytes)];

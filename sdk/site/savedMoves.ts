@@ -1,15 +1,18 @@
 import { isEncodableMove } from "../../protocol/game/gameCall";
 import type { Move } from "../board/host";
 
-/** Nonces below a settled one whose moves stay. */
+/** The number of nonces before the last settled nonce for which saved moves are retained. */
 const RETAINED_NONCES = 64;
-/** Hex digits of a commitment. */
+/** The length of a commitment, in hex digits. */
 const HASH_DIGITS = 64;
 
-/** A stored move with its seat's nonce. The sequencer decides which of the moves for one nonce counts. */
+/**
+ * A stored move with the seat nonce that it was made for. If several moves were signed with the same nonce, the
+ * sequencer decides which of them is executed.
+ */
 export interface SavedMove extends Move {
   readonly nonce: number;
-  /** True once the player has moved anew at this nonce or before: it is not sent again. */
+  /** True once the player has made a new move with this nonce or an earlier one. A replaced move is not sent again. */
   readonly isReplaced?: boolean;
 }
 
@@ -21,14 +24,22 @@ export function parseSavedMoves(stored: string | undefined): readonly SavedMove[
   return (JSON.parse(stored ?? "[]") as SavedMove[]).filter(({ move }) => isEncodableMove(move));
 }
 
-/** Adds a move. @param settled A nonce that the sequencer cannot take back; nothing from it on is dropped. */
+/**
+ * Returns the saved moves with a new move added, and prunes old ones.
+ * @param settled A nonce that the sequencer can no longer roll back. Moves with this nonce or a later one are never
+ * pruned.
+ */
 export function withMove(saved: readonly SavedMove[], move: SavedMove, settled: number): readonly SavedMove[] {
   const from = Math.min(settled - RETAINED_NONCES, notedBefore(saved, settled).at(-1)?.nonce ?? Infinity);
   const earlier = saved.filter(({ nonce }) => nonce >= from);
   return [...earlier.map((each) => (each.nonce < move.nonce ? each : { ...each, isReplaced: true })), move];
 }
 
-/** Returns the note that holds at a nonce. Of several for one move, that whose commitment is in the state; else the last. */
+/**
+ * Returns the player's note (the seat's private data) that applies at a nonce, which is the note of the latest earlier
+ * move that has one. If several moves were saved with that move's nonce, it picks the one whose commitment appears in
+ * the game state, or else the last one.
+ */
 export function noteAfter(saved: readonly SavedMove[], nonce: number, state: string): string | null {
   const noted = notedBefore(saved, nonce);
   const last = noted.filter((each) => each.nonce === noted.at(-1)?.nonce);

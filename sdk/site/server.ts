@@ -2,14 +2,16 @@ import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import type { SocketLike } from "../transport/webSocketTransport";
 import { request, type Fetch } from "../transport/fetch";
 
-/** Estimates the chains' Unix seconds by this device's clock. */
+/**
+ * Estimates the current chain time in Unix seconds, from this device's clock and the network's `secondsAhead` offset.
+ */
 export const chainSeconds = ({ secondsAhead = 0 }: ReadyNetwork): number =>
   Math.floor(Date.now() / 1_000) + secondsAhead;
 
-/** Id of BSC's testnet. */
+/** The chain ID of the BSC testnet. */
 const TESTNET = 97;
 
-/** Symbol of layer 1's coin, on all pages. */
+/** Returns the symbol of layer 1's native token, as displayed throughout the web app. */
 export function nativeSymbolOf(network: Pick<ReadyNetwork, "chainId" | "onchain"> | undefined): string {
   const listed = network?.onchain?.chains.find(({ chainId }) => chainId === network.chainId);
   return listed?.nativeSymbol ?? (network?.chainId === TESTNET ? "tBNB" : "BNB");

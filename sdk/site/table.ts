@@ -16,11 +16,14 @@ import { POSTING_TIMEOUT_SECONDS, PostedWatch, type PostedSources } from "./post
 import { progressOf } from "./postedApi";
 
 const POLL_MS = 500;
-/** Pause while changes are told; it only catches one that was lost. */
+/**
+ * The polling interval while changes are pushed over a WebSocket, in milliseconds. Polling then only serves to catch a
+ * lost notification.
+ */
 const CALM_MS = 30_000;
 const CERTIFICATE_MS = 3_000;
 const MAX_PAUSE_MS = 8_000;
-/** Refusals that pass: the move is sent again. */
+/** The rejection codes that are temporary. The move is sent again after such a rejection. */
 const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "BUSY", "RATE_LIMITED", "WRONG_TIME"];
 
 /** A snapshot of a layer 2 game for display, from the perspective of one player or a spectator. */
@@ -134,7 +137,7 @@ export class Table {
    */
   isTold = false;
   private readonly posted: PostedWatch;
-  /** Orders the changes of `saved` and of the view. */
+  /** Serializes the updates to `saved` and to the view. */
   private readonly mutex = new Mutex();
   private saved: readonly SavedMove[] = [];
   private pending: SavedMove | undefined;
@@ -142,7 +145,10 @@ export class Table {
   private signed: { readonly for: SavedMove; readonly bytes: Uint8Array; acknowledgedAt?: number } | undefined;
   private heldSince: number | undefined;
   private isForceWanted = false;
-  /** False while the last change was this player's own, so that the session need not be read. */
+  /**
+   * True if the session must be fetched from the sequencer in the next step. It stays false after this player's own
+   * changes, which saves a request.
+   */
   private isOld = true;
   private isDue = false;
   private endPause: () => void = () => undefined;
@@ -222,7 +228,7 @@ export class Table {
   poll(pushed?: unknown): void {
     const session = parseSession(pushed);
     const last = this.pushed ?? this.view.session;
-    // Never an older state after a newer one. A time-out makes no move, so it is read.
+    // Accept a pushed session only if it is newer. A timeout does not count as a move, so it causes a fetch instead.
     if (last && session?.opening === last.opening && progressOf(session.players) > progressOf(last.players))
       this.pushed = session;
     else this.isOld = true;
@@ -261,11 +267,14 @@ export class Table {
     return this.isTold && (phase !== "over" || isPaid) ? CALM_MS : POLL_MS;
   }
 
-  /** Polls and acts once. Resolves to true if another step should follow at once. */
+  /**
+   * Runs one iteration of the `follow` loop, which updates the view and sends any pending transaction. Resolves to true
+   * if the next iteration should run immediately.
+   */
   private async step(): Promise<boolean> {
     const { api, session, player } = this.options;
     const { differs, awaitsCertificate, unavailableSince, phase } = this.view;
-    // First: an honest sequencer is never behind what was posted before it is asked.
+    // Read the posted state first, because an honest sequencer is never behind a batch posted before it was queried.
     const isUrgent = differs || awaitsCertificate || unavailableSince !== undefined;
     const isPostedNew = player !== undefined && (await this.posted.read(isUrgent, phase !== "waiting"));
     const known = this.isOld || isPostedNew || isUrgent ? undefined : (this.pushed ?? this.view.session);
@@ -288,14 +297,14 @@ export class Table {
     else {
       const wasMover = this.pending !== undefined;
       await this.take(found);
-      // The last mover pays at once; the others do it only if that player has gone.
+      // The player who moved last settles immediately. The others settle on a later step, in case that player has left.
       if (this.view.phase === "over" && (wasMover || phase === "over")) return this.settle();
       await this.send();
     }
     return false;
   }
 
-  /** Shows the posted table, if the sequencer contradicts it or has not shown so much. */
+  /** Updates the view from the posted table if the sequencer contradicts it or has reported less progress. */
   private async goByPosted(): Promise<void> {
     const [{ table }, { differs, session }] = [this.posted, this.view];
     if (table === undefined || (!differs && session && table.progress <= progressOf(session.players))) return;
@@ -307,7 +316,10 @@ export class Table {
     return this.mutex.runExclusive(() => this.describe(session));
   }
 
-  /** Shows a session, with this player's move if one is on its way; only within a turn. */
+  /**
+   * Updates the view from a session, including this player's pending move if there is one. It must be called while
+   * holding the mutex.
+   */
   private async describe(session: L2Session): Promise<void> {
     const { player, rules } = this.options;
     const own = session.players.find(({ account }) => account === player?.account.index);
@@ -334,19 +346,25 @@ export class Table {
     });
   }
 
-  /** Returns the state after a move; undefined if the rules refuse it. */
+  /** Returns the game state after a move, or `undefined` if the rules reject the move. */
   private async after({ state }: Pick<L2Session, "state">, seat: number, move: string): Promise<string | undefined> {
     const next = await this.options.rules.play(getBytes(state), BigInt(seat), getBytes(move));
     return next && hexlify(next);
   }
 
-  /** In a game for two, an empty move that does not lose means something else, such as passing. */
+  /**
+   * Returns true if the empty move resigns the game. In a two-player game, an empty move that does not lose means
+   * something else, such as passing.
+   */
   private async resigns(session: L2Session, seat: number): Promise<boolean> {
     const next = await this.after(session, seat, "0x");
     return next !== undefined && (session.seats > 2 || (await sharesOf(this.options.rules, next, 2))?.[seat] === 0);
   }
 
-  /** Signs the move on its way, once; undefined if there is none, or it would reveal a secret too early. */
+  /**
+   * Signs the pending move, and caches the signature so that the move is signed only once. Returns `undefined` if there
+   * is no pending move, or if it would reveal a secret too early.
+   */
   private async sign(): Promise<Table["signed"]> {
     const [pending, { session, seat }, { player }] = [this.pending, this.view, this.options];
     if (pending === undefined || session === undefined || seat === undefined || player === undefined) return undefined;
@@ -360,14 +378,19 @@ export class Table {
     });
   }
 
-  /** True at a low stake, if this very move is legal in a certified state, or if time runs out. Nothing here is the sequencer's word. */
+  /**
+   * Returns true if a move that reveals a secret may be sent now. That is the case at a fast table or with a low wager,
+   * if this exact move is legal in a certified state, or if the deadline is near. The decision is based on the agreed
+   * settings and the posted batches, so that the sequencer cannot trigger an early reveal.
+   */
   private async mayReveal(session: L2Session, seat: number, move: string): Promise<boolean> {
     const { table } = this.posted;
     const stake = BigInt((this.options.agreed ?? table ?? session).stake);
     if (this.posted.isFast || stake <= (this.options.forcing?.certifiedAbove ?? stake)) return true;
     const isNear = (deadline: bigint): boolean => this.now() > Number(deadline) - POSTING_TIMEOUT_SECONDS;
     if (table !== undefined && isNear(table.deadline)) return true;
-    // An index that tells too late a deadline would have the secret held until the turn is lost.
+    // Check with the witness, because an indexer that reports too late a deadline would delay the reveal until the turn
+    // is lost.
     if (isNear(session.deadline) && (await this.posted.callWitness())) return this.mayReveal(session, seat, move);
     if (table === undefined) return this.now() > (this.heldSince ??= this.now()) + POSTING_TIMEOUT_SECONDS;
     const isDue = table.nonces[seat] === BigInt(this.pending?.nonce ?? -1);
@@ -380,7 +403,7 @@ export class Table {
     const signed = await this.sign();
     if (signed === undefined) return;
     if (signed.acknowledgedAt) {
-      // A sequencer that acknowledges a move and does not show it is treated as one that refuses it.
+      // If the sequencer acknowledges a move but does not include it in the session, treat that as a rejection.
       if (performance.now() < signed.acknowledgedAt + CERTIFICATE_MS) return;
       throw new SdkError("L2_REJECTED", { context: { error: "BUSY" } });
     }
@@ -389,7 +412,7 @@ export class Table {
     signed.acknowledgedAt = performance.now();
   }
 
-  /** Hands the move on its way to the sponsor. */
+  /** Sends the pending move to the sponsor, which forces it through layer 1. */
   private async force(): Promise<void> {
     const { forcing } = this.options;
     try {
@@ -402,16 +425,19 @@ export class Table {
     }
   }
 
-  /** Pays out the pot; one player's call pays all. */
+  /** Settles the session, which pays out the pot. One player's call pays all players. */
   private async settle(): Promise<boolean> {
     const { player, session } = this.options;
     if (this.view.seat === undefined) return false;
     this.isOld = true;
-    // Refused if another player was faster, or while moves are halted.
+    // The sequencer rejects this if another player settled first, or while moves are halted.
     return (await player?.account.settle(session).catch(ignoreRejection)) !== undefined;
   }
 
-  /** Shows a session that is closed. @param state Its last state, if it was paid by its outcome. */
+  /**
+   * Updates the view for a session that has been closed.
+   * @param state The final game state, if the session was paid out according to its outcome.
+   */
   private async end(state: string | undefined): Promise<void> {
     const { session, phase } = this.view;
     if (state !== undefined && session !== undefined) await this.take({ ...session, phase: "running", state });
@@ -425,7 +451,7 @@ export class Table {
     this.isOld = true;
     if (error.code === "L2_REJECTED") {
       const code = String(error.context.error);
-      // The move stays while the rules allow it: a refusal is not believed, and ends in forcing.
+      // The rejection is not trusted. The move stays pending while the rules allow it, and is eventually forced.
       const [delay, rejection] = DELAYS.includes(code) ? [code] : [undefined, code];
       this.show({ delay, rejection, unavailableSince: undefined });
     } else if (this.view.unavailableSince === undefined) this.show({ unavailableSince: Date.now() });

@@ -4,7 +4,10 @@ import { MAX_LIFE_SECONDS, MIN_MOVES_IN_LIFE, MIN_MOVE_SECONDS } from "../../pro
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
 import type { L2Session, SequencerApi } from "../layer2/sequencerApi";
 
-/** Max time until a table's start deadline. It is twice what an opener asks for, because clocks differ. */
+/**
+ * The furthest that a table's start deadline may be in the future, in seconds. It is twice the delay that the opening
+ * player sets, to allow for clock differences.
+ */
 const MAX_START_DELAY_SECONDS = 2n * BigInt(START_SECONDS);
 
 /** A site's wager limits, in wei. */
@@ -15,11 +18,14 @@ interface Stakes {
   readonly fast: bigint;
 }
 
-/** Reads the highest stake of the sequencer's fast tables, in wei. */
+/** Returns the maximum BNB wager that the sequencer accepts at a fast table, in wei. */
 export const fastStake = async (api: SequencerApi): Promise<bigint> =>
   (await api.info()).fastStakes.find(({ asset }) => asset === 0)?.stake ?? 0n;
 
-/** True for a table whose turn is too short for a forced move: its players trust the sequencer with this stake. */
+/**
+ * Returns true for a fast table, whose turns are too short to force a move through layer 1. Players at such a table
+ * trust the sequencer with their wagers.
+ */
 export const isFast = ({ moveSeconds }: Pick<TableSettings, "moveSeconds">): boolean =>
   moveSeconds < PROTECTED_MOVE_SECONDS;
 
@@ -56,13 +62,13 @@ export function tablesOffered(
 }
 
 /**
- * Returns true if a player with this wish may join the session. The lobby and the players' clients both use this rule,
- * so that the lobby never sends a player to a table that the player's client rejects.
+ * Returns true if a player with this matchmaking ticket may join the session. The lobby and the players' clients both
+ * use this rule, so that the lobby never sends a player to a table that the player's client rejects.
  *
- * The session must wait for players on exactly the wish's terms, with the game's default setup, and its start deadline
- * must be near. With a distant deadline, the opener could start the game hours later, when the other players have left.
- *
- * @param now Layer 1's time, in Unix seconds.
+ * The session must be waiting for players with exactly the ticket's settings and the game's default setup, and its
+ * start deadline must be near. With a distant deadline, the opener could start the game hours later, when the other
+ * players have left.
+ * @param now The current time on layer 1, in Unix seconds.
  */
 export function waitsOn(session: L2Session, ticket: MatchmakingTicket, now: bigint): boolean {
   const { phase, state, game, stake, seats, moveSeconds, lifeSeconds, items, startBy, guests, players } = session;

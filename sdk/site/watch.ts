@@ -8,7 +8,10 @@ import { askToForce } from "./sponsor";
 import type { Forcing, Table } from "./table";
 
 const RETRY_MS = 1_000;
-/** The server sends something every 25 seconds. */
+/**
+ * The time without any message after which the WebSocket is considered dead. The server sends a message at least every
+ * 25 seconds.
+ */
 const IDLE_TIMEOUT_MS = 60_000;
 
 /**
@@ -20,7 +23,7 @@ const IDLE_TIMEOUT_MS = 60_000;
  */
 export const forcingAt = (server: Server, network: ReadyNetwork, session: SessionId): Forcing => ({
   ask: (signed) => askToForce(server, signed),
-  // A restart of the sequencer takes less time.
+  // This is long enough for the sequencer to restart.
   afterMs: 30_000,
   posted: () => new PostedApi(server).table(session),
   witness: () => new PostedApi(server, "sponsor").table(session),
@@ -76,7 +79,10 @@ function listen(server: Server, table: Watched, { index, opening }: SessionId, s
   });
 }
 
-/** Leaves out what is malformed: an error in a socket's listener would end a Node program in the middle of its game. */
+/**
+ * Parses the changes in a WebSocket message, and ignores malformed input. An exception in the socket's listener would
+ * terminate a Node.js program in the middle of a game.
+ */
 function changesIn(text: string): readonly Change[] {
   try {
     return (JSON.parse(text) as Change[]).filter(Boolean);

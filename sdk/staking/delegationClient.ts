@@ -4,7 +4,7 @@ import { BoundContract, type ChainReader, type ContractAddresses } from "../chai
 import type { Permit, PreparedCall } from "../chain/preparedCall";
 import { stakingErrors } from "./stakingErrors";
 
-/** The index of a pool that was never slashed. A share is worth `index / FULL_INDEX` wei of COS. */
+/** The share price index of a pool that has never been slashed. One share is worth `index / FULL_INDEX` wei of COS. */
 const FULL_INDEX = 10n ** 27n;
 const BPS = 10_000n;
 

@@ -66,8 +66,8 @@ export class FileStore implements StateStore {
     try {
       const { records, bytes, batches } = await readJournal(join(folder, JOURNAL));
       const journal = await open(join(folder, JOURNAL), "a");
-      // Cuts off a write torn by a crash: lines after it would be unreadable. This uses the path, because Windows does
-      // not truncate a file through a handle that was opened for appending.
+      // Remove any partial write left by a crash, because lines appended after it would be unreadable. This uses the
+      // path, because Windows cannot truncate a file through a handle that was opened for appending.
       await truncate(join(folder, JOURNAL), bytes);
       await journal.datasync();
       await syncFolder(folder);
@@ -123,7 +123,7 @@ export class FileStore implements StateStore {
       const batch = this.waiting;
       this.waiting = [];
       try {
-        // After a failed write the disk's content is unknown, so all later writes fail too.
+        // After a failed write, the contents of the file are unknown, so all later writes fail too.
         if (this.failure !== undefined) throw this.failure;
         const number = ++this.batches;
         await this.append(batch.map(({ channelId, record }) => lineOf(number, channelId, record)).join(""));
@@ -138,8 +138,8 @@ export class FileStore implements StateStore {
 
   private async append(lines: string): Promise<void> {
     const data = Buffer.from(lines);
-    // Synchronous: writing into the page cache takes microseconds, and the thread pool would take several times as
-    // long.
+    // Write synchronously, because a write to the page cache takes only microseconds, and going through the thread pool
+    // would take several times as long.
     for (let written = 0; written < data.length;) written += writeSync(this.journal.fd, data, written);
     if (this.durability === "power") await this.journal.datasync();
     this.bytes += data.length;
@@ -149,7 +149,7 @@ export class FileStore implements StateStore {
   private async compact(): Promise<void> {
     const path = join(this.folder, JOURNAL);
     const fresh = await open(`${path}.new`, "w");
-    // A number for each line: damage among them must not look like one torn batch.
+    // Give each line its own batch number, so that corruption here is not mistaken for a partly written last batch.
     const lines = [...this.records].map(([channelId, record]) => lineOf(++this.batches, channelId, record));
     const data = Buffer.from(lines.join(""));
     await fresh.writeFile(data);
@@ -164,7 +164,9 @@ export class FileStore implements StateStore {
   }
 }
 
-/** Encodes a line `checksum batch channelId record`; records are JSON without line breaks. */
+/**
+ * Encodes a journal line in the format `checksum batch channelId record`. The record must be JSON without line breaks.
+ */
 function lineOf(batch: number, channelId: string, record: string): string {
   const content = `${batch} ${channelId} ${record}`;
   return `${checksum(content)} ${content}\n`;
@@ -180,7 +182,7 @@ interface Line {
   readonly record: string;
 }
 
-/** Decodes a line; undefined if its checksum is wrong. */
+/** Decodes a journal line. Returns `undefined` if its checksum is wrong. */
 function parseLine(line: string): Line | undefined {
   const content = line.slice(9);
   if (line.slice(0, 8) !== checksum(content)) return undefined;
@@ -190,9 +192,9 @@ function parseLine(line: string): Line | undefined {
 
 interface Journal {
   readonly records: ReadonlyMap<string, string>;
-  /** Length up to the end of the last valid line. */
+  /** The length of the journal up to the end of its last valid line, in bytes. */
   readonly bytes: number;
-  /** Number of the last valid batch. */
+  /** The sequence number of the last valid write batch. */
   readonly batches: number;
 }
 
@@ -209,8 +211,8 @@ async function readJournal(path: string): Promise<Journal> {
   for (let end = data.indexOf(10); end !== -1; end = data.indexOf(10, start)) {
     const line = parseLine(data.subarray(start, end).toString());
     start = end + 1;
-    // A crash can tear only the last batch, which was not acknowledged. A later batch behind a bad line means damage,
-    // which may hide signatures already sent.
+    // A crash can only damage the last batch, which was never acknowledged. A later batch after a bad line therefore
+    // means corruption, which may have destroyed signatures that were already sent.
     if (line !== undefined && isTorn && line.batch > batches + 1) {
       throw new SdkError("STORE_CORRUPT", { context: { path, offset: bytes } });
     }

@@ -6,35 +6,40 @@ import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 
-/** Longest path of a socket in bytes that every system takes. */
+/** The maximum length of a Unix socket path that works on every operating system, in bytes. */
 const MAX_PATH_BYTES = 100;
-/** Errors of a connection to a socket that no process has open, or to a file that is none. */
+/** The error codes for connecting to a socket that no process is listening on, or to a file that is not a socket. */
 const NO_LISTENER_CODES: ReadonlySet<string | undefined> = new Set(["ECONNREFUSED", "ENOTSOCK"]);
 /** libuv's flags `UV_FS_O_EXLOCK` and `UV_FS_O_TEMPORARY` on Windows, which Node accepts but does not export. */
 const WINDOWS_LOCK_FLAGS = 0x1000_0000 | 0x40;
 
-/** A lock that a process answers for, one that its process has left behind, or none. */
+/**
+ * The state of a lock: `held` by a running process, `left` behind by a process that has exited, or `none` if no lock
+ * exists.
+ */
 type Found = "held" | "left" | "none";
 
 /**
- * An exclusive lock: a listening socket at a path. The kernel closes it however its process ends, and knows it in every
- * container that shares the folder. So a lock that answers is held, and any other is left over.
+ * An exclusive lock between processes, implemented as a Unix socket that listens at a path. The kernel closes the
+ * socket however its process exits, and the socket is reachable from every container that shares the folder. A lock
+ * that accepts connections is therefore held, and any other lock is stale.
  *
- * Node has no such sockets on Windows. There, the lock is a file that no other process can open, and that the
- * system deletes when its process closes it or ends.
+ * Node.js has no such sockets on Windows. There, the lock is a file that no other process can open, and that the system
+ * deletes when its process closes it or exits.
  */
 export class FolderLock {
   private released: Promise<void> | undefined;
 
   private constructor(private readonly unlock: () => Promise<void>) {}
 
-  /** Takes the lock at a path; undefined if a running process holds it or is about to take it. */
+  /** Acquires the lock at a path. Returns `undefined` if a running process holds it or is about to acquire it. */
   static async take(path: string): Promise<FolderLock | undefined> {
     if (process.platform === "win32") {
       const descriptor = openExclusively(path);
       return descriptor === undefined ? undefined : new FolderLock(async () => closeSync(descriptor));
     }
-    // It listens before it has the lock's name: otherwise another process could find it silent.
+    // Listen under a temporary name first, or another process could find the lock not listening yet and treat it as
+    // stale.
     const draft = `${path}.${randomBytes(4).toString("hex")}`;
     const server = await atShortPath(draft, listen);
     const lock = new FolderLock(async () => {
@@ -63,13 +68,13 @@ export class FolderLock {
   }
 }
 
-/** Removes a lock that nobody holds; false if another process is about to. */
+/** Removes a stale lock. Returns false if another process is already doing so. */
 async function removeLeftOver(path: string): Promise<boolean> {
-  // One at a time, and after another look: a second one would remove what the first one has taken by now.
+  // Take a second lock and check again, or a slower process could remove a lock that a faster one has just acquired.
   const turn = await FolderLock.take(`${path}.left`);
   if (turn === undefined) return false;
   try {
-    // Only here such a file is removed, so it cannot be another one by now. Where there is none, one may come.
+    // Stale locks are removed only here, so this one cannot have been replaced. If none exists, a new one may appear.
     if ((await look(path)) === "left") await rm(path);
     return true;
   } finally {
@@ -90,7 +95,7 @@ async function isLinked(draft: string, path: string): Promise<boolean> {
 async function listen(path: string): Promise<Server> {
   const server = createServer((socket) => socket.destroy());
   await once(server.listen({ path, exclusive: true }), "listening");
-  // The lock alone keeps no process alive.
+  // Holding the lock must not keep the process alive.
   return server.unref();
 }
 
@@ -104,7 +109,7 @@ function openExclusively(path: string): number | undefined {
   }
 }
 
-/** Asks at a path whether a process has the lock. */
+/** Checks whether the lock at a path is held, by trying to connect to its socket. */
 function look(path: string): Promise<Found> {
   return atShortPath(path, async (short) => {
     const socket = connect(short);
@@ -121,7 +126,10 @@ function look(path: string): Promise<Found> {
   });
 }
 
-/** Calls `use` with a path that a socket can have: a longer one by a link to its folder. */
+/**
+ * Calls `use` with a path that is short enough for a Unix socket. A path that is too long is shortened through a
+ * temporary symbolic link to its folder.
+ */
 async function atShortPath<Result>(path: string, use: (short: string) => Promise<Result>): Promise<Result> {
   if (Buffer.byteLength(path) <= MAX_PATH_BYTES) return use(path);
   const name = `cos-${randomBytes(8).toString("hex")}`;

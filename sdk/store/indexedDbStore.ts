@@ -1,10 +1,13 @@
 import { SdkError } from "../errors";
 import type { StateStore } from "./stateStore";
 
-/** Any event listener; the browser's types are stricter. */
+/** An event listener of any kind. The browser's own types are stricter. */
 type Listener = ((event: never) => void) | null;
 
-/** The part of IndexedDB that is used here: this repository has Node's types, which lack it. */
+/**
+ * The subset of IndexedDB that is used here. It is declared locally because this repository compiles with the Node.js
+ * types, which do not include it.
+ */
 interface Request<Result> {
   readonly result: Result;
   readonly error: unknown;
@@ -122,7 +125,7 @@ function resultOf<Result>(request: Request<Result>): Promise<Result> {
   });
 }
 
-/** Takes a lock; the returned function releases it. Closing the tab releases it too. */
+/** Acquires a Web Lock, and returns a function that releases it. Closing the tab also releases the lock. */
 function holdLock(locks: WebLocks, name: string): Promise<() => Promise<void>> {
   return new Promise((resolve, reject) => {
     const request: Promise<unknown> = locks.request(name, { ifAvailable: true }, (lock) => {

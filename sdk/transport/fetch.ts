@@ -15,12 +15,15 @@ export interface FetchResponse {
 }
 
 const TIMEOUT_MS = 10_000;
-/** Statuses of a proxy whose upstream does not answer. */
+/** The HTTP statuses that a proxy returns when its upstream server does not respond. */
 const GATEWAY_ERRORS: readonly number[] = [502, 504];
 
 /**
- * Sends one request; `body` is JSON or a form. Rejects if no answer comes within ten seconds, or only a proxy's error.
- * Call `fetch` only here: browsers reject it when it is called as a method, such as `this.fetcher(…)`.
+ * Sends an HTTP request whose `body` is either JSON text or a form. It rejects if there is no response within ten
+ * seconds, or if a proxy returns 502 or 504.
+ *
+ * Always call `fetch` through this function, because browsers throw if `fetch` is called as a method, as in
+ * `this.fetcher(…)`.
  */
 export async function request(
   fetcher: Fetch,
@@ -37,5 +40,5 @@ export async function request(
   return { status: response.status, text };
 }
 
-/** Returns the first 200 characters of an answer, for error messages. */
+/** Returns the first 200 characters of a response body, for use in error messages. */
 export const excerpt = (text: string): string => text.slice(0, 200);

@@ -16,16 +16,22 @@ export const later: Later = (work, milliseconds) => {
 /** The `readyState` of an open socket. */
 export const OPEN = 1;
 
-/** Ping and pong as texts, since browsers cannot send ping frames. They are not passed on to programs. */
+/**
+ * The ping (`QUESTION`) and pong (`PONG`) messages. They are sent as text because browsers cannot send WebSocket ping
+ * frames, and are not passed on to the application.
+ */
 export const QUESTION = "?";
 export const PONG = "!";
 
-/** Time without a message until a ping, and from the ping until the connection counts as dead. */
+/**
+ * How long a connection may be idle before a ping is sent, in milliseconds. If no message arrives within the same time
+ * after the ping, the connection is considered dead.
+ */
 const IDLE_TIMEOUT_MS = 10_000;
 
 /**
- * Calls `onDead` if a connection is dead but was not closed, as after sleep or a change of network. Returns a function
- * that stops the check.
+ * Monitors a socket with pings, and calls `onDead` if the connection has died without being closed, for example after
+ * the device slept or changed networks. Returns a function that stops the monitoring.
  */
 export function watchSocket(socket: CheckedSocket, onDead: () => void, after = later): () => void {
   let callOff = (): void => undefined;

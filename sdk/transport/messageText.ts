@@ -1,7 +1,10 @@
-/** Limit of a message in characters, twice the longest hello: two states of 1 KB with 16 signatures each. */
+/**
+ * The maximum length of a peer message, in characters. It is twice the size of the largest `hello` message, which
+ * contains two states of 1 KB with 16 signatures each.
+ */
 export const MAX_MESSAGE_CHARACTERS = 32_768;
 
-/** JSON for sending and storing; a bigint becomes a string of decimal digits. */
+/** Serializes a value as JSON for sending or storage. Bigints are written as decimal strings. */
 export function toText(value: object): string {
   return JSON.stringify(value, (_, each: unknown) => (typeof each === "bigint" ? each.toString() : each));
 }

@@ -4,7 +4,7 @@ import type { Transport } from "./transport";
 
 /** The receiver of one channel's messages on a link. */
 export interface ChannelEnd {
-  /** Takes an unchecked JSON value sent for this channel. */
+  /** Called with each JSON value that the peer sends for this channel. The value has not been validated. */
   receive(body: unknown): void;
   /** Called when a connection opens. */
   opened(): void;

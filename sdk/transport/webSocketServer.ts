@@ -4,7 +4,10 @@ import { watchSocket } from "./liveness";
 import { MAX_MESSAGE_CHARACTERS } from "./messageText";
 import { WebSocketTransport, keepConnected, type SocketLike } from "./webSocketTransport";
 
-/** Limit of a frame in bytes: a longer one ends the connection before it is kept in memory. */
+/**
+ * The maximum size of a WebSocket frame, in bytes. A larger frame closes the connection before it is buffered in
+ * memory.
+ */
 const MAX_FRAME_BYTES = 2 * MAX_MESSAGE_CHARACTERS;
 const MAX_UNSENT_BYTES = 8 * MAX_FRAME_BYTES;
 const UNKNOWN_PATH = 404;
@@ -49,7 +52,7 @@ export async function servePeers(
   server.on("connection", (socket, request) => {
     socket.on("error", () => undefined);
     limitUnsent(socket);
-    // A peer may vanish without closing its connection, or hear this side and not be heard: then it has to connect again.
+    // Drop a peer that vanished without closing, or whose messages no longer arrive, so that it has to reconnect.
     const unwatch = watch(socketLike(socket), () => socket.terminate());
     socket.on("close", unwatch);
     peers.get(request.url ?? "")?.attach(socketLike(socket));
@@ -76,7 +79,10 @@ export function connectPeer(url: string, signal: AbortSignal): WebSocketTranspor
   return keepConnected(() => socketLike(limitUnsent(new WebSocket(url, options))), signal);
 }
 
-/** Ends the connection of a peer that asks and does not read: the answers would fill this process's memory. */
+/**
+ * Terminates the connection if a peer keeps sending requests without reading the responses, which would otherwise fill
+ * this process's memory.
+ */
 function limitUnsent(socket: WebSocket): WebSocket {
   const check = (): void => {
     if (socket.bufferedAmount > MAX_UNSENT_BYTES) socket.terminate();
@@ -84,7 +90,10 @@ function limitUnsent(socket: WebSocket): WebSocket {
   return socket.on("ping", check).on("message", check);
 }
 
-/** Casts a socket of `ws`, which differs from the browser's only in the types of its events. */
+/**
+ * Casts a socket from the `ws` package to `SocketLike`. It differs from a browser's WebSocket only in the types of its
+ * events.
+ */
 function socketLike(socket: WebSocket): SocketLike {
   return socket as unknown as SocketLike;
 }

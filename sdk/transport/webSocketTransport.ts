@@ -1,7 +1,10 @@
 import { PONG, OPEN, QUESTION, later, watchSocket } from "./liveness";
 import type { Transport } from "./transport";
 
-/** The part of a WebSocket that is used here: the browser's, Node's (from version 22) and the package `ws` have it. */
+/**
+ * The subset of the WebSocket API that is used here. Browsers, Node.js (from version 22) and the `ws` package all
+ * implement it.
+ */
 export interface SocketLike {
   readonly readyState: number;
   send(text: string): void;
@@ -106,7 +109,7 @@ export function keepConnected(
   const open = (): void => {
     if (transport.isClosed) return;
     const socket = connect();
-    // Resets the delay at a message and not when the socket opens: a server may accept connections only to end them.
+    // Reset the backoff on a message rather than on open, because a server may accept connections only to close them.
     socket.addEventListener("message", () => (waitMs = FIRST_RETRY_MS));
     // A failing socket also closes, and `close` starts the next attempt.
     socket.addEventListener("error", () => undefined);
@@ -120,7 +123,7 @@ export function keepConnected(
     socket.addEventListener("close", end);
     transport.attach(socket);
     unwatch = watch(socket, () => {
-      // Closing may take long on a dead network, so reconnect first.
+      // Closing can take a long time on a dead network, so schedule the reconnection first.
       end();
       socket.close();
     });

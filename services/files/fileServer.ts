@@ -23,13 +23,25 @@ import { FileStore } from "./store/fileStore";
 import { Torrents } from "./torrent/torrents";
 
 const [MINUTE_MS, HOUR_MS] = [60_000, 3_600_000];
-/** Pause between two readings of the lists, and its part for each of their pages: without news, and after a hint. */
+/**
+ * The delay between two reloads of the catalog's lists from the indexer, in milliseconds. Each pair has a minimum delay
+ * and a delay per page of the lists, of which the larger result applies. `idle` is the normal case, and `hinted`
+ * applies after a sign that the catalog is out of date.
+ */
 const PAUSE_MS = { idle: [MINUTE_MS, 2_000], hinted: [2_000, 250] } as const;
-/** Squares that are read from the index, a second and at once. Further visitors get the catalog's. */
+/**
+ * The rate limit for map queries that are forwarded to the indexer, as a rate per second and a burst size. Queries over
+ * the limit are served from the local catalog.
+ */
 const LIVE_GRIDS = [10, 100] as const;
-/** Time for which the catalog answers after the index has failed. */
+/**
+ * How long map queries are served from the local catalog after a request to the indexer has failed, in milliseconds.
+ */
 const INDEXER_DOWN_MS = 10_000;
-/** Failures are warnings from this backoff on: a site's index starts later than its host. */
+/**
+ * Failures are logged as warnings only once the retry backoff reaches this many milliseconds. Earlier failures are
+ * expected, because a site's indexer starts later than its file server.
+ */
 const WARN_FROM_MS = 30_000;
 
 export type FileServerSettings = Omit<FilesConfig, "host" | "port" | "directory" | "s3">;
@@ -40,11 +52,14 @@ export interface FileServerPorts {
   readonly chain: ChainPort;
   readonly clock: Clock;
   readonly log: Pick<Log, "info" | "warn" | "error">;
-  /** Time that a peer has for a block; default: 10 s. */
+  /** The timeout for downloading one block from a peer, in milliseconds. Defaults to 10 seconds. */
   readonly blockMs?: number;
 }
 
-/** A host of files, without its servers: it knows what the chain names, and keeps as much of that as fits. */
+/**
+ * The core of the file server, without its network listeners. It tracks the files that are referenced on chain, and
+ * stores as many of them as its storage limit allows.
+ */
 export class FileServer {
   readonly store: FileStore;
   readonly bans: Bans;
@@ -56,7 +71,10 @@ export class FileServer {
   private readonly world: WorldFiles;
   private readonly space: Space;
   private readonly liveGrids: RateLimit;
-  /** Ring when the catalog seems old, and when there may be new files to copy or to seed. */
+  /**
+   * Notifiers that wake the background loops. `hint` fires when the catalog appears to be out of date, `named` when
+   * there may be new files to copy, and `stored` when there may be new files to seed.
+   */
   private readonly notifiers = { hint: new Notifier(), named: new Notifier(), stored: new Notifier() };
   private progress: Pick<FileServerStatus, "readAt" | "copiedAt" | "missing"> = {};
   private sweptAt = -Infinity;
@@ -86,7 +104,10 @@ export class FileServer {
     this.liveGrids = new RateLimit(...LIVE_GRIDS, clock);
   }
 
-  /** Opens a host with the state in its bucket. A wrong key of the bucket stops the start, not the first upload. */
+  /**
+   * Opens a file server from the state in its storage bucket. The bucket is accessed immediately, so that wrong
+   * credentials cause a failure at startup and not at the first upload.
+   */
   static async open(settings: FileServerSettings, ports: FileServerPorts): Promise<FileServer> {
     const fileServer = new FileServer(settings, ports);
     await fileServer.store.used();
@@ -99,8 +120,9 @@ export class FileServer {
   }
 
   /**
-   * Decides on an upload before its bytes are read, and returns the function that stores them.
-   * @param given Absent: the file must be in the catalog.
+   * Checks whether an upload is allowed before its content is read, and returns a function that stores the content.
+   * @param given The parcel, creation, account or game that references the file. If it is omitted, the file must
+   * already be in the catalog.
    */
   async admit(file: FileId, given: NamedBy | undefined): Promise<(bytes: Uint8Array) => Promise<void>> {
     if (this.bans.has(file.cid)) throw blocked(file.cid);
@@ -109,7 +131,7 @@ export class FileServer {
     const want =
       upload?.want ??
       (await this.world.admit(namedBy as Exclude<NamedBy, { game: number }>, file).catch((error: unknown): never => {
-        // The account may have dropped a file since the catalog was read.
+        // The account may have unpinned a file since the catalog was loaded, so trigger a reload.
         if (error instanceof HttpError && error.code === "OVER_PLEDGE") this.notifiers.hint.notify();
         throw error;
       }));
@@ -123,7 +145,10 @@ export class FileServer {
     };
   }
 
-  /** Returns the claimed parcels of a square: the index's, or else the catalog's. */
+  /**
+   * Returns the claimed parcels in a square area of the map. They are read from the indexer if possible, and otherwise
+   * from the local catalog.
+   */
   async grid(square: Square): Promise<readonly GridParcel[]> {
     const parcels = (await this.liveGrid(square)) ?? this.storedGrid(square);
     const named = parcels.map(async (given) => {
@@ -133,7 +158,10 @@ export class FileServer {
     return Promise.all(named);
   }
 
-  /** Reads the index, and deletes what that allows. @param hasLists False reads the blocked subjects alone. */
+  /**
+   * Reloads the catalog from the indexer and, if a sweep is due, deletes the files that no longer need to be stored.
+   * @param hasLists If false, only the list of blocked content is reloaded.
+   */
   async refresh(signal: AbortSignal, hasLists = true): Promise<void> {
     const { clock } = this.ports;
     const readAt = clock.now();
@@ -147,7 +175,7 @@ export class FileServer {
     }
   }
 
-  /** Copies from and to the peers. Returns the time until that is due again. */
+  /** Exchanges files with the peer file servers. Returns the time until the next exchange is due, in milliseconds. */
   async exchange(signal: AbortSignal): Promise<number> {
     const { readAt } = this.progress;
     const { missing, waitMs } = await this.peers.exchange(signal);
@@ -156,13 +184,13 @@ export class FileServer {
     return waitMs;
   }
 
-  /** Makes the files that are here known to the seeder. */
+  /** Registers the locally stored files with the BitTorrent seeder. */
   async seed(signal: AbortSignal): Promise<void> {
     const cids = (await this.space.plan()).present.map(({ cid }) => cid);
     await this.torrents.seed(cids, signal);
   }
 
-  /** Returns the loops that keep this host up to date. */
+  /** Returns the background loops that keep this file server up to date. */
   loops(): readonly Work[] {
     const { clock, log } = this.ports;
     const loop = (
@@ -230,7 +258,7 @@ export class FileServer {
   private async liveGrid(square: Square): Promise<readonly GridParcel[] | undefined> {
     const { indexer, clock } = this.ports;
     const isDown = clock.monotonic() - this.indexerFailedAt < INDEXER_DOWN_MS;
-    // The index counts long answers as several requests.
+    // Weight the query by its area, because the indexer counts a large response as several requests.
     if (this.catalog.isKnown && (isDown || !this.liveGrids.allows("", 1 + square.radius ** 2 / 50))) return undefined;
     const parcels = await indexer.grid(square).catch(() => undefined);
     if (parcels === undefined) this.indexerFailedAt = clock.monotonic();

@@ -14,11 +14,14 @@ import type { FileServer } from "./fileServer";
 import { missing } from "./store/fileStore";
 import { announcement, magnetLink, torrentFile, type Torrent } from "./torrent/torrents";
 
-/** Requests that an upload counts as beside its bytes, since it reads the chain; so does a question to the peers. */
+/**
+ * Number of requests that an upload or a peer availability lookup counts as in the rate limit. They cost more because
+ * an upload reads the chain and a lookup queries other servers. An upload's bytes are charged separately.
+ */
 const EXPENSIVE_REQUEST_COST = 10;
-/** About the bytes of a parcel in a grid. */
+/** Approximate size in bytes of one parcel in a `GET /grid` response. */
 const PARCEL_BYTES = 300;
-/** The empty block, by which clients probe a trustless gateway. */
+/** CID of the empty block. IPFS clients request it to check that a server is a trustless gateway. */
 const PROBE = "bafkqaaa";
 
 const whole = (min: number, max: number) =>
@@ -52,7 +55,7 @@ export const squareQuery = z.object({
   radius: whole(0, GRID_RADIUS),
 });
 
-/** Time after which a connection is closed that neither sends nor reads. */
+/** Time after which a connection is closed if the client neither sends nor reads data. */
 const IDLE_TIMEOUT_MS = 120_000;
 
 type Named = { readonly Params: { readonly cid: string }; readonly Querystring: { readonly format?: string } };
@@ -60,7 +63,7 @@ type Named = { readonly Params: { readonly cid: string }; readonly Querystring: 
 const clientOf = ({ ip }: FastifyRequest): string => clientIp(ip);
 const originOf = ({ protocol, host }: FastifyRequest): string => `${protocol}://${host}`;
 
-/** Builds a host's server; `README.md` lists its routes. */
+/** Builds the HTTP API of a file server. `README.md` lists the routes. */
 export function buildFiles(fileServer: FileServer): FastifyInstance {
   const [app, { games, allowance }] = [createHttpApi(fileServer.settings.proxies, fileServer.ports.log), fileServer];
   [app.server.requestTimeout, app.server.timeout] = [uploadMs(MAX_FILE_BYTES), IDLE_TIMEOUT_MS];
@@ -145,7 +148,7 @@ function addTorrents(app: FastifyInstance, { torrents, peers, bans, allowance, s
   const torrentOf = async (request: FastifyRequest, cid: string): Promise<Torrent | undefined> => {
     bans.require(cid);
     const [wasComputed, torrent] = [torrents.isComputed(cid), await torrents.of(cid)];
-    // Hashing a file is cheaper than sending it.
+    // Charge a tenth of the size, because hashing a file is cheaper than sending it.
     if (!wasComputed) allowance.charge(clientOf(request), (torrent?.size ?? 0) / 10);
     return torrent;
   };
@@ -169,7 +172,10 @@ function addTorrents(app: FastifyInstance, { torrents, peers, bans, allowance, s
   });
 }
 
-/** Returns the first byte that is asked for, and the one after the last. Other forms of ranges get the whole file. */
+/**
+ * Parses the `Range` header and returns the start offset (inclusive) and the end offset (exclusive). A missing header
+ * or an unsupported form of range selects the whole file.
+ */
 function rangeOf({ headers }: FastifyRequest, reply: FastifyReply, size: number): readonly [number, number] {
   const [, first, last] = /^bytes=(\d{0,15})-(\d{0,15})$/.exec(headers.range ?? "") ?? [];
   if (!first && !last) return [0, size];

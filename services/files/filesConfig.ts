@@ -7,7 +7,7 @@ import { address } from "../../runtime/json";
 const ORIGIN = "expected an origin without path or password, such as https://play.example";
 const DENIED = 'expected a quoted CID, creation ID or parcel such as "3,-2"';
 
-/** Schema of a host's origin. It is published, so it has no password. */
+/** Schema of a file server's origin. Origins are published, so they must not contain a password. */
 export const serverOrigin = z
   .string()
   .regex(/^https?:\/\/[^/@?#]+\/?$/, ORIGIN)

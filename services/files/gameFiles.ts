@@ -8,21 +8,27 @@ import type { ChainPort } from "./pinning/sources";
 import { PRIORITY, wantOf, wrongBytes, type Want } from "./pinning/want";
 import type { FileStore } from "./store/fileStore";
 
-/** Time for which a game's `uri` is believed. */
+/** Time for which a game's metadata URI is cached. */
 const URI_MS = 15_000;
 const CACHED_GAMES = 500;
 
 type Registry = Pick<ChainPort, "uriOf" | "rulesOf">;
 
-/** An upload that was admitted. */
+/** An upload of a game's file that has been authorized, but whose content has not been read yet. */
 interface GameUpload {
   readonly want: Want;
-  /** Throws WRONG_BYTES. */
+  /**
+   * Validates the uploaded content.
+   * @throws WRONG_BYTES if a manifest or an image is malformed.
+   */
   check(bytes: Uint8Array): void;
   stored(): Promise<void>;
 }
 
-/** The files that registered games name. The bucket's folder `games` has the manifest that was last uploaded for each. */
+/**
+ * Tracks the files that the manifests of registered games reference. The bucket's `games` folder stores the CID of the
+ * most recently uploaded manifest of each game.
+ */
 export class GameFiles {
   private readonly uris = new LRUCache<number, string>({
     max: CACHED_GAMES,
@@ -34,10 +40,12 @@ export class GameFiles {
     fetchMethod: (id) => this.registry.rulesOf(id),
   });
   private readonly manifests = new LRUCache<string, Manifest>({ max: CACHED_GAMES });
-  /** The manifest of each game's last upload, whose files may not all be here. */
+  /**
+   * Manifest CID that each game's most recent upload belongs to. Some of that manifest's files may still be missing.
+   */
   private readonly arriving = new LRUCache<number, string>({ max: CACHED_GAMES });
 
-  /** @param changed Is called when `wants` has changed. */
+  /** @param changed Called when the result of `wants` has changed. */
   constructor(
     private readonly store: FileStore,
     private readonly config: Pick<FilesConfig, "listed" | "listsAll">,
@@ -45,13 +53,16 @@ export class GameFiles {
     private readonly changed: () => void,
   ) {}
 
-  /** Returns the games whose present manifests are listed, and whose files are all here. */
+  /** Returns the games whose current manifest is listed on this server and whose files are all stored. */
   async listed(): Promise<readonly HostedGame[]> {
     const ids = this.config.listsAll ? await this.uploaded() : Object.keys(this.config.listed).map(Number);
     return (await Promise.all(ids.map((id) => this.hosted(id)))).flatMap((game) => (game?.isListed ? [game] : []));
   }
 
-  /** Returns a game with its rules. Throws UNKNOWN unless its files are all here. */
+  /**
+   * Returns a game together with the code of its rules contract.
+   * @throws UNKNOWN unless all files of the game are stored on this server.
+   */
   async game(id: number): Promise<GameWithRules> {
     const game = await this.hosted(id);
     if (game === undefined)
@@ -60,7 +71,10 @@ export class GameFiles {
     return { ...game, ...(await this.rules.forceFetch(id)), listedBoard };
   }
 
-  /** Returns the files of each game's listed, present and arriving manifest. */
+  /**
+   * Returns the files to store for all games. For each game, these are the files of the manifest listed in the
+   * configuration, of the current manifest, and of the manifest that is being uploaded.
+   */
   async wants(): Promise<readonly Want[]> {
     const named = [...Object.entries(this.config.listed), ...this.arriving.entries()];
     for (const id of await this.uploaded()) named.push([id, (await this.current(id)) ?? ""]);
@@ -69,7 +83,11 @@ export class GameFiles {
     return wants;
   }
 
-  /** Decides on an upload before its bytes are read. Throws NOT_NAMED and WRONG_BYTES. */
+  /**
+   * Authorizes an upload before its content is read.
+   * @throws NOT_NAMED if the game does not reference the file.
+   * @throws WRONG_BYTES if the size differs from the declared size.
+   */
   async admit(id: number, file: FileId): Promise<GameUpload> {
     const named = cidIn(await this.uris.forceFetch(id, { forceRefresh: true })) ?? "";
     const remedy =
@@ -90,7 +108,7 @@ export class GameFiles {
       },
       stored: async () => {
         const current = await this.current(id);
-        // The earlier manifest stays the game's until all files of the new one are here.
+        // The previous manifest stays current until all files of the new one are stored.
         if (current === named || (current !== undefined && (await this.whole(named)) === undefined)) return;
         await this.store.bucket.put(`games/${id}`, Buffer.from(named));
         this.changed();
@@ -114,11 +132,11 @@ export class GameFiles {
   }
 
   private async hosted(id: number): Promise<HostedGame | undefined> {
-    // A listed game may have come from a peer.
+    // A listed game may have been copied from a peer instead of being uploaded.
     const known = [await this.current(id), this.config.listed[id]].flatMap((cid) => cid ?? []);
     if (known.length === 0) return undefined;
     const named = cidIn(await this.uris.forceFetch(id).catch(() => ""));
-    // Running tables need the game also while the registry is unreadable, or names a manifest that is not here.
+    // Running tables need the game even if the registry cannot be read or its manifest is not stored here.
     for (const cid of named === undefined ? known : [named, ...known]) {
       const [manifest, isListed] = [await this.whole(cid), cid === named && this.isListed(id, cid)];
       if (manifest !== undefined) return { id, path: `${id}`, cid, manifest, isListed };
@@ -130,7 +148,7 @@ export class GameFiles {
     return this.config.listsAll || this.config.listed[id] === cid;
   }
 
-  /** Returns a manifest if its files are all here. */
+  /** Returns a manifest if all of its files are stored on this server, and undefined otherwise. */
   private async whole(cid: string | undefined): Promise<Manifest | undefined> {
     const manifest = await this.manifest(cid);
     const sizes = await Promise.all(filesOf(manifest).map((file) => this.store.sizeOf(file.cid)));

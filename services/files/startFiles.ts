@@ -23,7 +23,7 @@ export interface FilesSources {
   readonly extend?: (app: FastifyInstance) => Promise<void>;
 }
 
-/** Starts a host of files. Throws CONFIG_INVALID if a port is taken. */
+/** Starts a file server. Throws CONFIG_INVALID if a port is already in use. */
 export async function startFiles(config: FilesConfig, sources: FilesSources, log: Log): Promise<Started> {
   const indexer = sources.indexer === undefined ? WITHOUT_WORLD : indexerAt(sources.indexer, config.owner);
   const chain = chainAt(sources.endpoint, log);

@@ -24,6 +24,6 @@ export interface IdentityConfig extends Readonly<z.output<typeof identitySetting
   /** Trusted reverse proxies. */
   readonly proxies: readonly string[];
   readonly chainId: number;
-  /** URL of the service `files`, which has the games' manifests. */
+  /** URL of the `files` service, which serves the games' manifests. */
   readonly files: string;
 }

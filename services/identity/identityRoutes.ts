@@ -9,7 +9,10 @@ import type { Logins } from "./logins";
 import type { OpenIdProvider } from "./openIdProvider";
 import type { Upstreams } from "./upstreams";
 
-/** Limits of one network address, a second and at once: of all requests, and of those that store or ask a provider. */
+/**
+ * Rate limits per IP address, as requests per second and burst size. `requests` applies to all requests, and `writes`
+ * to those that store data or contact an identity provider.
+ */
 const RATES = { requests: [10, 200], writes: [1 / 30, 120] } as const;
 const LIMITS = { bodyLimit: 8_192 } as const;
 const DISCOVERY = "/.well-known/openid-configuration";
@@ -30,7 +33,10 @@ const accountBody = z.object({
 });
 
 export interface RouteDeps {
-  /** Returns the parts for the origin at which a request was made. `beforeNew` is called if they must be made first. */
+  /**
+   * Returns the OpenID provider and the login service for the origin that a request was sent to. If they are not
+   * cached, `beforeNew` is called before they are created.
+   */
   readonly issuerOf: (
     request: FastifyRequest,
     beforeNew: () => void,
@@ -41,7 +47,7 @@ export interface RouteDeps {
   readonly clock: Clock;
 }
 
-/** Adds the service's routes; `README.md` lists them. All answer in JSON. */
+/** Registers the identity service's routes, which all respond with JSON. `README.md` lists them. */
 export function addIdentityRoutes(app: FastifyInstance, deps: RouteDeps): void {
   const { upstreams, beforeWrite, clock } = deps;
   const [requests, writes] = [new RateLimit(...RATES.requests, clock), new RateLimit(...RATES.writes, clock)];
@@ -49,7 +55,7 @@ export function addIdentityRoutes(app: FastifyInstance, deps: RouteDeps): void {
     if (!limit.allows(clientIp(ip))) throw rateLimited();
   };
   const countWrite = (request: FastifyRequest): Promise<void> => (count(writes, request), beforeWrite());
-  // A stranger can name a new host in each request.
+  // An attacker can send a new Host header with every request, so a new issuer counts as a write.
   const issuerOf = (request: FastifyRequest) => deps.issuerOf(request, () => count(writes, request));
   const post = <Body extends z.ZodType>(
     name: string,
@@ -74,7 +80,7 @@ export function addIdentityRoutes(app: FastifyInstance, deps: RouteDeps): void {
     return { redirect: await redirect };
   });
   post("account", accountBody, async (body, logins, request) => {
-    // Neighbours at one address must not keep a player from ending something.
+    // Only linking counts as a write, so others on the same IP address cannot block a logout or an unlink.
     if (body.bind !== undefined) await countWrite(request);
     return logins.account(request.ip, body.proof, body);
   });
@@ -101,7 +107,7 @@ export function addIdentityRoutes(app: FastifyInstance, deps: RouteDeps): void {
         headers: { ...(type && { "content-type": type }), ...(authorization && { authorization }) },
         ...(typeof request.body === "string" && { payload: request.body }),
       });
-      // The portal is a page, which cannot post a form to a game.
+      // The login portal is a web app page that cannot post a form to a game, so only `query` is supported.
       const modes = path === DISCOVERY && { response_modes_supported: ["query"] };
       return reply.status(given.statusCode).send({ ...given.json<object>(), ...modes });
     });

@@ -21,11 +21,11 @@ import type { Upstreams } from "./upstreams";
 
 const DAY_SECONDS = 86_400;
 const LOG_SECONDS = 90 * DAY_SECONDS;
-/** A binding ends when it has not been used for this long. */
+/** A binding (the link between an account and a Google or Apple login) expires after being unused for this long. */
 const BINDING_SECONDS = 730 * DAY_SECONDS;
-/** Entries that an account's log keeps. */
+/** Maximum number of entries in an account's audit log. */
 const MAX_ENTRIES = 500;
-/** Hex digits of a nonce's random half, and of its HMAC. */
+/** Length in hex digits of each half of a nonce. The first half is random, and the second is an HMAC. */
 const HALF_NONCE = 32;
 
 export interface LoginDeps {
@@ -38,9 +38,9 @@ export interface LoginDeps {
   readonly clock: Pick<Clock, "now">;
 }
 
-/** A change that an account's owner asks for. */
+/** A change that an account's owner requests. */
 export interface AccountChange {
-  /** Id of a login. */
+  /** ID of the login to revoke. */
   readonly end?: string | undefined;
   readonly bind?: ProviderResponse | undefined;
   readonly unbind?: ProviderName | undefined;
@@ -50,11 +50,17 @@ interface Binding {
   readonly provider: ProviderName;
 }
 
-/** The logins, bindings and audit logs of one origin. `visitor` is the network address of a request. */
+/**
+ * Manages the logins, linked provider accounts (bindings) and audit logs of one origin. In all methods, `visitor` is
+ * the IP address of the request.
+ */
 export class Logins {
   constructor(private readonly deps: LoginDeps) {}
 
-  /** Checks a game's request, if one is given, and makes a challenge. It stores nothing. */
+  /**
+   * Creates a challenge for the player to sign. If a game's authorization request is given, it is validated too.
+   * Nothing is stored.
+   */
   async greet(visitor: string, query?: string): Promise<Greeting> {
     const rejection = query === undefined ? undefined : await this.deps.provider.authorize(visitor, query);
     const issuedAt = this.seconds();
@@ -62,7 +68,11 @@ export class Logins {
     return { nonce, issuedAt, providers: this.deps.upstreams.names, rejection };
   }
 
-  /** Logs a player in by a signature, which works once. Returns the game's redirect. Throws `BAD_PROOF`. */
+  /**
+   * Logs a player in with a signed challenge, which can be used only once.
+   * @returns The URL that redirects the player back to the game.
+   * @throws `BAD_PROOF` if the signature is invalid, expired or already used.
+   */
   async byKey(visitor: string, query: string, proof: Proof): Promise<string> {
     const address = this.signerOf(proof, query);
     if (!(await this.deps.records.put("UsedNonce", proof.nonce, {}, { seconds: 2 * PROOF_SECONDS, isNew: true })))
@@ -70,7 +80,12 @@ export class Logins {
     return this.logIn(visitor, query, address);
   }
 
-  /** Logs a player in by a bound account. Returns the game's redirect. Throws `KEY_NEEDED` and `NOT_BOUND`. */
+  /**
+   * Logs a player in with a linked Google or Apple account.
+   * @returns The URL that redirects the player back to the game.
+   * @throws `KEY_NEEDED` if the game requires a login with the account's key.
+   * @throws `NOT_BOUND` if the provider account is not linked.
+   */
   async byProvider(visitor: string, query: string, response: ProviderResponse): Promise<string> {
     const { records, upstreams } = this.deps;
     if (demandsKey(query))
@@ -86,7 +101,11 @@ export class Logins {
     return this.logIn(visitor, query, binding.owner, response.provider);
   }
 
-  /** Changes and returns what belongs to the signer. The signature works until it expires. Throws `BAD_PROOF`. */
+  /**
+   * Applies the requested changes to the signer's account, and returns its logins, linked providers and audit log. The
+   * signature can be reused until it expires.
+   * @throws `BAD_PROOF` if the signature is invalid or expired.
+   */
   async account(visitor: string, proof: Proof, { end, bind, unbind }: AccountChange): Promise<AccountLogins> {
     const [owner, { records }] = [this.signerOf(proof), this.deps];
     const grants = () => records.find<{ readonly clientId: string; readonly iat: number }>("Grant", "owner", owner);
@@ -131,7 +150,10 @@ export class Logins {
       await records.remove("Log", "id", id);
   }
 
-  /** Returns the address of a proof that is fresh, and is signed for this origin and this request. */
+  /**
+   * Verifies that a proof has not expired and was signed for this origin and this request. Returns the signer's
+   * address.
+   */
   private signerOf(proof: Proof, query?: string): string {
     const { nonce, issuedAt, address, signature } = proof;
     try {

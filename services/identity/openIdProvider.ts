@@ -8,7 +8,10 @@ import type { Records, Secrets } from "./records";
 
 const TOKEN_SECONDS = 3_600;
 const CODE_SECONDS = 60;
-/** The library's address for a login. Only this file follows it. */
+/**
+ * Path to which `oidc-provider` redirects when a login is needed. This module handles the redirect itself, so browsers
+ * never see it.
+ */
 const INTERACTION = "/interaction/";
 
 type Library = typeof import("oidc-provider");
@@ -17,16 +20,19 @@ export interface ProviderDeps {
   readonly records: Records;
   readonly secrets: Secrets;
   readonly log: Log;
-  /** Returns the redirects of a game's manifest, asked in the name of a visitor. */
+  /**
+   * Returns the redirect URIs in a game's manifest. The manifest is requested on behalf of the visitor's IP address.
+   */
   readonly redirectsOf: (game: number, visitor: string) => Promise<readonly string[]>;
 }
 
 export interface OpenIdProvider {
-  /** Sends a visitor's request to the library, within this process. */
+  /** Passes a visitor's request to `oidc-provider` in-process. */
   call(visitor: string, request: InjectOptions): Promise<LightMyRequestResponse>;
   /**
-   * Runs a game's request, and returns the game's redirect with a code or an error. Without `login` it only checks, and
-   * returns undefined for a good request. Throws `REQUEST_REJECTED` if there is no redirect to trust.
+   * Processes a game's authorization request, and returns the game's redirect URL with an authorization code or an
+   * error. Without `login`, it only validates the request, and returns undefined if the request is valid.
+   * @throws `REQUEST_REJECTED` if the request fails and there is no trusted redirect URI to report the error to.
    */
   authorize(
     visitor: string,
@@ -35,7 +41,10 @@ export interface OpenIdProvider {
   ): Promise<string | undefined>;
 }
 
-/** Sets up `oidc-provider` for an origin. Its pages, redirects and cookies never leave this process. */
+/**
+ * Sets up `oidc-provider` for an origin. The library's own pages, internal redirects and cookies never leave this
+ * process.
+ */
 export async function openIdProvider(origin: string, deps: ProviderDeps): Promise<OpenIdProvider> {
   const library = await import("oidc-provider");
   const provider = new library.Provider(origin + IDENTITY_PATH, configurationOf(library, deps));
@@ -104,7 +113,10 @@ function configurationOf(library: Library, deps: ProviderDeps): Configuration {
   };
 }
 
-/** The library's stores. It keeps no session, and an interaction only within one call of `authorize`. */
+/**
+ * Creates the storage adapters for `oidc-provider`. Sessions are never stored, and an interaction is kept in memory
+ * only during one call of `authorize`.
+ */
 function adapters({ Provider, errors }: Library, { records, redirectsOf }: ProviderDeps): (kind: string) => Adapter {
   const nothing = async (): Promise<undefined> => undefined;
   const none: Adapter = {
@@ -137,7 +149,7 @@ function adapters({ Provider, errors }: Library, { records, redirectsOf }: Provi
       const isUsed = kind === "AuthorizationCode" && (await records.find("UsedCode", "id", id)).length > 0;
       return found && { ...found.payload, ...(isUsed && { consumed: true }) };
     },
-    // The library checks before it consumes, so two requests at once could both pass.
+    // The library checks a code before consuming it, so two concurrent requests could both pass its check.
     async consume(id) {
       if (await records.put("UsedCode", id, {}, { seconds: 2 * CODE_SECONDS, isNew: true })) return;
       throw new errors.InvalidGrant("authorization code already consumed");

@@ -5,22 +5,22 @@ import type { Clock } from "../../runtime/ports";
 import { createMissing } from "../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../runtime/sql/sqlEngine";
 
-/** Writers whose entries one sweep may trim. */
+/** Maximum number of writers (hashed IP addresses) whose audit log entries are trimmed in one sweep. */
 const TRIMMED_WRITERS = 1_000;
 
-/** The columns by which records are found beside their ids. */
+/** Indexed columns by which records can be looked up, in addition to their IDs. */
 interface Marks {
   /** The account's address. */
   owner: string;
   /** Id of the login that a code or a token belongs to. */
   login: string;
-  /** Keyed hash of the network address that caused an entry of the log. */
+  /** Keyed hash of the IP address that caused an audit log entry. */
   writer: string;
 }
 
 export interface IdentityTables {
   identity_secrets: { id: bigint; secrets: string };
-  /** `payload` is JSON; `expires` is a Unix millisecond. */
+  /** `payload` is JSON, and `expires` is a Unix timestamp in milliseconds. */
   identity_records: Marks & { origin: string; kind: string; id: string; payload: string; expires: bigint };
 }
 export type IdentityDb = Kysely<IdentityTables>;
@@ -40,7 +40,10 @@ export interface Secrets {
   readonly signing: JsonWebKey;
 }
 
-/** Creates the tables and the secrets if they are missing. Processes that do so at once get the same secrets. */
+/**
+ * Creates the tables and the secrets if they do not exist. Processes that do this concurrently all get the same
+ * secrets.
+ */
 export async function openTables(engine: SqlEngine<IdentityTables>): Promise<Secrets> {
   await createMissing(engine, STATEMENTS);
   const stored = engine.db.selectFrom("identity_secrets").select("secrets");
@@ -53,7 +56,10 @@ export async function openTables(engine: SqlEngine<IdentityTables>): Promise<Sec
   return JSON.parse((await stored.executeTakeFirstOrThrow()).secrets) as Secrets;
 }
 
-/** The expiring records of one origin. A request with another `Host` header reaches none of them. */
+/**
+ * Stores expiring records for one origin. Origins are isolated, so a request with a different `Host` header cannot
+ * access these records.
+ */
 export class Records {
   constructor(
     private readonly db: IdentityDb,
@@ -61,7 +67,10 @@ export class Records {
     private readonly clock: Pick<Clock, "now">,
   ) {}
 
-  /** Writes a record. With `isNew` it leaves a live one as it is, and returns false. */
+  /**
+   * Inserts or replaces a record. If `isNew` is set and an unexpired record already exists, it leaves that record
+   * unchanged and returns false.
+   */
   async put(
     kind: string,
     id: string,
@@ -83,7 +92,7 @@ export class Records {
     return written.length > 0;
   }
 
-  /** Returns the live records with an id or an owner, the last to expire first. */
+  /** Returns the unexpired records with the given ID or owner, latest expiry first. */
   async find<Payload>(kind: string, by: "id" | "owner", value: string) {
     const rows = await this.db
       .selectFrom("identity_records")
@@ -95,7 +104,7 @@ export class Records {
     return rows.map((row) => ({ ...row, payload: JSON.parse(row.payload) as Payload }));
   }
 
-  /** Extends a record's life, unless it has been removed meanwhile. */
+  /** Sets a record to expire `seconds` from now. Does nothing if the record has been removed. */
   async renew(kind: string, id: string, seconds: number): Promise<void> {
     const all = this.db.updateTable("identity_records").set({ expires: BigInt(this.clock.now() + 1_000 * seconds) });
     await all.where((where) => where.and({ origin: this.origin, kind, id })).execute();
@@ -107,7 +116,10 @@ export class Records {
   }
 }
 
-/** Deletes expired records. Above `max` entries of the log, the heaviest writers lose their oldest. */
+/**
+ * Deletes expired records. If the audit logs still have more than `max` entries, it also deletes the oldest entries of
+ * the IP addresses that caused the most.
+ */
 export async function sweep(db: IdentityDb, now: number, max: number): Promise<void> {
   await db.deleteFrom("identity_records").where("expires", "<=", BigInt(now)).execute();
   const log = db.selectFrom("identity_records").where("kind", "=", "Log");

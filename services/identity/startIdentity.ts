@@ -19,12 +19,15 @@ import { openIdProvider } from "./openIdProvider";
 import { Records, openTables, sweep, type IdentityTables } from "./records";
 import { Upstreams } from "./upstreams";
 
-/** Entries of all audit logs together. */
+/** Maximum number of entries in all audit logs together. */
 const MAX_ENTRIES = 1_000_000;
 const SWEEPS_PER_SECOND = 1 / 60;
 const CACHED_ORIGINS = 8;
 
-/** Serves the OpenID provider. Its libraries are loaded by the first request. Throws CONFIG_INVALID. */
+/**
+ * Starts the OpenID provider. Its libraries are loaded lazily, on the first request. Throws CONFIG_INVALID if the
+ * configuration cannot be used.
+ */
 export async function startIdentity(
   config: IdentityConfig & Listening,
   log: Log,
@@ -68,7 +71,10 @@ export async function startIdentity(
   }
 }
 
-/** Returns the origin that a request names. Only this machine's own names can do without TLS. */
+/**
+ * Derives the origin from a request's `Host` header. The scheme is always HTTPS, except for plain HTTP requests to
+ * `localhost` or `127.0.0.1`.
+ */
 function originOf({ host, protocol }: FastifyRequest): string {
   const isPlain = protocol === "http" && /^(localhost|127\.0\.0\.1)(:|$)/.test(host);
   const url = /^[\w.:-]{1,200}$/.test(host) ? URL.parse(`${isPlain ? "http" : "https"}://${host}`) : null;

@@ -13,13 +13,16 @@ const APPLE_SECRET_SECONDS = 300;
 
 type Settings = Pick<IdentityConfig, "origin" | ProviderName>;
 
-/** Client of Google and Apple. It stores nothing: state, nonce and verifier follow from a secret of the browser. */
+/**
+ * OpenID Connect client for signing in with Google and Apple. It stores nothing per login, because the state, the nonce
+ * and the PKCE verifier are all derived from a secret that the browser holds.
+ */
 export class Upstreams {
   readonly names: readonly ProviderName[];
   private readonly secrets = new Map<ProviderName, () => string>();
   private readonly discovered = new Map<ProviderName, Configuration>();
 
-  /** Reads the secrets' files. Throws CONFIG_INVALID. */
+  /** Reads the providers' secret files. Throws CONFIG_INVALID if one is unreadable or invalid. */
   constructor(
     private readonly config: Settings,
     private readonly clock: Pick<Clock, "now">,
@@ -39,7 +42,10 @@ export class Upstreams {
     }
   }
 
-  /** Begins a login: returns the provider's address, and the secret that the browser keeps meanwhile. */
+  /**
+   * Starts a login. Returns the provider's authorization URL, and the secret (`flow`) that the browser must keep until
+   * the login finishes.
+   */
   begin(name: ProviderName): Promise<{ readonly url: string; readonly flow: string }> {
     const flow = randomBytes(32).toString("hex");
     return this.using(name, async (client, found) => {
@@ -53,7 +59,10 @@ export class Upstreams {
     });
   }
 
-  /** Redeems a provider's answer, and returns its issuer and subject as one text. Throws `PROVIDER_REJECTED`. */
+  /**
+   * Redeems the authorization code in a provider's response, and returns the user's issuer and subject joined by a
+   * space. Throws `PROVIDER_REJECTED` if the provider does not confirm the login.
+   */
   finish({ provider, flow, response }: ProviderResponse): Promise<string> {
     return this.using(provider, async (client, found) => {
       const back = new URL(`${this.config.origin}${RETURN_PATH}?${new URLSearchParams(response)}`);
@@ -80,7 +89,7 @@ export class Upstreams {
         this.discovered.get(name) ??
         (await client.discovery(issuer, settings.clientId, {}, (...all) => client.ClientSecretPost(secret())(...all), {
           timeout: TIMEOUT_SECONDS,
-          // The settings allow HTTP only within this machine.
+          // The configuration schema allows plain HTTP only for the local machine.
           execute: issuer.protocol === "http:" ? [client.allowInsecureRequests] : [],
         }));
       this.discovered.set(name, found);

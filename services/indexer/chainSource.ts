@@ -8,18 +8,23 @@ import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
 import type { PollingOptions } from "../../runtime/chain/finality/headReader";
 import type { IndexerChainConfig } from "./indexerConfig";
 
-/** Largest answer of a single endpoint. */
+/** Maximum size of a response from a single RPC endpoint. */
 const MAX_RESPONSE_BYTES = 2 * 1024 * 1024;
 
 export const logsUpTo = (logs: readonly ChainLog[], to: bigint): ChainLog[] =>
   logs.filter(({ blockNumber }) => blockNumber <= to);
 
-/** One chain as the index reads it. All that is stored comes from a quorum of its endpoints. */
+/**
+ * The indexer's read access to one chain. Chain data that is stored comes from a quorum of the chain's RPC endpoints.
+ */
 export class ChainSource {
   readonly reader: EndpointQuorum;
-  /** Contracts whose logs are news; tokens are added as they are found. */
+  /** Contracts that the reader polls for new logs. Tokens are added as they are discovered. */
   watched: readonly string[];
-  /** A pool of its own: strangers' requests must not pause the endpoints of the quorum. */
+  /**
+   * A separate endpoint pool for unverified requests, so that failures caused by untrusted API clients cannot pause the
+   * quorum's endpoints.
+   */
   private readonly pool: EndpointPool;
 
   constructor(
@@ -36,12 +41,12 @@ export class ChainSource {
     return this.config.contracts.Gateway.address;
   }
 
-  /** Returns the unverified answer of any one endpoint. */
+  /** Sends a JSON-RPC request to any one endpoint, and returns its unverified result. */
   ask(method: string, params: readonly unknown[], signal: AbortSignal): Promise<unknown> {
     return this.pool.first((endpoint, abort) => endpoint.ask(method, params, abort, MAX_RESPONSE_BYTES), signal);
   }
 
-  /** Returns a function that calls a contract's views at a final block. */
+  /** Returns a function that calls a contract's view functions at a finalized block. */
   views<Abi extends AbiTypes>(
     abi: ContractAbi<Abi>,
     address: string,
@@ -52,7 +57,10 @@ export class ChainSource {
       decodeCallResult(abi, name, await this.reader.callAt(address, abi.encodeFunctionData(name, args), block, signal));
   }
 
-  /** Reads the logs of contracts in final blocks from `from` on, as far as a quorum of operators answers alike. */
+  /**
+   * Reads contracts' logs in finalized blocks, starting at `from`. The result ends at a block up to which a quorum of
+   * RPC providers returns identical logs, which may be before `to`.
+   */
   async logs(
     address: readonly string[],
     from: bigint,
@@ -89,7 +97,7 @@ export class ChainSource {
   }
 }
 
-/** True if `longer` has exactly the logs of `page` in that page's blocks. */
+/** Returns true if `longer` covers all blocks of `page` and has exactly the same logs in those blocks. */
 function continues(longer: LogPage, page: LogPage): boolean {
   const textOf = (logs: readonly ChainLog[]): string => logs.map((log) => Object.values(log).join(" ")).join("\n");
   return longer.to >= page.to && textOf(logsUpTo(longer.logs, page.to)) === textOf(page.logs);

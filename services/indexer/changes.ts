@@ -2,14 +2,17 @@ import type { IndexedEvent } from "../../protocol/api/indexerApi";
 import type { Entities } from "./entities";
 import type { IndexerStore, Rows } from "./indexerStore";
 
-/** Longest argument that is kept, in characters of JSON: strangers choose some lengths. */
+/**
+ * Maximum length of a stored event argument, in characters of JSON. The limit exists because untrusted callers control
+ * the length of some arguments.
+ */
 const MAX_CHARACTERS = 8_192;
 const NOBODY = `0x${"0".repeat(40)}`;
 
-/** Computes a fact from its earlier value; undefined is no fact. */
+/** Computes an entity's new value from its previous one. Undefined means that the entity does not exist. */
 type Update<Value> = (before: Value | undefined) => Value | undefined;
 
-/** Collects rows and updates of facts, and writes them in few statements. */
+/** Buffers new rows and entity updates, and then writes them in a small number of SQL statements. */
 export class Changes {
   readonly rows: { readonly [Table in Exclude<keyof Rows, "entities">]: Rows[Table][] } = {
     events: [],
@@ -21,12 +24,12 @@ export class Changes {
   private readonly updates = new Map<keyof Entities, [string, Update<unknown>][]>();
   private readonly statements: [string, (string | number)[]][] = [];
 
-  /** Runs a statement during `write`, in order with the others. */
+  /** Queues an SQL statement. `write` runs the statements in the order in which they were queued. */
   run(text: string, ...parameters: (string | number)[]): void {
     this.statements.push([text, parameters]);
   }
 
-  /** Adds an event that is found by each of `subjects`. */
+  /** Adds an event, and indexes it under each of `subjects`. */
   add(event: IndexedEvent, subjects: readonly string[]): void {
     const { key, chainId, name, transaction } = event;
     const body = JSON.stringify(event);
@@ -34,7 +37,10 @@ export class Changes {
     for (const subject of new Set(subjects)) if (subject !== NOBODY) this.rows.subjects.push([subject, name, key]);
   }
 
-  /** Updates a fact during `write`, in order with the others of its kind. An update may add rows and updates. */
+  /**
+   * Queues an entity update. `write` applies the updates of each kind in the order in which they were queued. An update
+   * function may itself queue more rows and updates.
+   */
   update<Kind extends keyof Entities>(kind: Kind, id: string | number, update: Update<Entities[Kind]>): void {
     const known = this.updates.get(kind) ?? [];
     known.push([`${id}`, update as Update<unknown>]);
@@ -46,7 +52,7 @@ export class Changes {
   }
 
   async write(store: IndexerStore): Promise<void> {
-    // A kind that gets further updates is visited again.
+    // If an update queues more updates of a kind that was already processed, the loop visits that kind again.
     for (const [kind, updates] of this.updates) {
       this.updates.delete(kind);
       const stored = await store.entities(kind, [...new Set(updates.map(([id]) => id))]);

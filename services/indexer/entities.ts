@@ -21,13 +21,16 @@ import type {
   ListedFile,
 } from "../../protocol/apps/world/worldApi";
 
-/** Chain id under which layer 2 is indexed; its blocks are batches. */
+/** Pseudo chain ID under which layer 2 is indexed. Its block numbers are batch numbers. */
 export const LAYER2 = 0;
 
-/** Place of layer 2 among the chains in an event's key. */
+/** The chain position that event keys use for layer 2. See {@link eventKey}. */
 export const LAYER2_POSITION = 255;
 
-/** The last block that was read, its time, and the time of reading, in Unix seconds. */
+/**
+ * Indexing progress of a chain. `block` is the last indexed block, `time` is its timestamp, and `at` is when it was
+ * read. Both times are in Unix seconds.
+ */
 export interface Cursor {
   readonly block: number;
   readonly time: number;
@@ -56,7 +59,7 @@ export interface Token {
   readonly symbol: string;
   readonly name: string;
   readonly decimals: number;
-  /** Ids of the tokens that it is linked to. */
+  /** Entity IDs of the tokens on other chains that this token is linked to. */
   readonly links: readonly string[];
   readonly backing: string;
   readonly supply: string;
@@ -64,7 +67,7 @@ export interface Token {
   readonly pausedSince?: number | undefined;
 }
 
-/** One end of an exchange. */
+/** One side of a bridge transfer, either its departure or its arrival. */
 export interface Movement {
   readonly token: string;
   readonly amount: string;
@@ -81,139 +84,168 @@ export interface RollupState {
   readonly time: number;
   readonly challengeSeconds: number;
   readonly latest: number;
-  /** Time of the oldest queue entry that no batch has taken. */
+  /** Time at which the oldest L1 queue entry that no batch has included was queued. */
   readonly queuedSince: number | undefined;
-  /** Sequencers whose coins pay for few more batches. */
+  /** Sequencers whose native token balance covers the gas for only a few more batches. */
   readonly lowBalanceSequencers: readonly string[];
 }
 
-/** Values that the index keeps by kind and id. */
+/**
+ * The entities that the indexer stores. Each property is a kind of entity, and its type is the stored value. An entity
+ * is identified by its kind and an ID, whose parts are usually joined with colons.
+ */
 export interface Entities {
-  /** By chain id. */
+  /** Indexing progress, keyed by chain ID. */
   cursor: Cursor;
-  /** By {@link laneId}. */
+  /** A gateway's lane state, keyed by {@link laneId}. */
   lane: LaneEnd;
-  /** Messages sent, by lane and hour. */
+  /** Number of messages sent, keyed by lane and hour. */
   hour: number;
-  /** By chain id and number, or `current`. */
+  /** A signer set, keyed by chain ID and either the epoch number or `current`. */
   epoch: IndexedEpoch;
-  /** By message id. */
+  /** A cross-chain message's fee, retry and reclaim, keyed by message ID. */
   message: { readonly fee?: string; readonly retried?: Place; readonly reclaimed?: Place };
-  /** By chain id and address. */
+  /** A token or lockbox, keyed by chain ID and address. */
   token: Token;
-  /** By chain id and token; `none` until the token exists. @property matched Allocations that its constructor has issued. */
+  /**
+   * A token's declared distribution, keyed by chain ID and token address. Its state is `none` until the token exists.
+   * `matched` counts the allocations that the token's constructor has issued.
+   */
   distribution: IndexedDistribution & { readonly matched: number };
-  /** By holder, chain id and token. */
+  /** A token balance, keyed by holder, chain ID and token address. */
   balance: IndexedBalance;
-  /** Exchanges of which one end is known, by message id. */
+  /** Bridge transfers of which only one side has been indexed (`departure` or `arrival`), keyed by message ID. */
   departure: Movement;
   arrival: Movement;
-  /** Pieces on another chain than home, by holder, id and chain id. */
+  /** An item balance on a remote chain, keyed by holder, item ID and chain ID. */
   bridged: BridgedItems["held"][number];
-  /** By sender and the key of its event. */
+  /** An item bridge transfer, keyed by sender and event key. */
   sentItem: SentItem;
-  /** By owner, contract and id. */
+  /** A staking position, keyed by owner, contract name and position ID. */
   position: IndexedPosition;
-  /** By contract and position. */
+  /** The owner of a staking position, keyed by contract name and position ID. */
   owner: string;
-  /** Pledged nodes, by `core` or `cellular` and owner. */
+  /** Number of node stakes, keyed by type (`core` or `cellular`) and owner. */
   nodes: number;
-  /** By address. */
+  /** Registered validator operators (`operator`) and admitted sequencers (`sequencer`), keyed by address. */
   operator: true;
   sequencer: true;
-  /** By chain id and role. */
+  /** An `AccessManager` role, keyed by chain ID and role ID. */
   role: Role;
   /** The role that may call a function, by chain id, contract and selector. */
   permission: string;
-  /** By chain id and operation. */
+  /** A call scheduled in `AccessManager`, keyed by chain ID and operation ID. */
   scheduled: { readonly caller: string; readonly target: string; readonly data: string; readonly from: number };
-  /** By batch hash. */
+  /** A batch's certificate (`certified`) and the result of re-executing it (`execution`), keyed by batch hash. */
   certified: Place & { readonly epoch: number };
   execution: Execution;
-  /** Number of a batch that was proven false, by the key of that event. */
+  /** Number of a batch that was proven invalid, keyed by the key of the `FraudProven` event. */
   fraud: number;
-  /** By the time of posting and batch hash. */
+  /** The data needed to re-execute a batch, keyed by posting time and batch hash. */
   replay: ReplayData;
-  /** By leaf. */
+  /** The layer 1 transaction that paid out a leaf, keyed by leaf index. */
   claim: Place;
-  /** By the table's name. */
+  /** The result of a game, keyed by table name. */
   result: GameResult;
-  /** Name of a table, by owner and the key of its last event. */
+  /** Name of a table at which a player played, keyed by the player's address and the key of the table's last event. */
   played: string;
-  /** By owner and game. @property opponents The first ten different ones. */
+  /** A player's rating, keyed by address and game ID. `opponents` lists the first ten distinct opponents. */
   rating: Rating & { readonly opponents: readonly string[] };
-  /** Players with ten opponents, by game, rating and owner. */
+  /** Leaderboard entry of a player who has had ten distinct opponents, keyed by game ID, rating and address. */
   rank: Rating;
-  /** Tournament points of a free game's players, by game and the key of its last event. */
+  /**
+   * Tournament points of each player in a game without a wager, keyed by game ID and the key of the table's last event.
+   */
   points: Readonly<Record<string, number>>;
-  /** Rated games by day, game and two owners. */
+  /**
+   * Number of games that two players have played against each other, keyed by day, game ID and both addresses. It
+   * limits how many of those games are rated.
+   */
   pair: number;
-  /** The owners who have taken a seat, by the ids of sessions that have not ended. */
+  /** Addresses that have taken a seat in a session that has not ended, keyed by session ID. */
   sitters: readonly string[];
-  /** By item, price and hash. @property checkedAt Key of the last event that could end it, when it was last simulated. */
+  /**
+   * A signed sell order, keyed by item ID, price and order hash. `checkedAt` is the key of the latest event that could
+   * have invalidated the order, as of its last simulation.
+   */
   order: IndexedOrder & { readonly checkedAt: string; readonly isSuspended?: boolean };
-  /** Id of an order, by its maker and hash. */
+  /** ID of an `order` entity, keyed by maker and order hash. */
   made: string;
-  /** The counter that a maker's orders need, once it was raised. */
+  /**
+   * The counter value that a maker's orders need to be valid, keyed by maker. It exists only once the maker has raised
+   * the counter.
+   */
   counter: string;
-  /** By game and number. */
+  /** A quest, keyed by game ID and quest ID. */
   quest: IndexedQuest;
-  /** By quest and player. */
+  /** Marks that a quest's reward was claimed, keyed by quest ID and player. */
   rewarded: true;
-  /** Bits, by game and player. */
+  /** A player's achievements as a bit field, keyed by game ID and player. */
   achieved: string;
-  /** A name's ENS form and holder, by its node. */
+  /** A name in ENS form and its owner, keyed by the name's node hash. */
   name: { readonly name: string; readonly holder: string };
-  /** By holder and node. */
+  /** Marks that an account owns a name, keyed by account and node hash. */
   named: true;
-  /** Node of the name that an account has chosen, which it may no longer hold. */
+  /** Node hash of an account's primary name, keyed by account. The account may no longer own that name. */
   primary: string;
-  /** The oldest of the names that look alike, by their outline. */
+  /** The oldest name in a group of look-alike names, keyed by the outline that they share (see `outlineOf`). */
   outline: string;
-  /** A secret poll's question, by its id. */
+  /** A secret poll's question, keyed by poll ID. */
   question: string;
-  /** By {@link parcelId}. */
+  /** A parcel of land, keyed by {@link parcelId}. */
   parcel: Omit<IndexedParcel, "isBlocked" | "isForSale">;
-  /** Place of a parcel, by its id in `GameAssets`. */
+  /** A parcel's coordinates, keyed by its item ID in `GameAssets`. */
   land: { readonly x: number; readonly y: number };
-  /** By {@link creationId}. */
+  /** A user creation, keyed by {@link creationId}. */
   creation: Omit<IndexedCreation, "isBlocked">;
-  /** By maker and {@link creationId}. */
+  /** Marks that an account published a creation, keyed by creator and {@link creationId}. */
   published: true;
-  /** By its account, and again by {@link ALL}; then by the key of the event that listed it. */
+  /**
+   * A listed file, keyed by account and the key of the event that listed it. Each file is stored a second time with
+   * {@link ALL} in place of the account.
+   */
   listed: ListedFile;
-  /** By account and digest. */
+  /** The event key and size of a file's current listing, keyed by account and digest. */
   listing: { readonly key: string; readonly size: number };
-  /** By {@link complaintId}. */
+  /** A moderation complaint, keyed by {@link complaintId}. */
   complaint: Omit<IndexedComplaint, "blockedUntil" | "parcel" | "isCreation">;
-  /** By subject and {@link complaintId}. */
+  /** Marks that a complaint concerns a subject, keyed by subject and {@link complaintId}. */
   accused: true;
-  /** By {@link complaintId} and the key of its event. */
+  /** A response to a complaint, keyed by {@link complaintId} and event key. */
   response: ComplaintResponse;
-  /** End of a block, by its subject. */
+  /** Time until which moderation blocks a subject, keyed by subject. */
   blocked: number;
-  /** By account. @property units Its pledged votes and shares, a sum that only tells whether it has any. */
+  /**
+   * An account that has voting power, keyed by address. `units` is the sum of its staked votes and delegation shares,
+   * and is only meaningful as zero or nonzero.
+   */
   voter: { readonly units: string; readonly since: number };
-  /** By proposal and voter. */
+  /** Marks that an account has voted, keyed by proposal ID and voter. */
   voted: true;
-  /** The rest has one value each, under the id {@link ONLY}. */
+  /**
+   * Hash of the last indexed batch. This kind and those below, except `revenue`, each have a single value under the ID
+   * {@link ONLY}.
+   */
   head: string;
   frozen: number;
   halt: { readonly from: number; readonly to: number };
   rollup: RollupState;
   validators: Validators;
-  /** Time at which this index first read a shortage that still lasts: of `signers`, or of a sequencer's coins, by its address. */
+  /**
+   * Time at which this indexer first observed each ongoing shortage. The key is `signers` for too few active
+   * validators, or a sequencer's address for a low gas balance.
+   */
   shortSince: Readonly<Record<string, number>>;
-  /** Revenue that was credited to nodes and pledges, by token. */
+  /** Total revenue credited to node stakes and COS staking positions, keyed by token address. */
   revenue: string;
-  /** End of each contract's funded rewards. */
+  /** Time until which rewards are funded, for each staking contract. */
   rewards: Readonly<Record<string, number>>;
 }
 
 export const ONLY = "only";
 export const ALL = "all";
 
-/** Fewest active validators with which a signer set can be renewed. */
+/** Minimum number of active validators needed to renew a signer set. */
 export const MIN_SIGNERS = 4;
 
 export const countActive = (validators: Validators["validators"]): number =>
@@ -221,23 +253,26 @@ export const countActive = (validators: Validators["validators"]): number =>
 
 export const laneId = (source: number, target: number): string => `${source}-${target}`;
 
-/** Hex digits of a number, in a width in which texts sort as the numbers do. */
+/** Formats a number as zero-padded hex, so that the strings sort in the same order as the numbers. */
 export const sortable = (value: number, digits: number): string => value.toString(16).padStart(digits, "0");
 
 export const replayId = (postedAt: number, hash: string): string => `${sortable(postedAt, 9)}:${hash}`;
 
-/** Sorts by the distance from the centre. */
+/** Returns a parcel's entity ID. The IDs sort by distance from the center of the world. */
 export const parcelId = (x: number, y: number): string =>
   sortable(x * x + y * y, 6) + sortable(y + 2_048, 3) + sortable(x + 2_048, 3);
 
-/** An item's number in its game, which sorts by age. Items of other games have the same. */
+/**
+ * Returns a creation's entity ID, which is the item's sequence number within its game and therefore sorts by age. Items
+ * of different games can have the same ID.
+ */
 export const creationId = (item: string): string => sortable(Number(BigInt.asUintN(48, BigInt(item) >> 128n)), 12);
 
 export const complaintId = (id: number): string => sortable(id, 13);
 
-/** Key of an event. `chain` is the chain's position in the configuration. */
+/** Returns an event's unique key, which sorts by time. `chain` is the chain's position in the configuration. */
 export const eventKey = (time: number, chain: number, block: number, index: number): string =>
   sortable(time, 9) + sortable(chain, 2) + sortable(block, 10) + sortable(index, 6);
 
-/** Adds to a decimal number. */
+/** Adds an amount to an integer that is stored as a decimal string. */
 export const plus = (sum: string | undefined, amount: bigint): string => `${BigInt(sum ?? 0) + amount}`;

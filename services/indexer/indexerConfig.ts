@@ -6,7 +6,7 @@ import type { Deployed } from "../../relayer/config/deploymentFile";
 import type { Listening } from "../../runtime/http/listen";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
-/** Schema of the index's own settings, documented in `../config.example.yaml`. */
+/** Schema of the indexer's own settings, documented in `../config.example.yaml`. */
 export const indexerSettings = z.strictObject({
   requestsPerSecond: z.number().min(1).default(20),
   follow: z.boolean("expected true or false").default(true),
@@ -15,7 +15,10 @@ export const indexerSettings = z.strictObject({
   layer2Days: z.int().min(1).default(30),
 });
 
-/** A chain as the index reads it. @param more Lockboxes beside those of the record. */
+/**
+ * Builds the indexer's configuration for one chain.
+ * @param more Addresses of lockboxes to index in addition to those in the deployment file.
+ */
 export function indexerChainOf(
   chain: ChainConfig & { readonly deploymentFile: Deployed },
   position: number,
@@ -29,14 +32,14 @@ export function indexerChainOf(
     finalWithinSeconds,
     external,
     lockboxes: [...new Set([...lockboxes.map(({ address }) => address), ...more.map((each) => each.toLowerCase())])],
-    /** Blocks between two validator sets; undefined on a chain without votes. */
+    /** Number of blocks between validator set changes. Undefined on a chain without BSC-style finality votes. */
     epochLength: isVoted ? (votes?.epochLength ?? BSC_RULES.epochLength) : undefined,
   };
 }
 
 export type IndexerChainConfig = Readonly<ReturnType<typeof indexerChainOf>>;
 
-/** Configuration of an index. It has no private keys. */
+/** Configuration of the indexer. It contains no private keys. */
 export interface IndexerConfig
   extends Readonly<z.output<typeof indexerSettings>>, Listening, Pick<RelayerConfig, "peers"> {
   /** Reverse proxies whose `X-Forwarded-For` is trusted. */

@@ -6,16 +6,19 @@ import { sqliteFiles } from "../../runtime/sql/sqlite";
 import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import { LAYER2, LAYER2_POSITION, sortable, type Entities } from "./entities";
 
-/** Version of tables and facts. An index is rebuilt, never migrated. */
+/**
+ * Schema version of the tables and entities. When it changes, the database has to be rebuilt from the chains, because
+ * there are no migrations.
+ */
 const VERSION = 9;
-/** Arbitrary constant of this program; PostgreSQL only. */
+/** ID of the PostgreSQL advisory lock that serializes writers. The value is arbitrary. */
 const ADVISORY_LOCK = 7_117_004;
 const ROWS_AT_ONCE = 500;
 
-/** Condition for the keys of layer 2's events (`eventKey`). */
+/** SQL condition that matches the keys of layer 2 events. See `eventKey` for the key format. */
 const OF_LAYER2 = `substr(key, 10, 2) = '${sortable(LAYER2_POSITION, 2)}'`;
 
-/** Columns are what queries search by; `body` is JSON. */
+/** The database schema. Values that queries filter on have their own columns, and the rest is JSON in `body`. */
 const TABLES = `
   create table indexer_entities (kind text, id text, body text, primary key (kind, id));
   create table indexer_events (key text primary key, chain bigint, name text, hash text, body text);
@@ -80,14 +83,20 @@ export function chunksOf<Item>(items: readonly Item[], size: number): Item[][] {
 
 const marks = (values: readonly unknown[]): string => `(${values.map(() => "?").join()})`;
 
-/** The index's tables in SQLite or PostgreSQL, or one transaction on them. */
+/**
+ * Provides access to the indexer's database in SQLite or PostgreSQL. An instance wraps either the whole database or one
+ * transaction.
+ */
 export class IndexerStore {
   private constructor(
     private readonly engine: SqlEngine,
     private readonly db: Kysely<unknown> = engine.db,
   ) {}
 
-  /** Opens or creates a store. Throws STORE_INCOMPATIBLE if it was made for another `identity` or version. */
+  /**
+   * Opens or creates the database. Throws STORE_INCOMPATIBLE if it was created for a different `identity` or schema
+   * version.
+   */
   static async open(
     location: StoreLocation,
     identity: string,
@@ -106,7 +115,7 @@ export class IndexerStore {
     }
   }
 
-  /** Runs a transaction. All writers of all processes take turns. */
+  /** Runs `step` in a write transaction. Write transactions are serialized across all processes. */
   write<Result>(step: (store: IndexerStore) => Promise<Result>): Promise<Result> {
     return this.db.transaction().execute(async (tx) => {
       const store = new IndexerStore(this.engine, tx);
@@ -122,7 +131,7 @@ export class IndexerStore {
     return (await this.db.executeQuery<Row>(CompiledQuery.raw(sql, [...parameters]))).rows;
   }
 
-  /** Runs a query for the column `body`, and parses it. */
+  /** Runs a query that selects the `body` column, and parses each row's body as JSON. */
   async bodies<Body>(text: string, parameters: readonly Parameter[]): Promise<Body[]> {
     return (await this.query<{ body: string }>(text, parameters)).map(({ body }) => JSON.parse(body) as Body);
   }
@@ -151,7 +160,10 @@ export class IndexerStore {
     return found;
   }
 
-  /** Returns the facts whose ids begin with `prefix`, by the rest of their ids, descending from `before`. */
+  /**
+   * Returns the entities whose IDs start with `prefix`, in descending order and starting below `before`. The map's keys
+   * are the IDs without the prefix.
+   */
   async entitiesUnder<Kind extends keyof Entities>(
     kind: Kind,
     prefix = "",
@@ -183,7 +195,7 @@ export class IndexerStore {
     }
   }
 
-  /** Deletes the oldest events of layer 2 whose keys are below `before`, at most `max`. */
+  /** Deletes up to `max` of the oldest layer 2 events whose keys are below `before`. */
   async deleteLayer2Events(before: string, max: number): Promise<void> {
     const expired = `from indexer_events where chain = ${LAYER2} and key < ?`;
     const [retained] = await this.query<{ key: string }>(`select key ${expired} order by key limit 1 offset ${max}`, [
@@ -194,7 +206,7 @@ export class IndexerStore {
     }
   }
 
-  /** Returns the key of the newest event on a chain that names a subject; empty without one. */
+  /** Returns the key of a subject's newest event, ignoring layer 2 events. Returns an empty string if there is none. */
   async lastChainEvent(subject: string): Promise<string> {
     const text = `select key from indexer_subjects where subject = ? and not ${OF_LAYER2} order by key desc limit 1`;
     return (await this.query<{ key: string }>(text, [subject]))[0]?.key ?? "";
@@ -224,7 +236,7 @@ export class IndexerStore {
         "Configure an empty database, and the indexer will rebuild it from the chains.";
       throw new RelayerError("STORE_INCOMPATIBLE", message);
     }
-    // Ranges of ids need the order of bytes, whatever the server's language.
+    // Range queries on IDs need byte order, regardless of the server's locale.
     const inPostgres = TABLES.replaceAll(" text", ' text collate "C"').replace(" without rowid", "");
     for (const statement of (this.engine.kind === "postgres" ? inPostgres : TABLES).split(";"))
       await this.query(statement);

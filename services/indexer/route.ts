@@ -8,7 +8,7 @@ import type { ChainSource } from "./chainSource";
 import type { IndexerConfig } from "./indexerConfig";
 import type { IndexerStore } from "./indexerStore";
 
-/** Everything that routes answer from. */
+/** The dependencies that route handlers use. */
 export interface Indexer {
   readonly config: IndexerConfig;
   readonly store: IndexerStore;
@@ -26,13 +26,14 @@ interface Definition<Input extends z.ZodRawShape, Output extends z.ZodType> {
   readonly path: string;
   readonly summary: string;
   /**
-   * - `stored`: the answer changes only with the cursors, which are its ETag.
-   * - `live`: it changes at any time.
-   * - `shared`: it takes many queries, so all clients share it for one poll.
-   * - `remote`: it asks endpoints or relayers, so few run at once.
+   * Determines how the route is cached and limited:
+   * - `stored`: the response changes only when the indexing cursors advance, so they serve as its ETag.
+   * - `live`: the response can change at any time.
+   * - `shared`: the response takes many queries, so all clients share it for one polling interval.
+   * - `remote`: the handler calls RPC endpoints or relayers, so only a few requests may run concurrently.
    */
   readonly cost: "stored" | "live" | "shared" | "remote";
-  /** Parameters of path and query. */
+  /** Schemas of the path and query parameters. */
   readonly input: Input;
   readonly output: Output;
   readonly handler: (
@@ -44,7 +45,10 @@ interface Definition<Input extends z.ZodRawShape, Output extends z.ZodType> {
 
 export type Route = Definition<z.ZodRawShape, z.ZodType>;
 
-/** Defines a GET route whose parameters are checked and whose answer has the type of its schema. */
+/**
+ * Defines a GET route. Its parameters are validated at runtime, and its response is type-checked against the output
+ * schema.
+ */
 export function route<Input extends z.ZodRawShape, Output extends z.ZodType>(
   definition: Definition<Input, Output>,
 ): Route {
@@ -84,13 +88,13 @@ export interface Paging {
   readonly limit: number;
 }
 
-/** Cuts a page from up to `limit + 1` rows. */
+/** Builds a page from a query result of up to `limit + 1` rows. The extra row indicates that there is a next page. */
 export function paged<Row>(found: readonly Row[], limit: number, keyOf: (row: Row) => string): Page<Row> {
   const rows = found.slice(0, limit);
   return { rows, next: found.length > limit ? keyOf(rows.at(-1) as Row) : undefined };
 }
 
-/** Returns a value; throws a 404 that names `what` if there is none. */
+/** Returns `value`, or throws a 404 error that mentions `what` if it is undefined. */
 export function known<Value>(value: Value | undefined, what: string): Value {
   if (value === undefined) throw notFound("UNKNOWN", `The indexer has no ${what}.`);
   return value;
@@ -102,16 +106,22 @@ export const chainOf = ({ chains }: Indexer, chainId: number): ChainSource =>
     `chain ${chainId}`,
   );
 
-/** Returns the time of the home chain's last block that was read; blocks end and orders expire by it. */
+/**
+ * Returns the timestamp of the last indexed block of the home chain. This is the clock by which moderation blocks and
+ * orders expire.
+ */
 export async function chainTime({ store, home }: Indexer): Promise<number> {
   return (await store.entity("cursor", home?.config.chainId ?? ""))?.time ?? 0;
 }
 
-/** Refuses filters that no index of the database serves together. */
+/**
+ * Throws a 400 error if more than one of the filters is set. Use it for filters that no database index supports in
+ * combination.
+ */
 export function requireOne(filters: Readonly<Record<string, unknown>>): void {
   const given = Object.keys(filters).filter((name) => filters[name] !== undefined);
   if (given.length > 1) throw new HttpError(400, "BAD_REQUEST", `${given.join(", ")}: specify only one of these`);
 }
 
-/** Paging of a list whose keys are numbers. */
+/** Pagination parameters for a list with numeric keys. */
 export const BY_NUMBER = { ...PAGING, before: whole.prefault("999999999999999") };

@@ -19,10 +19,12 @@ import type { IndexerConfig } from "./indexerConfig";
 import { IndexerStore } from "./indexerStore";
 
 const MAX_BACKOFF_POLLS = 10;
-/** Polls of a chain for one of the home chain's computed figures. */
+/** The home chain's computed state (see `HomeState`) is read once per this many polling intervals. */
 const POLLS_PER_STATE = 10;
 
-/** Opens an index and serves its API; `parts` follow the chains. */
+/**
+ * Opens the indexer's database and starts its API server. The returned `parts` are the tasks that follow the chains.
+ */
 export async function startIndexer(config: IndexerConfig, log: Log, clock: Clock = systemClock): Promise<Started> {
   const { pollMs } = config;
   const identity = id(

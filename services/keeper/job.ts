@@ -7,7 +7,7 @@ import type { Clock, GasMarket, TxManager } from "../../runtime/ports";
 
 /** What the keeper provides to all of its jobs. */
 export interface KeeperDeps {
-  /** Returns a response of the indexer, by its path below `/api`. */
+  /** Sends a GET request to the indexer and returns the parsed response. `path` is relative to `/api`. */
   readonly ask: <Result>(path: string, signal: AbortSignal) => Promise<Result>;
   readonly request: (method: string, params: readonly unknown[], signal: AbortSignal) => Promise<unknown>;
   readonly txManager: TxManager & GasMarket;
@@ -26,7 +26,10 @@ export interface KeeperJob {
   readonly open?: (deps: KeeperDeps, address: string) => Promise<{ round(signal: AbortSignal): Promise<void> }>;
 }
 
-/** Throws unless the keeper can pay a cost twice: a transaction that cannot be paid would block all later nonces. */
+/**
+ * Throws unless the keeper's balance is at least twice `cost`. A transaction that the keeper cannot pay for would block
+ * all later nonces.
+ */
 export async function requireGasBalance(
   deps: Pick<KeeperDeps, "request" | "txManager">,
   cost: bigint,

@@ -8,8 +8,8 @@ export interface KeeperConfig extends Listening {
   /** The home chain's contracts, by name. The keeper runs the job of each application that has its contract here. */
   readonly contracts: Readonly<Record<string, { readonly address: string } | undefined>>;
   readonly sender: KeySource;
-  /** Path of its store. */
+  /** Path of the keeper's SQLite database. */
   readonly sqlite: string;
-  /** URL of the index. */
+  /** URL of the indexer. */
   readonly indexer: string;
 }

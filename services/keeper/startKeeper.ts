@@ -18,7 +18,7 @@ import type { KeeperConfig } from "./keeperConfig";
 
 /** Pause between two rounds. */
 const ROUND_MS = 15_000;
-/** The site's web process, which names its visitors' addresses. */
+/** Address of the site's web server. It is trusted as a proxy, so that it can forward its visitors' IP addresses. */
 const LOOPBACK = "127.0.0.1";
 const INDEXER = { timeoutMs: 10_000, maxBytes: 1_000_000 } as const;
 
@@ -53,7 +53,10 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
   }
 }
 
-/** Opens a keeper's key, store and endpoints. @param closables Receives what is open, in the order of closing. */
+/**
+ * Loads the keeper's key, opens its database and sets up its RPC access.
+ * @param closables Receives the opened resources, in the order in which they must be closed.
+ */
 export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, closables: Closable[]) {
   const { chain, sqlite } = config;
   const warn = (message: string, context: object): void => log.warn(context, message);

@@ -6,12 +6,12 @@ import type { NostrConfig } from "./nostrConfig";
 
 const TIMEOUT_MS = 4_000;
 const MAX_RESPONSE_BYTES = 524_288;
-/** Most pages of items that are read for one owner on layer 2. */
+/** Maximum number of pages of items that are read for one owner on layer 2. */
 const MAX_PAGES = 8;
 
-/** Reads items. Both functions reject if a server that they need does not answer. */
+/** Reads item ownership and metadata. Both functions reject if a server that they depend on is unavailable. */
 export interface Holdings {
-  /** True if the account has a piece with exactly this id, on layer 1 or layer 2. */
+  /** Returns true if the account owns an item with exactly this ID, on layer 1 or layer 2. */
   holds(account: string, item: bigint): Promise<boolean>;
   uriOf(item: bigint): Promise<string>;
 }
@@ -25,7 +25,7 @@ export function holdingsAt(config: Pick<NostrConfig, "assets" | "rpcUrl" | "sequ
     return GAME_ASSETS.decodeReturned(name, result);
   };
   const onLayer2 = async (owner: string, item: bigint): Promise<boolean> => {
-    // In turns, so that one full account does not hide the others.
+    // Page through the accounts round-robin, so that one with many items cannot use up the page limit.
     const pages = (await sequencer.accountsOf(owner)).map(({ index }) => ({ index, after: 0 }));
     for (const [count, { index, after }] of pages.entries()) {
       if (count === MAX_PAGES) break;
@@ -40,7 +40,7 @@ export function holdingsAt(config: Pick<NostrConfig, "assets" | "rpcUrl" | "sequ
       const account = given.toLowerCase();
       const balance = await view("balanceOf", account, item).catch(() => undefined);
       if ((balance ?? 0n) > 0n || (await onLayer2(account, item))) return true;
-      // Without the cause: it may quote the endpoint's URL, which may contain an API key.
+      // Omit the cause, because it may quote the RPC URL, which may contain an API key.
       if (balance === undefined) throw new Error("Could not read the balance from layer 1.");
       return false;
     },
@@ -48,7 +48,10 @@ export function holdingsAt(config: Pick<NostrConfig, "assets" | "rpcUrl" | "sequ
   };
 }
 
-/** Returns a function that is true if an address has an account on layer 2. It rejects if the sequencer does not answer. */
+/**
+ * Returns a function that checks whether an address has an account on layer 2. That function rejects if the sequencer
+ * is unavailable.
+ */
 export function accountsAt(config: Pick<NostrConfig, "sequencer">): (address: string) => Promise<boolean> {
   const sequencer = new SequencerApi(config.sequencer, read);
   return async (address) => (await sequencer.accountsOf(address)).length > 0;

@@ -14,10 +14,16 @@ import type { Holdings } from "./holdings";
 import type { NostrConfig } from "./nostrConfig";
 
 const CACHE_SIZE = 10_000;
-/** Time for which a holder is not looked up again: a parcel may have many locked files. */
+/**
+ * Time for which a successful ticket ownership check is cached. Caching helps because a parcel may have many locked
+ * files.
+ */
 const HELD_MS = 30_000;
 
-/** Gives the keys of locked files to the holders of their tickets. Its only state is its secret key. */
+/**
+ * Hands out the decryption keys of locked files to visitors who own the required ticket item. Its only persistent state
+ * is its secret key.
+ */
 export class KeyServer {
   private readonly responded = new LRUCache<string, true>({ max: CACHE_SIZE });
   private readonly holders = new LRUCache<string, Promise<boolean>>({ max: CACHE_SIZE, ttl: HELD_MS });
@@ -31,7 +37,7 @@ export class KeyServer {
     this.warnings = new RateLimit(0.1, 1, deps.clock);
   }
 
-  /** Answers the visitors of a relay, until the link is closed. */
+  /** Connects to a Nostr relay and responds to its visitors' key requests until the returned link is closed. */
   join(origin: string, connect: LinkHandlers["connect"]): RelayLink {
     const link: RelayLink = new RelayLink(origin, this.secret, {
       connect,
@@ -53,7 +59,7 @@ export class KeyServer {
     const { chainId, assets } = this.realm;
     const isForHere = voucher.chainId === chainId && voucher.assets.toLowerCase() === assets.toLowerCase();
     if (!isForHere || !vouchesFor(voucher, visitor, this.deps.clock.now())) return { error: "NOT_VOUCHED" };
-    // Anybody can write a scene, and a visitor who is told NOT_HELD buys the item that the scene names.
+    // The item must match the lock, because anyone can write a scene, and NOT_HELD leads a visitor to buy its item.
     const lock = openHeader(header, this.secret);
     if (lock === undefined || `${lock.item}` !== item) return { error: "BAD_LOCK" };
     const claim = `${voucher.account.toLowerCase()} ${lock.item}`;
@@ -64,13 +70,16 @@ export class KeyServer {
       return undefined;
     });
     if (isHeld === true) return { key: lock.key };
-    // The visitor may buy the ticket in the next second.
+    // Do not cache a negative result, because the visitor may buy the ticket a moment later.
     this.holders.delete(claim);
     return { error: isHeld === false ? "NOT_HELD" : "RPC_UNAVAILABLE" };
   }
 }
 
-/** Reads the key host's secret key, and makes it first if its file is missing. Throws CONFIG_INVALID. */
+/**
+ * Reads the key server's secret key, generating it first if the file does not exist. Throws CONFIG_INVALID if the file
+ * is unreadable or malformed.
+ */
 export function loadKeyServerKey(path: string): Uint8Array {
   let text: string;
   try {
@@ -89,7 +98,9 @@ export function loadKeyServerKey(path: string): Uint8Array {
   ]);
 }
 
-/** The file appears whole, and never replaces the one that another process has made meanwhile. */
+/**
+ * Generates the secret key file atomically. It never overwrites a file that another process created in the meantime.
+ */
 function makeKeyServerKey(path: string): void {
   const secret = Buffer.from(generateSecretKey()).toString("hex");
   const draft = `${path}.${crypto.randomUUID()}`;

@@ -6,7 +6,10 @@ import { hostNameOf, type NostrRelay } from "./relay";
 
 const PING_MS = 30_000;
 
-/** Connects to the relay of this process. It takes none of the visitors' places. */
+/**
+ * Creates an in-process connection to this process's own Nostr relay. It does not count towards the connection limits
+ * for visitors.
+ */
 export function ownSocket(relay: NostrRelay, url: string): SocketLike {
   const events = new EventEmitter();
   const send = (data: string) => void setImmediate(() => events.emit("message", { data }));
@@ -19,7 +22,9 @@ export function ownSocket(relay: NostrRelay, url: string): SocketLike {
   };
 }
 
-/** Connects to another relay. Pings notice a connection that a home router has forgotten. */
+/**
+ * Connects to another Nostr relay. Regular pings detect a dead connection, such as one that a home router has dropped.
+ */
 export function remoteSocket(url: string): SocketLike {
   const socket = new WebSocket(url, { maxPayload: MAX_RELAY_FRAME_BYTES, perMessageDeflate: false });
   let isAlive = true;

@@ -19,7 +19,7 @@ export const nostrSettings = z.strictObject({
 });
 
 export interface NostrConfig extends Readonly<z.output<typeof nostrSettings>> {
-  /** File of the key host's secret key; made if it is missing. */
+  /** Path of the key server's secret key file, which is created if it does not exist. */
   readonly keyFile: string;
   /** Trusted reverse proxies. */
   readonly proxies: readonly string[];
@@ -28,11 +28,11 @@ export interface NostrConfig extends Readonly<z.output<typeof nostrSettings>> {
   readonly assets: string;
   /** URL of an RPC endpoint of layer 1, such as a site's `/rpc`. */
   readonly rpcUrl: string;
-  /** URL below which `/rollup` is served: a sequencer's or a site's. */
+  /** Base URL of the server that provides the `/rollup` API, which is either a sequencer or a site. */
   readonly sequencer: string;
 }
 
-/** The configuration of a relay that also stores events, as a site's does. */
+/** Configuration of a Nostr relay that also stores events, as a site's relay does. */
 export interface StorageConfig extends ChatRealm, Pick<NostrConfig, "connectionsPerIp" | "messageMegabytes"> {
   readonly store: StoreLocation;
 }

@@ -1,16 +1,19 @@
 import { SIGHT, type Card, type Pose } from "../../protocol/nostr/nostr";
 
-/** A rank holds a squared distance, in 256ths of a square metre, above the bits of a visitor's index. */
+/**
+ * Layout of a rank, the integer by which visitors are sorted by distance. The low `INDEX_BITS` bits hold a visitor's
+ * index, and the bits above hold the squared distance in units of 1/256 square meter.
+ */
 const [INDEX_BITS, STEPS] = [12, 256];
 
-/** A connection's part in presence. */
+/** The avatar of one connection in the world, with its position and what its client has already been sent. */
 export class Figure {
   x = 0;
   z = 0;
-  /** Its entries in others' frames, as JSON. */
+  /** This avatar's `pose` and `introduction`, serialized as JSON for the `NEAR` frames that other visitors receive. */
   pose = "";
   introduction = "";
-  /** Introductions of the visitors in its sight, and their poses, as it last got them. */
+  /** The introductions (`known`) and `poses` of nearby visitors, as last sent to this connection. */
   known = new Set<string>();
   poses = "";
 
@@ -23,9 +26,12 @@ export class Figure {
   }
 }
 
-/** Tells each visitor the nearest others, at most once a tick and only if they have changed. No timer runs while all stand. */
+/**
+ * Sends each visitor the positions of the nearest other visitors, at most once per tick and only if something changed.
+ * No timer runs while nobody moves.
+ */
 export class Presence {
-  /** A key has one figure: that of the connection which moved last. */
+  /** Avatars by public key. If a key has several connections, the one that moved last is shown. */
   private readonly figures = new Map<string, Figure>();
   private timer: NodeJS.Timeout | undefined;
   /** Earliest time of the next tick. */
@@ -33,7 +39,7 @@ export class Presence {
 
   constructor(private readonly maxFigures = 2 ** INDEX_BITS) {}
 
-  /** False if the figure is new, and the world is full. */
+  /** Updates an avatar's pose. Returns false if the avatar is new and the world is full. */
   move(figure: Figure, pose: Pose): boolean {
     if (this.figures.size >= this.maxFigures && !this.figures.has(figure.key)) return false;
     [figure.x, , figure.z] = pose;
@@ -74,7 +80,10 @@ export class Presence {
   }
 }
 
-/** Returns the figures in a viewer's sight, in the order of `all`. Numbers sort several times as fast as objects. */
+/**
+ * Returns the nearest avatars within a viewer's range of sight, in the order of `all`. It sorts packed integers,
+ * because they sort several times faster than objects.
+ */
 function nearest(viewer: Figure, all: readonly Figure[], ranks: Uint32Array): readonly Figure[] {
   let count = 0;
   all.forEach((other, index) => {

@@ -20,9 +20,12 @@ import { STORED_KINDS, type EventStorage, type Reader } from "./storage/eventSto
 import { Figure, Presence } from "./presence";
 
 export const MAX_SUBSCRIPTIONS = 4;
-/** Time in which a connection must prove a key. */
+/** Time within which a connection must authenticate (NIP-42). Otherwise it is dropped. */
 const AUTH_MS = 10_000;
-/** Free replies that a connection can have: to one key, and the number of such keys. */
+/**
+ * Limits on the replies that are exempt from rate limits. A connection can hold credit for up to `replies` replies to
+ * each of up to `keys` keys.
+ */
 const OWED = { replies: 64, keys: 1_000 } as const;
 
 const name = z.string().check(z.minLength(1), z.maxLength(64));
@@ -43,11 +46,13 @@ const frameSchema = z.union([
   z.tuple([z.literal("FRIENDS"), z.array(hex32).check(z.maxLength(CHAT_LIMITS.entries))]),
 ]);
 
-/** The far end of a connection. */
+/** The client at the other end of a connection. */
 export interface Peer {
-  /** Its network address, as limits count it. */
+  /** The client's IP address, in the form that rate limits use as their key. */
   readonly source: string;
-  /** Host names under which it may have reached this relay. */
+  /**
+   * Host names under which the client may have reached this relay. Its authentication event must specify one of them.
+   */
   readonly names: readonly string[];
   send(text: string): void;
   drop(): void;
@@ -56,18 +61,24 @@ export interface Peer {
 interface Client extends Peer {
   readonly number: number;
   readonly subscriptions: Map<string, Filter[]>;
-  /** Number of events from each key that it has not replied to. */
+  /**
+   * Number of events received from each key that this client has not replied to. Each allows one reply that is exempt
+   * from rate limits.
+   */
   readonly owed: Map<string, number>;
-  /** Undefined once it was answered: a connection has one attempt. */
+  /** The authentication challenge. It is cleared on first use, because a connection gets only one attempt. */
   challenge: string | undefined;
-  /** Undefined until it has proved a key. */
+  /** The client's avatar. Undefined until the client has authenticated. */
   figure?: Figure;
   reader?: Reader;
-  /** Frames that were read before its end still arrive. */
+  /** Set when the connection is dropped, so that frames that were already read are ignored when they arrive. */
   isDropped?: true;
 }
 
-/** A Nostr relay (NIP-01, NIP-42) that hands ephemeral events to their recipients, with presence. Only with `storage` it stores events. */
+/**
+ * A Nostr relay (NIP-01, NIP-42) that delivers ephemeral events to their recipients and tracks visitors' positions in
+ * the world. It stores events only if `storage` is provided.
+ */
 export class NostrRelay {
   private readonly presence: Presence;
   private readonly storage: EventStorage | undefined;
@@ -83,15 +94,15 @@ export class NostrRelay {
     [this.presence, this.storage] = [new Presence(visitors), storage];
     this.limits = {
       frames: new RateLimit(40, 400, clock),
-      // Five lines to all in sight at once, then one in two seconds.
+      // This allows a burst of five chat lines to everyone in sight, and then one line every two seconds.
       events: new RateLimit(12, 120, clock),
-      // From one address to one key: new keys cost nothing, so only the relay can protect a recipient.
+      // Limit per IP address and recipient. New keys are free, so only the relay can protect a recipient.
       pairs: new RateLimit(connectionsPerIp, 8 * connectionsPerIp, clock),
       proofs: new RateLimit(connectionsPerIp / 8, 4 * connectionsPerIp, clock),
     };
   }
 
-  /** Takes a new connection. Returns the functions that take its frames and its end. */
+  /** Accepts a new connection. Returns the functions to call when a frame arrives and when the connection closes. */
   accept(peer: Peer): { receive(text: string): void | Promise<void>; close(): void } {
     const challenge = randomBytes(16).toString("hex");
     const client: Client = { ...peer, number: this.count++, subscriptions: new Map(), owed: new Map(), challenge };
@@ -136,12 +147,15 @@ export class NostrRelay {
       this.limits.frames.charge(`${client.number}`, 9);
       return storage?.watch(reader as Reader, frame[1]);
     }
-    // Each viewer checks a new card's signature.
+    // A new card is charged extra, because every viewer has to verify its signature.
     this.limits.frames.charge(`${client.number}`, 19);
     this.presence.show(client.figure, frame[1]);
   }
 
-  /** Returns the reason for a refusal, if any. The challenge is new, so the device's clock need not be right. */
+  /**
+   * Authenticates a connection (NIP-42), and returns the reason if that fails. The event's timestamp is not checked
+   * because the challenge is fresh, so a device with a wrong clock can still authenticate.
+   */
   private prove(client: Client, event: NostrEvent): string | undefined {
     const { challenge } = client;
     client.challenge = undefined;
@@ -167,7 +181,10 @@ export class NostrRelay {
     return undefined;
   }
 
-  /** Returns the reason for a refusal, if any. The connection has proved the author's key; the recipient checks the signature. */
+  /**
+   * Delivers an ephemeral event, and returns the reason if it is rejected. The relay does not verify the signature,
+   * because the connection is authenticated as the author and the recipient verifies it.
+   */
   private deliver(client: Client, event: NostrEvent, isReply: boolean): string | undefined {
     if (client.figure === undefined) return UNPROVED;
     if (event.pubkey !== client.figure.key)
@@ -197,7 +214,7 @@ const UNHEARD = "mute: the recipient is not listening on this relay";
 
 const tell = ({ send }: Client, ...frame: readonly unknown[]): void => send(JSON.stringify(frame));
 
-/** Returns a URL's host name; empty if it is no URL. */
+/** Returns a URL's host name, or an empty string if the URL is invalid. */
 export const hostNameOf = (url: string): string => (URL.canParse(url) ? new URL(url).hostname : "");
 
 function drop(client: Client): void {
@@ -223,7 +240,10 @@ function subscribe(
   });
 }
 
-/** Grants a reply that no limit counts, so that strangers' questions cannot use up a key host's limits. */
+/**
+ * Grants a client one reply to `key` that is exempt from rate limits. This prevents attackers from exhausting a key
+ * server's limits by sending it requests.
+ */
 function owe({ owed }: Client, key: string): void {
   const replies = Math.min(OWED.replies, (owed.get(key) ?? 0) + 1);
   owed.delete(key);

@@ -16,10 +16,16 @@ import { MAX_SUBSCRIPTIONS, NostrRelay, hostNameOf } from "./relay";
 import type { StorageConfig, NostrConfig } from "./nostrConfig";
 import { addWearables } from "./wearables";
 
-/** Unsent bytes after which a visitor is disconnected: half a minute of a crowd. */
+/**
+ * Number of buffered, unsent bytes at which a visitor is disconnected. It equals about half a minute of updates in a
+ * crowded area.
+ */
 const MAX_BUFFERED = 262_144;
 
-/** Runs relay, stored events and key host on a port of their own. Throws CONFIG_INVALID. */
+/**
+ * Starts the Nostr relay, its event storage and the key server on a dedicated port. Throws CONFIG_INVALID if the port
+ * or the key file cannot be used.
+ */
 export async function startNostrRelay(config: NostrConfig & StorageConfig & Listening, log: Log): Promise<Started> {
   const app = createHttpApi(config.proxies, log);
   app.get("/health", async () => ({ alive: true }));
@@ -42,7 +48,11 @@ export async function startNostrRelay(config: NostrConfig & StorageConfig & List
   }
 }
 
-/** Adds `/nostr` to a server, and runs the key host until that closes. Returns its public key. Throws CONFIG_INVALID. */
+/**
+ * Adds the Nostr relay to an HTTP server at `/nostr`, and runs the key server until the HTTP server closes.
+ * @returns The key server's public key.
+ * @throws CONFIG_INVALID if the key file cannot be used.
+ */
 export function addNostrRelay(
   app: FastifyInstance,
   config: NostrConfig,

@@ -9,7 +9,9 @@ import type { Clock } from "../../runtime/ports";
 import type { Holdings } from "./holdings";
 
 const CACHE_OPTIONS = { max: 5_000, ttl: 60_000 } as const;
-/** Time for which a refusal is kept: the account may be buying the item. */
+/**
+ * Time for which a negative or failed lookup is cached. It is short because the account may be about to buy the item.
+ */
 const REJECTION_CACHE_MS = 3_000;
 const MAX_URI_LENGTH = 512;
 
@@ -18,7 +20,10 @@ const params = z.strictObject({
   item: z.string().regex(/^[1-9]\d{0,76}$/, "expected an item ID in decimal digits"),
 });
 
-/** `GET /nostr/wearables/:account/:item`: `{ uri }` of the item's metadata, which is null unless the account holds it. */
+/**
+ * Registers `GET /nostr/wearables/:account/:item`. It responds with `{ uri }`, the item's metadata URI, which is null
+ * unless the account owns the item.
+ */
 export function addWearables(app: FastifyInstance, holdings: Holdings, perIp: number, clock: Clock): void {
   const uris = new LRUCache<string, Promise<string | null>>(CACHE_OPTIONS);
   const ipLimit = new RateLimit(perIp / 8, 6 * perIp, clock);

@@ -6,14 +6,20 @@ import { GWEI, gweiOf, type SponsorDb } from "./sponsorTables";
 
 const DAY_MS = 86_400_000;
 
-/** Each has a budget of its own, so that gifts never use up what protects a stake. */
+/**
+ * The categories of the sponsor's spending. Each has its own budget, so that gifts can never use up the funds that
+ * protect players' wagers.
+ */
 export const PURPOSES = ["gifts", "exits", "forces", "quests", "names"] as const;
 export type Purpose = (typeof PURPOSES)[number];
 
-/** The client of spending that no request caused. Its row has the sum of all. */
+/** The client ID for spending that no request caused. Its row also holds the total spending of all clients. */
 export const EVERYBODY = "";
 
-/** Limits on spending in a day of UTC, in all and for one network address. All processes of a database share them. */
+/**
+ * Enforces the sponsor's spending limits per UTC day, both in total and per IP address. All processes that use the same
+ * database share these limits.
+ */
 export class Budget {
   constructor(
     private readonly db: SponsorDb,
@@ -21,19 +27,19 @@ export class Budget {
     private readonly clock: Pick<Clock, "now">,
   ) {}
 
-  /** Number of the present day. */
+  /** The current UTC day, as the number of days since the Unix epoch. */
   get day(): bigint {
     return BigInt(Math.floor(this.clock.now() / DAY_MS));
   }
 
-  /** Wei of a whole day. */
+  /** Returns the daily limit in wei for one client, or the total limit if no client is given. */
   limit(purpose: Purpose, client = EVERYBODY): bigint {
     const { dailyGifts, dailyGas, ipPercent } = this.limits;
     const all = purpose === "gifts" ? dailyGifts : dailyGas;
     return client === EVERYBODY ? all : (all * BigInt(Math.round(100 * ipPercent))) / 10_000n;
   }
 
-  /** Wei that are left today of the client's own limit. */
+  /** Returns how many wei of the client's own limit remain today. */
   async left(purpose: Purpose, client = EVERYBODY): Promise<bigint> {
     const row = await this.db
       .selectFrom("sponsor_spending")
@@ -48,7 +54,11 @@ export class Budget {
     return (await this.left(purpose, client)) >= wei && (await this.left(purpose)) >= wei;
   }
 
-  /** Like `covers`; throws IP_RATE_LIMITED or BUDGET_SPENT. */
+  /**
+   * Checks the same limits as `covers`, but throws if one is exceeded.
+   * @throws BUDGET_SPENT if the total budget does not cover `wei`.
+   * @throws IP_RATE_LIMITED if the client's limit does not cover it.
+   */
   async demand(purpose: Purpose, client: string, wei: bigint): Promise<void> {
     if ((await this.left(purpose)) < wei) {
       throw new HttpError(
@@ -61,7 +71,7 @@ export class Budget {
     throw new HttpError(429, "IP_RATE_LIMITED", `Your IP address has reached today's limit for ${purpose}.`);
   }
 
-  /** Records spending, and deletes that of earlier days. */
+  /** Records spending, and deletes the records of earlier days. */
   async spend(purpose: Purpose, client: string, wei: bigint): Promise<void> {
     const [day, gwei] = [this.day, gweiOf(wei)];
     await this.db.deleteFrom("sponsor_spending").where("day", "<", day).execute();
@@ -74,7 +84,7 @@ export class Budget {
       .execute();
   }
 
-  /** Takes back what `spend` has recorded on that day. */
+  /** Reverses spending that `spend` recorded on the given day. */
   async refund(purpose: Purpose, client: string, gwei: bigint, day: bigint): Promise<void> {
     await this.db
       .updateTable("sponsor_spending")

@@ -15,12 +15,18 @@ import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
 import { readForRequest, settleAll, type SponsorDeps } from "./sponsorDeps";
 import { GWEI, gweiOf } from "./sponsorTables";
 
-/** Gas of a claim, and of an advance with its claim, rounded up. */
+/**
+ * Gas used to claim a withdrawal (`CLAIM_GAS`), and to fill a fast withdrawal and later claim it (`FILL_GAS`). Both are
+ * rounded up.
+ */
 const CLAIM_GAS = 170_000n;
 const FILL_GAS = 300_000n;
-/** Leaves that one step searches. */
+/** Maximum number of leaves that one step scans for withdrawals. */
 const SEARCHED = 20_000;
-/** Transactions of one step. A node keeps only so many of one account. */
+/**
+ * Maximum number of claims, and of fills, in one step. A node's mempool holds only a limited number of transactions per
+ * account.
+ */
 const AT_ONCE = 8;
 
 type Exit = LeafOf<"Exit">;
@@ -41,14 +47,17 @@ const rowOf = (index: number, exit: Exit, state: Row["state"]) => ({
   gwei: gweiOf(exit.amount),
 });
 
-/** Advances withdrawals of BNB that have the site's fee, and claims them once they are final. */
+/**
+ * Pays out BNB withdrawals from layer 2. The sponsor fills a withdrawal early from its own balance (a fast withdrawal)
+ * if it offers the site's fee, and claims withdrawals from the vault once they are final.
+ */
 export class Exits {
   private readonly mutex = new Mutex();
   private judged: { readonly headHash: string; readonly isSafe: boolean } | undefined;
 
   constructor(private readonly deps: SponsorDeps) {}
 
-  /** Wei of the largest exit that would be advanced now. */
+  /** Returns the largest fast withdrawal, in wei, that the sponsor would fill now. */
   async max(signal: AbortSignal): Promise<bigint> {
     const { account, config } = this.deps;
     if (!(await readForRequest(this.deps, (node, limited) => this.outlastsFreeze(node, limited), signal))) return 0n;
@@ -56,7 +65,10 @@ export class Exits {
     return spare < 0n ? 0n : spare < config.maxFastWithdrawal ? spare : config.maxFastWithdrawal;
   }
 
-  /** Promises to claim an exit for its receiver, at the expense of the client's limit. Throws UNKNOWN_EXIT, and as `Budget`. */
+  /**
+   * Registers a withdrawal that the sponsor will claim on behalf of its receiver. The gas is charged to the client's
+   * daily limit. Throws UNKNOWN_EXIT, or the errors of `Budget.demand`.
+   */
   async request(index: number, client: string, signal: AbortSignal): Promise<void> {
     const { db, budget, account } = this.deps;
     const { exit, isFinal, block } = await readForRequest(
@@ -76,14 +88,14 @@ export class Exits {
     const { payer, isClaimed } = await this.fillOf(hexlify(encodeLeaf(exit)), block, signal);
     if (isClaimed || payer !== ZeroAddress) return;
     const cost = await account.costOf(CLAIM_GAS, signal);
-    // Requests at once would all pass the same limit.
+    // Without the mutex, concurrent requests would all pass the same budget check.
     await this.mutex.runExclusive(async () => {
       await budget.demand("exits", client, cost);
       if (await this.keep([rowOf(index, exit, "claim")])) await budget.spend("exits", client, cost);
     });
   }
 
-  /** Finds new exits, advances those that it can afford, and claims final ones. */
+  /** Finds new withdrawals, fills those that the sponsor can afford, and claims those that are final. */
   async step(signal: AbortSignal): Promise<void> {
     const { db, runner } = this.deps;
     await this.search();
@@ -91,7 +103,7 @@ export class Exits {
     if (seen === undefined) return;
     const rows = db.selectFrom("sponsor_exits").selectAll().limit(AT_ONCE);
     const final = await rows.where("leaf", "<", BigInt(seen.final)).orderBy("leaf").execute();
-    // Large ones first: their fees cover the gas, so they never wait behind those that need the budget.
+    // Largest first. Their fees cover the gas, so they should never wait behind those that need the budget.
     const offered = rows.where("leaf", ">=", BigInt(seen.final)).where("state", "=", "offered").orderBy("gwei", "desc");
     const max = (await offered.executeTakeFirst()) === undefined ? 0n : await this.max(signal);
     await settleAll([
@@ -101,8 +113,10 @@ export class Exits {
   }
 
   /**
-   * True if every batch of the follower becomes final before anyone can freeze the rollup. A freeze drops the others,
-   * and their players escape with the coins that they have withdrawn there.
+   * Returns true if every batch that the follower has executed will become final before anyone can freeze the rollup.
+   *
+   * A freeze drops the batches that are not final. Their players can then recover through the escape hatch the funds
+   * that they withdrew in those batches, so the sponsor would lose what it paid for their fast withdrawals.
    */
   private async outlastsFreeze(node: Follower, signal: AbortSignal): Promise<boolean> {
     const { block, head, headHash } = node.at as RollupAt;
@@ -124,14 +138,17 @@ export class Exits {
     return min !== 0n && fee >= min;
   }
 
-  /** Stores rows that are new; true if there was one. */
+  /** Inserts the rows that do not exist yet, and returns true if it inserted any. */
   private async keep(rows: readonly ReturnType<typeof rowOf>[]): Promise<boolean> {
     const inserting = this.deps.db.insertInto("sponsor_exits").values(rows);
     const { numInsertedOrUpdatedRows } = await inserting.onConflict((each) => each.doNothing()).executeTakeFirst();
     return numInsertedOrUpdatedRows !== 0n;
   }
 
-  /** Stores the exits among the follower's new leaves. An exit's leaf is appended, and never changes. */
+  /**
+   * Scans the follower's new leaves, and stores the withdrawals that offer the site's fee. A withdrawal's leaf is
+   * appended and never changes, so each leaf is scanned once.
+   */
   private async search(): Promise<void> {
     const { db, runner } = this.deps;
     const from = Number((await db.selectFrom("sponsor_cursor").select("leaf").executeTakeFirst())?.leaf ?? 1n);
@@ -159,7 +176,8 @@ export class Exits {
     const fills: (() => Promise<void>)[] = [];
     let losses = 0n;
     for (const row of rows) {
-      // The row may be another process's, whose follower is ahead; and a database is not what the sponsor trusts.
+      // Verify against our follower. The database is not trusted, and another process that is ahead may have added the
+      // row.
       const exit = await runner.between((node) => exitAt(node, Number(row.leaf)));
       if (exit === undefined || hexlify(encodeLeaf(exit)) !== row.bytes) continue;
       const loss = gas - exit.fee;
@@ -170,7 +188,10 @@ export class Exits {
     await settleAll(fills.map((fill) => fill()));
   }
 
-  /** @param loss Wei by which the gas exceeds the fee. */
+  /**
+   * Fills a fast withdrawal from the sponsor's balance.
+   * @param loss Wei by which the gas cost exceeds the fee.
+   */
   private async fill(row: Row, loss: bigint, signal: AbortSignal): Promise<void> {
     const { account, budget, config, log } = this.deps;
     const { amount, fee } = decodeLeaf(getBytes(row.bytes)) as Exit;
@@ -178,14 +199,17 @@ export class Exits {
     const call = { to: config.vault, data, value: amount - fee };
     const sent = await account.send(`fill ${keccak256(row.bytes)}`, call, signal);
     if (sent === UNAFFORDABLE) return;
-    // It reverts if somebody else was faster. The claim finds that out.
+    // The fill reverts if someone else filled first. `claim` detects that later.
     await this.toClaim(row);
     if (typeof sent === "string" || sent.known) return;
     if (loss > 0n) await budget.spend("exits", EVERYBODY, loss);
     if (succeeded(sent)) log.info({ leaf: row.leaf, amount, fee, ...sent.outcome }, "fast withdrawal filled");
   }
 
-  /** Claims a final exit. Its row stays until a final block shows it paid, or advanced by somebody else. */
+  /**
+   * Claims a final withdrawal. Its row is deleted once a finalized block shows that it was paid, or that someone else
+   * filled it.
+   */
   private async claim(row: Row, block: VerifiedBlock, signal: AbortSignal): Promise<void> {
     const { db, account, budget, config, runner, log } = this.deps;
     const forget = async () => void (await db.deleteFrom("sponsor_exits").where("leaf", "=", row.leaf).execute());
@@ -195,7 +219,7 @@ export class Exits {
     const isOthers = payer !== ZeroAddress && payer !== account.address;
     if (isClaimed || isOthers || proof === null || hexlify(proof.leaf) !== row.bytes) return forget();
     if (row.state === "offered" && payer === ZeroAddress) {
-      // It was not advanced, so no fee pays for the gas. Without a budget its owner can still ask.
+      // It was not filled, so no fee pays for the gas. If the budget is spent, its owner can still request a claim.
       const cost = await account.costOf(CLAIM_GAS, signal);
       if (!(await budget.covers("exits", EVERYBODY, cost))) return forget();
       await budget.spend("exits", EVERYBODY, cost);

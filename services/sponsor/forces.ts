@@ -17,12 +17,15 @@ import { GWEI, gweiOf, type ForceRow } from "./sponsorTables";
 
 /** Gas of `Rollup.force`, rounded up. */
 const FORCE_GAS = 120_000n;
-/** Transactions that one step judges. */
+/** Maximum number of transactions that one step checks. */
 const AT_ONCE = 8;
-/** Time after which a queued or unaffordable transaction is judged again. */
+/** Time after which a transaction that was queued, or that the sponsor could not afford, is checked again. */
 const AGAIN_MS = 60_000;
 
-/** Parses exactly one signed move or withdrawal, and names its seat or balance. Throws BAD_REQUEST. */
+/**
+ * Parses exactly one signed move or withdrawal. `subject` identifies the seat or the balance that it acts on. Throws
+ * BAD_REQUEST for any other input.
+ */
 function parse(signed: string): SignedTransaction & { readonly subject: string } {
   const reader = new WireReader(getBytes(signed));
   const read = readSigned(reader);
@@ -35,15 +38,20 @@ function parse(signed: string): SignedTransaction & { readonly subject: string }
   throw new HttpError(400, "BAD_REQUEST", "signed: expected one signed move or withdrawal");
 }
 
-/** Queues players' signed moves and withdrawals on layer 1, if the sequencer does not execute them. */
+/**
+ * Forces the inclusion of players' signed moves and withdrawals through the L1 queue if the sequencer does not execute
+ * them.
+ */
 export class Forces {
   private readonly mutex = new Mutex();
 
   constructor(private readonly deps: SponsorDeps) {}
 
   /**
-   * Accepts a transaction that applies to the latest posted state. It is forced unless a batch has it within
-   * `forceAfterSeconds`. Throws BAD_REQUEST, NOT_APPLICABLE, FORCE_ALREADY_PENDING, SPONSOR_BALANCE_LOW, and as `Budget`.
+   * Accepts a transaction that is valid in the latest posted state. The sponsor forces it unless a batch includes it
+   * within `forceAfterSeconds`.
+   *
+   * Throws BAD_REQUEST, NOT_APPLICABLE, FORCE_ALREADY_PENDING, SPONSOR_BALANCE_LOW, or the errors of `Budget.demand`.
    */
   async request(signed: string, client: string, signal: AbortSignal): Promise<void> {
     const { db, sequencer } = this.deps;
@@ -67,11 +75,14 @@ export class Forces {
     }
     if (row !== undefined) await this.forget(row);
     await this.mutex.runExclusive(() => this.accept(subject, signed, client, signal));
-    // An honest sequencer executes it for nothing.
+    // Also submit it normally, because an honest sequencer executes it at no cost.
     sequencer.submit([getBytes(signed)]).catch(() => undefined);
   }
 
-  /** Stores a transaction and charges for it at once, so that nobody can take its budget away afterwards. */
+  /**
+   * Stores a transaction and charges its cost to the budget immediately, so that later requests cannot use up the
+   * budget that it needs.
+   */
   private async accept(subject: string, signed: string, client: string, signal: AbortSignal): Promise<void> {
     const { db, budget, account, config, clock } = this.deps;
     const { cost } = await this.priceOf(signed, signal);
@@ -92,7 +103,7 @@ export class Forces {
     if (numInsertedOrUpdatedRows !== 0n) await budget.spend("forces", client, cost);
   }
 
-  /** Deletes a row, and refunds it if it was never queued. */
+  /** Deletes a stored transaction, and refunds its cost to the budget if it was never queued on layer 1. */
   private async forget({ subject, signed }: ForceRow): Promise<void> {
     const { db, budget } = this.deps;
     const deleting = db.deleteFrom("sponsor_forces").where((where) => where.and({ subject, signed }));
@@ -100,7 +111,7 @@ export class Forces {
     if (row?.queued === 0n) await budget.refund("forces", row.client, row.gwei, row.day);
   }
 
-  /** Forces the transactions that are due, and forgets those that apply no more. */
+  /** Forces the transactions that are due, and deletes those that are no longer valid. */
   async step(signal: AbortSignal): Promise<void> {
     const { db, clock } = this.deps;
     const due = db.selectFrom("sponsor_forces").selectAll().where("due_at", "<=", BigInt(clock.now()));
@@ -114,15 +125,15 @@ export class Forces {
     const applies = await runner.between((node) => this.applies(parse(signed), node, signal));
     if (applies === undefined) return;
     if (!applies) return this.forget(row);
-    // The row stays until the entry is executed, so that no other transaction for its nonce is paid for.
+    // The row stays until the L1 queue entry is executed, so the sponsor pays for only one transaction per nonce.
     let isQueued = row.queued === 1n;
     const { price, cost } = await this.priceOf(signed, signal);
     const call = { to: rollup, data: ROLLUP.encodeFunctionData("force", [signed]), value: PRICE_MARGIN * price };
     const send = () => account.send(`force ${keccak256(signed)}`, call, signal);
-    // The sender repeats a mined call only if a reorg has dropped it.
+    // The transaction manager sends a mined call again only if a reorg has dropped it.
     if (isQueued) await send();
     else {
-      // The queue's price may have risen since. That is no client's doing.
+      // The L1 queue's price may have risen since the request. The client is not charged for that.
       const rise = cost - row.gwei * GWEI;
       if (rise <= 0n || (await budget.covers("forces", EVERYBODY, rise))) {
         isQueued = succeeded(await send());
@@ -138,14 +149,17 @@ export class Forces {
     await updating.where((where) => where.and({ subject, signed })).execute();
   }
 
-  /** Wei of the entry, and of the entry with its gas. */
+  /**
+   * Returns the price of the L1 queue entry (`price`), and that price plus the gas for submitting it (`cost`), both in
+   * wei.
+   */
   private async priceOf(signed: string, signal: AbortSignal) {
     const { account, rollup } = this.deps;
     const price = await account.view(ROLLUP, rollup, "forcePrice", [signed], signal);
     return { price, cost: price + (await account.costOf(FORCE_GAS, signal)) };
   }
 
-  /** Executes a transaction on a draft of the follower's state. */
+  /** Returns true if a transaction succeeds when executed on a temporary copy of the follower's state. */
   private async applies({ transaction, signature }: SignedTransaction, node: Follower, signal: AbortSignal) {
     const { readers } = this.deps.runner;
     const { ledger } = node.replica;
@@ -161,7 +175,7 @@ export class Forces {
       while (step.done !== true) step = steps.next(await readers.rules.ofFollower.execute(step.value));
       return step.value === RESULT.Applied;
     } finally {
-      // The leaves that it read do not belong to the next batch's witness.
+      // The leaves that this simulation read must not end up in the next batch's witness.
       ledger.discard();
     }
   }

@@ -8,26 +8,32 @@ import { Mutex } from "../../sdk/mutex";
 import { succeeded } from "./sponsorAccount";
 import { settleAll, type SponsorDeps } from "./sponsorDeps";
 
-/** Gas that a name counts as, and the highest estimate that is paid: a contract's consent runs the player's code. */
+/**
+ * Gas that is charged to the budget for one name, which is also the highest estimate that the sponsor accepts. The cap
+ * is needed because verifying a contract account's consent runs code that the player controls.
+ */
 const GAS = 300_000n;
 const AT_ONCE = 8;
-/** Time for which the domain is not looked up again: strangers ask for it. */
+/** Time for which the sponsor's ownership of the domain is cached, because anyone can trigger the lookup. */
 const HELD_MS = 60_000;
-/** Outlines of the labels with which a player could pass for the site's operator. */
+/**
+ * Reserved labels with which a player could impersonate the site's operator. They are compared by outline, which also
+ * matches look-alike spellings.
+ */
 const RESERVED = ["admin", "help", "moderator", "official", "operator", "sponsor", "staff", "support"].map(outlineOf);
 
 const hasName = (): HttpError =>
   new HttpError(409, "HAS_NAME", "This player already has a name or a pending name request.");
 const taken = (): HttpError => new HttpError(409, "NAME_TAKEN", "This name is taken. Choose another one.");
 
-/** Gives a name below the site's domain to each player who shows none, and pays its gas. */
+/** Registers a free name under the site's domain for any player who has no primary name. The sponsor pays the gas. */
 export class FreeNames {
   private readonly mutex = new Mutex();
   private heldUntil = -Infinity;
 
   constructor(private readonly deps: Pick<SponsorDeps, "config" | "db" | "budget" | "account" | "clock" | "log">) {}
 
-  /** Names the site's domain while the sponsor holds it. */
+  /** Returns the site's domain if the sponsor currently owns it, and an empty object otherwise. */
   async offer(signal: AbortSignal): Promise<SponsorNames> {
     const { account, config, clock } = this.deps;
     const { domain, names } = config;
@@ -40,8 +46,9 @@ export class FreeNames {
   }
 
   /**
-   * Promises a name, and charges the client's limit for it. Throws NO_DOMAIN, HAS_NAME, NAME_TAKEN, BAD_CONSENT,
-   * SPONSOR_BALANCE_LOW, and as `Budget`.
+   * Queues a name for registration, and charges its gas to the client's daily limit.
+   *
+   * Throws NO_DOMAIN, HAS_NAME, NAME_TAKEN, BAD_CONSENT, SPONSOR_BALANCE_LOW, or the errors of `Budget.demand`.
    */
   async request(
     { label, address, deadline, consent }: NameRequest,
@@ -73,12 +80,12 @@ export class FreeNames {
         "BAD_CONSENT",
         "The consent must be the address's signature for this name, and its deadline must not have passed.",
       );
-    // In this order: a promise is deleted when its name is mined.
+    // Check the queue before the chain, because a queued name is deleted once its registration is mined.
     const waiting = await this.promisedTo(owner);
     if (waiting === label) return;
     if (waiting !== undefined || (await account.view(NAMES, names, "primaryOf", [owner], signal)) !== "")
       throw hasName();
-    // Requests at once would all pass the same limit.
+    // Without the mutex, concurrent requests would all pass the same budget check.
     await this.mutex.runExclusive(() => this.promise({ owner, label, data }, client, cost));
   }
 
@@ -100,13 +107,16 @@ export class FreeNames {
     if (waiting !== nameRequest.label) throw waiting === undefined ? taken() : hasName();
   }
 
-  /** Returns the label that is on its way to an owner. */
+  /** Returns the label that is queued for registration to an owner, if any. */
   private async promisedTo(owner: string): Promise<string | undefined> {
     const rows = this.deps.db.selectFrom("sponsor_names").select("label");
     return (await rows.where("owner", "=", owner).executeTakeFirst())?.label;
   }
 
-  /** Sends the promised names, each once: one that reverts was charged once. */
+  /**
+   * Sends the queued registrations. One that reverts is not retried, because the budget was charged for only one
+   * attempt.
+   */
   async step(signal: AbortSignal): Promise<void> {
     const { db, account, config, log } = this.deps;
     const { names } = config;

@@ -15,27 +15,39 @@ import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
 import type { SponsorDeps } from "./sponsorDeps";
 import { GWEI, gweiOf } from "./sponsorTables";
 
-/** Accounts that are opened in a day where there are no gifts. Each counts as this part of `dailyGifts`. */
+/**
+ * Maximum number of accounts opened per day on networks without gifts. Each account counts as `dailyGifts /
+ * DAILY_ACCOUNTS` against the budget.
+ */
 const DAILY_ACCOUNTS = 10_000n;
-/** Attempts at a gift: another process may use the purse's nonce. */
+/** Number of attempts to send a gift. Retries are needed because another process may use the same layer 2 nonce. */
 const ATTEMPTS = 3;
-/** Guests that may wait for their turn. */
+/** Maximum number of onboarding requests that may wait in the queue. */
 const MAX_WAITING = 100;
-/** Interval at which a purse with enough coins is read. */
+/** Interval at which the sponsor's layer 2 balance is read while it is sufficient. */
 const PURSE_MS = 30_000;
 
 type Balance = LeafNamed<"Balance">;
 
-/** Prepares layer 2 for guests: lists the site's games, keeps a purse there, and opens accounts from it. */
+/**
+ * Prepares layer 2 for new players. It lists the site's games there, keeps the sponsor's layer 2 balance (the purse)
+ * funded, and opens players' accounts with transfers from that balance.
+ */
 export class Onboarding {
   private readonly mutex = new Mutex();
-  /** Wei that a guest gets, that this counts as, and that a full purse has. */
+  /**
+   * Amounts in wei. `gift` is what a new player receives, `charge` is what each gift counts as against the daily
+   * budget, and `purse` is the target for the sponsor's layer 2 balance.
+   */
   private readonly terms: { readonly gift: bigint; readonly charge: bigint; readonly purse: bigint };
   private readonly hasGifts: boolean;
   private purse: { readonly balance: Balance | undefined; readonly readAt: number } | undefined;
   private readonly unlisted: Set<number>;
   private waiting = 0;
-  /** Day of the last deposit, and the monotonic time at which it is checked once: a reorg may have dropped it. */
+  /**
+   * Day of the last refill deposit, and the monotonic time at which to check that deposit once more, because a reorg
+   * may have dropped it.
+   */
   private refill: { readonly day: bigint; readonly checkAt: number } | undefined;
 
   constructor(
@@ -45,14 +57,14 @@ export class Onboarding {
   ) {
     const { gift, dailyGifts, games } = deps.config;
     this.hasGifts = isTestChain(chainId);
-    // A transfer opens an account, and has at least one wei.
+    // Opening an account takes a transfer of at least one wei, even where there are no gifts.
     this.terms = this.hasGifts
       ? { gift: payable(gift), charge: gift, purse: dailyGifts }
       : { gift: 1n, charge: dailyGifts / DAILY_ACCOUNTS, purse: GWEI };
     this.unlisted = new Set(games);
   }
 
-  /** Throws with the remedy unless a guest could be served. */
+  /** Throws an error that explains the fix if the sponsor's layer 2 balance is too low to onboard a player. */
   check(): void {
     if ((this.purse?.balance?.amount ?? 0n) >= this.terms.gift) return;
     const { address, reserve } = this.deps.account;
@@ -63,8 +75,10 @@ export class Onboarding {
   }
 
   /**
-   * Opens an account, on a test network with a gift. There a player without a stake gets the gift again. Returns its wei.
-   * Throws ALREADY_FUNDED, SPONSOR_BALANCE_LOW, BUSY, and as `Budget`.
+   * Opens a layer 2 account for a player, and returns the amount transferred in wei. On a testnet the transfer is a
+   * gift, which a player can receive again if their balance is below the site's wager.
+   *
+   * Throws ALREADY_FUNDED, SPONSOR_BALANCE_LOW, BUSY, or the errors of `Budget.demand`.
    */
   async welcome(guest: string, client: string): Promise<bigint> {
     const { budget } = this.deps;
@@ -87,14 +101,17 @@ export class Onboarding {
     return given.finally(() => this.waiting--);
   }
 
-  /** Reads the purse, unless it had enough a moment ago. */
+  /** Refreshes the sponsor's cached layer 2 balance, unless it was read recently and was sufficient. */
   async watch(): Promise<void> {
     const { balance, readAt = -Infinity } = this.purse ?? {};
     const isLow = 2n * (balance?.amount ?? 0n) < this.terms.purse;
     if (isLow || this.deps.clock.monotonic() >= readAt + PURSE_MS) await this.readPurse();
   }
 
-  /** Lists the games that are missing, and fills a purse that is half empty, at most once a day. */
+  /**
+   * Lists any of the site's games that are missing on layer 2. It also refills the sponsor's layer 2 balance when less
+   * than half is left, at most once a day.
+   */
   async step(signal: AbortSignal): Promise<void> {
     const { runner, account, budget, config, clock, log } = this.deps;
     if ((await runner.between(({ at }) => at !== undefined && at.head.number > 0n && !at.head.frozen)) !== true) return;
@@ -104,7 +121,7 @@ export class Onboarding {
       if (isListed || (await this.enqueue(`list ${game}`, "listGame", args, 0n, signal))) this.unlisted.delete(game);
     });
     await Promise.all(listings);
-    // The deposit comes last: with a purse the sponsor is ready, and so are the games.
+    // Deposit last. A funded balance makes the sponsor report ready, so the games must be listed by then.
     const { day } = budget;
     if (this.purse === undefined || this.unlisted.size > 0) return;
     if (this.refill?.day === day && clock.monotonic() < this.refill.checkAt) return;
@@ -117,7 +134,10 @@ export class Onboarding {
     log.info({ day }, "sponsor's layer 2 balance refilled");
   }
 
-  /** Calls the vault with the price of an entry; true if that has succeeded. */
+  /**
+   * Calls a vault function that adds an L1 queue entry, sending `wei` plus the entry's price. Returns true if the call
+   * succeeded.
+   */
   private async enqueue<Name extends FunctionName<RollupVaultAbi>>(
     key: string,
     name: Name,
@@ -133,7 +153,7 @@ export class Onboarding {
     return succeeded(sent);
   }
 
-  /** Signs and submits a gift; returns the sequencer's code if it refuses it. */
+  /** Signs and submits a gift. Returns the error code if the sequencer rejects it. */
   private async give(guest: string, client: string): Promise<string | undefined> {
     const { sequencer } = this.deps;
     const { gift: amount } = this.terms;
@@ -151,12 +171,15 @@ export class Onboarding {
     const signed = await (held === undefined
       ? own.signOnly({ kind: "TransferToNew", from, to, amount }, { asset: ASSET.BNB })
       : own.signOnly({ kind: "Transfer", from, to: held.index, amount }, { receiver: to, asset: ASSET.BNB }));
-    // Another process's gift has either arrived by now, or competes for the same nonce.
+    // A gift from another process has either arrived by now, or competes with this one for the same nonce.
     if ((await this.needy(guest))?.amount !== held?.amount) return "NONCE_USED";
     return this.submit(signed, client);
   }
 
-  /** Charges a gift before it is submitted: it may be executed although its answer is lost, or this process ends. */
+  /**
+   * Charges a gift to the budget, and then submits it. The charge comes first because the gift may be executed even if
+   * the response is lost or this process exits.
+   */
   private async submit(signed: Uint8Array, client: string): Promise<string | undefined> {
     const { sequencer, budget } = this.deps;
     const [{ day }, { charge }] = [budget, this.terms];
@@ -170,7 +193,10 @@ export class Onboarding {
     return rejection;
   }
 
-  /** Returns a guest's largest balance, if any. Throws ALREADY_FUNDED if the guest needs nothing. */
+  /**
+   * Returns a player's largest BNB balance, or undefined if there is none. Throws ALREADY_FUNDED if the player is not
+   * eligible for a gift.
+   */
   private async needy(guest: string): Promise<Balance | undefined> {
     const held = await this.richest(guest);
     if (held === undefined || (this.hasGifts && held.amount < this.deps.config.stake)) return held;

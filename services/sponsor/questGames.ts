@@ -1,13 +1,13 @@
 import type { QuestProgress } from "../../protocol/api/siteNetwork";
 
-/** A quest's requirements, as `GameQuests` has them. */
+/** A quest's requirements, as stored in `GameQuests`. */
 export interface Requirements {
   readonly played: bigint;
   readonly won: bigint;
   readonly achievements: bigint;
 }
 
-/** A finished game that counts for a quest. Numbers are decimal. */
+/** A finished game that counts towards a quest. Large numbers are decimal strings. */
 export interface Counted {
   readonly opening: string;
   readonly hasWon: boolean;
@@ -22,7 +22,10 @@ export const sumOf = (games: readonly Counted[]): Omit<QuestProgress, "quest" | 
   achievements: `${games.reduce((bits, game) => bits | BigInt(game.achievements), 0n)}`,
 });
 
-/** Counts the games, wins and achievements that a quest still asks for. Each game that is kept lowers it. */
+/**
+ * Returns the total number of games, wins and achievements that a quest still requires. A game is stored only if it
+ * lowers this number.
+ */
 export function lacking({ played, won, achievements }: Requirements, games: readonly Counted[]): number {
   const sum = sumOf(games);
   const bits = (achievements & ~BigInt(sum.achievements)).toString(2).replaceAll("0", "").length;

@@ -15,15 +15,21 @@ import { settleAll, type SponsorDeps } from "./sponsorDeps";
 
 /** Gas of `recordLayer2Session`, and of `claimQuest`, rounded up. */
 const GAS = { record: 300_000n, claim: 250_000n } as const;
-/** Highest estimates that are paid: a record runs the studio's code, and a claim the player's. */
+/**
+ * Highest gas estimates that the sponsor accepts. The caps are needed because recording a game runs the game
+ * developer's code, and claiming a quest runs the player's.
+ */
 const MAX_GAS = { record: 1_500_000n, claim: 500_000n } as const;
-/** Most games, wins and achievements of a quest that is sponsored. */
+/** Maximum total number of games, wins and achievements that a sponsored quest may require. */
 const MAX_STEPS = 20;
-/** Tables that are watched for one player and quest; each further one costs its client a record. */
+/**
+ * Number of tables that are tracked for one player and quest at no extra charge. For each additional table, the client
+ * is charged the gas of recording one game.
+ */
 const MAX_SEATS = 8;
 const AT_ONCE = 4;
 const HOUR_MS = 3_600_000;
-/** Time for which a player's games are kept. */
+/** Time for which a player's counted games are stored. */
 const RETENTION_MS = 90 * 24 * HOUR_MS;
 const RETRY_MS = 5_000;
 
@@ -36,15 +42,20 @@ interface Player {
 
 type Seat = Player & { readonly opening: string; readonly leaf: bigint; readonly seat: bigint };
 
-/** Keeps the proofs of players' games until their batches are final, and claims the quests that they fulfil. */
+/**
+ * Claims quest rewards on behalf of players. It stores proofs of their layer 2 games until the batches are final, and
+ * then claims the quests that those games complete.
+ */
 export class Quests {
   private readonly mutex = new Mutex();
 
   constructor(private readonly deps: SponsorDeps) {}
 
   /**
-   * Promises to count a running table for its player. The first one in a quest costs the client's limit the gas of the
-   * whole claim. Throws NOT_SPONSORED, UNKNOWN_TABLE, and as `Budget`.
+   * Registers a player's running table, so that its game counts towards a quest. For the player's first table in a
+   * quest, the gas of the entire claim is charged to the client's daily limit.
+   *
+   * Throws NOT_SPONSORED, UNKNOWN_TABLE, or the errors of `Budget.demand`.
    */
   async request(quest: bigint, leaf: number, seat: number, client: string, signal: AbortSignal): Promise<void> {
     const { sequencer, config, account, clock } = this.deps;
@@ -66,11 +77,14 @@ export class Quests {
       first: await account.costOf(GAS.claim + GAS.record * BigInt(lacking(terms, [])), signal),
       further: await account.costOf(GAS.record, signal),
     };
-    // Requests at once would all pass the same limit.
+    // Without the mutex, concurrent requests would all pass the same budget check.
     await this.mutex.runExclusive(() => this.watch(row, client, costs));
   }
 
-  /** Charges for a seat and stores it. None displaces another: anybody can give a player seats, by `ChangeOwner`. */
+  /**
+   * Stores a seat to track, and charges the budget if necessary. A new seat never replaces an existing one, because
+   * anyone can give a player seats through `ChangeOwner`.
+   */
   private async watch(seat: Seat & { until: bigint }, client: string, costs: Record<"first" | "further", bigint>) {
     const { db, budget, clock } = this.deps;
     const player = { quest: seat.quest, owner: seat.owner };
@@ -108,7 +122,7 @@ export class Quests {
 
   async progress(owner: string): Promise<readonly QuestProgress[]> {
     const { db } = this.deps;
-    // Seats first: a game is stored before its seat is deleted, so the answer has at least one of them.
+    // Read seats first. A game is stored before its seat is deleted, so the response has at least one of the two.
     const seats = await db.selectFrom("sponsor_seats").select("quest").where("owner", "=", owner).execute();
     const rows = await db
       .selectFrom("sponsor_questers")
@@ -122,7 +136,7 @@ export class Quests {
     }));
   }
 
-  /** Counts the games that have ended, and claims what is final. */
+  /** Counts the games that have ended, and claims the completed quests whose batches are final. */
   async step(signal: AbortSignal): Promise<void> {
     const { db, runner, clock } = this.deps;
     const now = BigInt(clock.now());
@@ -134,7 +148,7 @@ export class Quests {
       ended: seats.flatMap((seat) => endOf(node, seat) ?? []),
     }));
     if (seen === undefined) return;
-    // Rules that fail at one table must not cost the others their proofs and claims.
+    // If the rules contract fails for one table, the other tables must still get their proofs and claims.
     const failures: unknown[] = [];
     for (const ended of seen.ended) await this.count(ended, signal).catch((error: unknown) => failures.push(error));
     const due = db.selectFrom("sponsor_questers").selectAll().where("batch", ">", 0n).where("batch", "<=", seen.final);
@@ -169,11 +183,14 @@ export class Quests {
       .execute();
   }
 
-  /** A claim that would revert is tried again, since the studio may repair its quest. One that has cost gas is not. */
+  /**
+   * Records a player's games on layer 1 and claims the quest. A claim that would revert is retried later, because the
+   * game's developer may fix the quest. A claim that reverted on chain, and so has cost gas, is not retried.
+   */
   private async claim({ quest, owner, games, tried }: Player & { games: string; tried: bigint }, signal: AbortSignal) {
     const { account, config, clock, log } = this.deps;
     const [player, counted] = [{ quest, owner }, JSON.parse(games) as Counted[]];
-    // First, so that a claim which throws lets the others have their turn.
+    // Schedule the retry first, so that a claim that throws does not block the others.
     const pause = Math.min(RETRY_MS * 2 ** Number(tried), HOUR_MS);
     await this.update(player, { tried: tried + 1n, retry_at: BigInt(clock.now() + pause) });
     if ((await this.open(player, signal)) === undefined) return this.update(player, { batch: 0n });
@@ -233,7 +250,10 @@ function orRevert(error: unknown): undefined {
   throw error;
 }
 
-/** Proves a seat's game in the latest batch, if it has been paid there. Its leaf is reused an hour later. */
+/**
+ * If the game at a tracked seat has been paid out as of the latest batch, returns its details and a proof against that
+ * batch. The proof has to be built promptly, because the session's leaf is reused an hour later.
+ */
 function endOf({ replica }: Follower, { quest, owner, opening, leaf, seat: number }: Seat) {
   const [{ ledger }, seat] = [replica, Number(number)];
   const session = ledger.committedLeaf(Number(leaf));

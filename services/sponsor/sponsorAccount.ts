@@ -6,10 +6,10 @@ import { sendOnce, type Call, type SendDeps, type Sent } from "../../relayer/lay
 import { lastAttempt } from "../../relayer/store/submitAttempt";
 import type { ChainReader, Clock, GasMarket } from "../../runtime/ports";
 
-/** Time for which a balance and a gas price are reused: strangers' requests ask for both. */
+/** Time for which the balance and the gas price are cached, because anyone can trigger these lookups with a request. */
 const CACHE_TTL_MS = 10_000;
 
-/** Refusal of a call whose value would touch the reserve. */
+/** The reason that `send` returns if a call's value would reduce the balance below the gas reserve. */
 export const UNAFFORDABLE = "the sponsor cannot afford it";
 
 interface AccountDeps extends SendDeps {
@@ -22,16 +22,19 @@ interface AccountDeps extends SendDeps {
 interface Mined {
   readonly call: Call;
   readonly block: bigint;
-  /** Ends with the lease under which it was sent. */
+  /**
+   * Aborts when the lease under which the call was sent ends. The lease is this process's exclusive right to send from
+   * the account.
+   */
   readonly term: AbortSignal;
 }
 
 /** The sponsor's account on layer 1. */
 export class SponsorAccount {
   readonly address: string;
-  /** Wei that stay for gas: claims and a proof of fraud must never lack it. */
+  /** Balance in wei that is reserved for gas, so that the sponsor can always pay for claims and for a fraud proof. */
   readonly reserve: bigint;
-  /** Wei of the calls that are not mined yet. */
+  /** Total value in wei of the calls that are not mined yet. */
   private inFlight = 0n;
   private readonly mined = new Map<string, Mined>();
   private readonly access: ChainAccess;
@@ -46,17 +49,23 @@ export class SponsorAccount {
     this.access = new ChainAccess(chain);
   }
 
-  /** Wei beyond the reserve; negative if that is not whole. */
+  /**
+   * Returns the balance in wei that exceeds the reserve and the value of pending calls. It is negative if the balance
+   * does not cover them.
+   */
   async spare(signal: AbortSignal): Promise<bigint> {
     return this.spareOf(await this.balance(signal));
   }
 
-  /** Wei that this much gas costs at present. */
+  /** Returns the cost in wei of an amount of gas at the current gas price. */
   async costOf(gas: bigint, signal: AbortSignal): Promise<bigint> {
     return gas * (await this.recent("price", async () => (await this.deps.txManager.prices(signal)).gas));
   }
 
-  /** Calls a view at one endpoint. Only for values that a contract checks again. */
+  /**
+   * Calls a view function on a single RPC endpoint. The result is unverified, so use it only for values that a contract
+   * checks again.
+   */
   view<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
     abi: ContractAbi<Abi>,
     to: string,
@@ -67,12 +76,15 @@ export class SponsorAccount {
     return this.access.view(abi, to, name, args, signal);
   }
 
-  /** Estimates the gas of a call of the sponsor's. Throws ContractRevert. */
+  /** Estimates the gas of a call from the sponsor's account. Throws ContractRevert if the call would revert. */
   estimate(call: Pick<Call, "to" | "data">, signal: AbortSignal): Promise<bigint> {
     return this.deps.reader.estimateGas({ from: this.address, ...call }, signal);
   }
 
-  /** Sends a call once for each key; see `sendOnce`. One that could not be paid would block all later nonces. */
+  /**
+   * Sends a call at most once per key (see `sendOnce`). Returns `UNAFFORDABLE` if the value exceeds the spare balance,
+   * because a transaction that cannot be paid for would block all later nonces.
+   */
   async send(key: string, call: Call, signal: AbortSignal): Promise<Sent> {
     const { value = 0n } = call;
     if (value > 0n && value > this.spareOf(await this.balance(signal))) return UNAFFORDABLE;
@@ -83,7 +95,10 @@ export class SponsorAccount {
     });
   }
 
-  /** Checks each call once its block's height is final. The sender repeats one that a reorg has dropped, with its nonce. */
+  /**
+   * Checks each mined call again once its block height is final. If a reorg dropped the call, the transaction manager
+   * resends it with the same nonce.
+   */
   async step(signal: AbortSignal): Promise<void> {
     if (this.mined.size === 0) return;
     const { reader, store, rollup } = this.deps;
@@ -91,13 +106,13 @@ export class SponsorAccount {
     for (const [key, { call, block, term }] of [...this.mined]) {
       if (block > final) continue;
       const { row } = await lastAttempt(store, { chainId: rollup.chainId, sender: this.address, key });
-      // A new transaction would need the checks of its duty again.
+      // Do not send a new transaction here, because the checks that led to the call would have to be repeated.
       if (term.aborted || row === undefined || row.status === "abandoned") this.mined.delete(key);
       else await this.sendWatched(key, call, signal, final);
     }
   }
 
-  /** Sends a call, and keeps it for `step` if it has succeeded after the block `final`. */
+  /** Sends a call. If it succeeds in a block after `final`, it is remembered so that `step` can check it for reorgs. */
   private async sendWatched(key: string, call: Call, term: AbortSignal, final = 0n): Promise<Sent> {
     const sent = await sendOnce(this.deps, key, call, term);
     const block = typeof sent !== "string" && sent.outcome.succeeded ? sent.outcome.blockNumber : 0n;

@@ -29,7 +29,10 @@ export const sponsorSettings = z.strictObject({
 });
 
 export interface SponsorConfig extends Readonly<z.output<typeof sponsorSettings>> {
-  /** The sponsor as a challenger of the home chain's rollup: key, store, endpoints and port. */
+  /**
+   * Relayer configuration with which the sponsor runs as a challenger of the home chain's rollup. It includes the key,
+   * the database, the RPC endpoints and the port.
+   */
   readonly relayer: RelayerConfig;
   /** Address of `RollupVault`. */
   readonly vault: string;
@@ -39,8 +42,8 @@ export interface SponsorConfig extends Readonly<z.output<typeof sponsorSettings>
   readonly names: string | undefined;
   /** URL of the sequencer. */
   readonly sequencer: string;
-  /** Numbers of the site's games, which it brings to layer 2. */
+  /** IDs of the site's games, which the sponsor lists on layer 2. */
   readonly games: readonly number[];
-  /** The site's stake in wei. A player who has it gets no gift. */
+  /** The site's standard wager in wei. A player whose balance covers it gets no gift. */
   readonly stake: bigint;
 }

@@ -10,7 +10,7 @@ import type { SponsorAccount } from "./sponsorAccount";
 import type { SponsorConfig } from "./sponsorConfig";
 import type { SponsorDb } from "./sponsorTables";
 
-/** Everything that the sponsor's duties share. */
+/** The dependencies that all of the sponsor's tasks share. */
 export interface SponsorDeps {
   readonly config: SponsorConfig;
   /** Address of `Rollup`. */
@@ -18,7 +18,10 @@ export interface SponsorDeps {
   readonly db: SponsorDb;
   readonly budget: Budget;
   readonly account: SponsorAccount;
-  /** The sponsor's own follower: the only source of what it pays for. */
+  /**
+   * The sponsor's own layer 2 follower, which re-executes the posted batches. It is the only source that the sponsor
+   * trusts for the withdrawals and transactions that it pays for.
+   */
   readonly runner: Pick<RollupRunner, "between" | "readers">;
   readonly reader: StateReader;
   readonly sequencer: SequencerApi;
@@ -26,7 +29,7 @@ export interface SponsorDeps {
   readonly log: Log;
 }
 
-/** Longest wait of a request for the follower. */
+/** Maximum time that an API request waits for the follower. */
 const REQUEST_MS = 5_000;
 
 /** Reads the follower's state for a request. Throws BUSY while the follower starts or catches up. */

@@ -14,9 +14,12 @@ import type { Onboarding } from "./onboarding";
 import type { Quests } from "./quests";
 import { nameLabel } from "./sponsorConfig";
 
-/** Requests of one network address: a second, and at once. */
+/** Rate limit per IP address, as requests per second and burst size. */
 const RATE = [5, 50] as const;
-/** Leaves have their own limit: reading a table takes several, and must not keep its move from being forced. */
+/**
+ * Leaf reads have a separate rate limit. Reading a table takes several of them, and must not use up the limit that the
+ * player needs to force a move.
+ */
 const LEAF_RATE = [20, 100] as const;
 const MAX_BODY_BYTES = 2_048;
 
@@ -24,9 +27,12 @@ const onboardingBody = z.strictObject({ address });
 const claimBody = z.strictObject({ leaf: z.int().positive().max(0xffff_ffff) });
 const leafParams = z.object({ leaf: z.coerce.number().pipe(claimBody.shape.leaf) });
 const questBody = claimBody.extend({ quest: z.int().positive(), seat: z.int().min(0).max(15) });
-/** At most `Rollup.MAX_FORCED_BYTES`. */
+/** Body of a force request. The signed transaction may be at most `Rollup.MAX_FORCED_BYTES` long. */
 const forceBody = z.strictObject({ signed: z.string().regex(/^0x([0-9a-f]{2}){1,512}$/, "expected lowercase hex") });
-/** Without a consent the contract would give the name to an address that has not asked for it. */
+/**
+ * Body of a name request. The consent signature is required, because without it the contract would give the name to an
+ * address that never asked for it.
+ */
 const nameBody = onboardingBody.extend({
   label: nameLabel,
   deadline: z.int().positive(),
@@ -42,7 +48,7 @@ export interface Duties {
   readonly leaf: (index: number, signal: AbortSignal) => Promise<string>;
 }
 
-/** Adds the sponsor's routes; `README.md` lists them. */
+/** Registers the sponsor's routes. `README.md` lists them. */
 export function sponsorRoutes(
   app: FastifyInstance,
   { onboarding, exits, forces, quests, names, leaf }: Duties,

@@ -2,33 +2,44 @@ import type { Kysely } from "kysely";
 import { createMissing } from "../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../runtime/sql/sqlEngine";
 
-/** A transaction to force; there is one for each seat or balance. */
+/** A transaction that is waiting to be forced. There is at most one for each seat or balance. */
 export interface ForceRow {
   subject: string;
   signed: string;
-  /** The address that was charged for it, the time and the amount. */
+  /**
+   * The IP address that was charged for the transaction. `day` and `gwei` are the day and the amount of that charge.
+   */
   client: string;
   day: bigint;
   gwei: bigint;
-  /** Unix milliseconds. */
+  /** Time at which the transaction is next checked, in Unix milliseconds. */
   due_at: bigint;
   queued: bigint;
 }
 
-/** The sponsor's tables, beside those of the relayer's store. Amounts are gwei, so that they fit a column. */
+/**
+ * The sponsor's tables, which are in the same database as the relayer's. Amounts are in gwei, so that they fit into a
+ * `bigint` column.
+ */
 interface Tables {
-  /** Today's spending for a purpose, of one network address, and with an empty `client` of all. */
+  /** Today's spending per purpose and IP address. The row with an empty `client` holds the total. */
   sponsor_spending: { day: bigint; purpose: string; client: string; gwei: bigint };
-  /** Exits that the follower has found true. `offered` ones have the fee for an advance. */
+  /** Withdrawals that the follower has verified. Those in state `offered` include the fee for a fast withdrawal. */
   sponsor_exits: { leaf: bigint; bytes: string; gwei: bigint; state: "offered" | "claim" };
-  /** First leaf that was not searched for exits. */
+  /** Index of the first leaf that has not been scanned for withdrawals. */
   sponsor_cursor: { id: bigint; leaf: bigint };
   sponsor_forces: ForceRow;
-  /** Names that were promised and are not given yet, each with its call, and a Unix millisecond. */
+  /**
+   * Names that are queued for registration. `data` is the calldata, and `asked_at` is the request time in Unix
+   * milliseconds.
+   */
   sponsor_names: { owner: string; label: string; data: string; asked_at: bigint };
   /**
-   * A player in a quest, until a Unix millisecond. `games` is the JSON of `Counted`s. `batch` is 0 until they suffice,
-   * then the one that must be final, and 0 again after the claim.
+   * A player's progress in a quest. The row expires at `until`, in Unix milliseconds, and `games` is a JSON array of
+   * `Counted`.
+   *
+   * `batch` is 0 while the games do not complete the quest. It then becomes the number of the batch that must be final
+   * before claiming, and is 0 again after the claim.
    */
   sponsor_questers: {
     quest: bigint;
@@ -39,7 +50,7 @@ interface Tables {
     tried: bigint;
     retry_at: bigint;
   };
-  /** Seats whose tables may end in a game that counts, until a Unix millisecond. */
+  /** Seats at running tables whose games may count towards a quest. A row expires at `until`, in Unix milliseconds. */
   sponsor_seats: { quest: bigint; owner: string; opening: string; leaf: bigint; seat: bigint; until: bigint };
 }
 

@@ -34,10 +34,10 @@ import { sponsorRoutes } from "./sponsorRoutes";
 import { openTables } from "./sponsorTables";
 
 const MAX_BACKOFF_MS = 10_000;
-/** Interval at which budgets and exits are counted for the metrics. */
+/** Interval at which the metrics for budgets and withdrawals are updated. */
 const COUNT_MS = 15_000;
 
-/** Opens the sponsor, and serves its routes beside `/health`, `/ready` and `/metrics`. */
+/** Starts the sponsor, and serves its routes together with `/health`, `/ready` and `/metrics`. */
 export async function startSponsor(config: SponsorConfig, log: Log): Promise<Started> {
   const closables: Closable[] = [];
   try {
@@ -109,7 +109,10 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
   } satisfies Role;
 }
 
-/** Opens a follower that proves false batches. It never freezes: that is for operators who have no stake in this site. */
+/**
+ * Creates a layer 2 follower that submits fraud proofs for invalid batches. It never freezes the rollup, which is left
+ * to operators who have no interest in this site.
+ */
 async function openFollower(context: Context, reader: Reader, txManager: LeasedTxManager, closables: Closable[]) {
   const { config, clock, store, peers } = context;
   const { chainId, address, directory, startBlock, pollMs, cacheMegabytes } = config.rollup as RollupConfig;
@@ -130,7 +133,7 @@ async function openFollower(context: Context, reader: Reader, txManager: LeasedT
   });
 }
 
-/** Throws the first reason why the sponsor cannot serve. */
+/** Readiness check. Throws an error with the first reason why the sponsor cannot serve requests. */
 async function check({ account }: SponsorDeps, { node }: RollupRunner, onboarding: Onboarding, signal: AbortSignal) {
   if (node?.at === undefined) throw new Error("the sponsor has not synced layer 2 yet");
   if (node.at.head.frozen) throw new Error("the rollup is frozen (docs/OPERATING.md, RollupFrozen)");

@@ -23,7 +23,10 @@ const KNOWN: ReadonlyMap<
   [97n, { title: "BSC testnet", nativeSymbol: "tBNB", walletRpc: "https://bsc-testnet-dataseed.bnbchain.org" }],
 ]);
 
-/** Describes a site's chains for wallets. Throws CONFIG_INVALID if one lacks a name that only the file can give. */
+/**
+ * Describes a site's chains for wallets. Throws CONFIG_INVALID if a chain has no built-in defaults and the
+ * configuration file omits its title, native token symbol or wallet RPC URL.
+ */
 export function listedChains({ chains }: SiteConfig): OnchainConfig["chains"] {
   return chains.map((chain, at) => {
     const known = KNOWN.get(chain.chainId);
@@ -43,7 +46,10 @@ interface DeployedAddresses {
   readonly external?: Addresses;
 }
 
-/** Returns the addresses in a deployment file that the web app cannot count on, such as those of applications. */
+/**
+ * Returns the addresses of the optional contracts in a deployment file, such as those of applications. The web app
+ * cannot assume that they exist.
+ */
 export function optionalContracts({ contracts, external }: DeployedAddresses): OptionalContracts {
   const core = new Set<string>(CORE_CONTRACT_NAMES);
   return Object.fromEntries(
@@ -59,7 +65,7 @@ export function appContracts({ contracts }: DeployedAddresses): OnchainConfig["c
   return { ...optionalContracts({ contracts }), ...Object.fromEntries(core) } as OnchainConfig["contracts"];
 }
 
-/** Derives what the pages need to know from the records and the home chain. */
+/** Builds the network description that the web app needs, from the deployment files and the home chain. */
 export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal: AbortSignal): Promise<ReadyNetwork> {
   const [home] = site.chains;
   const chains = listedChains(site);
@@ -81,12 +87,15 @@ export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal
       return { gameId: typeof gameId === "string" ? facts.games[gameId] : gameId, ...times };
     }),
     passkeyDomain: site.web.passkeyDomain,
-    // A later token replaces one with its symbol.
+    // If two tokens have the same symbol, the later one is used.
     onchain: { chains, contracts, tokens: [...new Map(tokens.map((token) => [token.symbol, token])).values()] },
   };
 }
 
-/** Returns the tokens of the record's lockboxes, with their counterparts on the site's chains. */
+/**
+ * Returns the tokens of the lockboxes in the home chain's deployment file, with their counterparts on the site's other
+ * chains.
+ */
 function lockedTokens({ chains }: SiteConfig, home: SiteChain, signal: AbortSignal): Promise<ListedToken[]> {
   const tokens = home.deploymentFile.lockboxes.map(async ({ symbol, address: lockbox, args: [token, , , links] }) => ({
     symbol,

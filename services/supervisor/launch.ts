@@ -23,24 +23,29 @@ import { PURPOSES } from "../sponsor/budget";
 import type { SiteConfig } from "./siteConfig";
 import { findGames, registryOf, siteFacts } from "./siteFacts";
 
-/** Attempts at a call that would revert: an endpoint may lack the block of the call before it. */
+/**
+ * Number of attempts for a call that would revert. Retrying helps because an RPC endpoint may not have the block with
+ * the previous call yet.
+ */
 const ATTEMPTS = 10;
 const RETRY_MS = 1_000;
 
-/** The part of a first start that is missing on the chain. */
+/** The on-chain setup that a site's first start still has to do. */
 export interface Launch {
-  /** Wei that the sequencer's bond lacks. */
+  /** Amount in wei that still has to be paid into the sequencer bond. */
   readonly bond: bigint;
   readonly games: readonly GameName[];
 }
 
-/** Sends a call once for its key. */
+/** Sends a call at most once per key. */
 type Send = (prepare: () => Promise<readonly [key: string, call: Call]>) => Promise<void>;
 
 /**
- * Reads what is missing; undefined if nothing is, or if another site has the sequencer. A bond is missing only before
- * the first batch: one that was lost for a false batch is never paid again unasked. Throws CONFIG_INVALID if the
- * sequencer cannot afford it.
+ * Determines which on-chain setup is missing. Returns undefined if nothing is, or if another site runs the sequencer.
+ *
+ * The sequencer bond counts as missing only before the first batch, so a bond that was slashed for an invalid batch is
+ * never paid again automatically.
+ * @throws CONFIG_INVALID if the sequencer's account cannot afford the bond.
  */
 export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise<Launch | undefined> {
   if (site.sequencer === undefined) return undefined;
@@ -64,7 +69,7 @@ export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise
   return bond === 0n && games.length === 0 ? undefined : { bond, games };
 }
 
-/** Says what a launch pays for, and what the site may spend afterwards. */
+/** Formats a summary for the operator of what the first start pays for, and what the site may spend afterwards. */
 export function formatLaunch({ sponsor }: SiteConfig, { bond, games }: Launch): string {
   const gasBudgets = BigInt(PURPOSES.filter((purpose) => purpose !== "gifts").length);
   const [gas, fastWithdrawal] = [gasBudgets * sponsor.dailyGas, sponsor.maxFastWithdrawal].map(formatEther);
@@ -80,7 +85,10 @@ export function formatLaunch({ sponsor }: SiteConfig, { bond, games }: Launch): 
   ].join("\n");
 }
 
-/** Pays the bond and registers the games. After an interruption it first finishes what was sent. */
+/**
+ * Pays the sequencer bond and registers the sample games. After an interruption, it first completes the transactions
+ * that were already sent.
+ */
 export async function launch(site: SiteConfig, say: (line: string) => void, signal: AbortSignal): Promise<void> {
   const store = await Store.open({ sqlite: join(site.directory, "launch.sqlite") });
   try {
@@ -101,7 +109,7 @@ export async function launch(site: SiteConfig, say: (line: string) => void, sign
   } finally {
     await store.close();
   }
-  // An endpoint may lack the last block.
+  // Retry, because an RPC endpoint may not have the latest block yet.
   for (let attempt = 1; attempt < ATTEMPTS; attempt++) {
     if (await siteFacts(site, signal).catch(() => false)) return;
     await delay(RETRY_MS, undefined, { signal });
@@ -147,7 +155,10 @@ async function register(
   }
 }
 
-/** Opens a sender, and finishes its open transactions. */
+/**
+ * Creates a transaction manager for a key, completes its pending transactions, and returns a function that sends calls
+ * with it.
+ */
 async function sendAs(key: KeySource, site: SiteConfig, store: Store, signal: AbortSignal): Promise<Send> {
   const [home] = site.chains;
   const signer = new Wallet(await loadPrivateKey(key, { prompt: undefined, warn: () => undefined }));

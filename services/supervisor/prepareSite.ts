@@ -9,10 +9,12 @@ import { storedFacts, siteFacts } from "./siteFacts";
 import { chainFindings, machineFindings } from "./siteFindings";
 
 /**
- * Checks a site, and at its first start pays the bond and registers the games. Throws CONFIG_INVALID if it cannot run,
- * or if any check fails before coins are spent. Later starts only print failures: one slow endpoint or a frozen rollup
- * must not keep the pages down.
- * @param yes Answers the question.
+ * Runs a site's startup checks. On the first start, it also pays the sequencer bond and registers the games.
+ *
+ * Later starts only print failed chain checks, because one slow RPC endpoint or a frozen rollup must not keep the web
+ * app offline.
+ * @param yes Skips the confirmation prompt of the first start.
+ * @throws CONFIG_INVALID if the site cannot run, or if any check fails before funds would be spent.
  */
 export async function prepareSite(site: SiteConfig, yes: boolean, say: (line: string) => void): Promise<void> {
   const { signal } = new AbortController();
@@ -22,7 +24,7 @@ export async function prepareSite(site: SiteConfig, yes: boolean, say: (line: st
   const forLaunch = findings.filter(({ check }) => check !== HAS_BOND);
   const planning = storedFacts(site) === undefined ? planLaunch(site, signal) : undefined;
   const plan = await planning?.catch((error: unknown) => {
-    // A wrong record or endpoint explains it better.
+    // If a check found a wrong deployment file or RPC endpoint, report that instead, as it is the likely cause.
     demand(forLaunch);
     throw error;
   });

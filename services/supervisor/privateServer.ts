@@ -27,7 +27,10 @@ const optionsSchema = filesSettings.extend({
 const contracts = z.object({ World: address, Files: address, GameAssets: address, COSStaking: address });
 const networkSchema = z.object({ chainId: z.int(), onchain: z.object({ contracts }) });
 
-/** Runs a host and a relay on one port, by a site's word about the chain. Throws CONFIG_INVALID. */
+/**
+ * Starts a self-hosted mirror, which runs a file server and a Nostr relay on one port. It reads the chain through
+ * another site and does not verify that site's responses. Throws CONFIG_INVALID if the options cannot be used.
+ */
 export async function startPrivateServer(options: object, log: Log): Promise<Started> {
   const { site, ...config } = parseSettings(optionsSchema, JSON.stringify(options));
   const { chainId, onchain } = await networkOf(site, config.directory);
@@ -48,7 +51,10 @@ export async function startPrivateServer(options: object, log: Log): Promise<Sta
   );
 }
 
-/** Reads the site's contracts at the first start with that site and keeps them, so that later starts need no site. */
+/**
+ * Returns the chain ID and contract addresses of a site. They are fetched on the first start with that site and saved
+ * to disk, so later starts work while the site is offline.
+ */
 async function networkOf(site: string, directory: string): Promise<z.output<typeof networkSchema>> {
   const file = join(directory, `network-${encodeURIComponent(new URL(site).host)}.json`);
   if (existsSync(file)) return networkSchema.parse(JSON.parse(readFileSync(file, "utf8")));

@@ -4,36 +4,45 @@ import { createInterface } from "node:readline";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 
-/** Pause before a restart. It doubles while the process ends again within a minute. */
+/**
+ * Initial and maximum delay before a restart. The delay doubles each time the process exits within a minute of
+ * starting.
+ */
 const RESTART_MS = { first: 1_000, max: 30_000 } as const;
 const STABLE_MS = 60_000;
-/** Time for a shutdown; the supervisor's own has a second more. */
+/**
+ * Time that a process gets to shut down before it is killed. The supervisor's own shutdown timeout is one second
+ * longer.
+ */
 const STOP_MS = 14_000;
 const MAX_CHARACTERS = 500;
 
 export interface ProcessDeps {
   readonly clock: Clock;
   readonly log: Log;
-  /** Takes each line of the process's log, with its end. */
+  /** Receives each line of the process's log, including the line break. */
   readonly write: (line: string) => void;
 }
 
-/** A child process that is started again whenever it ends. Its channel closes with this process, and that stops it. */
+/**
+ * A child process that is restarted whenever it exits. If the supervisor dies, the IPC channel closes, which makes the
+ * child stop too.
+ */
 export class ServiceProcess {
-  /** Undefined while it does not run. */
+  /** The process ID, or undefined while the process is not running. */
   pid: number | undefined;
   restarts = 0;
-  /** Cause of its last end, in its own words. */
+  /** Why the process last exited, including its own error message if it printed one. */
   lastEnd: string | undefined;
 
-  /** @param args Arguments of Node. */
+  /** @param args Command-line arguments for Node.js. */
   constructor(
     private readonly name: string,
     private readonly args: readonly string[],
     private readonly deps: ProcessDeps,
   ) {}
 
-  /** Keeps it running until `signal` aborts; resolves when it has ended. */
+  /** Keeps the process running until `signal` aborts, and resolves once it has exited. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, log } = this.deps;
     for (let pauseMs = 0; !signal.aborted; this.restarts++) {

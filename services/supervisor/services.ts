@@ -9,18 +9,18 @@ import { describeNetwork } from "./describeNetwork";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { siteFacts } from "./siteFacts";
 
-/** A process of a site. Each loads only its own code. */
+/** One of the services that make up a site. Each runs in its own process and loads only its own code. */
 export interface Service {
   readonly description: string;
-  /** Its server; undefined if this site does not run it. */
+  /** Returns the address that the service listens on, or undefined if this site does not run the service. */
   readonly server: (site: SiteConfig) => Listening | undefined;
-  /** Route that answers 200 while it works, or else gives `reasons`. */
+  /** The route that responds with 200 while the service is working, and otherwise reports `reasons`. */
   readonly ready: "/ready" | "/health";
   readonly hasMetrics: boolean;
   readonly start: (site: SiteConfig, log: Log, signal: AbortSignal) => Promise<Started>;
 }
 
-/** All services, by the names of their commands and of their parts of the file. */
+/** All services by name. The name is also the service's subcommand and its section in the configuration file. */
 export const SERVICES: Readonly<Record<string, Service>> = {
   sequencer: {
     description: "order, execute and post layer 2 transactions",
@@ -100,7 +100,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
   },
 };
 
-/** Returns the services that a site runs, each with its server. */
+/** Returns the services that a site runs, each with the address that it listens on. */
 export function servicesOf(site: SiteConfig): readonly (Service & Listening & { readonly name: string })[] {
   return Object.entries(SERVICES).flatMap(([name, service]) => {
     const server = service.server(site);
@@ -108,7 +108,7 @@ export function servicesOf(site: SiteConfig): readonly (Service & Listening & { 
   });
 }
 
-/** Returns the numbers of the samples, and of the games that the operator lists. */
+/** Returns the IDs of the sample games and of the games that the operator lists. */
 async function listedGames(site: SiteConfig, signal: AbortSignal): Promise<readonly number[]> {
   return [...Object.values((await siteFacts(site, signal)).games), ...Object.keys(site.files.listed).map(Number)];
 }

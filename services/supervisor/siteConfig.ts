@@ -89,16 +89,19 @@ export const siteSchema = z.strictObject({
 
 type SiteFile = z.output<typeof siteSchema>;
 
-/** A chain of a site, with its record. */
+/** A site's configuration of one chain, with the chain's deployment file. */
 export interface SiteChain
   extends ChainConfig, Pick<SiteFile["chains"][number], "title" | "nativeSymbol" | "walletRpc"> {
   readonly deploymentFile: Deployed;
 }
 
-/** Numbers of the sample games in `GameRegistry`. */
+/** IDs of the sample games in `GameRegistry`. */
 export type SiteGames = Readonly<Record<GameName, number>>;
 
-/** A site's file, as the configurations of its services. Games are known only from the chain, so none has them yet. */
+/**
+ * A site's configuration file, resolved into a configuration for each service. These do not include the sample games'
+ * IDs yet, because those have to be read from the chain.
+ */
 export interface SiteConfig extends Pick<
   SiteFile,
   "name" | "games" | "shopkeeper" | "tournaments" | "tokens" | "logLevel"
@@ -109,27 +112,33 @@ export interface SiteConfig extends Pick<
   readonly chains: readonly [SiteChain, ...SiteChain[]];
   readonly rollup: Pick<RollupConfig, "address" | "startBlock">;
   readonly monitor: Listening;
-  /** Undefined: another site runs it. */
+  /** Undefined if another site runs the sequencer. */
   readonly sequencer: RelayerConfig | undefined;
   readonly sponsor: Omit<SponsorConfig, "games">;
-  /** Undefined without a key. */
+  /** Undefined if no keeper key is configured. */
   readonly keeper: KeeperConfig | undefined;
   readonly indexer: IndexerConfig;
   readonly files: FilesConfig;
   readonly nostr: NostrConfig & StorageConfig & Listening;
   readonly identity: IdentityConfig & Listening;
-  /** Highest stake, in wei, at which pages reveal a secret without a certificate. */
+  /**
+   * Highest wager, in wei, at which the web app reveals a player's secret without waiting for the validators' batch
+   * certificate.
+   */
   readonly certifiedAbove: bigint;
   readonly web: Omit<WebConfig, "network">;
 }
 
-/** URL at which this machine reaches a server. */
+/** Returns the URL at which a local process can reach a server. */
 export function urlOf({ host, port }: Listening): string {
   const reached = host === "0.0.0.0" || host === "::" ? LOOPBACK : host;
   return `http://${isIP(reached) === 6 ? `[${reached}]` : reached}:${port}`;
 }
 
-/** Reads a site's file and the records that it names. Throws CONFIG_INVALID. */
+/**
+ * Reads a site's configuration file and the deployment files that it refers to. Throws CONFIG_INVALID if any of them is
+ * invalid.
+ */
 export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv = {}): SiteConfig {
   const file = parseSettings(siteSchema, readSettings(path, "services/config.example.yaml or run `site init`"));
   const folder = dirname(resolve(path));
@@ -207,7 +216,10 @@ function keeperOf({ sender, store, api }: RelayerConfig, chain: SiteChain, index
   };
 }
 
-/** Completes the chain at a position of the file by its record. */
+/**
+ * Completes a chain's configuration with the data from its deployment file. `at` is the chain's position in the
+ * configuration file.
+ */
 export function siteChainOf(
   { deployment, ...given }: SiteFile["chains"][number],
   at: number,
@@ -267,7 +279,7 @@ function relayerConfigs(file: SiteFile, folder: string, directory: string) {
     store: ConfigFile["store"] = { sqlite: join(directory, name, "store.sqlite") },
   ): RelayerConfig => {
     const sequencer = "batch" in given ? { ...given, directory: join(directory, name, "log") } : undefined;
-    // Requests of this machine come from the address that a server listens on.
+    // Local requests come from the address that the server listens on, so that address is trusted as a proxy too.
     const proxies = [LOOPBACK, ...(isIP(host) === 0 ? [] : [host]), ...(sequencer?.proxies ?? [])];
     return resolveConfig(
       {

@@ -12,19 +12,25 @@ import { configError } from "../../runtime/config/settings";
 import { RelayerError } from "../../runtime/errors";
 import type { SiteConfig, SiteGames } from "./siteConfig";
 
-/** Games that are read at once. */
+/** Number of games that are read concurrently. */
 const AT_ONCE = 10;
-/** Longest reading of one endpoint. */
+/** Timeout for all reads from one RPC endpoint. */
 const READ_MS = 120_000;
 
-/** The facts that a site reads from the chain once, and keeps in its directory. Later starts need no endpoint for it. */
+/**
+ * Constants that a site reads from the chain once and saves in its data directory, so that later starts need no RPC
+ * endpoint for them.
+ */
 export interface SiteFacts extends Pick<ReadyNetwork, "rollup" | "id" | "challengeSeconds"> {
   readonly games: SiteGames;
 }
 
 const fileOf = ({ directory }: SiteConfig): string => join(directory, "facts.json");
 
-/** Returns the facts of an earlier start, if any. Throws CONFIG_INVALID if they are another deployment's. */
+/**
+ * Returns the constants that an earlier start saved, if any. Throws CONFIG_INVALID if they belong to a different
+ * deployment.
+ */
 export function storedFacts(site: SiteConfig): SiteFacts | undefined {
   if (!existsSync(fileOf(site))) return undefined;
   const stored = JSON.parse(readFileSync(fileOf(site), "utf8")) as SiteFacts;
@@ -34,7 +40,10 @@ export function storedFacts(site: SiteConfig): SiteFacts | undefined {
   ]);
 }
 
-/** Returns the kept facts, or reads and keeps them. Throws CONFIG_INVALID if a game is missing, and as `findGames`. */
+/**
+ * Returns the saved constants, or reads them from the chain and saves them. Throws CONFIG_INVALID if a sample game is
+ * not registered, and the errors of `findGames`.
+ */
 export async function siteFacts(site: SiteConfig, signal: AbortSignal): Promise<SiteFacts> {
   const stored = storedFacts(site);
   if (stored !== undefined) return stored;
@@ -58,8 +67,10 @@ export async function siteFacts(site: SiteConfig, signal: AbortSignal): Promise<
 }
 
 /**
- * Returns the games that the file names, else the first of each sample that the sponsor has registered and not retired.
- * Throws ENDPOINT_UNAVAILABLE unless most endpoints agree: guests stake their coins on these numbers.
+ * Returns the IDs of the sample games. If the configuration file does not specify them, it finds the first registration
+ * of each sample that the sponsor made and has not retired.
+ * @throws ENDPOINT_UNAVAILABLE unless a majority of the RPC endpoints agrees. Agreement is required because players
+ * wager money on these IDs.
  */
 export async function findGames(site: SiteConfig, signal: AbortSignal): Promise<Partial<SiteGames>> {
   if (site.games !== undefined) return site.games;
@@ -87,7 +98,10 @@ export async function findGames(site: SiteConfig, signal: AbortSignal): Promise<
 export const registryOf = ({ chains: [home] }: SiteConfig): string =>
   home.deploymentFile.contracts.GameRegistry?.address as string;
 
-/** Reads each endpoint of the home chain, and returns what a quorum, and more than half of those that answer, say. */
+/**
+ * Runs `read` against each RPC endpoint of the home chain. Returns the result on which at least a quorum of endpoints,
+ * and more than half of those that respond, agree.
+ */
 async function agreed<Value>(
   { chains: [home] }: SiteConfig,
   signal: AbortSignal,

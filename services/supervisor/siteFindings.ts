@@ -17,7 +17,9 @@ import { servicesOf } from "./services";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { ask, type SiteReport } from "./supervise";
 
-/** Checks what this machine must have: free ports, the pages, and a whole file. */
+/**
+ * Checks the local requirements: free ports, a built web app, and complete wallet settings in the configuration file.
+ */
 export function machineFindings(site: SiteConfig): Promise<readonly Finding[]> {
   const servers = [{ name: "monitor", ...site.monitor }, ...servicesOf(site)];
   const isOwn = ({ name, port }: (typeof servers)[number]) => servers.find((each) => each.port === port)?.name === name;
@@ -47,7 +49,7 @@ async function tryPort({ host, port }: Listening): Promise<string> {
   return `${host}:${port}`;
 }
 
-/** Checks endpoints, records, the rollup, keys, funds and stores. */
+/** Checks the RPC endpoints, deployment files, rollup, keys, balances and databases. */
 export async function chainFindings(site: SiteConfig, keys: KeyOptions, signal: AbortSignal): Promise<Finding[]> {
   const { sequencer, sponsor, chains } = site;
   const [own, others] = await Promise.all([
@@ -71,7 +73,10 @@ export async function chainFindings(site: SiteConfig, keys: KeyOptions, signal: 
   return [...findings, ...naming("sequencer", [...more, ...ofKey])];
 }
 
-/** Turns a relayer's findings into a site's: they name the service, and the keys of `site.yaml`. */
+/**
+ * Rewrites a relayer's check results for a site, so that they refer to the service's name and to the settings in
+ * `site.yaml`.
+ */
 function naming(service: string, findings: readonly Finding[]): readonly Finding[] {
   return findings.map((each) => {
     const isSenders = each.subject === "sender" || each.check.includes("sender");
@@ -83,12 +88,12 @@ function naming(service: string, findings: readonly Finding[]): readonly Finding
   });
 }
 
-/** Checks that the operators' quorum survives one more failure. */
+/** Checks that the validators would still reach a quorum if one more of them failed. */
 function quorumFinding({ chains: [home], sponsor }: SiteConfig, signal: AbortSignal): Promise<Finding> {
   return reserveFinding(sponsor.relayer, new ChainAccess(home), home.registry as string, "", signal);
 }
 
-/** Asks the site's supervisor; undefined if none answers. */
+/** Fetches the readiness report from the site's supervisor. Returns undefined if no supervisor responds. */
 async function siteReport({ monitor }: SiteConfig): Promise<SiteReport | undefined> {
   try {
     const report = JSON.parse((await ask(`${urlOf(monitor)}/ready`))?.text ?? "") as Partial<SiteReport>;
@@ -123,7 +128,7 @@ export async function statusFindings(site: SiteConfig, signal: AbortSignal): Pro
   ];
 }
 
-/** Checks everything. Ports are tried only if the site does not run. */
+/** Runs all checks. Ports are tested only if the site is not running. */
 export async function doctorFindings(site: SiteConfig, keys: KeyOptions, signal: AbortSignal) {
   const report = await siteReport(site);
   return [

@@ -8,7 +8,7 @@ export class SiteMetrics {
   readonly restarts = new Counter({ name: "site_service_restarts_total", help: "Restarts", ...this.common });
 }
 
-/** Joins the metrics of services in Prometheus's text format, each sample with the label `service`. */
+/** Merges the services' metrics in Prometheus text format, and adds a `service` label to each sample. */
 export function mergeMetrics(texts: Iterable<readonly [service: string, text: string]>): string {
   const families = new Map<string, Set<string>>();
   for (const [service, text] of texts) {

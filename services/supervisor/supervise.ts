@@ -12,9 +12,9 @@ import { SiteMetrics, mergeMetrics } from "./siteMetrics";
 const RESPONSE_TIMEOUT_MS = 5_000;
 const MAX_RESPONSE_BYTES = 4_000_000;
 
-/** A service in the supervisor's answer to `GET /ready`. */
+/** The status of one service in the supervisor's response to `GET /ready`. */
 export interface ServiceReport extends ReadinessReport {
-  /** Absent while it does not run. */
+  /** The process ID. Absent while the service is not running. */
   readonly pid?: number | undefined;
   readonly restarts: number;
 }
@@ -23,7 +23,7 @@ export interface SiteReport extends ReadinessReport {
   readonly services: Readonly<Record<string, ServiceReport>>;
 }
 
-/** Returns a server's answer; undefined if it gives none in time. */
+/** Sends a GET request and returns the response, or undefined if the request fails or times out. */
 export async function ask(url: string): Promise<{ readonly ok: boolean; readonly text: string } | undefined> {
   try {
     const response = await httpRequest(new URL(url), AbortSignal.timeout(RESPONSE_TIMEOUT_MS));

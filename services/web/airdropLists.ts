@@ -8,7 +8,10 @@ import { parseRequest } from "../../runtime/http/httpError";
 
 const params = z.strictObject({ account: z.string().regex(/^0x[0-9a-fA-F]{40}$/, "expected an address") });
 
-/** `GET /airdrops/:account`: an account's entries with their proofs, from a folder of tree files. Throws CONFIG_INVALID. */
+/**
+ * Registers `GET /airdrops/:account`, which returns an account's airdrop entries with their Merkle proofs. They are
+ * loaded from a folder of tree files. Throws CONFIG_INVALID if the folder is unreadable or a file is invalid.
+ */
 export function addAirdropRoute(app: FastifyInstance, folder: string | undefined): void {
   const listed = new Map<string, (AirdropFileEntry & { readonly root: string })[]>();
   for (const path of folder === undefined ? [] : filesIn(folder)) {

@@ -3,12 +3,18 @@ import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
 import type { WebConfig } from "./webConfig";
 
-/** Seconds of a limit that may be used at once: a page reads much when it opens. */
+/**
+ * Burst size, in seconds' worth of the rate limit. A burst is needed because the web app makes many calls when it
+ * loads.
+ */
 const BURST_SECONDS = 20;
-/** Part of a visitor's limit that may come from the reserve. */
+/** Fraction of a visitor's rate limit that may be served from the reserve. */
 const MODEST_SHARE = 1 / 10;
 
-/** Limits calls to chains, for each visitor and in total. Half of the total is a reserve that a few visitors cannot use up. */
+/**
+ * Rate-limits RPC calls, both per visitor and in total. Half of the total is a reserve from which each visitor gets
+ * only a small share, so that a few visitors cannot use up everything.
+ */
 export class CallLimits {
   private readonly visitors: RateLimit;
   private readonly modest: RateLimit;
@@ -23,13 +29,19 @@ export class CallLimits {
     this.halves = new RateLimit(total / 2, (BURST_SECONDS * total) / 2, clock);
   }
 
-  /** Counts a visitor's calls, cached or not. Throws RATE_LIMITED. */
+  /**
+   * Counts calls against a visitor's limit, whether or not they are cached. Throws RATE_LIMITED if the limit is
+   * exceeded.
+   */
   countAsked(visitor: string, calls: number): void {
     if (this.visitors.allows(visitor, calls)) return;
     throw rateLimited();
   }
 
-  /** Counts calls that go to an endpoint. Throws RATE_LIMITED. */
+  /**
+   * Counts calls that are forwarded to an RPC endpoint against the total limit. Throws RATE_LIMITED if the limit is
+   * exceeded.
+   */
   countForwarded(visitor: string, calls: number): void {
     if (this.halves.allows("open", calls)) return;
     if (this.modest.allows(visitor, calls) && this.halves.allows("reserve", calls)) return;

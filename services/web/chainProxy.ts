@@ -10,12 +10,15 @@ import type { CallLimits } from "./callLimits";
 import { ResponseCache, type Outcome } from "./responseCache";
 
 const TIMEOUT_MS = 10_000;
-/** Longest answer in bytes; contract code and a block's hashes are the largest. */
+/** Maximum response size in bytes. The largest responses are contract code and a block's transaction hashes. */
 const MAX_RESPONSE_BYTES = 524_288;
-/** Most calls in one request. */
+/** Maximum number of calls in one batch request. */
 const MAX_BATCH = 50;
 
-/** Methods that pages need to read contracts, and to send and follow transactions; none reads a range of blocks. */
+/**
+ * The JSON-RPC methods that the web app needs to read contracts and to send and track transactions. None of them reads
+ * a range of blocks.
+ */
 const METHODS = [
   "eth_chainId",
   "eth_gasPrice",
@@ -44,7 +47,7 @@ const batch = z.array(call).min(1).max(MAX_BATCH);
 
 type Call = z.output<typeof call>;
 
-/** An answer of the endpoint, without its id. */
+/** A JSON-RPC response from the endpoint, without its ID. */
 const outcome = z.object({ result: z.unknown().optional(), error: z.unknown().optional() });
 const outcomes = z.array(outcome.extend({ id: z.unknown() }));
 
@@ -66,7 +69,7 @@ export function addChainProxy(
   };
   const lost = (error: Error): never => fail(redactor.first(`${error.cause ?? error}`));
 
-  /** Returns the endpoint's answers in the order of the calls. */
+  /** Forwards calls to the RPC endpoint, and returns the responses in the order of the calls. */
   const ask = async (calls: readonly Call[]): Promise<readonly Outcome[]> => {
     const numbered = calls.map((each, id) => ({ ...each, id }));
     const body = JSON.stringify(calls.length === 1 ? numbered[0] : numbered);
@@ -93,14 +96,17 @@ export function addChainProxy(
     let left = MAX_RESPONSE_BYTES;
     const texts = calls.map((each) => {
       const text = JSON.stringify({ jsonrpc: "2.0", id: each.id, ...responses.get(each) });
-      // A batch may name one long cached answer many times.
+      // Limit the total size, because a batch can request the same large cached response many times.
       return (left -= text.length) < 0 ? fail("the responses are too large") : text;
     });
     return reply.type("application/json").send(isBatch ? `[${texts.join()}]` : texts[0]);
   });
 }
 
-/** Parses the answers to calls with the ids from 0 on; undefined if one is missing. */
+/**
+ * Parses the responses to `count` calls whose IDs are numbered from 0. Returns undefined if one is missing or
+ * malformed.
+ */
 function outcomesIn(text: string, count: number): readonly Outcome[] | undefined {
   try {
     const given: unknown = JSON.parse(text);

@@ -8,13 +8,17 @@ import { SequencerFeed } from "./sequencerFeed";
 import type { WebConfig } from "./webConfig";
 
 const TICK_MS = 250;
-/** Ticks between two lists of the index's changes, and between two attempts to reach a service. */
+/**
+ * Number of ticks between two notifications of the indexer's changes, and between two attempts to connect to a service.
+ */
 const SLOW_TICKS = 4;
-/** Ticks between two empty lists, by which a page knows that its connection lives. */
+/**
+ * Number of ticks between heartbeats. A heartbeat is an empty list, which shows a client that its connection is alive.
+ */
 const HEARTBEAT_TICKS = 100;
-/** Time in which changes are collected, so that a flood of them costs each page one list. */
+/** Time during which changes are batched, so that a burst of changes results in one message per client. */
 const FLUSH_MS = 20;
-/** Pause after a page's message, which limits their rate. */
+/** Delay after each message from a client, which limits the rate of its messages. */
 const PAUSE_MS = 100;
 
 const topicList = z
@@ -22,8 +26,11 @@ const topicList = z
   .max(MAX_TOPICS);
 
 /**
- * Serves `CHANGES_PATH`. All pages share one stream of the index and one socket of the sequencer. A change is a hint to
- * read again, or the sequencer's word about a table, which a page checks as it does any other.
+ * Serves the WebSocket at `CHANGES_PATH`, which notifies web app clients of changes to the topics that they subscribe
+ * to. All clients share one event stream from the indexer and one WebSocket to the sequencer.
+ *
+ * A change is either a hint to refetch, or a table's state as reported by the sequencer. Clients verify that state like
+ * any other data from the sequencer.
  */
 export function addChangeStream(
   app: FastifyInstance,

@@ -33,8 +33,9 @@ export const filesUnavailable = (): HttpError =>
   new HttpError(502, "FILES_UNAVAILABLE", "The file server is unavailable. Try again later.");
 
 /**
- * Serves the routes of the service `files`, and the samples' files from the built pages. While that service does not
- * answer, its peers give blocks, which are checked here, and the grid.
+ * Proxies the routes of the `files` service, and serves the sample games' files from the built web app. While the
+ * service is unavailable, blocks and the parcel grid are fetched from its peers instead, and the blocks are verified
+ * here.
  */
 export async function addFileRoutes(
   outer: FastifyInstance,
@@ -74,7 +75,7 @@ export async function addFileRoutes(
   };
   await outer.register(async (app) => {
     app.addHook("onRequest", async (_request, reply) => void reply.headers(FILE_SERVER_HEADERS));
-    // Unread: the service decides by the headers if it wants the body.
+    // Leave the body unread. The service decides from the headers whether it accepts the upload.
     app.removeAllContentTypeParsers();
     app.addContentTypeParser("*", (_request, _body, done) => done(null));
     for (const path of ["/files/:cid", "/ipfs/:cid"]) app.options(path, (_request, reply) => reply.status(204).send());
@@ -89,14 +90,14 @@ export async function addFileRoutes(
   });
 }
 
-/** Passes a request to the files service, and its answer on under headers that are made here. */
+/** Forwards a request to the `files` service, and passes on its response with headers that are built here. */
 async function pass(request: FastifyRequest, reply: FastifyReply, files: string, own: object): Promise<FastifyReply> {
   const { method, url, ip, host, protocol, raw } = request;
   const { range, "content-length": length } = request.headers;
   const headers = {
     ...{ "x-forwarded-for": ip, "x-forwarded-host": host, "x-forwarded-proto": protocol },
     ...(range && { range }),
-    // A service that closes after an early refusal would reset the connection, and the refusal would be lost.
+    // Without keep-alive, the service would reset the connection after an early rejection, which would be lost.
     ...(method === "PUT" && { "content-length": length ?? 0, connection: "keep-alive" }),
   };
   const path = url.replace(/^\/boards\//, "/files/");
@@ -104,11 +105,11 @@ async function pass(request: FastifyRequest, reply: FastifyReply, files: string,
     const sent = sendRequest(files, { method, path, headers, timeout: IDLE_TIMEOUT_MS, agent: false }, resolve);
     sent.on("error", () => reject(filesUnavailable())).on("timeout", () => sent.destroy());
     reply.raw.once("close", () => {
-      // A browser reads a refusal only after it has sent the whole body.
+      // Drain the body, because a browser reads a rejection only after it has sent everything.
       raw.unpipe(sent).resume();
       sent.destroy();
     });
-    // The service would read a body without a length as further requests, each with an address of the sender's choice.
+    // The service would parse a body without a length as more requests, in which the sender could spoof its IP.
     if (method === "PUT" && length !== undefined) raw.pipe(sent);
     else sent.end();
   });

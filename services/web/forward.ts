@@ -8,20 +8,25 @@ import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 
-/** Each of the index's streams keeps a connection. */
+/** Maximum number of connections to an upstream server. Each of the indexer's event streams holds one open. */
 const CONNECTIONS = 1_024;
 const WARNINGS_PER_SECOND = 0.1;
-/** Highest status of HTTP. The proxy reports a higher one as an error. */
+/** Highest valid HTTP status code. The proxy library reports a higher one as an error itself. */
 const LAST_STATUS = 599;
 
-/** No cookie and no password of a visitor leaves this process. */
+/**
+ * The only request headers that are forwarded, so that a visitor's cookies and credentials never leave this process.
+ */
 const REQUEST_HEADERS = ["content-type", "content-length", "if-none-match", "last-event-id"];
 
-/** Statuses that are passed on: no redirect, and none that asks for a password. */
+/** Status codes that are passed on. Redirects and statuses that prompt for a password are excluded. */
 const WITH_BODY = [200, 400, 404, 409, 413, 415, 422, 429, 500, 503];
 const WITHOUT_BODY = [204, 304];
 
-/** Types that no browser executes, each with the way in which it is shown and the extension of a saved copy. */
+/**
+ * The allowed content types, none of which a browser executes. Each has its `Content-Disposition` and the file
+ * extension for a saved copy.
+ */
 const TYPES = new Map([
   ["application/json", { disposition: "inline", extension: "json" }],
   ["application/nostr+json", { disposition: "inline", extension: "json" }],
@@ -29,7 +34,7 @@ const TYPES = new Map([
   ["text/csv", { disposition: "attachment", extension: "csv" }],
 ]);
 
-/** Headers that are passed on, if they have such a value. */
+/** Response headers that are passed on if their value matches the pattern. */
 const RESPONSE_HEADERS = Object.entries({
   etag: /^(W\/)?"[\w.-]{0,4096}"$/,
   "retry-after": /^\d{1,4}$/,
@@ -39,7 +44,7 @@ const RESPONSE_HEADERS = Object.entries({
   "access-control-allow-methods": /^\*$/,
 });
 
-/** An answer of the server behind a path. */
+/** A response from an upstream server. */
 interface UpstreamResponse {
   readonly statusCode: number;
   readonly headers: IncomingHttpHeaders;
@@ -47,8 +52,11 @@ interface UpstreamResponse {
 }
 
 /**
- * Forwards all requests below `prefix` to an untrusted server, with the client's address. The pages' origin holds keys,
- * so each answer is built anew; one with another status or type becomes a 502 `UPSTREAM_UNAVAILABLE`.
+ * Forwards all requests under `prefix` to an untrusted upstream server, together with the client's IP address.
+ *
+ * The web app's origin stores players' keys, so an upstream server must not be able to serve active content on it. Each
+ * response is therefore rebuilt from allowlists, and one with a disallowed status or content type becomes a 502
+ * `UPSTREAM_UNAVAILABLE`.
  */
 export async function forward(
   app: FastifyInstance,
@@ -82,14 +90,14 @@ export async function forward(
     undici: { connections: CONNECTIONS },
     // Buffer the body: slow senders would occupy all upstream connections.
     proxyPayloads: false,
-    // That rewriting throws outside of any handler if an answer has two locations.
+    // The library's rewriting throws an uncaught error if a response has two `Location` headers.
     internalRewriteLocationHeader: false,
     replyOptions: {
       rewriteRequestHeaders: ({ ip }, headers) => ({
         ...Object.fromEntries(Object.entries(headers).filter(([name]) => REQUEST_HEADERS.includes(name))),
         "x-forwarded-for": ip,
       }),
-      // The proxy would repeat a GET that is answered with 503, up to ten times.
+      // By default, the proxy would retry a GET up to ten times after a 503 response.
       retryDelay: () => null,
       rewriteHeaders: () => ({}),
       onResponse: (_request, reply, given) => response(reply as FastifyReply, given as unknown as UpstreamResponse),
@@ -98,13 +106,19 @@ export async function forward(
   });
 }
 
-/** True for the index's JSON, whose lists shrink to a fifth. The other servers' answers are short. */
+/**
+ * Returns true if a response should be gzipped. This applies to the indexer's JSON, whose lists shrink to a fifth of
+ * their size. The other servers' responses are short.
+ */
 const isCompressed = (request: FastifyRequest, built: Record<string, string>): boolean =>
   /^\/(api|openapi)\b/.test(request.url) &&
   acceptsGzip(request) &&
   built["content-type"]?.startsWith("application/json") === true;
 
-/** Builds the headers of an answer to a request for `url`; undefined if its status or type is not allowed. */
+/**
+ * Builds the response headers for a request to `url`. Returns undefined if the upstream status or content type is not
+ * allowed.
+ */
 function headersOf(status: number, given: IncomingHttpHeaders, url: string): Record<string, string> | undefined {
   const passed = RESPONSE_HEADERS.filter(([name, allowed]) => allowed.test(`${given[name]}`));
   const headers = {
@@ -116,7 +130,7 @@ function headersOf(status: number, given: IncomingHttpHeaders, url: string): Rec
   const type = `${given["content-type"]}`.replace(/\s*;.*/, "").toLowerCase();
   const shown = TYPES.get(type);
   if (shown === undefined || !WITH_BODY.includes(status)) return undefined;
-  // A browser would name a saved file after the link, whose author chooses the extension.
+  // Set a file name, or a browser would take it from the link, whose author could choose the extension.
   const [, name = "response"] = /^[^?]*\/(\w{1,32})(?:\.json)?(?:\?|$)/.exec(url) ?? [];
   return {
     ...headers,

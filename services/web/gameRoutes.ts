@@ -11,13 +11,15 @@ import { ServerError, ask } from "../../sdk/site/server";
 import { addFileRoutes, filesUnavailable } from "./fileRoutes";
 import type { WebConfig } from "./webConfig";
 
-/** Reads the sample games of built pages. */
+/** Reads the list of sample games from the built web app. */
 export function samplesIn(appDirectory: string): readonly Sample[] {
   const file = join(appDirectory, SAMPLES_FILE);
   return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Sample[]) : [];
 }
 
-/** Serves games and their files: the samples from the built pages, and all others from the service `files`. */
+/**
+ * Serves games and their files. The sample games come from the built web app, and all others from the `files` service.
+ */
 export async function addGameRoutes(
   app: FastifyInstance,
   config: Pick<WebConfig, "appDirectory" | "files" | "network" | "fallback">,

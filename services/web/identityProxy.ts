@@ -20,12 +20,14 @@ const OPEN = {
   "access-control-expose-headers": "www-authenticate",
 } as const;
 
-/** Forwards the paths of the service `identity`. Of its answers only a status and JSON are passed on. */
+/**
+ * Proxies the routes of the `identity` service. Only the status code and the JSON body of its responses are passed on.
+ */
 export async function addIdentityProxy(app: FastifyInstance, upstream: string): Promise<void> {
   await app.register(async (scope) => {
     scope.removeAllContentTypeParsers();
     scope.addContentTypeParser("*", { parseAs: "string" }, (_request, body, done) => done(null, body));
-    // Apple posts its answer. The page reads it from the fragment, which no server gets.
+    // Apple posts its response. Redirect it into the URL fragment, which the web app reads and no server receives.
     scope.post<{ Body?: string }>(RETURN_PATH, LIMITS, async ({ body }, reply) =>
       reply.redirect(`${RETURN_PATH}#${new URLSearchParams(body)}`, 303),
     );

@@ -1,13 +1,19 @@
 import { httpRequest } from "../../runtime/http/httpRequest";
 
-/** An address or a hash, as a whole value of an event. */
+/** Matches an address or a hash that is a complete JSON string value in an event. */
 const NAMES = /"(0x[0-9a-f]{40}(?:[0-9a-f]{24})?)"/g;
-/** Characters of a chunk that are read again with the next one, since a name may lie across both. */
+/**
+ * Number of characters at the end of a chunk that are scanned again with the next one, because an address or a hash may
+ * span both.
+ */
 const OVERLAP = 67;
-/** The index writes every five seconds. */
+/** Time without data after which the stream is considered dead. The indexer writes at least every five seconds. */
 const IDLE_TIMEOUT_MS = 30_000;
 
-/** Collects the wanted topics that the index's events name. */
+/**
+ * Follows the indexer's event stream, and collects the subscribed topics (addresses and hashes) that appear in its
+ * events.
+ */
 export class IndexerFeed {
   private readonly changed = new Set<string>();
   private connection: AbortController | undefined;
@@ -18,7 +24,7 @@ export class IndexerFeed {
     private readonly wanted: ReadonlyMap<string, unknown>,
   ) {}
 
-  /** Opens the index's stream, unless it is open. */
+  /** Connects to the indexer's event stream, unless it is already connected. */
   connect(): void {
     if (this.connection !== undefined) return;
     this.connection = new AbortController();
@@ -44,7 +50,7 @@ export class IndexerFeed {
   private async read(signal: AbortSignal, idleTimer: NodeJS.Timeout): Promise<void> {
     const { status, body } = await httpRequest(new URL("/api/stream", this.indexer), signal);
     if (status !== 200) return void body.destroy();
-    // Anything may have happened meanwhile.
+    // Events may have been missed while disconnected, so mark all topics as changed.
     if (this.wasLost) for (const topic of this.wanted.keys()) this.changed.add(topic);
     let text = "";
     for await (const chunk of body as AsyncIterable<Buffer>) {

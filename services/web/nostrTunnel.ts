@@ -9,8 +9,9 @@ const HANDSHAKE_MS = 5_000;
 const PASSED = ["host", "sec-websocket-key", "sec-websocket-version"];
 
 /**
- * Passes the WebSockets of `/nostr` on, with the client's address. The relay limits them. The handshake's answer is
- * built anew; after it only bytes are copied, which no browser takes for a page.
+ * Proxies WebSocket connections on `/nostr` to the Nostr relay, together with the client's IP address. The relay
+ * applies the rate limits. The handshake response is rebuilt here. After it, bytes are copied unchanged, which is safe
+ * because no browser interprets them as a page.
  */
 export function addNostrTunnel(app: FastifyInstance, nostr: string, proxies: readonly string[]): void {
   const open = new Set<Duplex>();

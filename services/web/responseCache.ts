@@ -1,11 +1,14 @@
 import { LRUCache } from "lru-cache";
 import type { Clock } from "../../runtime/ports";
 
-/** Time for which an answer is reused: one block of BSC. */
+/** Time for which a response is cached, which is one BSC block. */
 const CACHE_TTL_MS = 450;
-/** Most characters of all calls and answers. */
+/** Maximum total size of the cached calls and responses, in characters. */
 const CACHE_CHARACTERS = 8_000_000;
-/** Methods whose answers visitors share. Nonces, estimates and transactions are always asked for. */
+/**
+ * Methods whose responses are cached and shared between visitors. Nonces, gas estimates and transactions are always
+ * fetched from the RPC endpoint.
+ */
 const SHARED: ReadonlySet<string> = new Set([
   "eth_chainId",
   "eth_gasPrice",
@@ -20,7 +23,7 @@ interface Call {
   readonly params: readonly unknown[];
 }
 
-/** A JSON-RPC answer without its id. */
+/** A JSON-RPC response without its ID. */
 export interface Outcome {
   readonly result?: unknown;
   readonly error?: unknown;
@@ -28,13 +31,16 @@ export interface Outcome {
 
 const keyOf = ({ method, params }: Call): string => `${method} ${JSON.stringify(params)}`;
 
-/** The latest results of one chain, for all visitors. None is older than a receipt that a visitor has seen. */
+/**
+ * A short-lived cache of one chain's RPC results, shared by all visitors. It is cleared whenever a receipt from a newer
+ * block is returned, so no cached result is older than a receipt that a visitor has seen.
+ */
 export class ResponseCache {
   private readonly cache = new LRUCache<string, { readonly outcome: Outcome; readonly until: number }>({
     maxSize: CACHE_CHARACTERS,
     sizeCalculation: ({ outcome }, key) => key.length + JSON.stringify(outcome).length,
   });
-  /** Highest block of a receipt so far. */
+  /** Highest block number in any receipt seen so far. */
   private mined = 0;
 
   constructor(private readonly clock: Pick<Clock, "monotonic">) {}
@@ -44,7 +50,7 @@ export class ResponseCache {
     return known !== undefined && this.clock.monotonic() < known.until ? known.outcome : undefined;
   }
 
-  /** Waits for the answers to `calls`, and keeps those that visitors share. */
+  /** Waits for the responses to `calls`, caches those that can be shared, and returns them all. */
   async keep(calls: readonly Call[], responding: Promise<readonly Outcome[]>): Promise<readonly Outcome[]> {
     const { mined } = this;
     const outcomes = await responding;
@@ -54,7 +60,7 @@ export class ResponseCache {
       const block = Number((outcome.result as { readonly blockNumber?: unknown } | null | undefined)?.blockNumber);
       if (block > this.mined) this.mined = block;
     }
-    // A page that has a receipt reads what its transaction changed; these answers may be from before it, too.
+    // A client with a receipt will read what its transaction changed. Even these responses may predate it.
     if (this.mined !== mined) {
       this.cache.clear();
       return outcomes;

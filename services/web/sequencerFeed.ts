@@ -2,10 +2,10 @@ import { WebSocket } from "ws";
 import * as z from "zod";
 import { SOCKET } from "../../relayer/layer2/sequencer/api/requestMessages";
 
-/** The sequencer's limits on topics: of a connection, and of a message. */
+/** The sequencer's limits on the number of topics per connection (`subscribed`) and per message (`atOnce`). */
 const TOPIC_LIMITS = { subscribed: 4_000, atOnce: 1_000 } as const;
 const HANDSHAKE_MS = 5_000;
-/** The sequencer pings twice in this time. */
+/** Time without a ping after which the connection is considered dead. The sequencer pings twice within this time. */
 const IDLE_TIMEOUT_MS = 70_000;
 
 const response = z.union([
@@ -17,13 +17,16 @@ const response = z.union([
 const isTable = (topic: string): boolean => topic.startsWith("table:");
 const isOwner = (topic: string): boolean => topic.length === 42;
 
-/** Subscribes to the wanted tables and owners at the sequencer, and tells their changes at once. */
+/**
+ * Subscribes at the sequencer to the tables and accounts that clients are interested in, and reports their changes
+ * immediately.
+ */
 export class SequencerFeed {
   private socket: WebSocket | undefined;
   private readonly followed = new Set<string>();
-  /** The request that has no answer yet. */
+  /** The subscription request that is awaiting a response. */
   private asked: { readonly way: "subscribe" | "unsubscribe"; readonly topics: readonly string[] } | undefined;
-  /** Topics that were followed when a connection ended. */
+  /** Topics that were subscribed when the connection was lost, and whose changes may have been missed. */
   private missed = new Set<string>();
 
   constructor(
@@ -56,7 +59,7 @@ export class SequencerFeed {
     this.socket = socket;
   }
 
-  /** Brings the subscriptions one request nearer to the wanted topics. */
+  /** Sends at most one subscribe or unsubscribe request to bring the subscriptions closer to the wanted topics. */
   subscribe(): void {
     if (this.socket?.readyState !== WebSocket.OPEN || this.asked !== undefined) return;
     const fresh = [...this.wanted.keys()].filter(
@@ -72,7 +75,10 @@ export class SequencerFeed {
     this.socket.send(JSON.stringify({ id: 0, [way]: { sessions, owners: topics.filter(isOwner) } }));
   }
 
-  /** Returns the tables whose changes would go unnoticed. Their pages are told to read anyway: a clock is running. */
+  /**
+   * Returns the wanted tables that are not subscribed, so their changes would go unnoticed. Their clients are prompted
+   * to refetch anyway, because a move clock is running.
+   */
   unfollowedTables(): readonly string[] {
     return [...this.wanted.keys()].filter((topic) => isTable(topic) && !this.followed.has(topic));
   }

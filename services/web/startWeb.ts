@@ -5,7 +5,7 @@ import { systemClock } from "../../runtime/systemClock";
 import type { WebConfig } from "./webConfig";
 import { buildWeb } from "./webServer";
 
-/** Serves the pages. Throws CONFIG_INVALID if the port is taken. */
+/** Starts the web server. Throws CONFIG_INVALID if the port is already in use. */
 export async function startWeb(config: WebConfig, log: Log): Promise<Started> {
   const app = await buildWeb(config, systemClock, log);
   const address = await listen(app, config, "web.port");

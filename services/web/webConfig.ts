@@ -22,22 +22,25 @@ export const webSettings = z.strictObject({
 
 /** Configuration of the web process. It has no private keys. */
 export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Listening {
-  /** Folder of the built pages. */
+  /** Folder of the built web app. */
   readonly appDirectory: string;
-  /** Returns the answer to `GET /network`. */
+  /** Returns the response to `GET /network`. */
   readonly network: () => Network;
   /** URLs of the other services. */
   readonly sequencer: string;
   readonly sponsor: string;
   readonly indexer: string;
   readonly files: string;
-  /** Hosts that stand in while `files` does not answer, and what this site refuses of theirs. */
+  /**
+   * The file servers to use while the `files` service is unavailable, and the denylist that this site applies to their
+   * content.
+   */
   readonly fallback?: { readonly peers: readonly string[]; readonly denylist: readonly string[] };
-  /** Absent: no relay is served. */
+  /** URL of the Nostr relay. If absent, `/nostr` is not served. */
   readonly nostr?: string;
-  /** Absent: no login is served. */
+  /** URL of the identity service. If absent, the login routes are not served. */
   readonly identity?: string;
-  /** Absent: no votes of secret polls are sent. */
+  /** URL of the keeper. If absent, votes in secret polls are not relayed. */
   readonly keeper?: string;
   /** URL of an RPC endpoint of layer 1. */
   readonly rpcUrl: string;

@@ -24,13 +24,16 @@ import type { WebConfig } from "./webConfig";
 import { addGameRoutes } from "./gameRoutes";
 import { addLobby } from "./lobby/lobbySocket";
 
-/** Same limit as the sequencer's, as hex. */
+/** Maximum request body size. It matches the sequencer's limit, allowing for hex encoding. */
 const MAX_BODY_BYTES = 300_000;
 /** Time limit for receiving a request. */
 const REQUEST_MS = 10_000;
 const YEAR_MS = 31_536_000_000;
 
-/** Paths that a studio's own page may use. The sequencer and the index allow that by themselves. */
+/**
+ * Paths that allow cross-origin requests, so that a game developer's own website can use them. The sequencer and the
+ * indexer set their own CORS headers.
+ */
 const OPEN_PATHS = /^\/(network|games|lobby|sponsor|rpc)\b/;
 
 const HEADERS = {
@@ -39,12 +42,12 @@ const HEADERS = {
     "script-src 'self' 'wasm-unsafe-eval'",
     "style-src 'self'",
     "font-src 'self'",
-    // Avatars are drawn by the page. An image runs no script.
+    // The web app draws avatars as data URLs. This is safe because images cannot run scripts.
     "img-src 'self' data:",
     "connect-src 'self'",
     "worker-src 'self'",
     "manifest-src 'self'",
-    // A path would need the public host name. Every answer but a board's forbids framing.
+    // Limiting this to a path would need the public host name. Only game boards allow being framed anyway.
     "frame-src 'self'",
     "base-uri 'none'",
     "form-action 'none'",
@@ -61,7 +64,10 @@ function requireWebApp(folder: string): void {
   throw new RelayerError("CONFIG_INVALID", message);
 }
 
-/** Serves the pages and proxies their requests from one address, in a process without keys. Does not listen yet. */
+/**
+ * Builds the web server, without starting to listen. It serves the web app and proxies the app's requests from the same
+ * origin, in a process that holds no private keys.
+ */
 export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promise<FastifyInstance> {
   const { appDirectory, sequencer, rpcUrl, sponsor, indexer, network, proxies } = config;
   requireWebApp(appDirectory);
@@ -89,7 +95,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     if (method === "OPTIONS") return reply.status(204).send();
   });
 
-  // Looked up per request: a new build may replace the pages at any time.
+  // Files are looked up per request, because a new build may replace the web app at any time.
   await app.register(fastifyStatic, {
     root: join(appDirectory, "assets"),
     prefix: "/assets/",
@@ -130,7 +136,10 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   return app;
 }
 
-/** Gives the upload of a file the time of the largest one, and any other request `REQUEST_MS` to arrive. */
+/**
+ * Sets the timeouts for receiving requests. A file upload gets the time that the largest allowed file needs, and any
+ * other request gets `REQUEST_MS`.
+ */
 function limitRequestTimes({ server }: FastifyInstance): void {
   [server.headersTimeout, server.requestTimeout] = [REQUEST_MS, uploadMs(MAX_FILE_BYTES)];
   server.on("request", (request) => {

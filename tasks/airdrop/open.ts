@@ -21,7 +21,10 @@ interface OpenArgs extends RoleArgs {
   readonly end: string;
 }
 
-/** The vault's approval, unless it is there already, and the opening that draws on it. */
+/**
+ * Outcomes of the two transactions that open an airdrop round. `approval` is the vault's token approval, and is
+ * undefined if none was needed. `opening` is the call that opens the round and spends the approval.
+ */
 export interface OpenResult {
   readonly approval: RoleOutcome | undefined;
   readonly opening: RoleOutcome;
@@ -60,7 +63,7 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with th
     if (args.cancel !== true) await requireExecutable(context, what, call);
     let approval: RoleOutcome | undefined;
     if ((await cos.allowance(airdropVault, airdrop)) < BigInt(total)) {
-      // An earlier round may have had the same sum.
+      // Force a new approval, because an earlier round may have used an identical one for the same total.
       const anew = { ...context, args: { ...args, again: true } };
       approval = await actForRole(
         anew,

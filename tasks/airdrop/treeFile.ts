@@ -2,7 +2,7 @@ import { readAirdropFile, type AirdropFile } from "../../protocol/token/airdropL
 import { fileAt } from "../parseValues";
 import { TaskError } from "../taskError";
 
-/** A tree file, after its tree was built again from its entries. */
+/** Loads an airdrop's tree file, and verifies it by rebuilding the Merkle tree from its entries. */
 export async function loadTree(path: string): Promise<AirdropFile> {
   const file = readAirdropFile(String(await fileAt("tree", path)));
   if (file === undefined) {

@@ -14,10 +14,10 @@ interface MintArgs extends CommonArgs {
   readonly to?: string;
 }
 
-/** Ids of what was minted. */
+/** The range of token IDs that `asset:mint` minted. */
 export interface Minted {
   readonly firstId: bigint;
-  /** Id of the last serial minted of a unique item; else the same as `firstId`. */
+  /** For a unique item, the ID of the last token minted. For other items, the same as `firstId`. */
   readonly lastId: bigint;
 }
 

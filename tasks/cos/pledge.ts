@@ -20,7 +20,9 @@ interface PledgeArgs extends CommonArgs {
 
 const DECIMALS = 18;
 
-/** Position that a pledge opened, its end, and the wei of COS that it earns a day at first. */
+/**
+ * The result of `cos:pledge`: the new staking position's ID, its end time, and its initial daily reward in wei of COS.
+ */
 export interface PledgeResult {
   readonly position: bigint;
   readonly end: bigint;

@@ -15,14 +15,16 @@ export function parseTerm(periods: readonly LockPeriod[], value: string): LockPe
   );
 }
 
-/** `open`, `1h`, `90d` */
+/** Formats a lock period as `--term` accepts it, such as `open`, `1h` or `90d`. */
 export function formatLockPeriod(seconds: bigint): string {
   if (seconds === 0n) return "open";
   if (seconds % DAY === 0n) return `${seconds / DAY}d`;
   return seconds % HOUR === 0n ? `${seconds / HOUR}h` : `${seconds}s`;
 }
 
-/** A number of whole days that is not zero. */
+/**
+ * Returns `value` if it is a positive whole number, which is read as a number of days. Otherwise, returns undefined.
+ */
 function daysOf(value: string): string | undefined {
   return /^[1-9]\d*$/.test(value) ? value : undefined;
 }

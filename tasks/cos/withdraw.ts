@@ -10,7 +10,7 @@ import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 
-/** Outcome for a pledge: its COS was paid, or its cooldown runs. */
+/** The result of `cos:withdraw`: either the staked COS was paid out, or the position's cooldown has started. */
 export type WithdrawResult =
   | { readonly outcome: "paid"; readonly amount: bigint }
   | { readonly outcome: "leaving"; readonly withdrawableAt: bigint };

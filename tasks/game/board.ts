@@ -1,19 +1,21 @@
-/** One account's view of a session: all that a board needs to draw it and to understand a move. */
+/**
+ * A game session as one account sees it. It contains everything that a board needs to draw the game and parse a move.
+ */
 export interface Position {
-  /** Hex. */
+  /** The game state, hex-encoded. */
   readonly state: string;
   readonly players: number;
-  /** Seat of the account that looks; undefined for a spectator. */
+  /** The viewing account's seat, or undefined for a spectator. */
   readonly seat: number | undefined;
-  /** File of the secrets that only this account may know of this session. */
+  /** Path of the file that stores this account's secrets for the session. */
   readonly secretFile: string;
 }
 
-/** Text display of a known game, and the reader of its typed moves. */
+/** The terminal interface of a game. It draws the state as text and parses the moves that a player types. */
 export interface Board {
   /** Describes how to type a move that can be made now. */
   hint(position: Position): string;
   draw(position: Position): Promise<readonly string[]>;
-  /** The move's bytes, in hex, of what was typed. Keeps a secret where the move is a commitment. */
+  /** Converts typed text to a hex-encoded move. If the move is a commitment, this also saves its secret. */
   move(text: string, position: Position): Promise<string>;
 }

@@ -5,7 +5,7 @@ import { terminalLiarsDice } from "./liarsDice";
 import { terminalRockPaperScissors } from "./rockPaperScissors";
 import { terminalTicTacToe } from "./ticTacToe";
 
-/** By the name of the sample whose code it is. */
+/** The terminal boards of the sample games, keyed by the name of the rules contract. */
 const BOARDS = {
   TicTacToe: terminalTicTacToe,
   RockPaperScissors: terminalRockPaperScissors,
@@ -24,7 +24,10 @@ const hexBoard: Board = {
   },
 };
 
-/** The board of the rules at an address, known by their code. */
+/**
+ * Selects the terminal board for a rules contract by comparing its bytecode with the sample games. Falls back to the
+ * hex board.
+ */
 export async function boardOf(session: Session, rules: string): Promise<Board> {
   const code = await session.provider.getCode(rules);
   for (const name of Object.keys(BOARDS) as (keyof typeof BOARDS)[]) {

@@ -2,7 +2,7 @@ import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameC
 import { parseWhole } from "../parseValues";
 import { TaskError } from "../taskError";
 
-/** Reads `--call-gas`; refuses a value that the registry refuses. */
+/** Parses `--call-gas`, and throws if the value is outside the range that the game registry accepts. */
 export function parseCallGas(text: string): number {
   const callGas = Number(parseWhole("call-gas", text));
   if (!isCallGas(callGas)) {

@@ -11,12 +11,15 @@ const HINTS = {
   show: "show",
   over: "none",
 } as const satisfies Readonly<Record<LiarsDiceView["phase"], string>>;
-/** Typed in phases that leave nothing to choose. */
+/** The commands for the phases in which a player has only one possible move. */
 const FOLLOW_UPS: readonly string[] = [HINTS.commit, HINTS.mix, HINTS.show];
 
 const read = ({ state }: Position): LiarsDiceView => liarsDice.read(getBytes(state));
 
-/** All roll and mix, then they bid in turns until one doubts; then all show. */
+/**
+ * Terminal board for Liar's Dice. In each round, all players roll and mix, and then take turns to bid until one doubts
+ * a bid. All players then show their dice.
+ */
 export const terminalLiarsDice: Board = {
   hint(position) {
     const { phase, bid } = read(position);

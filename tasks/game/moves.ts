@@ -4,7 +4,7 @@ import type { GameBoard } from "../../sdk/games/gameBoard";
 import type { Position } from "./board";
 import { secretsIn } from "./secrets";
 
-/** A choice as a move in hex. */
+/** Encodes a player's choice as a move, in hex. */
 export async function moveOf<View, Choice>(
   game: GameBoard<View, Choice>,
   choice: Choice,
@@ -14,7 +14,10 @@ export async function moveOf<View, Choice>(
   return hexlify(await game.move(view, seatOf(position), choice, secretsIn(position.secretFile)));
 }
 
-/** The move that leaves nothing to choose, in hex; undefined where none is due. */
+/**
+ * Returns the player's follow-up move in hex, or undefined if none is due. A follow-up is a move that involves no
+ * choice, such as revealing a commitment.
+ */
 export async function followUpOf<View, Choice>(
   game: GameBoard<View, Choice>,
   position: Position,

@@ -9,7 +9,7 @@ interface NewArgs {
   readonly quiet?: boolean;
 }
 
-/** Paths of the written files, from the root of the repository. */
+/** Paths of the generated files, relative to the repository root. */
 export interface NewGame {
   readonly contract: string;
   readonly test: string;
@@ -36,7 +36,7 @@ task("game:new", "Generates a small sample game and its test, as a starting poin
       if (await exists(join(root, path)))
         throw new TaskError(`${path} already exists, so nothing was written. Choose another --name.`);
     }
-    // The sources, too: without a build only they tell.
+    // Check the source files too, because there are no artifacts before the first compilation.
     const sources = await readdir(hre.config.paths.sources, { recursive: true });
     const isTaken = sources.some((source) => basename(source) === `${args.name}.sol`);
     if (isTaken || (await hre.artifacts.artifactExists(args.name))) {

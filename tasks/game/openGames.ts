@@ -6,7 +6,7 @@ import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import type { Session } from "../session";
 
-/** Opens the games' contracts; refuses on a chain that has none. */
+/** Connects to the game contracts, and throws if this chain has none. */
 export async function openGames(session: Session): Promise<GameContracts> {
   const { games } = await openDeployment(session);
   if (games === undefined)
@@ -14,7 +14,10 @@ export async function openGames(session: Session): Promise<GameContracts> {
   return games;
 }
 
-/** A game's rules in this build. */
+/**
+ * Reads the compiled artifact of a game's rules contract. Throws if it links an external library or takes constructor
+ * arguments.
+ */
 export async function compiledRules(hre: HardhatRuntimeEnvironment, name: string): Promise<Artifact> {
   const artifact = await hre.artifacts.readArtifact(name).catch((cause: unknown) => {
     throw new TaskError(`--contract ${name}: there is no compiled contract with this name.`, cause);

@@ -36,12 +36,12 @@ interface PlayArgs extends CommonArgs {
 const PHASES = ["unknown", "open", "playing", "settled", "voided"] as const;
 export type PhaseName = (typeof PHASES)[number];
 
-/** A session as the account that looks at it sees it. */
+/** A layer 1 game session, from the point of view of one account. */
 export interface Table extends SeatView {
   readonly sessionId: bigint;
   readonly phase: PhaseName;
   readonly players: number;
-  /** Each player's part of the pot, of 10,000, once the session is settled. */
+  /** Each player's share of the pot, in basis points. Undefined until the session is settled. */
   readonly shareBps: readonly bigint[] | undefined;
 }
 
@@ -82,7 +82,10 @@ withCommonParams(
     return act(seatless, args, session);
   });
 
-/** The one thing that was asked for; in a terminal without such a thing, the whole game. */
+/**
+ * Performs the action that the flags request. If none is requested and the input is a terminal, plays the whole game
+ * interactively.
+ */
 async function act(player: Player, args: PlayArgs, session: Session): Promise<Table> {
   if (args.leave === true) await player.leave();
   else if (args.expire === true) await player.expire();
@@ -132,7 +135,7 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   return sessionId;
 }
 
-/** Says who won, or how the pot is shared. */
+/** Formats a settled session's result: who won, or how the pot is split. */
 export function resultOf({ shareBps = [], seat }: Pick<Table, "shareBps" | "seat">): string {
   const winners = [...shareBps.entries()].filter(([, bps]) => bps > 0n);
   const parts = winners.map(([player, bps]) => {
@@ -142,7 +145,7 @@ export function resultOf({ shareBps = [], seat }: Pick<Table, "shareBps" | "seat
   return winners.length === 1 ? parts.join() : `the pot is shared: ${parts.join(", ")}`;
 }
 
-/** One account at one session. */
+/** Acts for one account in one layer 1 game session. */
 class Player implements Seat<Table> {
   private constructor(
     private readonly session: Session,
@@ -222,7 +225,10 @@ class Player implements Seat<Table> {
     return this.board.hint(await this.position(table));
   }
 
-  /** @param where Stands before what is wrong with the text. */
+  /**
+   * Parses a typed move and submits it to the game engine.
+   * @param where Prefix for the error message if the text is not a valid move.
+   */
   async move(text: string, where = ""): Promise<void> {
     const { engine } = this.games;
     const position = await this.position(await this.table());
@@ -230,7 +236,7 @@ class Player implements Seat<Table> {
       throw new TaskError(`${where}${cause.message}`, cause);
     });
     const data = engine.interface.encodeFunctionData("playGame", [this.sessionId, move]);
-    // The rules may use a million units of gas for either call: what they leave is not paid for.
+    // Each of the two calls to the rules can use up to one million gas. Unused gas is not charged.
     const gasLimit = MOVE_GAS;
     await submit(this.session, `Move ${text.trim()} in session ${this.sessionId}`, {
       to: await engine.getAddress(),
@@ -269,5 +275,5 @@ class Player implements Seat<Table> {
   }
 }
 
-/** Two calls of the rules, and what the engine does itself. */
+/** Gas limit for a move. It covers two calls to the rules contract, plus the engine's own work. */
 const MOVE_GAS = 3_500_000n;

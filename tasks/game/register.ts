@@ -22,7 +22,7 @@ interface RegisterArgs extends BuildArgs {
 
 export interface RegisteredGame {
   readonly gameId: bigint;
-  /** The copy that decides from now on. */
+  /** Address of the registry's copy of the rules contract. All sessions of the game run against this copy. */
   readonly rules: string;
 }
 
@@ -73,8 +73,8 @@ withCommonParams(task("game:register", "Registers a game, with the sender as its
   });
 
 /**
- * Address of the rules. Missing ones are deployed first, by the deterministic proxy, so that they are there once,
- * however often this is run.
+ * Returns the address of the rules contract. With `--contract`, it first deploys the rules if they are not on chain
+ * yet. The deployment uses the CREATE2 proxy, so repeating the task never creates a second contract.
  */
 async function rulesOf(session: Session, args: RegisterArgs): Promise<string> {
   if (args.rules !== undefined) return parseAccount("rules", args.rules);

@@ -6,7 +6,9 @@ import { secretsIn } from "./secrets";
 
 const read = ({ state }: Position): RockPaperScissorsView => rockPaperScissors.read(getBytes(state));
 
-/** A choice is committed to first, and opened once both have chosen. */
+/**
+ * Terminal board for Rock Paper Scissors. Each player commits to a choice, and reveals it after both have committed.
+ */
 export const terminalRockPaperScissors: Board = {
   hint: (position) => (read(position).commitments.includes(undefined) ? "rock, paper or scissors" : "open"),
   async draw(position) {

@@ -4,11 +4,14 @@ import type { Secrets } from "../../sdk/games/gameBoard";
 
 type SavedSecrets = Readonly<Record<string, string>>;
 
-/** Secrets in a file, which is on disk before a commitment is used. */
+/**
+ * Returns a store that saves commitment secrets in a file. Each secret is flushed to disk before its commitment is
+ * used.
+ */
 export function secretsIn(file: string): Secrets {
   return {
     async keep(publicValue, secret) {
-      // Beside those of before: a move that seemed to fail may be mined later.
+      // Earlier secrets are preserved, because a move that appeared to fail can still be mined later.
       await write(file, { ...(await readAll(file)), [publicValue]: secret });
     },
     async find(publicValue) {

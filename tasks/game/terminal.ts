@@ -5,39 +5,39 @@ import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
 
-/** A session as the account that looks at it sees it, wherever it is played. */
+/** A game session from the point of view of one account, on either layer 1 or layer 2. */
 export interface SeatView {
   readonly phase: string;
   readonly isOver: boolean;
   readonly accounts: readonly string[];
   readonly seat: number | undefined;
-  /** Seat that may move, or `anyone`. */
+  /** The seat whose turn it is, or `anyone` if any player can move. */
   readonly turn: number | "anyone" | undefined;
   readonly state: string;
-  /** Unix seconds. */
+  /** Deadline for the next move, in Unix seconds. */
   readonly deadline: bigint;
   /** Amount that the account may withdraw now. */
   readonly owed: bigint;
 }
 
-/** One account at one session. */
+/** The actions that one account can take in one game session. */
 export interface Seat<View extends SeatView> {
   table(): Promise<View>;
   show(): Promise<View>;
   /** Describes how to type a move. */
   hint(view: View): Promise<string>;
   move(text: string): Promise<void>;
-  /** Has a missed deadline decided. */
+  /** Resolves the session after a missed deadline. */
   expire(): Promise<void>;
   withdraw(): Promise<void>;
 }
 
 const POLL_MS = 1_000;
 
-/** Plays a session to its end with whoever sits at the terminal. */
+/** Plays a session interactively in the terminal, until it ends or the user quits. */
 export async function playInTerminal<View extends SeatView>(player: Seat<View>, session: Session): Promise<View> {
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
-  // Ctrl-C and Ctrl-D: they end a question as q does, and the waiting.
+  // Ctrl-C and Ctrl-D act like "q" at a prompt, and also stop the wait for other players.
   let isClosed = false;
   terminal.once("close", () => (isClosed = true));
   const ask = (question: string): Promise<string> =>
@@ -49,7 +49,7 @@ export async function playInTerminal<View extends SeatView>(player: Seat<View>, 
         return "q";
       },
     );
-  // Another may have been faster, or the text be no move: the game goes on.
+  // Print task errors and continue, because the move may be mistyped or another player may have acted first.
   const attempt = (step: Promise<void>): Promise<void> =>
     step.catch((error: unknown) => {
       if (!(error instanceof TaskError)) throw error;
@@ -90,11 +90,14 @@ export async function playInTerminal<View extends SeatView>(player: Seat<View>, 
 
 const isYes = (answer: string): boolean => answer === "y" || answer === "yes";
 
-/** Connects to a game's rules. Any game has these functions; the name only chooses the interface. */
+/**
+ * Connects to a game's rules contract. All games implement the same functions, so the `TicTacToe` ABI works for any of
+ * them.
+ */
 export const rulesAt = ({ provider, artifacts }: Session, address: string): Promise<ContractTypes["TicTacToe"]> =>
   connect("TicTacToe", address, provider, artifacts);
 
-/** Asks the rules which seat may move; undefined if they fail. */
+/** Queries the rules contract for the seat whose turn it is. Returns undefined if the call fails. */
 export async function turnOf(session: Session, rules: string, state: string): Promise<SeatView["turn"]> {
   const turn = await (await rulesAt(session, rules)).turn(state).catch(() => undefined);
   if (turn === undefined) return undefined;

@@ -19,7 +19,10 @@ withSequencer(withCommonParams(task("layer2:close-game", "Stops a retired game f
     return entries;
   });
 
-/** Closes a retired game in each asset in which it is open; returns the entries of the queue. */
+/**
+ * Closes a retired game in every asset in which it is still open, and returns the numbers of the resulting L1 queue
+ * entries.
+ */
 export async function closeGame(session: Session, { contracts, sequencer }: Layer2, gameId: bigint): Promise<bigint[]> {
   const entries: bigint[] = [];
   for (const game of await onLayer2(() => sequencer.games())) {

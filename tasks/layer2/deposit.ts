@@ -26,7 +26,10 @@ interface DepositArgs extends SequencerArgs {
   readonly wait: string;
 }
 
-/** The queue's entry, and the balance on layer 2 once it has arrived. */
+/**
+ * The result of `layer2:deposit`: the number of the L1 queue entry and, if the deposit has arrived, the leaf index of
+ * the credited balance.
+ */
 export interface Deposit {
   readonly entry: bigint;
   readonly balance: number | undefined;
@@ -74,7 +77,10 @@ withAsset(
     return { entry, balance: balance?.index };
   });
 
-/** A balance of the signer's account in an asset that it has none of yet; 0 where it has no account: the deposit makes both. */
+/**
+ * Creates a balance in `asset` for the signer's layer 2 account, and returns its leaf index. Returns 0 if the signer
+ * has no account yet, in which case the deposit creates both the account and the balance.
+ */
 async function openOwnBalance(session: Session, layer2: Layer2, asset: Asset): Promise<number> {
   const [account] = await openAccounts(session, layer2);
   if (account === undefined) return 0;

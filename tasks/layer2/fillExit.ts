@@ -46,7 +46,10 @@ withSequencer(
     session.say(`  npx hardhat layer2:withdraw --network ${session.network} --claim ${index}`);
   });
 
-/** Returns the hash of the batch on layer 1 that has this leaf. The vault does not check an advance, so this does. */
+/**
+ * Verifies the Merkle proof of a withdrawal against a batch posted on layer 1, and returns that batch's hash. The vault
+ * does not verify a withdrawal when it is filled, so this check protects the account that fills it.
+ */
 async function provenBatch(
   { rollup }: RollupContracts,
   { batch, index, leaf, siblings }: LeafEvidence,

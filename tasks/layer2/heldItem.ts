@@ -6,7 +6,7 @@ import { onLayer2 } from "./onLayer2";
 
 type Item = LeafNamed<"Item">;
 
-/** Yields the items of all pages of a list. */
+/** Yields the item leaves from every page of a paginated sequencer query. */
 export async function* itemsIn(read: (after: number) => Promise<LeafPage>): AsyncGenerator<Item> {
   for (let after = 0; ;) {
     const { leaves, next } = await onLayer2(() => read(after));
@@ -16,7 +16,10 @@ export async function* itemsIn(read: (after: number) => Promise<LeafPage>): Asyn
   }
 }
 
-/** A leaf of the account with at least `amount` of the item that `--item` names; for 0 pieces, one that is offered. */
+/**
+ * Finds an item leaf of the account that holds at least `amount` of the item given by `--item`. If `amount` is 0, it
+ * finds a leaf that has a sale offer instead. Throws if there is none.
+ */
 export async function heldItem(account: L2Account, text: string, amount: bigint): Promise<Item> {
   const wanted = parseWhole("item", text);
   for await (const item of itemsIn((after) => account.items(after))) {

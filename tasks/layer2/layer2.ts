@@ -22,10 +22,10 @@ export interface Layer2 {
   readonly sequencer: SequencerApi;
 }
 
-/** An asset of layer 2, read and shown in its token's unit. */
+/** An asset that is listed on layer 2. Its amounts are parsed and formatted with its token's decimals and symbol. */
 export interface Asset extends Currency {
   readonly number: number;
-  /** As it was asked for. */
+  /** The name or address that was used to look up the asset. */
   readonly name: string;
 }
 
@@ -44,7 +44,7 @@ export interface Spending {
   readonly account: L2Account;
   readonly asset: Asset;
   readonly amount: bigint;
-  /** Leaf of the balance. */
+  /** Leaf index of the balance to spend from. */
   readonly from: number;
 }
 
@@ -83,7 +83,7 @@ export async function openRollup(session: Session): Promise<RollupContracts> {
   return rollup;
 }
 
-/** Refuses a sequencer of another rollup. */
+/** Connects to the rollup contracts and the sequencer. Throws if the sequencer serves a different rollup or chain. */
 export async function openLayer2(session: Session, args: SequencerArgs): Promise<Layer2> {
   const contracts = await openRollup(session);
   const baseUrl = sequencerUrl(args);
@@ -101,7 +101,7 @@ export async function openLayer2(session: Session, args: SequencerArgs): Promise
   return { contracts, sequencer };
 }
 
-/** Undefined where none is named. */
+/** Returns the sequencer's URL from `--sequencer` or `SEQUENCER_URL`, or undefined if neither is set. */
 export function sequencerUrl({ sequencer }: SequencerArgs): string | undefined {
   const [key, url] =
     sequencer === undefined ? ["SEQUENCER_URL", process.env.SEQUENCER_URL] : ["--sequencer", sequencer];
@@ -110,7 +110,10 @@ export function sequencerUrl({ sequencer }: SequencerArgs): string | undefined {
   throw new TaskError(`${key} ${url}: not a URL. Use an HTTP or HTTPS URL, such as https://layer2.example`);
 }
 
-/** `BNB`, `COS`, the symbol of a QSC, or an address: refuses what is not listed on layer 2. */
+/**
+ * Resolves a layer 2 asset from `BNB`, `COS`, the symbol of a bridgeable token (QSC), or a token address. Throws if the
+ * asset is not listed on layer 2.
+ */
 export async function openAsset(session: Session, { vault }: RollupContracts, name: string): Promise<Asset> {
   const token = await openCurrency(session, name);
   const count = await vault.assetCount();
@@ -126,21 +129,25 @@ export async function assetOf(session: Session, { vault }: RollupContracts, numb
   return { ...(await openCurrency(session, name)), number, name };
 }
 
-/** Signs with the task's account for this rollup. */
+/** Returns a signer that signs layer 2 transactions for this rollup with the task's account. */
 async function signerOf(session: Session, { contracts }: Layer2): Promise<L2Signer> {
   const venue = { chainId: session.chainId, rollup: await contracts.rollup.getAddress() };
   return walletSigner(await session.signer(), venue);
 }
 
-/** The accounts that the task's signer owns, as `SequencerApi.accountsOf` chooses them. */
+/** Returns the layer 2 accounts that the task's signer owns, as selected by `SequencerApi.accountsOf`. */
 export async function openAccounts(session: Session, layer2: Layer2): Promise<readonly L2Account[]> {
   const signer = await signerOf(session, layer2);
   return onLayer2(() => L2Account.of(layer2.sequencer, signer, signer.address));
 }
 
 /**
- * The account that is named, or the only one of the task's signer with a balance in `asset`; without an asset, its only
- * account. Another owner's account must be named: anybody can grant a key of theirs to this address.
+ * Selects the layer 2 account that a task acts for. If `--account` is given, that account is used. Otherwise, it is the
+ * signer's only account with a balance in `asset`, or the signer's only account if no asset is given. If several
+ * accounts match, this throws.
+ *
+ * An account of another owner is never selected automatically, because anyone can add the signer's address as a session
+ * key of their account.
  */
 export async function openAccount(
   session: Session,
@@ -169,7 +176,10 @@ export async function openAccount(
   return having[0] ?? first;
 }
 
-/** Reads an account by its leaf, so that no list can hide it. */
+/**
+ * Opens the account given by `--account`, and checks that the signer is its owner or one of its session keys. It reads
+ * the account's leaf directly, so it also finds an account that the sequencer's account list omits.
+ */
 async function namedAccount(session: Session, layer2: Layer2, chosen: string): Promise<L2Account> {
   const signer = await signerOf(session, layer2);
   const address = signer.address.toLowerCase();
@@ -183,12 +193,14 @@ async function namedAccount(session: Session, layer2: Layer2, chosen: string): P
   return new L2Account(layer2.sequencer, index, signer);
 }
 
-/** Returns the Unix second that a parameter's seconds are ahead on layer 1. */
+/**
+ * Parses a CLI parameter as a number of seconds, and returns the Unix time that far ahead of layer 1's current time.
+ */
 export async function timeAfter(session: Session, key: string, seconds: string): Promise<bigint> {
   return (await session.time()) + parseWhole(key, seconds);
 }
 
-/** The account's balance in an asset, of which it is about to spend. */
+/** Returns the account's balance leaf in an asset. Throws if there is none, or if it holds less than `amount`. */
 export async function openBalance(account: L2Account, asset: Asset, amount: bigint): Promise<LeafNamed<"Balance">> {
   const balance = await onLayer2(() => account.balance(asset.number));
   if (balance === undefined) {
@@ -205,7 +217,10 @@ export async function openBalance(account: L2Account, asset: Asset, amount: bigi
   return balance;
 }
 
-/** Opens the balance that a task spends from; refuses where it is less than the amount. */
+/**
+ * Resolves the asset, amount, account and balance that a task spends from. Throws if the balance is less than the
+ * amount.
+ */
 export async function openSpending(
   session: Session,
   layer2: Layer2,
@@ -219,7 +234,7 @@ export async function openSpending(
   return { account, asset, amount, from };
 }
 
-/** An amount that a stake or a price can carry. */
+/** Parses a wager or a price. Throws if it has more significant digits than a layer 2 transaction can encode. */
 export function parsePayable(asset: Asset, key: string, text: string): bigint {
   const amount = asset.parse(key, text);
   if (payable(amount) === amount) return amount;
@@ -229,7 +244,7 @@ export function parsePayable(asset: Asset, key: string, text: string): bigint {
   );
 }
 
-/** An amount above zero. */
+/** Parses `--amount`, and throws if it is zero. */
 export function parsePayment(asset: Asset, text: string): bigint {
   const amount = asset.parse("amount", text);
   if (amount === 0n) throw new TaskError(`--amount ${text}: the amount must be greater than 0.`);

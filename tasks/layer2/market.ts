@@ -37,7 +37,7 @@ export async function marketOf({ sequencer }: Layer2, id: bigint, asset: Asset):
   return (await onLayer2(() => sequencer.marketsOf(id))).find((market) => market.asset === asset.number);
 }
 
-/** Opens or renews a market by a call on layer 1, and waits until layer 2 has it. */
+/** Opens or updates an item's market with a call on layer 1, and waits until layer 2 has processed it. */
 export async function listItem(session: Session, layer2: Layer2, id: bigint, asset: Asset): Promise<Market> {
   const { contracts, sequencer } = layer2;
   const name = `the market of item ${itemOf(id)} in ${asset.name}`;

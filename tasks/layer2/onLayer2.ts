@@ -1,7 +1,7 @@
 import { SdkError } from "../../sdk/errors";
 import { TaskError } from "../taskError";
 
-/** Details of an SDK error, where they are known. */
+/** Optional fields in the `context` of an SDK error. */
 interface Told {
   readonly error?: string;
   readonly message?: string;
@@ -11,7 +11,10 @@ interface Told {
   readonly nonce?: bigint;
 }
 
-/** Runs `action`; what layer 2 refuses ends the task in words. */
+/**
+ * Runs `action`, and converts any SDK error, such as a rejection by the sequencer, into a `TaskError` with a readable
+ * message.
+ */
 export async function onLayer2<Result>(action: () => Promise<Result>): Promise<Result> {
   try {
     return await action();
@@ -21,7 +24,10 @@ export async function onLayer2<Result>(action: () => Promise<Result>): Promise<R
   }
 }
 
-/** Offers the way around a sequencer that has not answered a signed transaction. */
+/**
+ * If the sequencer did not respond to a signed transaction, returns instructions for forcing its inclusion through
+ * layer 1. Otherwise, returns an empty string.
+ */
 function howToForce({ code, context }: SdkError): string {
   const { signed, nonce } = context as Told;
   if (code !== "SEQUENCER_UNAVAILABLE" || signed === undefined || nonce === undefined) return "";
@@ -32,7 +38,7 @@ function formatSdkError(rejection: SdkError): string {
   const { error, message, baseUrl, hash } = rejection.context as Told;
   if (rejection.code === "SEQUENCER_UNAVAILABLE") {
     const unavailable = `The sequencer at ${baseUrl} did not respond. Check that it is running and that the URL is correct.`;
-    // It may have been taken: who signs again pays twice.
+    // The sequencer may have accepted the transaction, so signing a new one could pay twice.
     return hash === undefined
       ? unavailable
       : `${unavailable} It may already have accepted transaction ${hash}, so check before you run this command again.`;

@@ -17,7 +17,7 @@ import { heldItem } from "./heldItem";
 import { openBalance, parsePayable, timeAfter, type Asset, type Layer2, type SpendingArgs } from "./layer2";
 import { onLayer2 } from "./onLayer2";
 
-/** Terms of a table, as `layer2:play` takes them. */
+/** The CLI parameters of `layer2:play` that define a table's settings. */
 export interface TableArgs extends SpendingArgs {
   readonly game?: string;
   readonly stake: string;
@@ -32,7 +32,7 @@ export interface TableArgs extends SpendingArgs {
   readonly fast?: boolean;
 }
 
-/** Opens a session, and returns its leaf. */
+/** Opens a game session on layer 2, and returns its leaf index. */
 export async function openTable(
   session: Session,
   layer2: Layer2,
@@ -109,7 +109,10 @@ async function guestsOf(session: Session, { guests: text }: TableArgs, players: 
   throw new TaskError(`--guests ${text}: list exactly one owner for each of the ${players - 1} other seats.`);
 }
 
-/** Refuses a fast table unless the player has accepted its risk. */
+/**
+ * Throws if the move time is too short to force a move through layer 1, unless the player has accepted that risk with
+ * `--fast`.
+ */
 export function acceptPace(moveSeconds: number, { fast }: TableArgs): void {
   if (moveSeconds >= PROTECTED_MOVE_SECONDS || fast === true) return;
   throw new TaskError(

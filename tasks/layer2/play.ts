@@ -39,11 +39,14 @@ interface PlayArgs extends TableArgs {
   readonly show?: boolean;
 }
 
-/** A session on layer 2 as an account sees it. One that is over is gone: its stakes are paid. */
+/**
+ * A layer 2 game session, from the point of view of one account. When a session ends, its wagers are paid out and it is
+ * removed from the state.
+ */
 export interface L2Table extends SeatView {
   readonly session: number;
   readonly phase: "waiting" | "playing" | "over";
-  /** The move of `--sign`, in hex. */
+  /** The signed move transaction that `--sign` produced, in hex. */
   readonly signed?: string;
 }
 
@@ -109,7 +112,7 @@ async function sessionAt({ sequencer }: Layer2, index: number): Promise<L2Sessio
   return found;
 }
 
-/** One account at one session of layer 2. */
+/** Acts for one account in one layer 2 game session. */
 class L2Player implements Seat<L2Table> {
   private readonly index: number;
 
@@ -117,7 +120,7 @@ class L2Player implements Seat<L2Table> {
     private readonly session: Session,
     private readonly layer2: Layer2,
     private readonly account: L2Account,
-    /** The session as it was last seen: it may be gone by now. */
+    /** The session as it was last fetched. It may have ended and been removed since then. */
     private last: L2Session,
     private readonly asset: Asset,
     private readonly board: Board,
@@ -151,7 +154,8 @@ class L2Player implements Seat<L2Table> {
       say("  the session is no longer waiting for players, and all wagers were refunded");
       return table;
     }
-    // Of a session that is gone, the last move may be one that was not seen here.
+    // If the session was removed, its last move may not have been fetched, so draw the board only if the cached state
+    // is the final one.
     if (table.phase === "playing" || (await this.isOver(table.state))) {
       for (const line of await this.board.draw(await this.position(table))) say(line);
     }
@@ -195,7 +199,10 @@ class L2Player implements Seat<L2Table> {
     await onLayer2(() => this.account.leaveSession(this.last, balance));
   }
 
-  /** @param to Address of one of the account's keys, or `none`. */
+  /**
+   * Assigns the account's seat to one of its session keys.
+   * @param to Address of the session key, or `none` to let only the owner play.
+   */
   async giveSeat(to: string): Promise<void> {
     const key = to === "none" ? undefined : parseAccount("give-seat", to);
     const seat = await this.seat();
@@ -221,8 +228,8 @@ class L2Player implements Seat<L2Table> {
   }
 
   /**
-   * Makes a move, and has the session paid out where that was the last.
-   * @param where Stands before what is wrong with the text.
+   * Makes a move, and settles the session if the move ends the game.
+   * @param where Prefix for the error message if the move is invalid.
    */
   async move(text: string, where = ""): Promise<void> {
     const move = await this.parseMove(text, where);
@@ -257,7 +264,7 @@ class L2Player implements Seat<L2Table> {
     return getBytes(move);
   }
 
-  /** Nothing waits: what layer 2 pays is in the balance. */
+  /** Does nothing, because layer 2 credits winnings directly to the player's balance. */
   async withdraw(): Promise<void> {
     return Promise.resolve();
   }

@@ -10,18 +10,24 @@ import { onLayer2 } from "./onLayer2";
 
 const POLL_MS = 500;
 
-/** A call that queues an entry. Its `value` has a margin on the price, which returns. */
+/**
+ * A call that adds an entry to the L1 queue. Its `value` includes a margin above the current fee (`price`), and the
+ * excess is refunded.
+ */
 export interface EntryCall extends Call {
   readonly price: bigint;
 }
 
-/** Prices a call of the vault. @param amount Wei that it deposits. */
+/**
+ * Builds a vault call that adds an L1 queue entry, with a `value` that covers the queue fee.
+ * @param amount The BNB that the call deposits, in wei.
+ */
 export async function vaultCall({ rollup, vault }: RollupContracts, data: string, amount = 0n): Promise<EntryCall> {
   const price = await rollup.depositPrice();
   return { to: await vault.getAddress(), data, value: amount + PRICE_MARGIN * price, price };
 }
 
-/** Sends a call that queues an entry; returns the entry's number. */
+/** Sends a call that adds an entry to the L1 queue, and returns the entry's number. */
 export async function enqueue(
   session: Session,
   { rollup }: RollupContracts,
@@ -34,7 +40,7 @@ export async function enqueue(
   return entry;
 }
 
-/** Waits up to `seconds` until the sequencer has executed an entry; false if it has not. */
+/** Waits up to `seconds` for the sequencer to execute an L1 queue entry. Returns false on timeout. */
 export async function arrival(
   session: Session,
   sequencer: SequencerApi,

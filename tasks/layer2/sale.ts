@@ -96,7 +96,10 @@ saleTask("layer2:buy", "Buys an item on layer 2 from the cheapest offer at or be
     return receipt;
   });
 
-/** Returns the leaf and price of the cheapest offer that this account can buy from. */
+/**
+ * Returns the leaf index and price of the cheapest offer that this account can buy from, or undefined if there is none
+ * at or below `max`.
+ */
 async function cheapest({ session, layer2, asset, account, amount }: Sale, id: bigint, max: bigint) {
   const { sequencer } = layer2;
   const [market, now] = [await marketOf(layer2, id, asset), await session.time()];

@@ -39,7 +39,10 @@ withSpending(withCommonParams(task("layer2:transfer", "Transfers BNB or a token 
     return receipt;
   });
 
-/** The address that `--to` stands for, and its balance if it has one. */
+/**
+ * Resolves `--to`, which is an address, a name or the leaf index of a balance. Returns the recipient's address, and the
+ * leaf index of its balance in the asset if it has one.
+ */
 async function receiverOf(
   session: Session,
   sequencer: SequencerApi,

@@ -16,7 +16,10 @@ interface WithdrawArgs extends SpendingArgs {
   readonly claim?: string;
 }
 
-/** Leaves of exits: made on layer 2 now, or paid on layer 1 now. */
+/**
+ * The result of `layer2:withdraw`: the leaf indexes of the withdrawals that it started on layer 2 or claimed on layer
+ * 1.
+ */
 export interface Withdrawn {
   readonly exits: readonly number[];
 }

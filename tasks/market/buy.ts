@@ -15,7 +15,7 @@ interface BuyArgs extends CommonArgs {
   readonly amount?: string;
 }
 
-/** Filled part of an order. */
+/** The result of `market:buy`: the quantity that was filled and its total price. */
 export interface Trade {
   readonly amount: bigint;
   readonly total: bigint;

@@ -9,7 +9,7 @@ import { addressesOf, loadDeploymentFile, openDeployment } from "../openDeployme
 import type { Session } from "../session";
 import { submit, type Call } from "../transactions/submit";
 
-/** The market, and what it trades. */
+/** The marketplace client, and the `GameAssets` contract whose tokens the marketplace trades. */
 export interface Market {
   readonly market: MarketClient;
   readonly assets: ContractTypes["GameAssets"];
@@ -57,7 +57,7 @@ export async function approveAssets(session: Session, { market }: Market, call?:
   await submit(session, "Approve the market to transfer your assets, for this order and future ones", approval);
 }
 
-/** Payment in a currency that the market takes. */
+/** Describes a payment to the marketplace, in the form that `allowPayment` needs to approve it. */
 export function marketPayment({ market }: Market, { address, show }: Currency, amount: bigint): Payment {
   return { token: address, amount, show, payee: market.venue.market, name: "the market" };
 }

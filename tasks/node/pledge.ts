@@ -38,7 +38,10 @@ withCommonParams(task("node:pledge", "Stakes BNB in a node for two years to earn
     return pledgeNode(session, pool, kind, rewardsUntil);
   });
 
-/** Pledges a node from the sending account. @param rewardsUntil Unix seconds until which rewards must be funded. */
+/**
+ * Stakes BNB in a node from the sender's account.
+ * @param rewardsUntil Stake only if rewards are funded until this time, in Unix seconds.
+ */
 export async function pledgeNode(
   session: Session,
   pool: NodeStakingClient,

@@ -57,7 +57,7 @@ export async function findHoldings(
   return { tokens: [...tokens], items: [...items] };
 }
 
-/** Asks every contract with payouts what it owes to `account`; the calls pay `to`. */
+/** Queries every contract that holds payouts for what it owes `account`. The returned calls send the funds to `to`. */
 export async function findPayouts(
   session: Session,
   { gateway, games, revenueSplitter, rollup }: DeployedContracts,
@@ -91,7 +91,10 @@ export async function findPayouts(
   return found;
 }
 
-/** A channel accepts any token, also one without symbol and decimals. */
+/**
+ * Formats a token amount. Falls back to base units, because a game channel can use any token, including one without a
+ * symbol or decimals.
+ */
 function showAmount(session: Session, token: string, amount: bigint): Promise<string> {
   return openCurrency(session, token).then(
     ({ show }) => show(amount),

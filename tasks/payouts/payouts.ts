@@ -44,7 +44,10 @@ async function tokenAddress(session: Session, name: string): Promise<string> {
   return name.startsWith("0x") ? parseAccount("token", name) : (await openCurrency(session, name)).address;
 }
 
-/** Withdraws each payout that can be paid: a token that is paused or frozen does not hold up the others. */
+/**
+ * Withdraws each payout separately, so that a paused or frozen token does not block the others. Throws at the end if
+ * any payout could not be withdrawn.
+ */
 async function withdrawAll(session: Session, payouts: readonly Payout[], to: string): Promise<void> {
   const { address } = await session.signer();
   const failures: string[] = [];

@@ -13,7 +13,7 @@ interface StatusArgs extends CommonArgs {
   readonly id?: string;
 }
 
-/** A lane as this chain sees it. */
+/** The state of a lane, as recorded by this chain's gateway. */
 export interface LaneStatus {
   readonly chainId: bigint;
   readonly gateway: string;
@@ -25,7 +25,7 @@ export interface LaneStatus {
 
 export interface MessageStatus {
   readonly id: string;
-  /** This chain's part: it sent the message (source), or is to execute it (target). */
+  /** This chain's role for the message: `source` if it sent the message, or `target` if it executes it. */
   readonly side: "source" | "target";
   readonly status: string;
 }
@@ -82,7 +82,8 @@ async function lanes(
     session.say("no signer set yet: it is published once the operators have registered (qcp:rotate)");
   } else {
     session.say(`epoch ${epoch}, valid until ${formatTime(validUntil)} (${validUntil}), ${signers.length} signers`);
-    // A new gateway counts its first set as elected, so it must not start with one that RECOVERY restored.
+    // A new gateway treats its first signer set as elected, so it must not start from a set that the RECOVERY role
+    // restored.
     if ((await validatorRegistry?.latestEpoch()) !== epoch) session.say(`  ${signers.join(",")}`);
     else {
       session.say("to deploy a remote chain with this signer set, add these lines to its deploy/networks/custom.yaml:");

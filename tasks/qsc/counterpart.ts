@@ -12,7 +12,7 @@ export interface CounterpartQuery {
   readonly named: string | undefined;
   readonly chainId: bigint;
   readonly symbol: string;
-  /** The token's address here. */
+  /** The token's address on this chain. */
   readonly token: string;
   /** True if the other chain is the token's origin chain. */
   readonly isHome?: boolean;
@@ -67,9 +67,9 @@ export interface CounterpartTerms {
   readonly chainId: bigint;
   readonly counterpart: string;
   readonly decimals: bigint;
-  /** Gateway at the lane's other end. */
+  /** Address of the gateway on the other chain. */
   readonly gateway: string;
-  /** The other chain: a network of hardhat.config.ts, or a URL. */
+  /** The other chain, as a network name from hardhat.config.ts or an RPC URL. */
   readonly target: string | undefined;
 }
 

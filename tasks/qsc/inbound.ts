@@ -4,13 +4,16 @@ import type { Unit } from "../currency";
 import { parseWhole } from "../parseValues";
 import { TaskError } from "../taskError";
 
-/** Parameters of a task that links a chain. */
+/** CLI parameters that set the inbound rate limit when a token is linked to another chain. */
 export interface InboundArgs {
   readonly limit: string;
   readonly window: string;
 }
 
-/** Limit of what a chain releases: `capacity` in the token's smallest unit, refilled over `window` seconds. */
+/**
+ * A rate limit on tokens bridged in from another chain. `capacity` is in the token's base units, and refills over
+ * `window` seconds.
+ */
 export interface InboundLimit {
   readonly capacity: bigint;
   readonly window: bigint;

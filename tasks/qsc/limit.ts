@@ -16,7 +16,7 @@ interface LimitArgs extends SafeArgs {
   readonly window: string;
 }
 
-/** Limit on the amount of a token that another chain may release here. */
+/** The status of the rate limit on tokens bridged in from another chain. */
 export interface LimitStatus {
   readonly capacity: bigint;
   readonly window: bigint;

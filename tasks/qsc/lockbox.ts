@@ -133,7 +133,7 @@ async function openExisting(
   return token;
 }
 
-/** Gateway at the other end of the lane to a chain. */
+/** Returns the address of the gateway on another chain. Throws if there is no lane to that chain. */
 async function laneEnd({ gateway }: DeployedContracts, chainId: bigint): Promise<string> {
   if ((await gateway.laneChainIds()).includes(chainId)) return (await gateway.laneState(chainId)).remoteGateway;
   throw new TaskError(`There is no lane to chain ${chainId}. Check --chain, or open a lane with qcp:add-lane.`);
@@ -161,7 +161,7 @@ async function rolesOf(
   };
 }
 
-/** Creates a lockbox where it does not exist yet, and records it. */
+/** Deploys the lockbox unless it already exists, and saves it to the deployment file. */
 async function createLockbox(
   session: Session,
   plan: LockboxPlan,
@@ -175,7 +175,7 @@ async function createLockbox(
   requireFirst(deploymentFile, { address, args });
   let receipt: TransactionReceipt | undefined;
   if ((await provider.getCode(address)) === "0x") {
-    // The proxy that creates it hides why a constructor reverts.
+    // Simulate the constructor directly, because the CREATE2 proxy discards its revert reason.
     await withExplainedErrors(session, () => provider.call({ data: initCode }));
     receipt = await submit(session, what, call);
   }

@@ -11,14 +11,17 @@ import { lostEndpoint } from "../signers/noResponse";
 /** A token and the contract that bridges it. A QSC bridges itself, and any other token uses a lockbox. */
 export interface ExchangedToken {
   readonly token: ContractTypes["QSC"];
-  /** A lockbox has the same functions for exchange, limits, pauses and roles. */
+  /**
+   * The contract that bridges the token. A lockbox has the same bridging, limit, pause and role functions as a QSC, so
+   * the QSC type is used for both.
+   */
   readonly exchange: ContractTypes["QSC"];
 }
 
 /**
- * Finds what exchanges a token.
+ * Finds the contract that bridges a token: its lockbox, or the token itself if it is a QSC.
  * @param named Symbol or address of the token, or the address of its lockbox.
- * @param chainId The other chain, where one is meant: a token may have a lockbox for each.
+ * @param chainId The other chain. It selects the lockbox if the token has a different one for each chain.
  */
 export async function openExchange(session: Session, named: string, chainId?: bigint): Promise<ExchangedToken> {
   const lockboxes = await lockboxesOf(session, named);

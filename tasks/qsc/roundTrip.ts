@@ -10,14 +10,14 @@ import type { Session } from "../session";
 import { lostEndpoint } from "../signers/noResponse";
 import { TaskError } from "../taskError";
 
-/** Gas of the largest transaction, by EIP-7825. */
+/** Gas limit for the simulation. This is the maximum per transaction under EIP-7825. */
 const TRIAL_GAS = 2n ** 24n;
 /** Smallest amount, in base units, for which a transfer fee of 0.01 % does not round down to zero. */
 const VISIBLE_AMOUNT = 10_000n;
 
 export interface RoundTrip {
   readonly token: ContractTypes["QSC"];
-  /** An account with some of the token. It signs nothing. */
+  /** An account that holds some of the token. The simulation does not need its key. */
   readonly holder: string;
   readonly plan: LockboxPlan;
   readonly link: LockboxTerms["links"][number];
@@ -62,7 +62,7 @@ export async function simulateRoundTrip(
       if (lostEndpoint(error) !== undefined) throw error;
       throw rejection((await explain(error, session.artifacts)) ?? `${error}`, error);
     });
-  // An endpoint that ignores the overrides calls an account without code.
+  // An RPC endpoint that ignores the overrides calls an account without code, which returns empty data.
   if (response === "0x") throw rejection("the RPC endpoint does not support state overrides in eth_call");
 
   const [gas, { maxGas }] = [BigInt(response as string), await gateway.laneState(link.chainId)];

@@ -15,7 +15,7 @@ interface CloseEpochArgs extends CommonArgs {
 
 const EPOCH_SECONDS = 604_800n;
 
-/** First epoch that is still open, by pool. */
+/** The first weekly revenue period that is not settled yet, for each staking pool. */
 export type OpenEpochs = Readonly<Partial<Record<PoolName, bigint>>>;
 
 withCommonParams(task("revenue:close-epoch", "Settles a token's revenue for the weekly periods that have ended"))

@@ -4,7 +4,7 @@ import { openDeployment } from "../openDeployment";
 import { parseWhole } from "../parseValues";
 import type { Session } from "../session";
 
-/** The pools of the stakers, by the names and numbers of the contract. */
+/** Maps each staking pool's name to its ID in the `RevenueSplitter` contract. */
 export const POOLS = { node: 0, cos: 1 } as const;
 export type PoolName = keyof typeof POOLS;
 

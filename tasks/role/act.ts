@@ -25,7 +25,7 @@ export interface RoleArgs extends SafeArgs {
   readonly by?: string;
 }
 
-/** Adds the parameters of {@link RoleArgs} to a task, but for `by`. */
+/** Adds the parameters of {@link RoleArgs} to a task, except `by`. */
 export function withRoleParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return withSafeParam(definition)
     .addFlag("cancel", "Cancel this call if it is scheduled")

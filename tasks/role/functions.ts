@@ -6,7 +6,7 @@ import { ADMIN_ROLE, CONTRACT_ROLES, MANAGER_FUNCTIONS, ROLES, type RoleDefiniti
 import type { Call } from "../transactions/submit";
 import { TaskError } from "../taskError";
 
-/** A function that needs a role which accounts may hold. */
+/** A contract function that is restricted to a role. Roles that only contracts can hold are excluded. */
 export interface RestrictedFunction {
   readonly contract: ContractName;
   readonly address: string;
@@ -36,7 +36,10 @@ export async function restrictedFunctions(
   return found;
 }
 
-/** `setLimits(uint64 chainId, (uint16 cadence, uint32 maxGas, uint24 maxBytes) limits)` */
+/**
+ * Formats a function's signature with its parameter names, such as `setLimits(uint64 chainId, (uint16 headerInterval,
+ * uint32 maxGas, uint24 maxBytes) limits)`.
+ */
 export function signatureOf({ name, inputs }: FunctionFragment): string {
   return `${name}(${inputs.map(formatParamType).join(", ")})`;
 }
@@ -47,9 +50,9 @@ function formatParamType({ name, type, components, arrayChildren }: ParamType): 
   return name === "" ? shown : `${shown} ${name}`;
 }
 
-/** The call with arguments as a person writes them: `56,[4,1000000,1000]`. */
+/** Encodes a call from comma-separated command-line arguments, such as `56,[4,1000000,1000]`. */
 export function callOf({ address, fragment }: Pick<RestrictedFunction, "address" | "fragment">, args: string): Call {
-  // Each bare word becomes a string of JSON, so that no number is rounded.
+  // Quote each bare value as a JSON string, so that `JSON.parse` does not round large numbers.
   const quoted = args.replace(/"(?:[^"\\]|\\.)*"|[^\s,[\]]+/g, (word) =>
     word.startsWith('"') || word === "true" || word === "false" ? word : JSON.stringify(word),
   );
@@ -65,7 +68,7 @@ export function callOf({ address, fragment }: Pick<RestrictedFunction, "address"
   }
 }
 
-/** `Gateway.pauseLane(chainId 56)` */
+/** Decodes a call and formats it for display, such as `Gateway.pauseLane(chainId 56)`. */
 export function formatCall(
   { contract, fragment }: Omit<RestrictedFunction, "role">,
   { data }: Pick<Call, "data">,
@@ -84,7 +87,7 @@ function formatValue(input: ParamType, value: unknown): string {
   return String(value);
 }
 
-/** A call's arguments as {@link callOf} takes them. */
+/** Formats a call's arguments in the syntax that {@link callOf} parses. */
 export function argsOf({ fragment }: RestrictedFunction, { data }: Call): string {
   const written = (value: unknown): string =>
     Array.isArray(value)

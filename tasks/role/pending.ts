@@ -9,7 +9,7 @@ import { formatTime } from "../explain";
 import type { Call } from "../transactions/submit";
 import { argsOf, formatCall, restrictedFunctions, callOf, type RestrictedFunction } from "./functions";
 
-/** A call that was scheduled, and can be executed or will be. */
+/** A scheduled call that has not been executed, cancelled or expired. */
 export interface PendingCall {
   readonly what: string;
   readonly by: string;
@@ -61,7 +61,10 @@ withCommonParams(
   return pending;
 });
 
-/** True if the call's arguments encode to the same data again. The manager schedules any bytes, and cancels only the same. */
+/**
+ * Returns true if decoding and re-encoding the arguments gives the same calldata. This matters because the access
+ * manager can schedule arbitrary bytes, and a cancellation must match those bytes exactly.
+ */
 function isCanonical(called: RestrictedFunction, call: Call): boolean {
   try {
     return callOf(called, argsOf(called, call)).data === call.data;

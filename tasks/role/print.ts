@@ -6,7 +6,7 @@ import { addToBatch } from "./safeBatch";
 
 /** Parameters of a task whose call a Safe may have to make. */
 export interface SafeArgs extends CommonArgs {
-  /** File for the Transaction Builder of a Safe. */
+  /** Path of a Safe Transaction Builder file to add the call to. */
   readonly safe?: string;
 }
 
@@ -18,18 +18,21 @@ export function withSafeParam(definition: ConfigurableTaskDefinition): Configura
   );
 }
 
-/** A call that somebody else makes. */
+/** A call that the task prints for another account to send. */
 export interface PrintedStep {
   readonly what: string;
   /** The account that makes the call, with its role and delay, formatted for display. */
   readonly who: string;
   readonly account: string;
-  /** "calls now", "can execute from … until …" */
+  /** When the call can be made, formatted for display, such as "calls now" or "can execute from … until …". */
   readonly when: string;
   readonly call: Call;
 }
 
-/** Prints a call for the account that may make it, and adds it to the file of `--safe`. */
+/**
+ * Prints a call for the account that is allowed to make it. With `--safe`, it also adds the call to that Safe
+ * Transaction Builder file.
+ */
 export async function printStep(session: Session, { safe }: SafeArgs, step: PrintedStep): Promise<void> {
   const { what, who, account, when, call } = step;
   const { provider, chainId } = session;

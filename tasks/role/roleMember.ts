@@ -12,11 +12,11 @@ export type Manager = ContractTypes["AccessManager"];
 
 export interface RoleMember {
   readonly account: string;
-  /** Seconds between schedule and execution. */
+  /** The member's execution delay: how many seconds a scheduled call must wait before it can be executed. */
   readonly delay: bigint;
 }
 
-/** The role that a call needs. */
+/** Returns the ID of the AccessManager role that a call requires. */
 export async function requiredRole(manager: Manager, { to, data }: Call): Promise<bigint> {
   const selector = dataSlice(data, 0, 4);
   if (to !== (await manager.getAddress())) return manager.getTargetFunctionRole(to, selector);
@@ -40,7 +40,7 @@ export function knownAccounts(
   return [...new Set(all.filter((account) => account !== undefined))];
 }
 
-/** Finds an account that holds a role on the chain; the account that sends comes before any other. */
+/** Finds an account that has a role on chain, preferring the sender. Throws if no such account is found. */
 export async function findRoleMember(
   session: Session,
   { manager, deploymentFile }: { readonly manager: Manager; readonly deploymentFile: DeploymentFile },

@@ -11,19 +11,22 @@ interface Transaction {
   readonly data: string;
 }
 
-/** A file of the Transaction Builder, the app of a Safe that makes several calls in one transaction. */
+/** A batch file for the Safe Transaction Builder, the app that lets a Safe make several calls in one transaction. */
 export interface SafeBatch {
   readonly version: "1.0";
   readonly chainId: string;
-  /** Milliseconds. */
+  /** Creation time, in Unix milliseconds. */
   readonly createdAt: number;
   readonly meta: {
     readonly name: string;
     readonly description: string;
     readonly createdFromSafeAddress: string;
-    /** Transactions that the Safe had made when the file was written: one more may have executed its calls. */
+    /**
+     * The Safe's nonce when the file was written. If the nonce has increased since, the calls may already have been
+     * executed.
+     */
     readonly safeNonce: string;
-    /** Without it the builder warns that the file was changed. */
+    /** Checksum of the file. Without it, the Transaction Builder warns that the file was modified. */
     readonly checksum?: string;
   };
   readonly transactions: readonly Transaction[];
@@ -71,7 +74,10 @@ export async function addToBatch(
   return batch;
 }
 
-/** Number of transactions that a Safe has made; one that is not created yet has made none. */
+/**
+ * Returns the Safe's nonce. If the address has no code yet, returns its transaction count, which is 0 for an undeployed
+ * Safe.
+ */
 async function nonceOf(provider: Provider, safe: string): Promise<string> {
   if ((await provider.getCode(safe)) === "0x") return `${await provider.getTransactionCount(safe)}`;
   try {
@@ -101,12 +107,18 @@ async function load(path: string): Promise<SafeBatch | undefined> {
   throw new TaskError(`The --safe file ${path} is not a Safe Transaction Builder file. Use another file.`);
 }
 
-/** The builder's own checksum: of everything in the file but itself and the name, which the builder lets people change. */
+/**
+ * Computes the Transaction Builder's checksum. It covers the whole file except the checksum itself and the batch's
+ * name, which users can edit.
+ */
 export function checksumOf({ meta: { checksum: _, ...meta }, ...rest }: SafeBatch): string {
   return hashOf(canonical({ ...rest, meta: { ...meta, name: null } }));
 }
 
-/** JSON with sorted keys, which stand before the values: `{["a","b"]1,2,}`. */
+/**
+ * Serializes a value in the Transaction Builder's canonical form, in which an object's sorted keys precede its values:
+ * `{["a","b"]1,2,}`.
+ */
 function canonical(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(canonical).join(",")}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);

@@ -11,7 +11,7 @@ export type TaskSigner = Signer & { readonly address: string };
 
 const SOURCES = ["KEYSTORE", "SIGNER_RPC", "DEPLOYER_KEY"] as const;
 
-/** True if the environment names an account for live networks. */
+/** Returns true if the environment configures a sending account for live networks. */
 export function namesAccount(environment: Environment): boolean {
   const read = new EnvironmentReader(environment);
   return SOURCES.some((key) => read.optional(key) !== undefined);

@@ -15,13 +15,14 @@ import { TaskError } from "../taskError";
 import { NoWalletResponseError } from "./noResponse";
 import { WalletEndpoint } from "./walletEndpoint";
 
-/** Longest time that a transaction may take from the wallet's node to ours. */
+/** How long to wait for a transaction that the wallet sent to appear on the network's RPC endpoint. */
 const APPEARS_WITHIN_MS = 60_000;
 const LOOK_MS = 500;
 
 /**
- * An account whose key is in a wallet behind an endpoint, such as a hardware wallet's: the wallet is asked to sign, and to
- * send where it does that; everything else is read from the network's own endpoint.
+ * A signer whose key is held by an external wallet with a JSON-RPC endpoint, such as a hardware wallet's companion app.
+ * The wallet signs each transaction, and also sends it if it cannot sign without sending. All reads go to the network's
+ * own RPC endpoint.
  */
 export class EndpointSigner extends AbstractSigner {
   private constructor(

@@ -2,27 +2,34 @@ import { FetchRequest, JsonRpcProvider, Network, Transaction, getAddress, type T
 import { TaskError } from "../taskError";
 import { NoWalletResponseError, lostEndpoint } from "./noResponse";
 
-/** A transaction as JSON-RPC names its fields, all of them quantities or data. */
+/** A transaction in JSON-RPC format, in which every field is a hex-encoded quantity or byte string. */
 export type WalletTransaction = Readonly<Record<string, string | undefined>>;
 
-/** The wallet's result: the hash of a transaction that it sent, or a signed one for somebody else to send. */
+/**
+ * A wallet's response to a transaction request: the hash if the wallet sent the transaction, or the raw signed
+ * transaction for the caller to broadcast.
+ */
 export type Signed = { readonly hash: string } | { readonly raw: string };
 
-/** Time that a person has to approve; the wallet itself may give up earlier. */
+/** How long the user has to approve a request in the wallet. The wallet may time out earlier. */
 const DECISION_MS = 60 * 60_000;
 
 /**
- * JSON-RPC methods of wallets, the best first: a late approval sends nothing where the wallet only signs. Clef has
- * `account_` methods, Web3Signer `eth_` ones, and Frame sends itself.
+ * The JSON-RPC methods to try for each wallet operation, in order of preference. Sign-only methods come first, because
+ * approving such a request after it has timed out cannot send a transaction. Clef uses the `account_` methods,
+ * Web3Signer uses the `eth_` methods, and Frame sends transactions itself.
  */
 const LISTS = ["eth_accounts", "account_list"] as const;
 const SENDS = "eth_sendTransaction";
 const SIGNS = ["eth_signTransaction", "account_signTransaction", SENDS] as const;
 const SIGNS_TYPED_DATA = ["eth_signTypedData_v4", "eth_signTypedData", "account_signTypedData"] as const;
 
-/** JSON-RPC's code for a method that a server does not have. */
+/** The JSON-RPC error code for "method not found". */
 const NO_METHOD = -32_601;
-/** A wallet that lacks a method may forward the request to its node, which then reports an unknown account. */
+/**
+ * Matches error messages that mean that a method is unsupported. This includes "unknown account", because a wallet that
+ * lacks a method may forward the request to its node, which does not have the account.
+ */
 const NO_METHOD_PATTERN =
   /method .*(not (found|exist|available|supported|allowed|whitelisted)|does not exist)|unsupported method|unknown account/i;
 const TIMED_OUT = /timed? ?-?out/i;
@@ -84,7 +91,10 @@ export class WalletEndpoint {
     return { raw };
   }
 
-  /** @param payload As EIP-712 has it. */
+  /**
+   * Requests an EIP-712 signature from the wallet.
+   * @param payload The typed data, in the JSON format of EIP-712.
+   */
   async signTypedData(account: string, payload: unknown): Promise<string> {
     const { response } = await ask(this.url, this.rpc, SIGNS_TYPED_DATA, (method) =>
       method.startsWith("eth_") ? [account, JSON.stringify(payload)] : [account, payload],

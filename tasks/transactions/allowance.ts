@@ -8,18 +8,21 @@ import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import { rehearse, submit, type Call } from "./submit";
 
-/** Payment that a contract takes from the account that sends, in a token or in BNB. */
+/** A payment, in BNB or an ERC-20 token, that a contract collects from the sender. */
 export interface Payment {
-  /** Zero for BNB, which needs no allowance. */
+  /** The token's address, or the zero address for BNB, which needs no allowance. */
   readonly token: string;
   readonly amount: bigint;
   readonly show: (amount: bigint) => string;
-  /** The contract that takes it, and what people call it: "the market". */
+  /** Address of the contract that collects the payment. `name` describes it in messages, such as "the market". */
   readonly payee: string;
   readonly name: string;
 }
 
-/** Errors of our contracts for a missing approval; foreign tokens have others. */
+/**
+ * Names of the errors that this project's contracts raise for a missing approval. Third-party tokens may use other
+ * errors.
+ */
 const APPROVAL = /^(ERC20InsufficientAllowance|ERC1155MissingApprovalForAll)$/;
 
 /**
@@ -31,8 +34,8 @@ export async function allowPayment(session: Session, payment: Payment, call?: Ca
 }
 
 /**
- * Returns the call to send for a payment: with a permit if it needs an allowance. Where there can be no permit, an approval
- * is sent first.
+ * Returns the call to send for a payment. If the allowance is too low, the returned call includes an EIP-2612 permit.
+ * If no permit can be signed, this sends an approval transaction and returns the original call.
  * @param withPermit Encodes the variant of `call` that takes a permit.
  */
 export async function permitPayment(

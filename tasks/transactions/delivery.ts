@@ -6,7 +6,9 @@ import { TaskError } from "../taskError";
 
 const POLL_MS = 500;
 
-/** Reads `--deadline`: Unix seconds, or +seconds from now; 0 for none. */
+/**
+ * Parses `--deadline`, which is Unix seconds or `+seconds` from now. Returns 0, meaning no deadline, if it is omitted.
+ */
 export async function parseDeadline(session: Session, deadline: string | undefined): Promise<bigint> {
   if (deadline === undefined) return 0n;
   if (!deadline.startsWith("+")) return parseWhole("deadline", deadline);

@@ -3,7 +3,7 @@ import { connect } from "../../deploy/contracts";
 import type { Permit } from "../../sdk/chain/preparedCall";
 import type { Session } from "../session";
 
-/** Time for a person to confirm the transaction that carries the permit. */
+/** How long a permit stays valid. This gives the user time to confirm the transaction that includes it. */
 const PERMIT_SECONDS = 3_600n;
 /** Common EIP-712 domain versions. Most tokens do not expose theirs. */
 const VERSIONS = ["1", "2"];
@@ -17,7 +17,10 @@ const TYPES = {
   ],
 };
 
-/** Signs a permit for exactly `value`; undefined if the token does not accept it, or the wallet does not sign it. */
+/**
+ * Signs an EIP-2612 permit for exactly `value`. Returns undefined if the token does not accept the permit or the wallet
+ * does not sign it.
+ */
 export async function signPermit(
   session: Session,
   token: string,
@@ -35,7 +38,7 @@ export async function signPermit(
     const { v, r, s } = Signature.from(
       await signer.signTypedData(domain, TYPES, { owner, spender, value, nonce, deadline }),
     );
-    // Some tokens have a domain and nonces, but a permit of another form.
+    // Simulate the permit, because some tokens have a domain separator and nonces but a nonstandard `permit` function.
     await erc20.permit.staticCall(owner, spender, value, deadline, v, r, s);
     return { deadline, v, r, s };
   } catch {

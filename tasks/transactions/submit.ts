@@ -10,13 +10,13 @@ import { NoWalletResponseError, lostEndpoint } from "../signers/noResponse";
 export interface Call {
   readonly to: string;
   readonly data: string;
-  /** Wei. */
+  /** Amount of the native token to send, in wei. */
   readonly value?: bigint;
-  /** Gas limit where an estimate would not do; default: the estimate and a margin. */
+  /** An explicit gas limit, for calls whose gas estimate is unreliable. Defaults to the estimate plus a margin. */
   readonly gasLimit?: bigint;
 }
 
-/** Leaves out the other fields of a call that one of the SDK's clients has prepared. */
+/** Extracts the transaction fields of a call, dropping any extra fields that an SDK client added. */
 const requestOf = ({ to, data, value, gasLimit }: Call): Call => ({
   to,
   data,
@@ -72,7 +72,10 @@ export async function submitAll(
   return receipts;
 }
 
-/** Sends a transaction; if its outcome is unknown, the error tells how to go on without sending it twice. */
+/**
+ * Sends a transaction. If the connection fails and the outcome is unknown, throws an error that explains how to retry
+ * without sending it twice.
+ */
 async function onceOnly<Result>(what: string, nonce: number, send: () => Promise<Result>): Promise<Result> {
   try {
     return await send();

@@ -8,7 +8,7 @@ import { openDeployment } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import type { Session } from "../session";
 
-/** By the contract's `OperatorStatus`. */
+/** Display labels, indexed by the registry's `OperatorStatus` enum. */
 export const STATUS_LABELS = [
   "not registered",
   "candidate",
@@ -18,17 +18,17 @@ export const STATUS_LABELS = [
   "closed",
   "slashed",
 ] as const;
-/** By the contract's `Absence`. */
+/** Explanations of why a validator is inactive, indexed by the registry's `Absence` enum. */
 export const ABSENCE_LABELS = [
   "",
   "it left the validator set",
   "it missed attestations",
   "the guardian jailed it",
 ] as const;
-/** `OperatorStatus` values that tasks ask for. */
+/** The values of the registry's `OperatorStatus` enum that tasks compare against. */
 export const STATUS = { none: 0n, candidate: 1n, active: 2n, standby: 3n, inactive: 4n, slashed: 6n } as const;
 
-/** The contracts that validators are in. */
+/** The contracts that hold validator state. `address` is the registry's address. */
 export interface Validators {
   readonly registry: ContractTypes["ValidatorRegistry"];
   readonly delegation: ContractTypes["Delegation"];
@@ -51,7 +51,7 @@ export async function openRegistry(session: Session): Promise<Validators> {
   return { registry: validatorRegistry, delegation, nodes: nodeStaking, liveness, address };
 }
 
-/** Parameters that name a signing key: its keystore, or its address and its consent. */
+/** CLI parameters that specify a signing key: either its keystore, or its address and its consent signature. */
 export interface KeyArgs {
   readonly keystore?: string;
   readonly passwordFile?: string;
@@ -70,7 +70,10 @@ export function withKeyParams(definition: ConfigurableTaskDefinition): Configura
     .addOptionalParam("consent", "The signing key's 64-byte signature of signerClaimDigest(operator, signer)");
 }
 
-/** A signing key's address and its consent to be the operator's. */
+/**
+ * Returns the signing key's address and its consent, which is a signature by that key that agrees to its use by this
+ * operator.
+ */
 export async function keyWithConsent(
   registry: ContractTypes["ValidatorRegistry"],
   operator: string,

@@ -22,7 +22,7 @@ export interface ValidatorStatus {
   /** The validator's collateral, in wei. */
   readonly deposit: bigint;
   readonly commissionBps: bigint;
-  /** Missed attestations among the last 10,000. */
+  /** How many of the last 10,000 attestations the validator missed. */
   readonly missed: bigint;
 }
 

@@ -11,7 +11,7 @@ interface VoteArgs extends CommonArgs {
 }
 
 const BPS = 10_000n;
-/** A vote is counted as if there were at least so many members. */
+/** The admission threshold is calculated as if there were at least this many members. */
 const MIN_ELECTORATE = 4n;
 
 withCommonParams(

@@ -17,7 +17,7 @@ export const DEFAULT_PUBLISH_ARGS: PublishArgs = { minutes: 5, rate: 2.5 };
 
 const POLL_MS = 3_000;
 const MINUTE_MS = 60_000;
-/** Explorer pages that show a chain's sources, by chain id. */
+/** Block explorer URLs, by chain ID. They are used to link to verified sources. */
 const PAGES: Readonly<Record<string, string>> = { "56": "https://bscscan.com", "97": "https://testnet.bscscan.com" };
 
 export function withPublishParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {

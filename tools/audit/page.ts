@@ -1,11 +1,11 @@
-/** The outcome of one command of the report. */
+/** The result of one of the commands that the audit report runs. */
 export interface Outcome {
   readonly title: string;
   readonly command: string;
   readonly passed: boolean;
-  /** The line of its output that sums it up. */
+  /** The line of the command's output that summarizes its result. */
   readonly summary: string;
-  /** Its files, relative to the page. */
+  /** Paths of the command's output files, relative to the report page. */
   readonly files: readonly string[];
 }
 
@@ -14,9 +14,9 @@ export interface Report {
   readonly date: string;
   readonly machine: string;
   readonly outcomes: readonly Outcome[];
-  /** Rows of the recorded mutation run. */
+  /** Summary rows of the last saved mutation testing run. */
   readonly mutation: readonly Readonly<Record<string, string | number>>[];
-  /** Documents to read, relative to the page. */
+  /** Paths of the documents to link to, relative to the report page. */
   readonly documents: readonly string[];
 }
 
@@ -34,7 +34,7 @@ const section = ({ title, command, passed, summary, files }: Outcome): string =>
   `<h2>${escaped(title)}: ${passed ? "passed" : "<strong>failed</strong>"}</h2>
 <p><code>${escaped(command)}</code><br>${escaped(summary)}<br>${links(files)}</p>`;
 
-/** Returns the report's page, which needs no script and no server. */
+/** Renders the report as a static HTML page that works without scripts or a server. */
 export function pageOf({ commit, date, machine, outcomes, mutation, documents }: Report): string {
   return `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <title>COS GameNet: report for auditors</title><style>${STYLE}</style>

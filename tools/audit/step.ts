@@ -8,15 +8,21 @@ import type { Outcome } from "./page";
 
 export interface Step {
   readonly title: string;
-  /** A line for the shell. */
+  /** The shell command to run. */
   readonly command: string;
-  /** Finds the summary in the output. */
+  /** Matches the summary line in the command's output. */
   readonly summary: RegExp;
-  /** A file, or a folder with an `index.html`, that the command has written or confirmed if it passes. */
+  /**
+   * A file, or a folder with an `index.html`, that the command writes or verifies. It is copied into the report if the
+   * command passes.
+   */
   readonly product?: string;
 }
 
-/** Runs a step, and keeps its output in `folder`. A step that fails leaves no product there: it could be an older run's. */
+/**
+ * Runs a step and saves its output in `folder`. The step's `product` is copied only if the step passes, because it
+ * could otherwise be left over from an earlier run.
+ */
 export async function runStep(step: Step, folder: string, progress?: Writable): Promise<Outcome> {
   const { title, command, product } = step;
   const child = spawn(command, { shell: true, stdio: ["ignore", "pipe", "pipe"] });

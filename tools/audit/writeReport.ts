@@ -6,7 +6,8 @@ import { provenance } from "../provenance";
 import { pageOf, type Outcome } from "./page";
 import { runStep, type Step } from "./step";
 
-// Entry point of `npm run audit:report`. Runs all steps, whether or not one fails, and then exits with 1 if one did.
+// Entry point of `npm run audit:report`. It runs every step even if an earlier one fails, and exits with code 1 if any
+// failed.
 
 const FOLDER = resolve(__dirname, "../../.data/audit");
 
@@ -17,7 +18,7 @@ const snapshot = (title: string, view: string): Step => ({
   product: `tools/snapshots/${view}.json`,
 });
 
-/** Slither comes first, so that nobody learns at the end that it must be installed. */
+/** The steps of the report. Slither runs first, so that a missing installation is reported immediately. */
 const STEPS: readonly Step[] = [
   { title: "Static analysis", command: "npm run slither", summary: /^Slither .*/m, product: "slither.triage.json" },
   snapshot("Code sizes", "size"),

@@ -5,12 +5,13 @@ import { COMMANDS, runNode } from "../commands";
 import { provenance } from "../provenance";
 import { record, recorded } from "./record";
 
-// Runs every benchmark, one at a time. If all pass, records the machine and rewrites the table of the repository's README.
+// Runs every benchmark, one at a time. If all pass, it saves a description of the machine and updates the results table
+// in the repository's README.
 
 const README = join(__dirname, "../../README.md");
 const TABLE = /(?<=<!-- table of npm run bench -- all -->\n)[\s\S]*?(?=<!-- end -->)/;
 
-/** Reads a recorded figure by its file and path. */
+/** Reads a saved measurement from a results file by its dotted path, and formats it for the table. */
 function measurement(file: string, path: string): string {
   const results: unknown = recorded(file);
   const value = path.split(".").reduce((outer, key) => (outer as Record<string, unknown> | undefined)?.[key], results);
@@ -18,7 +19,10 @@ function measurement(file: string, path: string): string {
   return value.toLocaleString("en", { maximumFractionDigits: value < 10 ? 2 : 0 });
 }
 
-/** The rows of the table: words, unit, file and paths. */
+/**
+ * The rows of the README's table. Each has a description, a unit, a results file, and the paths of its values in that
+ * file.
+ */
 const ROWS = [
   ["send a message of 32 bytes", "gas", "crosschain-gas", "send.32"],
   ["deliver it with 7 signers: alone, one of 100", "gas", "crosschain-gas", "deliver.7.32.1", "deliver.7.32.100"],

@@ -4,7 +4,10 @@ import type { GasReport } from "./receipts";
 
 type Measurement = () => Promise<GasReport>;
 
-/** What an application exports as `BENCH` from its `bench.ts` in `tools/apps`: its measurements, by benchmark. */
+/**
+ * The type of the `BENCH` export of an application's `bench.ts` in `tools/apps`. It lists the measurements that the
+ * application adds to each benchmark.
+ */
 export type AppBench = Readonly<Partial<Record<"game" | "economy", readonly Measurement[]>>>;
 
 /** Returns the measurements that the applications add to a benchmark. */

@@ -3,14 +3,15 @@ import { catchUp } from "../../test/support/endpoints/catchUp";
 import { readArguments } from "../arguments";
 
 /**
- * Measures the catch-up of an operator that joins after months: it counts the requests to its endpoints, and computes
- * the time from a fixed latency, independent of this machine. `--days` sets how late it joins.
+ * Measures how long a validator that joins months after deployment takes to sync. It counts the RPC requests and
+ * computes the time from a fixed latency, so the result does not depend on this machine. `--days` sets how late the
+ * validator joins.
  */
 const BLOCKS_PER_DAY = 192_000n;
 const RANGES = [1_000, 5_000] as const;
-/** Latency of `eth_getLogs` over the internet. */
+/** Simulated latency of an `eth_getLogs` request over the internet. */
 const LATENCY_MS = 100;
-/** Simulated rate limit: all endpoints refuse for 0.3 s every 10 s. */
+/** Simulated rate limit: all RPC endpoints reject requests for 0.3 seconds out of every 10. */
 const REJECTION = { milliseconds: 300, everyMs: 10_000 } as const;
 
 async function main(): Promise<void> {

@@ -18,9 +18,9 @@ import { buildArtifacts } from "../../deploy/contracts";
 import { record } from "./record";
 
 /**
- * Measures moves per second between two processes over a WebSocket. Each move is checked by the rules' bytecode, signed
- * by its mover, countersigned by the peer, and stored by both before it is sent. The load is whole games of nine moves;
- * the time of a round's begin and end is included.
+ * Measures state channel moves per second between two processes over a WebSocket. Each move is validated by the rules'
+ * bytecode, signed by the player, countersigned by the peer, and stored by each side before it sends its signature. The
+ * workload is complete games of nine moves, and includes the time to begin and settle each round.
  */
 const GAMES_ONE = 300;
 const MANY_CHANNELS = 16;
@@ -60,7 +60,9 @@ async function ticTacToe(): Promise<Rules> {
   return new EvmRules(await createRulesEvm(), getBytes(deployedBytecode));
 }
 
-/** Plays one participant of every channel until all games are over; returns moves per second after the warm-up. */
+/**
+ * Plays as one participant of every channel until all games are over. Returns the moves per second after the warm-up.
+ */
 async function run(me: number, link: PeerLink, folder: string, load: Load): Promise<number> {
   const store = await FileStore.open(folder, { durability: load.durability });
   const rules = await ticTacToe();

@@ -6,7 +6,10 @@ import { stakingGas } from "./economy/staking";
 import { tokenGas } from "./economy/token";
 import { measureParts, record } from "./record";
 
-/** Measures gas of the economy from receipts, on Hardhat's prague rules, with one function per module. */
+/**
+ * Measures the gas of the token, staking, revenue and validator contracts from transaction receipts, on Hardhat with
+ * Prague rules. Each function measures one module.
+ */
 const MODULES = [tokenGas, stakingGas, revenueGas, delegationGas, registryGas, ...appMeasurements("economy")];
 
 void measureParts(MODULES).then((gas) => record("economy-gas", gas));

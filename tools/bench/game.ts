@@ -5,7 +5,10 @@ import { purityGas } from "./game/purity";
 import { sessionGas } from "./game/session";
 import { measureParts, record } from "./record";
 
-/** Measures gas of the games from receipts, on Hardhat's prague rules, with one function per subject. */
+/**
+ * Measures the gas of the game contracts from transaction receipts, on Hardhat with Prague rules. Each function
+ * measures one area.
+ */
 const SUBJECTS = [sessionGas, purityGas, marketGas, channelGas, ...appMeasurements("game")];
 
 void measureParts(SUBJECTS).then((gas) => record("game-gas", gas));

@@ -15,8 +15,9 @@ import { gasOf } from "./receipts";
 import { record } from "./record";
 
 /**
- * Measures gas of sends and deliveries from receipts, on Hardhat's prague rules. Payloads have no zero byte; storage
- * slots were used before (the first use is printed separately).
+ * Measures the gas of sending and delivering cross-chain messages from transaction receipts, on Hardhat with Prague
+ * rules. Payloads contain no zero bytes. The results are for storage slots that were already initialized, and the first
+ * use is printed separately.
  */
 const SETS = [4, 7, 21];
 const PAYLOADS = [32, 256];
@@ -32,7 +33,10 @@ async function measureSend(fixture: GatewayFixture, length: number): Promise<{ f
   return { first, warm: await send() };
 }
 
-/** Measures an exchange of COS by a lockbox, approved for its exact amount, as `qsc:exchange` does: it locks and sends. */
+/**
+ * Measures a bridge transfer of COS through a lockbox, which locks the tokens and sends the message. The exact amount
+ * is approved first, as `qsc:exchange` does.
+ */
 async function measureLockAndSend(): Promise<{ first: number; warm: number }> {
   const [{ gateway }, of] = [await deployGateway(), await actors()];
   const token = await deployCOS(of.alice.address);
@@ -73,7 +77,10 @@ async function measureDelivery(
   return { first, perMessage };
 }
 
-/** Measures the delivery of 64 messages' results, of which `atOnce` were delivered together. */
+/**
+ * Measures the gas of delivering the acknowledgments of 64 messages, which the target chain executed in batches of
+ * `atOnce`.
+ */
 async function measureResults(atOnce: bigint): Promise<number> {
   const { gateway, remote, wallets } = await deployGateway();
   await sendBurst(gateway, 64);

@@ -13,20 +13,22 @@ import { usageOf } from "./processTree";
 import { record } from "./record";
 
 /**
- * Measures the processes, memory, disk writes and startup CPU time of `npm start`.
+ * Measures the process count, memory, disk writes and startup CPU time of `npm start`.
  *
- * It then measures the same network without players and traffic: calls of each process to each chain, with two
- * providers for each, and the processor time of all processes, the counting proxies included. Then it measures single
- * messages that end the silence. Needs Linux's /proc.
+ * It then runs the same network without players or traffic, with two RPC providers per chain. It counts the RPC calls
+ * from each process to each chain, and measures the CPU time of all processes, including the proxies that count the
+ * calls. Finally, it measures the latency of single messages sent after an idle period. Requires Linux's /proc.
  */
 const DATA = resolve(__dirname, "../../.data/bench-idle");
 const PROVIDERS = 2;
-/** Time in which the deposits of the start are posted and certified. */
+/** How long to wait for the initial deposits to be posted and certified. */
 const SETTLE_MS = 20_000;
-/** One period of local attendance, which ends with a transaction. */
+/**
+ * Duration of the idle measurement. It equals one uptime period of the local network, which ends with a transaction.
+ */
 const IDLE_MS = 60_000;
 const MESSAGES = 6;
-/** Time from a delivery until its acknowledgement is final, and all processes are idle again. */
+/** How long to wait after a delivery for its acknowledgment to become final and for all processes to be idle again. */
 const QUIET_MS = 8_000;
 const BLOCK_MS = 450;
 const POLL_MS = 20;
@@ -63,7 +65,7 @@ async function measureFootprint() {
   }
 }
 
-/** Calls by process and chain, and by method. */
+/** RPC call counts, keyed by process and chain, and then by method. */
 type Calls = Map<string, Map<string, number>>;
 
 async function measureIdle(counted: Calls) {
@@ -82,11 +84,14 @@ async function measureIdle(counted: Calls) {
   return { callsPerSecond: Math.max(...Object.values(calls)), cores, calls };
 }
 
-/** Median milliseconds from a message's inclusion to its delivery, each after a silence. */
+/**
+ * Returns the median time from a message's inclusion to its delivery, in milliseconds. Each message is sent after an
+ * idle period.
+ */
 async function measureLatency({ network, tokens }: Playground, from: LocalChain, to: LocalChain): Promise<number> {
   const samples: number[] = [];
   for (let count = 0; count < MESSAGES; count++) {
-    // Spreads the messages over the phases of polls and blocks.
+    // Vary the delay, so that messages are sent at different points of the polling and block intervals.
     await delay(QUIET_MS + count * BLOCK_MS);
     const { seq, sentAt } = await exchange(tokens.gold, from, to, network);
     while ((await to.deployment.gateway.laneState(from.node.chainId)).inSeq < seq) {
@@ -115,7 +120,7 @@ async function main(): Promise<void> {
       endpointsOf: async (name, chain) => {
         const some = await Promise.all(Array.from({ length: PROVIDERS }, () => FaultyEndpoint.before(chain.node.url)));
         const count = (method: string, agent: string): void => {
-          // A site's services share its endpoints.
+          // All services of a site share its RPC endpoints, so tell them apart by user agent.
           const caller = `${name === "site" ? agent.replace("cos-gamenet-", "") : name} at ${chain.name}`;
           const methods = counted.get(caller) ?? new Map<string, number>();
           counted.set(caller, methods.set(method, (methods.get(method) ?? 0) + 1));

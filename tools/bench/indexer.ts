@@ -24,9 +24,8 @@ import { percentile } from "../../devnet/traffic/observer";
 import { record } from "./record";
 
 /**
- * Entry point of `npm run bench -- index`: the index reads a million messages from two generated chains over
- * JSON-RPC into SQLite, and then answers requests for random ones over HTTP. With another number of `--messages` nothing is
- * recorded.
+ * Benchmarks the indexer. It reads one million messages from two generated chains over JSON-RPC into SQLite, and then
+ * serves HTTP requests for random messages. The results are saved only if `--messages` has its default value.
  */
 const RECORDED = { messages: 1_000_000 };
 const MESSAGES = readArguments(RECORDED).options.messages;

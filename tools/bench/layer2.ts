@@ -9,7 +9,10 @@ import { rulesRates } from "./layer2/rules";
 import { readArguments } from "../arguments";
 import { measureParts, record, recorded } from "./record";
 
-/** The parts of the benchmark by name. `npm run bench -- layer2 contract engine` runs two. */
+/**
+ * The parts of the layer 2 benchmark, by name. For example, `npm run bench -- layer2 contract engine` runs only those
+ * two.
+ */
 const PARTS: Readonly<Record<string, () => Promise<Record<string, unknown>>>> = {
   contract: contractGas,
   engine: engineRates,
@@ -20,7 +23,7 @@ const PARTS: Readonly<Record<string, () => Promise<Record<string, unknown>>>> = 
   attacked: attackedTransfers,
 };
 
-/** Recorded for each part, since they may be measured on different machines. */
+/** Description of this machine. It is saved with each part, because the parts may be measured on different machines. */
 const MACHINE = `${availableParallelism()} cores of ${cpus()[0]?.model}`;
 
 async function main(): Promise<void> {
@@ -36,7 +39,7 @@ async function main(): Promise<void> {
     if (shares !== undefined) {
       Object.assign(results, { followerShares: shares, followerShare: Math.max(...Object.values(shares)) });
     }
-    // Saved after each part, so that a failure keeps the earlier ones.
+    // Save after each part, so that a later failure does not lose the earlier results.
     record("layer2", results);
   }
   console.log(

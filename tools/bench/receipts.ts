@@ -1,6 +1,6 @@
 import type { ContractTransactionResponse } from "ethers";
 
-/** Gas by key: a number, or a curve by size. */
+/** Gas measurements by name. Each is a single number, or a series of numbers keyed by input size. */
 export type GasReport = Readonly<Record<string, number | Readonly<Record<string, number>>>>;
 
 /** Gas of a transaction, from its receipt. */
@@ -10,5 +10,5 @@ export async function gasOf(sent: Promise<ContractTransactionResponse>): Promise
   return Number(receipt.gasUsed);
 }
 
-/** Numbers of other positions at which a claim is measured: its gas must not depend on them. */
+/** The numbers of other positions with which a claim is measured, to show that its gas does not depend on them. */
 export const CURVE = [10, 1_000, 10_000] as const;

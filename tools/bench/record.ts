@@ -3,7 +3,7 @@ import { join } from "node:path";
 
 const fileOf = (name: string): string => join(__dirname, "results", `${name}.json`);
 
-/** Writes a benchmark's figures to `results/<name>.json`. */
+/** Writes a benchmark's measurements to `results/<name>.json`. */
 export function record(name: string, measurements: object): void {
   writeFileSync(fileOf(name), `${JSON.stringify(measurements, null, 2)}\n`);
 }
@@ -12,7 +12,7 @@ export function recorded(name: string): Record<string, unknown> {
   return JSON.parse(readFileSync(fileOf(name), "utf8")) as Record<string, unknown>;
 }
 
-/** Measures one part after the other, prints each figure, and returns them all. */
+/** Runs the parts of a benchmark in sequence, prints each measurement, and returns them all. */
 export async function measureParts(parts: readonly (() => Promise<object>)[]): Promise<object> {
   const measurements: Record<string, unknown> = {};
   for (const part of parts) {

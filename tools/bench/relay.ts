@@ -9,8 +9,9 @@ import { percentile } from "../../devnet/traffic/observer";
 import { record } from "./record";
 
 /**
- * Measures messages per second and latency end to end: two node processes, four relayer processes, their databases, 450
- * ms blocks. Throughput counts from the first send to the acknowledgement of the last message on its source.
+ * Measures the end-to-end throughput and latency of cross-chain messages. It runs two chain nodes with 450 ms blocks,
+ * and four relayer processes with their databases. Throughput is timed from the first send until the last message is
+ * acknowledged on the source chain.
  */
 const MESSAGES = 2_000;
 const LOADS = 3;
@@ -49,8 +50,8 @@ interface Load {
 }
 
 /**
- * Sends all messages as fast as the source chain takes them; then checks on the target that each was executed once and
- * in order.
+ * Sends all messages as fast as the source chain accepts them, and then checks on the target chain that each was
+ * executed once and in order.
  */
 async function measureLoad(network: LocalNetwork, recipient: string): Promise<Load> {
   const { home, remote } = network;
@@ -98,7 +99,7 @@ interface Latency {
   readonly samples: number;
   /** Milliseconds from finality on the source to the observed delivery on the target. */
   readonly beyondFinalityMs: { readonly p50: number; readonly p95: number };
-  /** The same less one block interval of the target. */
+  /** `beyondFinalityMs` minus one block interval of the target chain. */
   readonly beyondFinalityAndInclusionMs: { readonly p50: number; readonly p95: number };
 }
 

@@ -27,20 +27,21 @@ import { forcingAt, watch } from "../../sdk/site/watch";
 import { record } from "./record";
 
 /**
- * Plays free tables of tic-tac-toe at once through a site's web process, by the pages' code: lobby, push and moves.
- * Players, site, four relayers and two chains share this machine. Each ten players have a loopback address of their
- * own, as Linux allows. An argument gives another number of tables, and then nothing is written.
+ * Plays many simultaneous tic-tac-toe games without wagers through a site's web server. It uses the web app's own code
+ * for matchmaking, push updates and moves. The players, the site, four relayers and two chains all run on this machine.
+ * Every ten players share a separate loopback IP address, which Linux supports. An optional argument sets the number of
+ * tables, in which case the results are not saved.
  */
 const TABLES = Number(process.argv[2] ?? 1_000);
 const MOVE_MS = 5_000;
-/** A draw, which has all nine moves. */
+/** The moves of a drawn game, which fills all nine cells. */
 const CELLS = [4, 0, 8, 2, 1, 7, 3, 5, 6];
-/** Tables that are set up at a time. */
+/** Number of tables that are set up concurrently. */
 const AT_ONCE = 8;
 const PLAYERS_PER_IP = 10;
-/** Time for which a move is waited for, until it counts as lost. */
+/** How long to wait for a move before counting it as lost. */
 const LOST_MS = 30_000;
-/** All players share one thread, which signing in JavaScript would fill. */
+/** Native signing. All players share one thread, which signing in JavaScript would saturate. */
 const SIGNATURES = nodeSignatures();
 
 /** A player with its own count of HTTP requests. */
@@ -49,7 +50,7 @@ class Player {
   readonly server: Server;
   player!: PlayerAccount;
   table!: Table;
-  /** Called with each view. */
+  /** Called whenever the player's view of the table changes. */
   onView: (view: TableView) => void = () => undefined;
 
   constructor(origin: string, agent: Agent, localAddress: string) {
@@ -71,7 +72,10 @@ class Player {
     this.requests = 0;
   }
 
-  /** Sits down. Its `ended` resolves once the table is paid. */
+  /**
+   * Finds a table and waits for the game to start. The returned `ended` promise resolves when the table has been paid
+   * out.
+   */
   async sit(network: ReadyNetwork, rules: Rules, ticket: MatchmakingTicket, signal: AbortSignal) {
     const { server, player } = this;
     const session = await findTable({ server, player, ticket, signal });
@@ -91,7 +95,7 @@ class Player {
     return { ended };
   }
 
-  /** Resolves to true once a view fits; to false if none does in time. */
+  /** Resolves to true when a view of the table satisfies `fits`, or to false on timeout. */
   sees(fits: (view: TableView) => boolean): Promise<boolean> {
     return new Promise((done) => {
       const timer = setTimeout(done, LOST_MS, false);
@@ -105,7 +109,10 @@ class Player {
   }
 }
 
-/** Plays a game from a time on; returns the milliseconds of each move until the opponent had it, or Infinity. */
+/**
+ * Plays one game, starting at the time `from`. Returns how many milliseconds each move took to reach the opponent, or
+ * Infinity for a lost move.
+ */
 async function play(pair: readonly Player[], from: number): Promise<number[]> {
   const times: number[] = [];
   const seats = pair.toSorted((a, b) => (a.table.view.seat ?? 0) - (b.table.view.seat ?? 0));
@@ -134,7 +141,7 @@ async function inTurns(what: string, work: (table: number) => Promise<unknown>):
   await Promise.all(Array.from({ length: AT_ONCE }, worker));
 }
 
-/** Microseconds of the work clock that the posted batches have taken. */
+/** Returns how much of the batch rate limit the posted batches have consumed, in microseconds. */
 async function chargedMicrosOf({ network }: Playground, server: Server): Promise<number> {
   const { gas } = await network.home.deployment.rollup!.rollup.rateLimitState();
   let micros = Number(gas / WORK_RATES.gasPerMicro);
@@ -158,7 +165,7 @@ async function measure(local: Playground) {
   ];
   const [network, game] = [await networkOf(server), await ask<GameWithRules>(server, "/games/tic-tac-toe")];
   const rules = await rulesOfCode(game.code, game.callGas);
-  // Setting up all tables takes longer than a fast table's turn.
+  // Use long time limits, because setting up all tables takes longer than a fast table allows for one move.
   const settings = {
     ...(tablesOffered(game, 2, { max: 0n, fast: 0n })[0] as MatchmakingTicket),
     moveSeconds: 1_800,

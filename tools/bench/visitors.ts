@@ -11,12 +11,13 @@ import { RelayLink } from "../../sdk/nostr/relayLink";
 import { startTestRelay, startWebBefore } from "../../test/support/scenes/nostrScene";
 import { record } from "./record";
 
-// `npm run bench -- visitors`: the CPU of the relay, and of the web process before it, while a crowd walks on one spot.
+// `npm run bench -- visitors` measures the CPU use of the Nostr relay, and of the web server in front of it, while a
+// crowd of visitors walks around in one place.
 
 const [VISITORS, WARM_MS, WALK_MS, STAND_MS] = [200, 3_000, 10_000, 2_000];
 const MAX_CORES = 0.5;
 
-/** Runs a server, and answers each message with its CPU time in milliseconds. */
+/** Runs a server, and responds to each message from the parent process with its CPU time in milliseconds. */
 async function serve(folder: string, relay: string | undefined): Promise<void> {
   const { origin } = await (relay === undefined
     ? startTestRelay(folder, { connectionsPerIp: VISITORS })
@@ -51,7 +52,7 @@ async function main(): Promise<void> {
     const perVisitor = { framesPerSecond: each(got.frames - frames), bytesPerSecond: each(got.bytes - bytes) };
     return { relayCores: cores(0), webCores: cores(1), perVisitor };
   };
-  // Each walks its own circle within ten metres, and by its own timer.
+  // Each visitor walks in its own circle, with a radius of up to ten metres, on its own timer.
   const walks = links.map((link, at) =>
     setInterval(() => {
       const [radius, angle] = [1 + (at % 10), at + performance.now() / (1_000 + 10 * at)];

@@ -10,7 +10,10 @@ interface Manifest {
   readonly license: string;
 }
 
-/** Returns the notices that must accompany a bundle of `files`: the project's licence, and that of each package among them. */
+/**
+ * Returns the licence notices that must accompany a bundle of `files`: the project's own, and one for each package that
+ * the files belong to.
+ */
 export function licencesOf(files: Iterable<string>): string {
   const folders = new Set([...files].flatMap((file) => PACKAGE.exec(file.replaceAll("\\", "/"))?.[0] ?? []));
   const notices = [...new Set([...folders].map(noticeOf))].sort();

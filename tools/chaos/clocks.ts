@@ -1,10 +1,10 @@
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** File with the offset of a process's wall clock, in milliseconds. */
+/** Name of the file that holds the offset of a process's wall clock, in milliseconds. */
 const FILE = "clock-step";
 
-/** Steps the wall clock of a folder's process, which must have loaded `steppedClock.ts`. */
+/** Sets the wall clock offset of the process that uses `directory`. The process must have loaded `steppedClock.ts`. */
 export function stepClock(directory: string, byMs: number): void {
   const path = join(directory, FILE);
   writeFileSync(`${path}.new`, `${byMs}`);

@@ -7,25 +7,31 @@ interface Place {
   readonly chain: string;
 }
 
-/** A disturbance of some processes' endpoints, with the faults of each endpoint. */
+/**
+ * Faults injected into a group of RPC endpoints. `isAt` selects the affected processes and chains, and `faults` lists
+ * the faults for each of their endpoints.
+ */
 interface Misbehaviour {
   readonly isAt: (place: Place) => boolean;
   readonly faults: readonly (readonly Fault[])[];
 }
 
-/** Endpoints for each process and chain, as proxies of the chain's one node. */
+/**
+ * Gives each process its own RPC endpoints for each chain. Every endpoint is a fault-injecting proxy in front of the
+ * chain's single node.
+ */
 export class Endpoints {
   private readonly made = new Map<Place, readonly FaultyEndpoint[]>();
   private readonly present = new Set<Misbehaviour>();
 
-  /** Creates a process's endpoints of a chain; returns their URLs. */
+  /** Creates the RPC endpoints that a process uses for a chain, and returns their URLs. */
   async make(process: string, chain: { readonly name: string; readonly node: LocalNode }): Promise<readonly string[]> {
     const made = await Promise.all(Array.from({ length: ENDPOINTS }, () => FaultyEndpoint.before(chain.node.url)));
     this.made.set({ process, chain: chain.name }, made);
     return made.map(({ url }) => url);
   }
 
-  /** Makes a process's endpoints of some chains misbehave; the returned function ends that. */
+  /** Injects faults into a process's RPC endpoints for the given chains. Returns a function that removes the faults. */
   disturb(process: string, chains: readonly ChainName[], faults: Misbehaviour["faults"]): () => void {
     return this.begin({
       isAt: (place) => place.process === process && chains.some((one) => one === place.chain),
@@ -33,7 +39,7 @@ export class Endpoints {
     });
   }
 
-  /** Makes all endpoints of a chain misbehave; the returned function ends that. */
+  /** Injects a fault into all RPC endpoints of a chain. Returns a function that removes the fault. */
   disturbAll(chain: ChainName, fault: Fault): () => void {
     const faults = Array.from({ length: ENDPOINTS }, () => [fault]);
     return this.begin({ isAt: (place) => place.chain === chain, faults });
@@ -55,7 +61,7 @@ export class Endpoints {
     }
   }
 
-  /** Total number of requests. */
+  /** Total number of requests that all endpoints have received. */
   get calls(): number {
     let sum = 0;
     for (const endpoints of this.made.values()) {

@@ -24,7 +24,7 @@ interface Gamer {
 }
 
 const PLAYERS = 6;
-/** A game of tic-tac-toe, which the first player wins with the upper row. */
+/** The moves of a tic-tac-toe game in which the first player wins by completing the top row. */
 const MOVES: readonly (readonly [player: 0 | 1, cell: number])[] = [
   [0, 0],
   [1, 3],
@@ -33,7 +33,10 @@ const MOVES: readonly (readonly [player: 0 | 1, cell: number])[] = [
   [0, 2],
 ];
 const TERMS = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
-/** Longer than any outage: a table that is executed again after its end would break a receipt. */
+/**
+ * Time allowed for a table's game to start. It must be longer than any outage, because re-executing a table's
+ * transactions after this deadline would contradict a receipt that was already issued.
+ */
 const START_SECONDS = 3_600;
 const FUNDS = parseEther("5");
 const STAKE = parseEther("0.001");
@@ -41,27 +44,29 @@ const TOP_UP = parseEther("0.01");
 const LARGEST_PAYMENT = 1_000;
 const PAYMENT_UNIT = parseEther("0.000001");
 const EXIT = parseEther("0.002");
-/** An exit for the sponsor to advance. Its fee covers the gas at any price that the sponsor pays. */
+/**
+ * A fast withdrawal for the sponsor to fill. Its fee covers the gas at any price that the sponsor is willing to pay.
+ */
 const OFFERED = { amount: parseEther("0.05"), fee: parseEther("0.04") };
 const PACE_MS = 350;
 const POLL_MS = 250;
 const QUIET_MS = 700;
 const START_MS = 120_000;
 
-/** Players on layer 2 that keep paying, playing, depositing and withdrawing. */
+/** Simulated L2 players that continuously transfer funds, play games, deposit and withdraw. */
 export class Gamers {
-  /** Number of refusals by code. */
+  /** Number of failed actions, by error code. */
   readonly rejections = new Map<string, number>();
-  /** Transactions without an answer, which may have been taken or not. */
+  /** Hashes of transactions that got no response, so the sequencer may or may not have accepted them. */
   readonly pending = new Set<string>();
-  /** Leaves of acknowledged exits. */
+  /** Leaf indices of the withdrawals that the sequencer accepted and that are not claimed yet. */
   readonly exits: number[] = [];
-  /** False: they withdraw no more. */
+  /** Set to false to stop the players from starting new withdrawals. */
   withdraws = true;
-  /** Acknowledged exits that are left to the sponsor, each for a new receiver. */
+  /** Accepted fast withdrawals that are left for the sponsor to fill. Each one pays a new receiver address. */
   readonly offered: Exit[] = [];
   private players: readonly Gamer[] = [];
-  /** Tic-tac-toe in BNB. */
+  /** The tic-tac-toe game that is played for BNB. */
   game!: GameTerms;
   private readonly client: RollupClient;
   private readonly api: SequencerApi;
@@ -78,7 +83,7 @@ export class Gamers {
     this.api = new SequencerApi(sequencer, fetch);
   }
 
-  /** Deposits for all players; resolves when they can play. */
+  /** Creates the players and deposits funds for them. Resolves when all of them have an L2 balance and can play. */
   static async start(
     network: ChaosNetwork,
     journal: Journal,
@@ -163,7 +168,7 @@ export class Gamers {
     else this.exits.push(exit.index);
   }
 
-  /** Returns the number of payments that an exit's receiver got, once the vault has paid the exit; 0 before. */
+  /** Returns how many times a withdrawal's receiver was paid, or 0 if the vault has not paid out the withdrawal yet. */
   async timesPaid(exit: Exit): Promise<number> {
     const { payer, claimed } = await this.client.fillOf(exit);
     const due = payer === undefined ? exit.amount : exit.amount - exit.fee;
@@ -191,7 +196,10 @@ export class Gamers {
     await this.payer.send({ to: await contracts.vault.getAddress(), data, value }, signal);
   }
 
-  /** Continues with new account clients: it does not matter here which of the undone payments are still executed. */
+  /**
+   * Replaces every player's account client after a nonce rollback. For this test, it does not matter which of the
+   * rolled-back payments are still executed.
+   */
   private goOn(): void {
     for (const player of this.players) {
       player.account = new L2Account(this.api, player.account.index, player.signer);
@@ -204,7 +212,9 @@ export class Gamers {
     return receipt;
   }
 
-  /** Counts an error, and remembers a transaction without an answer for `clearUp`. */
+  /**
+   * Counts an error by its code. If the transaction got no response, saves its hash so that `clearUp` can look it up.
+   */
   private async rejected(error: unknown, signal: AbortSignal): Promise<void> {
     const code = error instanceof SdkError ? String(error.context?.error ?? error.code) : "LAYER_1";
     this.rejections.set(code, (this.rejections.get(code) ?? 0) + 1);
@@ -214,7 +224,10 @@ export class Gamers {
     await delay(QUIET_MS, undefined, { signal }).catch(() => undefined);
   }
 
-  /** Looks up the transactions without an answer; those that were taken count as acknowledged. */
+  /**
+   * Looks up the transactions that got no response, and adds those that the sequencer accepted to the journal.
+   * @returns The number of those transactions that were accepted.
+   */
   async clearUp(): Promise<number> {
     let taken = 0;
     for (const hash of this.pending) {
@@ -227,7 +240,7 @@ export class Gamers {
     return taken;
   }
 
-  /** Claims the exits of final batches; returns the number of remaining ones. */
+  /** Claims the withdrawals that are in final batches, and returns the number of withdrawals that remain unclaimed. */
   async claimExits(signal: AbortSignal): Promise<number> {
     for (const leaf of [...this.exits]) {
       const proven = (await this.client.isClaimed(leaf)) ? "claimed" : await this.api.proof(leaf, "final");

@@ -9,7 +9,10 @@ import { GATEWAY } from "../../protocol/abi/gateway";
 import type { Script } from "../../test/support/endpoints/faultyEndpoint";
 import type { LocalNode } from "../../devnet/nodes/nodes";
 
-/** Number of invented blocks: the final block, the one voted for, and the one that carries the votes. */
+/**
+ * Number of fabricated blocks: the finalized block, the block that validators voted for, and the block that contains
+ * those votes.
+ */
 const INVENTED = 3;
 const NOBODY = "0x000000000000000000000000000000000000dEaD";
 const LAST_LOG = "0xffff";
@@ -20,19 +23,19 @@ const LATEST_TAGS: readonly unknown[] = ["latest", "pending"];
 type Proof = Awaited<ReturnType<typeof getMerkleStateProof>>;
 
 /**
- * Invents the latest blocks of a chain, in which its gateway has sent one more message. Headers, state and logs are
- * consistent, so a relayer that trusts endpoints would accept them. Only the validators' votes for these blocks are
- * missing.
+ * Fabricates the latest blocks of a chain so that its gateway appears to have sent one extra message. The block
+ * headers, state and logs are consistent, so a relayer that trusts its RPC endpoints would accept them. Only the
+ * validators' votes for these blocks are missing.
  */
 export class Invention {
   private constructor(
-    /** Headers in ascending order. */
+    /** The fabricated block headers, in ascending order. */
     private readonly headers: readonly RpcHeader[],
     private readonly state: MerkleStateManager,
     private readonly log: Readonly<Record<string, unknown>>,
   ) {}
 
-  /** Returns the answers of all endpoints that take part in the lie. */
+  /** Returns the script that every colluding RPC endpoint uses to respond with the fabricated blocks. */
   static async script(node: LocalNode, lane: LaneEnds): Promise<Script> {
     const head = Number(await node.rpc<string>("eth_blockNumber"));
     const first = head - INVENTED + 1;
@@ -150,7 +153,10 @@ async function stateWithMessage(
   return { state, message };
 }
 
-/** Replaces hashes of earlier blocks in a header, and in its votes, by their invented ones. */
+/**
+ * Returns a block header's `parentHash` and `extraData` (which contains the votes), with the hashes of earlier blocks
+ * replaced by the hashes of their fabricated versions.
+ */
 function withHashes({ parentHash, extraData }: RpcHeader, renamed: ReadonlyMap<string, string>): RpcHeader {
   let votes = String(extraData);
   for (const [hash, forged] of renamed) votes = votes.replace(hash.slice(2), forged.slice(2));

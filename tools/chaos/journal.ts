@@ -1,9 +1,11 @@
 import { appendFileSync } from "node:fs";
 import type { Receipt } from "../../sdk/layer2/sequencerApi";
 
-/** File with all receipts that players received, to check that the sequencer keeps its promises. */
+/**
+ * Appends every receipt that players get to a file, so that the audit can check that the sequencer honors its receipts.
+ */
 export class Journal {
-  /** Hashes of the transactions. */
+  /** Hashes of the transactions for which the sequencer issued a receipt. */
   readonly acknowledged: string[] = [];
 
   constructor(private readonly path: string) {}

@@ -11,7 +11,7 @@ export async function laneBetween(source: LocalChain, target: LocalChain): Promi
   };
 }
 
-/** Reads all events of a lane's source in order, from its node alone. */
+/** Reads all of a lane's events from its source gateway, in order. It queries the source chain's node directly. */
 export async function laneHistory(source: LocalChain, lane: LaneEnds): Promise<readonly LaneEvent[]> {
   const [topics] = LANE_TOPICS;
   const logs = await source.provider.getLogs({ address: lane.sourceGateway, topics: [[...topics]], fromBlock: 0 });

@@ -14,20 +14,26 @@ import { SERVICES, servicesOf } from "../../services/supervisor/services";
 import { loadSiteConfig, urlOf, type SiteConfig } from "../../services/supervisor/siteConfig";
 import type { Tokens } from "./actors/messenger";
 
-/** A local network with a site. Each service runs alone, so that it has its own endpoints, log and restarts. */
+/**
+ * A local network that includes a site. Each service runs in its own process, so it has its own RPC endpoints and log,
+ * and can be restarted independently.
+ */
 export interface ChaosNetwork extends LocalNetwork {
   readonly sequencer: RelayerProcess;
-  /** All services, also the sequencer. */
+  /** All services of the site, including the sequencer. */
   readonly services: readonly RelayerProcess[];
   readonly site: SiteConfig;
-  /** URL of the web process. */
+  /** URL of the web server. */
   readonly origin: string;
   readonly tokens: Tokens;
 }
 
 type Options = LocalNetworkOptions & { readonly sitePort: number };
 
-/** Starts chains, relayers and a site; resolves when all answer. After a failure they end with this process. */
+/**
+ * Starts the chains, the relayers and a site, and resolves when all of them respond. If startup fails, anything that
+ * was already started stops when this process exits.
+ */
 export async function startChaosNetwork(given: LocalNetworkOptions, signal: AbortSignal): Promise<ChaosNetwork> {
   const options = { ...given, sitePort: await freePort() };
   const deployed = await deployLocalNetwork(options);
@@ -46,7 +52,10 @@ export async function startChaosNetwork(given: LocalNetworkOptions, signal: Abor
   };
 }
 
-/** Its file has chains, keys, ports and a proxy; every limit and time is the default of a public site. */
+/**
+ * Starts each service of the site in its own process. The configuration sets only chains, keys, ports and a proxy, so
+ * all limits and timings are the defaults for a public site.
+ */
 async function startSite(deployed: LocalChains, options: Options, signal: AbortSignal) {
   const { directory, preload, onProgress } = options;
   const parts: Record<string, object> = { web: { proxies: ["127.0.0.1"] } };

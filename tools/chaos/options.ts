@@ -1,9 +1,9 @@
 import { randomInt } from "node:crypto";
 import { parseArgs } from "node:util";
 
-/** Options of a run. */
+/** Command-line options of a chaos test run. */
 export interface ChaosOptions {
-  /** Duration of the disturbances. */
+  /** How long to inject faults, in minutes. */
   readonly minutes: number;
   /** Seed of all random choices. */
   readonly seed: number;
@@ -13,7 +13,10 @@ const DEFAULT_MINUTES = 2;
 const MAX_MINUTES = 24 * 60;
 const SEEDS = 2 ** 32;
 
-/** Reads `--minutes` and `--seed`; throws for a value out of range, and for any other argument. */
+/**
+ * Parses `--minutes` and `--seed`.
+ * @throws If a value is out of range, or if any other argument is given.
+ */
 export function readOptions(args: readonly string[]): ChaosOptions {
   const { values } = parseArgs({ args: [...args], options: { minutes: { type: "string" }, seed: { type: "string" } } });
   const given = (name: keyof ChaosOptions): number | undefined => {

@@ -1,3 +1,3 @@
-// Loaded by each thread of each relayer, before its program.
+// Every thread of every relayer loads this file before it runs its own code.
 import "../../test/support/layer2/threadFaults";
 import "./steppedClock";

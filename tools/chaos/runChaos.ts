@@ -30,9 +30,9 @@ import { Stranger } from "./actors/stranger";
 import { Supervisor } from "./supervisor";
 
 /**
- * Entry point of `npm run chaos`: two chains, four relayers, a site and traffic, disturbed by killed processes,
- * lying endpoints and reorgs. Afterwards all work is settled, and both chains are audited. `--minutes` sets the
- * duration, `--seed` repeats a run.
+ * Entry point of `npm run chaos`. It starts two chains, four relayers and a site, and generates traffic while it kills
+ * processes, injects false RPC responses and causes reorgs. It then waits for all pending work to settle and audits
+ * both chains. `--minutes` sets the duration, and `--seed` reproduces an earlier run.
  */
 const DIRECTORY = resolve(__dirname, "../../.data/chaos");
 const OPERATORS = 4;
@@ -53,7 +53,7 @@ const PAYER = 18;
 const RECLAIMER = 19;
 
 async function main(signal: AbortSignal): Promise<void> {
-  // The endpoints of all processes run here.
+  // Use the fast hash implementation, because the RPC proxies of all processes run in this process.
   await useFastKeccak();
   const options = readOptions(process.argv.slice(2));
   const { minutes, seed } = options;
@@ -135,7 +135,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     const admitting = forger.admit(disturbing);
     const quiet = new AbortController();
     const busy = AbortSignal.any([traffic, quiet.signal]);
-    // Every player waits on it.
+    // Every simulated player listens to this signal, so remove the listener limit.
     setMaxListeners(0, busy);
     const talking = Promise.all([
       messenger.run(busy),
@@ -145,7 +145,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
       duelists.run(busy, traffic),
     ]);
     const telling = tell({ network, messenger, journal, disturber, forger }, traffic);
-    // Later exits would only be waited for, until their challenge window ends.
+    // Stop withdrawing halfway through. Later withdrawals would only make the run wait for their challenge window.
     setTimeout(() => (gamers.withdraws = false), (minutes * MINUTE_MS) / 2).unref();
     await disturber.run(schedule, minutes * MINUTE_MS, signal);
     say("disturbances ended; waiting until everything is settled");

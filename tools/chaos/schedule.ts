@@ -4,14 +4,17 @@ import type { Fault } from "../../test/support/endpoints/faultyEndpoint";
 export type ChainName = "home" | "remote";
 
 /**
- * A planned fault of an endpoint. `invention`: it reports a message that was never sent, in agreement with other such
- * endpoints.
+ * A fault to inject into an RPC endpoint. With `invention`, the endpoint reports a message that was never sent, and all
+ * endpoints with this fault report the same message.
  */
 export type PlannedFault = Fault | { readonly kind: "invention" };
 
-/** A single disturbance. */
+/** A single fault that the chaos test injects. */
 export type Disturbance =
-  /** Kills a process and restarts it; `early`: even before it is ready after the last restart. */
+  /**
+   * Kills a process and restarts it. If `early` is true, the process is killed even if it is not yet ready after its
+   * previous restart.
+   */
   | { readonly kind: "kill"; readonly victim: string; readonly downMs: number; readonly early: boolean }
   /** Kills the sequencer for longer than a turn of a fast table. */
   | { readonly kind: "outage"; readonly victim: string; readonly downMs: number }
@@ -51,33 +54,36 @@ export type Disturbance =
   | { readonly kind: "invalidBatch" };
 
 export interface Planned {
-  /** Milliseconds from the start of the disturbances. */
+  /** When to inject the fault, in milliseconds since fault injection began. */
   readonly atMs: number;
   readonly disturbance: Disturbance;
 }
 
-/** The processes that can be disturbed. */
+/** Names of the processes that faults can be injected into. */
 export interface Cast {
   readonly relayers: readonly string[];
   readonly sequencer: string;
-  /** The other services of the site. */
+  /** The site's services other than the sequencer. */
   readonly services: readonly string[];
 }
 
-/** Endpoints per process and chain; two of them are a quorum. */
+/** Number of RPC endpoints that each process has for each chain. Any two of them form a quorum. */
 export const ENDPOINTS = 3;
 const SLOWEST_MS = 3_000;
-/** Earliest time of a false batch: its poster must be admitted first. */
+/** Earliest time at which an invalid batch is posted. The delay lets the attacker be admitted as a poster first. */
 const FIRST_INVALID_BATCH_MS = 100_000;
 const FIRST_FULL_LANES_MS = 20_000;
 const FIRST_OUTAGE_MS = 15_000;
 const FIRST_FLOOD_MS = 40_000;
 const LONGEST_LAG = 4;
 export const MAX_UNDONE = 4;
-/** Longest delay of a receipt in blocks, which are seconds: longer than a sender waits before it checks its nonce. */
+/**
+ * Maximum delay of a receipt, in one-second blocks. This is longer than the transaction manager waits before it checks
+ * its nonce.
+ */
 const LATEST_RECEIPT = 25;
 const HOUR_MS = 3_600_000;
-/** Highest tip of a price spike, below a relayer's limit. */
+/** Upper bound of the minimum tip that a `highMinTip` fault sets, in gwei. It is below a relayer's fee limit. */
 const MAX_GWEI = 60;
 
 const FAULTS: readonly ((random: Random) => Fault)[] = [
@@ -108,17 +114,17 @@ const LOW_PRICE: readonly Fault[] = ["eth_gasPrice", "eth_maxPriorityFeePerGas"]
   result: "0x1",
 }));
 
-/** Refusals as providers give them, by a status alone or with a message. */
+/** Rejections in the forms that RPC providers use: an HTTP status alone, or with an error message. */
 const REJECTIONS: readonly Fault[] = [
   { kind: "status", status: 429, body: "Too Many Requests" },
   { kind: "status", status: 500 },
   { kind: "error", code: -32_005, message: "limit exceeded" },
 ];
 
-/** Refused methods; undefined for all. */
+/** The RPC method that a `reject` fault applies to. `undefined` means all methods. */
 const REJECTED_METHODS = [undefined, "eth_getLogs", "eth_sendRawTransaction"] as const;
 
-/** Faults of conspiring endpoints. */
+/** Combinations of faults that colluding RPC endpoints apply together. */
 const CONSPIRACIES: readonly (readonly PlannedFault[])[] = [
   [{ kind: "invention" }],
   [{ kind: "invention" }],
@@ -133,8 +139,8 @@ const CONSPIRACIES: readonly (readonly PlannedFault[])[] = [
 ];
 
 /**
- * A kind of disturbance drawn at an even pace. Each track has its own random generator, so that a new kind does not
- * change the others.
+ * One kind of fault that is injected repeatedly, at random intervals within `everyMs`. Each track has its own random
+ * generator, so adding a track does not change the schedules of the others.
  */
 interface Track {
   readonly everyMs: readonly [min: number, max: number];
@@ -235,12 +241,17 @@ function chainTracks(): readonly Track[] {
   ];
 }
 
-/** Processes that read the home chain, and those among them that do more. */
+/**
+ * The processes that read the home chain (`all`), and the subsets that also read the remote chain (`ofBothChains`) or
+ * verify the home chain's validator votes (`checkingVotes`).
+ */
 type Readers = Readonly<Record<"all" | "ofBothChains" | "checkingVotes", readonly string[]>>;
 
 function endpointTracks({ all, ofBothChains, checkingVotes }: Readers): readonly Track[] {
   const chains = [["home"], ["remote"]] as const;
-  /** Draws a process, and one of the sets of chains if it reads both. */
+  /**
+   * Picks a random process and its affected chains: one of `sets` if it reads both chains, otherwise the home chain.
+   */
   const placed = (random: Random, sets: readonly (readonly ChainName[])[] = chains, among = all) => {
     const victim = random.pick(among);
     return { victim, chains: ofBothChains.includes(victim) ? random.pick(sets) : chains[0] };
@@ -330,7 +341,7 @@ function endpointTracks({ all, ofBothChains, checkingVotes }: Readers): readonly
   ];
 }
 
-/** Returns all disturbances of a run, determined by the seed. */
+/** Returns all faults of a run in chronological order. The same seed always produces the same schedule. */
 export function scheduleOf(seed: number, lengthMs: number, cast: Cast): readonly Planned[] {
   const planned = tracksOf(cast).flatMap(({ everyMs: [min, max], fromMs, draw }, track) => {
     const random = new Random(seed + track);
@@ -343,7 +354,7 @@ export function scheduleOf(seed: number, lengthMs: number, cast: Cast): readonly
   return planned.sort((one, other) => one.atMs - other.atMs);
 }
 
-/** Names a disturbance in one or two words, for the output. */
+/** Returns a short label for a fault, for use in the progress output. */
 export function nameOf(disturbance: Disturbance): string {
   switch (disturbance.kind) {
     case "kill":

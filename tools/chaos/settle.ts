@@ -5,13 +5,16 @@ import type { Gamers } from "./gamers";
 import type { Messenger } from "./actors/messenger";
 import type { Promises } from "./site/promises";
 
-/** Time limit for settling: a challenge window of layer 2, and the backlog after it. */
+/** Time limit for all pending work to settle. It covers one L2 challenge window and the backlog that follows it. */
 const TIMEOUT_MS = 900_000;
 const POLL_MS = 3_000;
-/** Time until the last blocks are final. */
+/** Time to wait for the most recent blocks to become final. */
 const FINAL_MS = 10_000;
 
-/** Waits until all messages, exits, transactions and promises are settled; after the time limit, returns the unsettled ones. */
+/**
+ * Waits until all messages, withdrawals, L2 transactions and service guarantees are settled.
+ * @returns An empty list on success, or a description of everything still unsettled when the time limit expires.
+ */
 export async function settle(
   {
     network,

@@ -1,9 +1,12 @@
 import { clockStep } from "./clocks";
 
-/** Interval at which the offset is read. */
+/** Interval at which the clock offset is reloaded from its file. */
 const POLL_MS = 100;
 
-/** Returns a `Date` with the offset from the process's folder; the monotonic clock is unchanged. */
+/**
+ * Returns a `Date` constructor that is shifted by the clock offset stored in `directory`. The monotonic clock is not
+ * affected.
+ */
 function steppedDate(RealDate: DateConstructor, directory: string): DateConstructor {
   let step = 0;
   let pollAt = 0;

@@ -2,19 +2,22 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { RelayerProcess } from "../../devnet/relayerProcess";
 
 const POLL_MS = 500;
-/** Delay before a restart, as in service managers. */
+/** Delay before a process is restarted, similar to the delay that a service manager applies. */
 const RESTART_MS = 2_000;
 
-/** Restarts processes that end, and records unexpected ends. */
+/** Restarts processes that have exited, and records every unexpected exit. */
 export class Supervisor {
-  /** Names of the processes that ended unexpectedly. */
+  /** Names of the processes that exited unexpectedly. */
   readonly deaths: string[] = [];
-  /** Processes being killed or started. */
+  /** Names of the processes that are currently being killed or started. */
   private readonly busy = new Set<string>();
 
   constructor(readonly processes: readonly RelayerProcess[]) {}
 
-  /** Runs an action on a process unless it is busy; returns false if it is. */
+  /**
+   * Runs an action with exclusive access to a process. Returns false without running it if the process is unknown or
+   * busy with another action.
+   */
   async alone(name: string, action: (process: RelayerProcess) => Promise<void>): Promise<boolean> {
     const process = this.processes.find((one) => one.name === name);
     if (process === undefined || this.busy.has(name)) return false;
@@ -27,7 +30,10 @@ export class Supervisor {
     return true;
   }
 
-  /** Starts a process; if it ends at once, that is recorded like any other end. */
+  /**
+   * Starts a process and ignores startup errors. If the process exits immediately, `watch` records that like any other
+   * exit.
+   */
   async start(process: RelayerProcess): Promise<void> {
     await process.start().catch(() => undefined);
   }
@@ -42,7 +48,10 @@ export class Supervisor {
     }
   }
 
-  /** Waits until all processes run; throws after `withinMs`. */
+  /**
+   * Waits until all processes are running.
+   * @throws If that takes longer than `withinMs`.
+   */
   async allRun(withinMs: number): Promise<void> {
     const deadline = performance.now() + withinMs;
     for (;;) {

@@ -8,11 +8,14 @@ import {
 import { subtask, task } from "hardhat/config";
 import type { CompilationJob, CompilerInput, CompilerOutput } from "hardhat/types";
 
-/** Hardhat's own jobs can be merged; its types do not say so. */
+/** Hardhat's compilation jobs have a `merge` method that its type definitions omit. */
 type MergeableJob = CompilationJob & { merge(job: CompilationJob): MergeableJob };
 
 const CODE = ["object", "sourceMap", "linkReferences"];
-/** Outputs for artifacts, snapshots and stack traces. The compiler takes a third of its time to write the rest. */
+/**
+ * The compiler outputs needed for artifacts, snapshots and stack traces. Generating the other outputs would take a
+ * third of the compile time.
+ */
 const ARTIFACT_OUTPUTS = [
   "abi",
   "metadata",
@@ -22,10 +25,16 @@ const ARTIFACT_OUTPUTS = [
   ...[...CODE, "immutableReferences"].map((part) => `evm.deployedBytecode.${part}`),
 ];
 
-/** Below so many sources one compiler is faster than two that read the same imports. */
+/**
+ * Minimum number of sources for which compilation is split. With fewer, one compiler is faster than two that both parse
+ * the same imports.
+ */
 const WORTH_SPLITTING = 40;
 
-/** Asks for code only where it becomes an artifact: a job also has all that its sources import. */
+/**
+ * Requests bytecode only for the sources that produce artifacts. A job also contains every file that those sources
+ * import, and these need no bytecode.
+ */
 subtask(
   TASK_COMPILE_SOLIDITY_GET_COMPILER_INPUT,
   async ({ compilationJob }: { compilationJob: CompilationJob }, _hre, runSuper): Promise<CompilerInput> => {
@@ -39,7 +48,10 @@ subtask(
   },
 );
 
-/** Hardhat's chain stops at a contract of a syntax tree without code: one whose code was not asked for gets none, as an interface has. */
+/**
+ * Fills in empty bytecode, like that of an interface, for contracts whose bytecode was not requested. Hardhat Network
+ * fails on a contract that appears in an AST but has no bytecode fields.
+ */
 subtask(TASK_COMPILE_SOLIDITY_COMPILE_SOLC, async (args: object, _hre, runSuper): Promise<unknown> => {
   const result = (await runSuper(args)) as { readonly output: CompilerOutput };
   const none = { object: "", opcodes: "", sourceMap: "", linkReferences: {} };
@@ -50,7 +62,10 @@ subtask(TASK_COMPILE_SOLIDITY_COMPILE_SOLC, async (args: object, _hre, runSuper)
   return result;
 });
 
-/** One job for each kind of settings, and the largest one split, so that each core has a compiler to run. */
+/**
+ * Merges the compilation jobs into one job per set of compiler settings. Large groups are split instead, so that every
+ * CPU core runs a compiler.
+ */
 subtask(
   TASK_COMPILE_SOLIDITY_MERGE_COMPILATION_JOBS,
   async ({ compilationJobs }: { compilationJobs: readonly CompilationJob[] }): Promise<CompilationJob[]> => {
@@ -73,7 +88,10 @@ function merge(jobs: readonly CompilationJob[]): CompilationJob {
   return jobs.reduce((merged, job) => (merged as MergeableJob).merge(job));
 }
 
-/** Parts of about the same weight: the heaviest job first, each to the lightest part. */
+/**
+ * Splits jobs into `count` groups of similar weight. Starting with the heaviest job, it assigns each job to the group
+ * that is currently lightest.
+ */
 function split(jobs: readonly CompilationJob[], count: number): readonly (readonly CompilationJob[])[] {
   const parts = Array.from({ length: count }, () => ({ weight: 0, jobs: [] as CompilationJob[] }));
   const weighed = jobs.map((job) => ({ job, weight: weightOf(job) })).sort((a, b) => b.weight - a.weight);
@@ -85,7 +103,10 @@ function split(jobs: readonly CompilationJob[], count: number): readonly (readon
   return parts.map((part) => part.jobs);
 }
 
-/** A contract costs what it imports; what has no code costs next to nothing. */
+/**
+ * Estimates a job's compile cost as the total size of its sources, including imports. A job that produces no bytecode
+ * costs almost nothing.
+ */
 function weightOf(job: CompilationJob): number {
   const files = job.getResolvedFiles();
   const hasCode = files.some(

@@ -31,7 +31,7 @@ subtask(TASK_COMPILE_SOLIDITY_LOG_RUN_COMPILER_END, async (part: Part): Promise<
   tell(`${nameOf(part)}, done in ${secondsSince(begun.get(part.compilationJob))}`);
 });
 
-/** Reports the writing of types, which follows the last job. */
+/** Reports the progress of TypeChain's type generation, which runs after the last compilation job. */
 subtask(
   "typechain:generate-types",
   async (

@@ -4,7 +4,7 @@ import { join, posix } from "node:path";
 /** Version of the npm package `solc`, which is used as the compiler, so that a build needs no download. */
 export const SOLC_VERSION = "0.8.30";
 
-/** Compiler settings that change a contract's code. */
+/** The compiler settings that affect a contract's bytecode. */
 export interface CodeSettings {
   readonly evmVersion: string;
   readonly viaIR: boolean;
@@ -20,15 +20,19 @@ const optimizedFor = (runs: number): CodeSettings => ({
 
 export const DEFAULT_SETTINGS = optimizedFor(1_000);
 
-/** Settings for games: without metadata behind the code, which the registry would reject. */
+/**
+ * Compiler settings for game contracts. They omit the CBOR metadata at the end of the bytecode, because the game
+ * registry would reject code that contains it.
+ */
 const GAME_SETTINGS: CodeSettings = { ...DEFAULT_SETTINGS, metadata: { appendCBOR: false } };
 const GAME_FOLDERS: readonly string[] = ["contracts/game/samples", "contracts/games"];
 
 const EXCEPTIONS: Readonly<Record<string, CodeSettings>> = {
-  // With 1,000 runs these two would have under 1,000 bytes to spare, to save a few units of gas.
+  // With 1,000 runs, these two contracts would come within 1,000 bytes of the size limit and save only a few units of
+  // gas.
   "contracts/crosschain/Gateway.sol": optimizedFor(800),
   "contracts/qsc/QSC.sol": optimizedFor(800),
-  // Optimised for size: with more runs they come within 1,000 bytes of the limit.
+  // Optimized for size, because with more runs these contracts come within 1,000 bytes of the size limit.
   "contracts/apps/governance/StakeGovernor.sol": optimizedFor(200),
   "contracts/layer2/Rollup.sol": optimizedFor(200),
   "contracts/layer2/RollupVault.sol": optimizedFor(200),
@@ -38,13 +42,13 @@ const EXCEPTIONS: Readonly<Record<string, CodeSettings>> = {
   "contracts/mocks/ScriptedGameMock.sol": GAME_SETTINGS,
 };
 
-/** Returns the settings of a source, by the compiler's name for it. */
+/** Returns the compiler settings for a source file, given its source name, such as `contracts/qsc/QSC.sol`. */
 export function settingsOf(source: string): CodeSettings {
   const isGame = GAME_FOLDERS.includes(posix.dirname(source));
   return EXCEPTIONS[source] ?? (isGame ? GAME_SETTINGS : DEFAULT_SETTINGS);
 }
 
-/** Lists the sources of the repository at `root` with other than the default settings. */
+/** Lists the source files in the repository at `root` that do not use the default compiler settings. */
 export function exceptionalSources(root: string): readonly string[] {
   const games = GAME_FOLDERS.filter((folder) => existsSync(join(root, folder))).flatMap((folder) =>
     readdirSync(join(root, folder)).map((file) => `${folder}/${file}`),

@@ -1,10 +1,10 @@
 import { createRequire } from "node:module";
 import { setFlagsFromString } from "node:v8";
 
-/** The part of the package `solc` that is used. */
+/** The subset of the `solc` package's API that this project uses. */
 export interface Solc {
   version(): string;
-  /** Compiles standard JSON to standard JSON. */
+  /** Compiles standard JSON input and returns standard JSON output. */
   compile(input: string, callbacks?: { readonly import: (path: string) => { readonly contents: string } }): string;
 }
 
@@ -16,18 +16,21 @@ interface FunctionTable {
 
 declare const WebAssembly: { readonly Table: { readonly prototype: FunctionTable } };
 
-/** Work after which V8 optimises a function. With its default, optimising takes as long as a small compilation. */
+/**
+ * How much a WebAssembly function must execute before V8 optimizes it. With V8's default, the optimization takes as
+ * long as a small Solidity compilation.
+ */
 const TIERING_BUDGET = 50_000_000;
 
 /**
- * Loads the compiler. Its WebAssembly asks its function table at every call that may throw, which takes a quarter of
- * its time: that table gets a cache.
+ * Loads solc and adds a cache to its WebAssembly function table. The compiler looks up that table for every call that
+ * may throw, which takes a quarter of its running time without the cache.
  */
 export function loadSolc(): Solc {
   setFlagsFromString(`--wasm-tiering-budget=${TIERING_BUDGET}`);
   const { prototype } = WebAssembly.Table;
   const { get, set } = prototype;
-  // The package does not export its table, but uses it while it loads.
+  // The package does not export its table, so intercept the first lookup that it makes while loading.
   prototype.get = function (this: FunctionTable, first) {
     const entries = Array.from({ length: this.length });
     this.get = (index) => (entries[index] ??= get.call(this, index));

@@ -5,7 +5,8 @@ import { TASK_COMPILE_SOLIDITY_COMPILE_JOBS, TASK_COMPILE_SOLIDITY_RUN_SOLCJS } 
 import { subtask } from "hardhat/config";
 import type { CompilerInput } from "hardhat/types";
 
-// Hardhat starts a process for each job, in which V8 translates the compiler again. Threads share and keep that work.
+// Runs solc in reusable worker threads. Hardhat would start a process for each job, and V8 would recompile solc's
+// WebAssembly every time. Threads share the compiled code.
 const idle: Worker[] = [];
 
 subtask(TASK_COMPILE_SOLIDITY_RUN_SOLCJS, async ({ input }: { readonly input: CompilerInput }): Promise<unknown> => {

@@ -1,20 +1,21 @@
 import type { BranchPlace, Coverage, SourceCoverage } from "./istanbul";
 
 /**
- * An uncovered line or way of a branch, identified by its text, so that edits elsewhere in the source do not matter.
+ * A line or branch outcome that no test covers. It is identified by its text instead of its line number, so edits
+ * elsewhere in the file do not affect it.
  */
 export interface Gap {
   /** Path under `contracts/`. */
   readonly source: string;
-  /** Name of the function, or `constructor`; empty outside of functions. */
+  /** Name of the enclosing function, or `constructor`. Empty for code outside any function. */
   readonly function: string;
-  /** The trimmed line. */
+  /** The source line, with surrounding whitespace removed. */
   readonly text: string;
-  /** For a branch, the way that no test takes. */
+  /** For a branch, describes the outcome that no test reaches. */
   readonly way?: string;
 }
 
-/** A gap that no test can close, with the reason. */
+/** A coverage gap that no test can close, together with the reason. */
 export interface ExplainedGap extends Gap {
   readonly reason: string;
 }
@@ -59,11 +60,11 @@ const keyOf = ({ source, function: name, text, way }: Gap): string => JSON.strin
 export interface Comparison {
   readonly explained: readonly ExplainedGap[];
   readonly unexplained: readonly Gap[];
-  /** Explained gaps that are now covered or gone. */
+  /** Gaps that have an explanation but are now covered or no longer exist. */
   readonly closed: readonly ExplainedGap[];
 }
 
-/** Compares gaps with their explanations. */
+/** Matches the measured coverage gaps against the list of explained gaps. */
 export function compared(gaps: readonly Gap[], reasons: readonly ExplainedGap[]): Comparison {
   const found = new Set(gaps.map(keyOf));
   const known = new Map(reasons.map((reason) => [keyOf(reason), reason]));

@@ -5,11 +5,11 @@ import { dirname, join, resolve } from "node:path";
 /** The part of solidity-coverage's output for one source that is used here. */
 export interface SourceCoverage {
   readonly path: string;
-  /** Executions by line number. */
+  /** Hit counts by line number. */
   readonly l: Readonly<Record<string, number>>;
   readonly f: Readonly<Record<string, number>>;
   readonly s: Readonly<Record<string, number>>;
-  /** Executions of each of a branch's two ways. */
+  /** Hit counts for the two outcomes of each branch. */
   readonly b: Readonly<Record<string, readonly number[]>>;
   readonly fnMap: Readonly<Record<string, FunctionPlace>>;
   readonly branchMap: Readonly<Record<string, BranchPlace>>;
@@ -27,9 +27,14 @@ interface Position {
 
 export interface BranchPlace {
   readonly line: number;
-  /** `if` for statements, modifiers and the conditional operator; `cond-expr` for the sides of an "or". */
+  /**
+   * The branch type: `if` for statements, modifiers and the conditional operator, or `cond-expr` for the operands of
+   * `||`.
+   */
   readonly type: string;
-  /** Positions of the two ways; the same point if they have no text of their own. */
+  /**
+   * Source locations of the two outcomes. Both are the same position if the outcomes have no source text of their own.
+   */
   readonly locations: readonly [Span, Span];
 }
 
@@ -38,10 +43,10 @@ interface Span {
   readonly end: Position;
 }
 
-/** Coverage by source, with paths from the repository's root. */
+/** Coverage data by source file, keyed by path relative to the repository root. */
 export type Coverage = Readonly<Record<string, SourceCoverage>>;
 
-/** Instrumented text by absolute path, and the counters in it by id. */
+/** The instrumented source code by absolute path, and its hit counters by ID. */
 export interface Instrumented {
   readonly sources: Readonly<Record<string, string>>;
   readonly counters: Readonly<Record<string, { hits: number }>>;
@@ -52,9 +57,9 @@ interface Source {
   readonly source: string;
 }
 
-/** The part of solidity-coverage's API that is used here; the package has no types. */
+/** The subset of solidity-coverage's API that is used here. The package ships no type definitions. */
 interface Api {
-  /** Coverage by absolute path, after `report`. */
+  /** Coverage data by absolute path. Available after `report` has been called. */
   readonly coverage: { readonly data: Coverage };
   instrument(sources: readonly Source[]): readonly Source[];
   getInstrumentationData(): Instrumented["counters"];
@@ -67,7 +72,7 @@ const ROOT = resolve(__dirname, "../..");
 const load = createRequire(__filename);
 
 export const SETTINGS = load(join(ROOT, ".solcover.js")) as { readonly skipFiles: string[]; readonly mocha: object };
-/** File in which the processes of a run find the `Instrumented`. */
+/** Path of the file from which the worker processes read the `Instrumented` data. */
 export const INSTRUMENTED = join(ROOT, ".coverage/instrumented.json");
 
 export function createApi(): Api {
@@ -75,7 +80,7 @@ export function createApi(): Api {
   return new Api({ cwd: ROOT, istanbulReporter: ["html", "lcov"], silent: true });
 }
 
-/** Instruments the production contracts, and writes the result for the processes. */
+/** Instruments the production contracts, and writes the result to `INSTRUMENTED` for the worker processes. */
 export function instrument(api: Api): Instrumented {
   const { assembleFiles } = load("solidity-coverage/utils") as {
     assembleFiles(config: object, skipFiles: string[]): { readonly targets: readonly Source[] };

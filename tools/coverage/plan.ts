@@ -5,7 +5,10 @@ import { moduleOf } from "../modules";
 /** Folders of `contracts` without production code. */
 const UNMEASURED: readonly string[] = ["mocks", "access"];
 
-/** Sources that only contracts of other modules run: a measurement of one module leaves them out. */
+/**
+ * Source files that are executed only by contracts of other modules. They are excluded when coverage is measured for a
+ * single module.
+ */
 export const SHARED: readonly string[] = [
   "token/Payouts.sol",
   "token/libraries/BoundedPayment.sol",
@@ -21,10 +24,13 @@ function foldersOf(root: string): readonly string[] {
   return foldersIn("").flatMap((folder) => (folder === "apps" ? foldersIn(folder) : folder));
 }
 
-/** Lists the names of the core's modules and of the applications. */
+/** Lists the names of the core modules and the optional applications. */
 export const modulesOf = (root: string): readonly string[] => foldersOf(root).map(moduleOf);
 
-/** Lists the modules' tests. The end-to-end tier is not measured: its models repeat what these tests do once. */
+/**
+ * Lists the test files of all contract modules. End-to-end tests are not measured, because their model-based tests
+ * repeat operations that these tests already cover.
+ */
 export function testsOf(root: string): readonly string[] {
   return foldersOf(root)
     .map((folder) => `test/contracts/${folder}`)

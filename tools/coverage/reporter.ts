@@ -1,7 +1,7 @@
 import { relative, resolve } from "node:path";
 import Mocha, { type Runner, type Suite, type Test } from "mocha";
 
-/** Progress messages of a run to the process that started it. */
+/** A progress message that a coverage worker sends to its parent process. */
 export type Progress =
   | { readonly kind: "file"; readonly file: string; readonly tests: number; readonly seconds: number }
   | { readonly kind: "failure"; readonly title: string; readonly error: string }
@@ -9,7 +9,10 @@ export type Progress =
 
 const ROOT = resolve(__dirname, "../..");
 
-/** Reports results by test file, which mocha knows only for each suite. */
+/**
+ * A Mocha reporter that reports results per test file. Mocha has no per-file events, so it derives them from the
+ * top-level suites.
+ */
 export class FileReporter extends Mocha.reporters.Base {
   constructor(runner: Runner, options?: Mocha.MochaOptions) {
     super(runner, options);

@@ -15,23 +15,37 @@ import { snapshotOf, tables, type CoverageSnapshot } from "./snapshot";
 import { UNREACHED } from "./unreached";
 
 /**
- * Measures the tests' coverage of the production contracts, prints it by module, and writes `tools/snapshots/coverage.json`
- * and the tables of `docs/COVERAGE.md`. Exits with 1 if a test fails, if the total is below `MIN_COVERAGE`, or if the gaps
- * differ from those explained in `unreached.ts`. With a module as its argument it measures that one by its own tests,
- * and keeps the last figures of the others. `--jobs` sets the number of processes at a time. `--testfiles` runs only
- * the tests that match a file, a folder or a glob. Such a run reports what they cover, but checks and records no figures.
+ * Measures test coverage of the production contracts, prints it by module, and updates `tools/snapshots/coverage.json`
+ * and the tables in `docs/COVERAGE.md`. Exits with code 1 if a test fails, if total coverage is below `MIN_COVERAGE`,
+ * or if the gaps differ from those explained in `unreached.ts`.
+ *
+ * If a module name is given, only that module is measured, using its own tests, and the stored results of the other
+ * modules are kept. `--jobs` sets the number of concurrent processes. `--testfiles` runs only the tests that match a
+ * file, folder or glob. Such a run reports their coverage, but does not check or store it.
  */
 const ROOT = resolve(__dirname, "../..");
-/** A process ends after a few files, and with it what their tests and the chain have kept. */
+/**
+ * Maximum number of test files per worker process. Ending the process frees the memory that its tests and its chain
+ * have accumulated.
+ */
 const FILES_PER_PROCESS = 4;
-/** Each step of the EVM becomes a short-lived object. */
+/**
+ * Node.js arguments for the workers. The young generation is enlarged because every EVM step creates a short-lived
+ * object.
+ */
 const NODE_ARGUMENTS = ["--require", "hardhat/register", "--max-semi-space-size=64"];
-/** The allocator of Hardhat's chain would return freed memory after 10 ms, and have it cleared again for the next call. */
+/**
+ * Environment variables for the workers. By default, Hardhat Network's allocator returns freed memory to the operating
+ * system after 10 ms, and that memory must be zeroed again for the next call. `MIMALLOC_PURGE_DELAY` extends the delay.
+ */
 const ENVIRONMENT = { MIMALLOC_PURGE_DELAY: "2000", ...process.env, SOLIDITY_COVERAGE: "true" };
 
 const seconds = (): number => Math.round(process.uptime());
 
-/** Compiles once, runs the files in a queue of processes, and adds the hits of each process to the counters. */
+/**
+ * Compiles the instrumented contracts once, runs the test files in up to `jobs` concurrent worker processes, and adds
+ * each worker's hit counts to `counters`.
+ */
 async function measure(files: readonly string[], jobs: number, { counters }: Instrumented) {
   const run = { files: 0, tests: 0, failures: 0, peakKilobytes: 0 };
   const note = (progress: Progress): void => {
@@ -57,7 +71,7 @@ async function measure(files: readonly string[], jobs: number, { counters }: Ins
   const queue = [...files];
   const lane = async (): Promise<void> => {
     while (queue.length > 0) {
-      // Shares get smaller towards the end, so that all processes end together.
+      // Assign fewer files per process near the end, so that all processes finish at about the same time.
       const share = queue.splice(0, Math.min(FILES_PER_PROCESS, Math.ceil(queue.length / jobs)));
       if (!(await work(share))) note({ kind: "failure", title: share.join(", "), error: "the process crashed" });
     }
@@ -118,7 +132,10 @@ async function main(): Promise<void> {
   else await record(snapshot, ofModule);
 }
 
-/** Writes a measurement in the place of the last one's figures for the same sources. */
+/**
+ * Stores new coverage results. They replace the previous results for the measured sources, and the results for other
+ * sources are kept.
+ */
 async function record({ contracts }: CoverageSnapshot, isMeasured: (source: string) => boolean): Promise<void> {
   const last = readRecord();
   const all = [

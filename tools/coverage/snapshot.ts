@@ -44,7 +44,7 @@ export function tables({ total: all, modules, gaps }: CoverageSnapshot): string 
 
 const MARK = /(<!-- tables of npm run coverage -->\n)[^]*(<!-- end -->)/;
 
-/** Replaces the tables in the document. */
+/** Returns the Markdown document with its coverage tables replaced by those for `snapshot`. */
 export function documented(document: string, snapshot: CoverageSnapshot): string {
   if (!MARK.test(document)) throw new Error("the document has no place for the tables");
   return document.replace(MARK, (_, begin: string, end: string) => `${begin}\n${tables(snapshot)}\n\n${end}`);

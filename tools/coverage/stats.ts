@@ -1,7 +1,7 @@
 import { moduleOf } from "../modules";
 import type { Coverage, SourceCoverage } from "./istanbul";
 
-/** Number of covered parts, and of all. */
+/** The number of covered lines or branches, and their total number. */
 export interface Share {
   readonly covered: number;
   readonly all: number;
@@ -12,7 +12,7 @@ export interface CoverageStats {
   readonly branches: Share;
 }
 
-/** Least coverage of all production contracts together, in percent. */
+/** Minimum total coverage across all production contracts, in percent. */
 export const MIN_COVERAGE = { lines: 99, branches: 97 } as const;
 
 const NONE: CoverageStats = { lines: { covered: 0, all: 0 }, branches: { covered: 0, all: 0 } };
@@ -35,7 +35,10 @@ export function total(stats: readonly CoverageStats[]): CoverageStats {
   );
 }
 
-/** Returns figures by contract, with paths under `contracts/`; contracts without code are left out. */
+/**
+ * Returns coverage statistics per contract, keyed by path under `contracts/`. Contracts without executable code are
+ * omitted.
+ */
 export function byContract(coverage: Coverage): Readonly<Record<string, CoverageStats>> {
   const stats = Object.keys(coverage)
     .sort()
@@ -49,7 +52,7 @@ export function byModule(contracts: Readonly<Record<string, CoverageStats>>): Re
   return Object.fromEntries(modules.map((module) => [module, total(sourcesOf(module).map(([, stats]) => stats))]));
 }
 
-/** Returns the percentage, rounded down, so that 100 means all. */
+/** Returns the coverage percentage, rounded down to two decimals so that 100 always means full coverage. */
 export function percent({ covered, all }: Share): number {
   return all === 0 ? 100 : Math.floor((covered * 10_000) / all) / 100;
 }

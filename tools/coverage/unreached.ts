@@ -2,7 +2,10 @@ import type { ExplainedGap } from "./gaps";
 
 const LOCAL_CHAIN = "the tests measured run on chain 31337, which is local";
 
-/** Uncovered code with its reasons. `npm run coverage` fails if another gap appears or one of these is covered. */
+/**
+ * The known coverage gaps, each with its reason. `npm run coverage` fails if a new gap appears or if one of these
+ * becomes covered.
+ */
 export const UNREACHED: readonly ExplainedGap[] = [
   {
     source: "crosschain/Inbox.sol",

@@ -6,9 +6,13 @@ import { subtask } from "hardhat/config";
 import { INSTRUMENTED, SETTINGS, createApi, type Instrumented } from "./istanbul";
 import { FileReporter, type Progress } from "./reporter";
 
-// A process of `npm run coverage`: runs the test files in its arguments, or compiles the instrumented sources if there are none.
+// Worker process of `npm run coverage`. It runs the test files given as arguments. Without arguments, it compiles the
+// instrumented sources.
 
-/** The optimizer would remove the counters; without its stack allocation some functions do not compile. */
+/**
+ * The optimizer is disabled because it would remove the coverage counters. Its stack allocation stays enabled, because
+ * some functions do not compile without it.
+ */
 const OPTIMIZER = { enabled: false, details: { yul: true, yulDetails: { stackAllocation: true } } };
 
 async function compile({ sources }: Instrumented): Promise<void> {
@@ -27,7 +31,7 @@ async function compile({ sources }: Instrumented): Promise<void> {
   await hre.run(TASK_COMPILE, { quiet: true });
 }
 
-/** Hardhat's providers wrap each other; the innermost has the chain. */
+/** The internals of a Hardhat provider. Providers wrap each other, and the innermost one holds the chain. */
 interface Provider {
   readonly _wrapped?: Provider;
   readonly _node: { readonly _vm: { readonly evm: { events: EventEmitter } } };
@@ -35,8 +39,8 @@ interface Provider {
 }
 
 /**
- * Replaces the emitter of the EVM's steps by a synchronous one. Hardhat's keeps a chain of promises for each step until
- * the transaction's last: a transaction of some million steps fills the heap.
+ * Replaces the emitter of EVM step events with a synchronous one. Hardhat's emitter retains a promise chain for every
+ * step until the transaction ends, so a transaction with a few million steps exhausts the heap.
  */
 async function emitStepsAtOnce(): Promise<void> {
   let provider = hre.network.provider as unknown as Provider;
@@ -45,7 +49,7 @@ async function emitStepsAtOnce(): Promise<void> {
   provider._node._vm.evm.events = new EventEmitter();
 }
 
-/** Returns the hits by counter. */
+/** Runs the test files and returns the hit count of each coverage counter. */
 async function measure({ counters }: Instrumented, testFiles: readonly string[]): Promise<Record<string, number>> {
   const api = createApi();
   api.setInstrumentationData(counters);
@@ -57,7 +61,7 @@ async function measure({ counters }: Instrumented, testFiles: readonly string[])
 }
 
 async function main(): Promise<void> {
-  // Hardhat has read it. Processes that tests start use the ordinary build.
+  // Hardhat has already read this variable. Remove it so that processes started by tests use the normal build.
   delete process.env.SOLIDITY_COVERAGE;
   const instrumented = JSON.parse(readFileSync(INSTRUMENTED, "utf8")) as Instrumented;
   const files = process.argv.slice(2);

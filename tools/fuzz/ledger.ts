@@ -18,13 +18,15 @@ import { VARIANT_NAMES } from "../../test/support/layer2/variants";
 import { readArguments } from "../arguments";
 
 /**
- * Differential fuzzing: executes generated segments in Solidity and in TypeScript, and compares state, results and
- * meter. `--transactions` sets the number of transactions and entries (default 100,000). Ledgers have consecutive seeds,
- * and `--seed n` begins with ledger n. A difference ends the run, which prints the smallest part of the segment that
- * still shows it. The run also fails if a kind or variant was never applied.
+ * Differential fuzzer for the L2 ledger. It executes generated segments in both the Solidity and the TypeScript
+ * implementation, and compares their state, results and metering.
+ *
+ * `--transactions` sets the number of transactions and L1 queue entries (default 100,000). Each generated ledger uses
+ * the next seed, starting from `--seed`. The first difference stops the run and prints a minimized segment that still
+ * reproduces it. The run also fails if some transaction kind or variant was never applied.
  */
 const { transactions: TRANSACTIONS, seed: FIRST_SEED } = readArguments({ transactions: 100_000, seed: 1 }).options;
-/** Segments per ledger: few enough that most leaves named by transactions exist. */
+/** Number of segments per ledger. It is small enough that most of the leaves that transactions refer to exist. */
 const SEGMENTS_PER_LEDGER = 60;
 const PROGRESS_MS = 5_000;
 
@@ -33,7 +35,10 @@ interface Cryptography {
   readonly digests: TransactionDigests;
 }
 
-/** Minimises a segment that shows a difference. */
+/**
+ * Shrinks a segment on which the implementations disagree, by removing every part and L1 queue entry that is not needed
+ * to reproduce a difference.
+ */
 async function smallest(
   twins: Twins,
   ledger: Ledger,
@@ -62,7 +67,10 @@ async function smallest(
   return { segment: min, difference };
 }
 
-/** Prints the counts, and fails if a kind or variant was never applied. */
+/**
+ * Prints how often each result and variant occurred, and sets a failing exit code if some transaction kind or variant
+ * was never applied.
+ */
 function report(results: ReadonlyMap<number, number>, applied: ReadonlyMap<string, number>): void {
   for (const [name, value] of Object.entries(RESULT)) console.log(`${name}: ${results.get(value) ?? 0}`);
   for (const name of VARIANT_NAMES) console.log(`applied, ${name}: ${applied.get(name) ?? 0}`);

@@ -6,9 +6,11 @@ import { EDGE_PROGRAMS } from "../../test/support/rulesEvm/edgePrograms";
 import { readArguments } from "../arguments";
 
 /**
- * Differential fuzzing of the EVM for rules: random programs and changed sample games in the SDK's two EVMs and in the
- * chain's, with the same result, output and gas. `--runs` sets the number of calls (default 100,000). Every 1,000 calls have
- * a seed of their own, and `--seed n` begins with seed n. A difference ends the run, which prints the call.
+ * Differential fuzzer for the EVM that runs game rules. It runs random programs and mutated sample games in the SDK's
+ * two EVM implementations and in the chain's EVM, and requires the same result, output and gas usage.
+ *
+ * `--runs` sets the number of calls (default 100,000). Every 1,000 calls use the next seed, starting from `--seed`. The
+ * first difference stops the run and prints the call.
  */
 const { runs: RUNS, seed: FIRST_SEED } = readArguments({ runs: 100_000, seed: 1 }).options;
 const RUNS_PER_SEED = 1_000;

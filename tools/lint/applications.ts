@@ -43,7 +43,10 @@ export const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Tells whether a path from the repository's root, with or without its extension, is a list of applications. */
+/**
+ * Returns true if a path is covered by `APPLICATION_LISTS`. The path is relative to the repository root, and its
+ * extension is optional.
+ */
 export const isApplicationList = (path: string): boolean =>
   APPLICATION_LISTS.some((list) => [path, `${path}.ts`].includes(list) || path.startsWith(`${list}/`));
 

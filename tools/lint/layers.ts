@@ -5,7 +5,10 @@ import { applicationViolation } from "./applications";
 
 const ROOT = resolve(__dirname, "../..");
 
-/** The table "Layers" of docs/ARCHITECTURE.md: the folders that stand directly below each folder. */
+/**
+ * Maps each folder to the folders in the layer directly below it, as defined by the "Layers" table in
+ * docs/ARCHITECTURE.md.
+ */
 export const LAYERS: ReadonlyMap<string, readonly string[]> = readLayers();
 
 function readLayers(): ReadonlyMap<string, readonly string[]> {
@@ -15,7 +18,7 @@ function readLayers(): ReadonlyMap<string, readonly string[]> {
   return new Map(rows.flatMap((row) => names(row.split("|")[1]).map((name) => [name, names(row.split("|")[2])])));
 }
 
-/** Returns the innermost folder of the table that contains a path, at any depth. */
+/** Returns the layer that a path belongs to, which is the innermost folder in `LAYERS` that contains it. */
 function layerOf(path: string): string {
   const parts = path.split("/");
   const folders = parts.map((_, at) => parts.slice(0, at + 1).join("/"));
@@ -38,7 +41,7 @@ export function layerViolation(file: string, specifier: string): string | undefi
   return applicationViolation(source, target);
 }
 
-/** ESLint rule that reports imports against the layers, also those of types and dynamic ones. */
+/** ESLint rule that reports imports that violate the layering, including type-only and dynamic imports. */
 export const layersRule: Rule.RuleModule = {
   create: (context) => ({
     ":matches(ImportDeclaration, ImportExpression, ExportNamedDeclaration, ExportAllDeclaration) > Literal.source"(

@@ -5,7 +5,7 @@ import type { Equivalent, Target } from "./target";
 /** What an application exports as `MUTATION` from its `mutation.ts` in `tools/apps`. */
 export interface AppMutation {
   readonly targets: readonly Target[];
-  /** Equivalent mutants by source. */
+  /** Equivalent mutants, which behave exactly like the original code, keyed by source file. */
   readonly equivalent?: Readonly<Record<string, readonly Equivalent[]>>;
 }
 

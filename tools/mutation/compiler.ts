@@ -14,10 +14,13 @@ interface Output {
   >;
 }
 
-/** Creation code by the contract's name. */
+/** Creation bytecode, keyed by contract name. */
 export type Codes = ReadonlyMap<string, string>;
 
-/** Optimizer settings. Its step `cse` takes more than half of the time; all others, two thirds of the rest. */
+/**
+ * Optimizer steps for targets that need the optimizer. `cse` is disabled because it takes more than half of the compile
+ * time. The other steps together take two thirds of the remaining time.
+ */
 const MAX_STEPS = {
   orderLiterals: true,
   inliner: true,
@@ -36,7 +39,7 @@ export function textOf(file: string): string {
   return text;
 }
 
-/** Collects a file and all its imports, with one source replaced. */
+/** Adds a file and its transitive imports to `found`, using `text` as the content of the file `changed`. */
 function closure(file: string, changed: string, text: string, found: Record<string, { content: string }>): void {
   if (found[file] !== undefined) return;
   const content = file === changed ? text : textOf(file);
@@ -47,7 +50,7 @@ function closure(file: string, changed: string, text: string, found: Record<stri
   }
 }
 
-/** Compiles a target's contracts, with a mutant if one is given; returns undefined if they do not compile. */
+/** Compiles a target's contracts, applying a mutant if one is given. Returns undefined if compilation fails. */
 export function compile({ contracts, optimized }: Target, mutant?: Pick<Mutant, "source" | "text">): Codes | undefined {
   const sources: Record<string, { content: string }> = {};
   const outputSelection: Record<string, Record<string, string[]>> = {};

@@ -8,21 +8,27 @@ import type { TestRun } from "./testRun";
 
 export type Verdict = "killed" | "survived" | "equivalent" | "stillborn";
 
-/** Number of the most promising tests, which are tried before whole files. */
+/** Number of tests that are tried before whole test files are run. They are the ones most likely to kill the mutant. */
 const FAVOURITES = 6;
 
-/** A file's tests, or some of them, on a target's contracts. */
+/** One test run against a target's contracts: either a whole test file, or only its tests listed in `titles`. */
 interface Trial {
   readonly target: Target;
   readonly file: string;
   readonly titles?: readonly string[];
 }
 
-/** Judges the mutants of one source. They come by line, so the test that killed the last one often kills the next. */
+/**
+ * Runs tests against the mutants of one source file and classifies each mutant. Mutants are processed in line order, so
+ * the test that killed the previous mutant often kills the next one too.
+ */
 export class Judge {
   readonly #source: string;
   readonly #run: TestRun;
-  /** Whole files, and titles of tests; in both, the latest killer comes first. */
+  /**
+   * The test files to run. This list and `#killers`, which holds test titles, are both ordered with the one that most
+   * recently killed a mutant first.
+   */
   #files: readonly Trial[];
   #killers: readonly string[] = [];
   #reaching?: (line: number) => readonly Reaching[];
@@ -37,15 +43,17 @@ export class Judge {
   }
 
   /**
-   * @param hasSurvived True if the mutant is recorded as a survivor: then a reason for its equivalence needs no new run.
-   * @throws if a file fails without any mutant.
+   * Tests a mutant and returns its verdict.
+   * @param hasSurvived True if the mutant survived an earlier run. If it has since been listed as equivalent, it is not
+   * tested again.
+   * @throws If a test file fails even without a mutant.
    */
   async verdictOf(mutant: Mutant, hasSurvived: boolean): Promise<Verdict> {
     const { source, before, after } = mutant;
     const compiled = new Map<Target, Codes>();
     const isEquivalent = EQUIVALENT[source]?.some((each) => each[0] === before && each[1] === after) === true;
     if (isEquivalent && hasSurvived) return "equivalent";
-    // Models are slow: they come last, and not for a mutant that is known to pass.
+    // Model-based tests are slow, so they run last and are skipped for mutants listed as equivalent.
     for (const trial of [...(await this.#trials(mutant.line)), ...(isEquivalent ? [] : this.#files.filter(isModel))]) {
       const codes = compiled.get(trial.target) ?? compile(trial.target, mutant);
       if (codes === undefined) return "stillborn";
@@ -56,7 +64,11 @@ export class Judge {
     return isEquivalent ? "equivalent" : "survived";
   }
 
-  /** Orders the tests that reach a line by promise. Their files follow whole, as a fixture runs in one test for all. */
+  /**
+   * Returns the test runs for a mutated line, starting with the individual tests most likely to kill the mutant. The
+   * files of all tests that reach the line follow in full, because a shared fixture executes in only one test but
+   * affects all of them.
+   */
   async #trials(line: number): Promise<readonly Trial[]> {
     const files = this.#files.filter((each) => !isModel(each));
     const reaching = (this.#reaching ??= await traceReach(this.#source, files, this.#run))(line);
@@ -71,7 +83,10 @@ export class Judge {
     return [...byFile(favourites.slice(0, 1)), ...byFile(favourites.slice(1)), ...wholes];
   }
 
-  /** Tells whether the same tests pass without the mutant, and if so moves them to the front. */
+  /**
+   * Returns true if the same tests pass without the mutant, which confirms that the mutant caused the failure. In that
+   * case, the failing test and its file are tried first for later mutants.
+   */
   async #confirm(trial: Trial, title: string): Promise<boolean> {
     const key = JSON.stringify([trial.target.contracts, trial.file, [...(trial.titles ?? [])].sort()]);
     if (!this.#passes.has(key)) {

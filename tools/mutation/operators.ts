@@ -1,13 +1,13 @@
-/** A mutated source. */
+/** A Solidity source file with one mutation applied. */
 export interface Mutant {
   readonly source: string;
-  /** Line number, from 1. */
+  /** Line number of the mutation, starting at 1. */
   readonly line: number;
   readonly rule: string;
   /** The trimmed line before and after the mutation. */
   readonly before: string;
   readonly after: string;
-  /** The whole mutated source. */
+  /** The full text of the mutated source file. */
   readonly text: string;
 }
 
@@ -18,7 +18,10 @@ interface Edit {
   readonly replacement: string;
 }
 
-/** Replacements of tokens. Patterns include spaces, so that `a - b` matches but not `-1`, `=>` or type arguments. */
+/**
+ * The token replacements that produce mutants. The patterns include spaces, so that they match `a - b` but not `-1`,
+ * `=>` or type arguments.
+ */
 const SWAPS: readonly (readonly [rule: string, pattern: RegExp, replacements: readonly string[]])[] = [
   ["comparison", / < /g, [" <= ", " >= "]],
   ["comparison", / <= /g, [" < ", " > "]],
@@ -58,7 +61,7 @@ function codeOf(text: string): string {
   return text.replace(/\/\*[\s\S]*?\*\/|\/\/[^\n]*|"(?:[^"\\\n]|\\.)*"/g, (found) => found.replace(/[^\n]/g, " "));
 }
 
-/** Returns the spans of functions, constructors and modifiers, headers included. */
+/** Returns the start and end offsets of all functions, constructors and modifiers, including their signatures. */
 function functionSpans(code: string): readonly (readonly [number, number])[] {
   const spans: [number, number][] = [];
   for (const found of code.matchAll(/\b(?:function\s+\w+|constructor|modifier\s+\w+|receive|fallback)\s*\(/g)) {
@@ -79,8 +82,7 @@ function functionSpans(code: string): readonly (readonly [number, number])[] {
 }
 
 /**
- * Matches one-line statements that write, emit or call, which mutations delete; also an assignment of one of several
- * values.
+ * Matches the single-line statements that a mutation can delete: writes, event emissions, calls and tuple assignments.
  */
 const STATEMENT =
   /^[ \t]+(?:(?:emit|delete) [^\n;]*|[A-Za-z_][\w.[\]()]*(?: [-+|&]?= [^\n;]*|(?:\+\+|--)|\([^\n;]*\))|\([\w.[\]]*(?:, ?[\w.[\]]+)*(?:, )?\) = [^\n;]*|(?:\+\+|--)[\w.]+);[ \t]*$/gm;
@@ -108,7 +110,10 @@ function editsOf(text: string): readonly Edit[] {
   return [...edits, ...branchEdits(code)];
 }
 
-/** Makes conditions always true or always false, except for a revert that would always happen: no test would pass. */
+/**
+ * Returns the edits that make each `if` condition always true or always false. A condition that guards a revert is
+ * never made always true, because no test would pass.
+ */
 function branchEdits(code: string): readonly Edit[] {
   const edits: Edit[] = [];
   for (const { index } of code.matchAll(/\bif \(/g)) {
@@ -126,7 +131,7 @@ function branchEdits(code: string): readonly Edit[] {
   return edits;
 }
 
-/** Returns all mutants of a source, in the order of its text. */
+/** Returns all mutants of a source file, ordered by their position in the file. */
 export function mutantsOf(source: string, text: string): readonly Mutant[] {
   return [...editsOf(text)]
     .sort((a, b) => a.start - b.start || a.replacement.localeCompare(b.replacement))

@@ -4,7 +4,7 @@ import { compile, textOf } from "./compiler";
 import type { Target } from "./target";
 import type { TestRun } from "./testRun";
 
-/** A statement, by its offsets in bytes and its lines. */
+/** The location of a statement, as byte offsets and line numbers. */
 interface Statement {
   readonly start: number;
   readonly end: number;
@@ -18,7 +18,7 @@ interface AstNode {
   readonly src: string;
 }
 
-/** A test, its time, and the offsets of the statements that it or its hooks executed. */
+/** A test, its duration, and the offsets of the statements that it or its hooks executed. */
 export interface Reaching {
   readonly target: Target;
   readonly file: string;
@@ -27,14 +27,17 @@ export interface Reaching {
   readonly reached: ReadonlySet<number>;
 }
 
-/** Sends a number to Hardhat's console, also from a pure function. */
+/** Solidity code for `_probe`, which logs a number to Hardhat's console and can be called even from a pure function. */
 const PROBE = `
 function _tell(uint256 id) view { assembly { mstore(0, id) pop(staticcall(gas(), 0x636f6e736f6c652e6c6f67, 28, 4, 0, 0)) } }
 function _probe(uint256 id) pure {
   function(uint256) view told = _tell; function(uint256) pure tell; assembly { tell := told } tell(id);
 }`;
 
-/** Lists a source's statements by their start. `text` has one character per byte. */
+/**
+ * Lists the statements of a source file, sorted by start offset. `text` is `content` decoded with one character per
+ * byte, so that it matches the compiler's offsets.
+ */
 function statementsOf(content: string, text: string): readonly Statement[] {
   const settings = { stopAfter: "parsing", outputSelection: { "*": { "": ["ast"] } } };
   const output = loadSolc().compile(JSON.stringify({ language: "Solidity", sources: { _: { content } }, settings }));
@@ -53,8 +56,10 @@ function statementsOf(content: string, text: string): readonly Statement[] {
 }
 
 /**
- * Runs test files once with a probe before each statement of a source. The result names the tests that reach a line:
- * first those that take its rarest branch, and quick ones before slow ones. It names none for a line outside statements.
+ * Finds out which tests execute which lines, by running the test files once with a probe before every statement of a
+ * source file.
+ * @returns A function that lists the tests that reach a line. Tests that take the line's rarest branch come first, and
+ * faster tests come before slower ones. The list is empty for a line outside any statement.
  */
 export async function traceReach(
   source: string,

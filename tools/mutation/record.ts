@@ -9,15 +9,18 @@ import { TARGETS } from "./targets";
 const ROOT = resolve(__dirname, "../..");
 const RECORD = join(ROOT, "tools/bench/results/mutation.json");
 
-/** The results for the first mutants of a source. */
+/**
+ * Mutation testing results for one source file. Mutants are tried in order, so an incomplete run covers only the first
+ * ones.
+ */
 export interface Results {
-  /** Hash of all mutants: the results are void once it changes. */
+  /** Hash of all the file's mutants. The stored results are discarded when it changes. */
   readonly digest: string;
   readonly killed: number;
   readonly equivalent: number;
   /** Number of mutants that do not compile. */
   readonly stillborn: number;
-  /** Indices among the source's mutants. */
+  /** Indices of the surviving mutants in the file's list of mutants. */
   readonly survivors: readonly number[];
 }
 
@@ -31,7 +34,10 @@ export const triedOf = ({ killed, equivalent, stillborn, survivors }: Results): 
 export const recorded = (): Record<string, Results> =>
   JSON.parse(readFileSync(RECORD, "utf8")) as Record<string, Results>;
 
-/** Returns a source's mutants by line, and the recorded results if they are of these mutants and `fresh` is not set. */
+/**
+ * Returns a source file's mutants in line order, and its stored results. The results are empty if `fresh` is set or if
+ * the mutants have changed since the results were stored.
+ */
 export function load(source: string, fresh = false): { mutants: readonly Mutant[]; results: Results } {
   const text = readFileSync(join(ROOT, "contracts", source), "utf8");
   const mutants = [...mutantsOf(source, text), ...handMadeOf(source, text)].sort((a, b) => a.line - b.line);
@@ -42,10 +48,13 @@ export function load(source: string, fresh = false): { mutants: readonly Mutant[
   return { mutants, results: last?.digest === digest ? last : none };
 }
 
-/** Records a source's results. */
+/** Stores the mutation testing results of a source file. */
 export const save = (source: string, results: Results): void => writeResults({ ...recorded(), [source]: results });
 
-/** Writes the results of the sources that are targets, one on each line. An interrupted write loses nothing. */
+/**
+ * Writes the results file with one line per source file, omitting sources that are no longer targets. The file is
+ * replaced atomically, so an interrupted write loses nothing.
+ */
 export function writeResults(all: Readonly<Record<string, Results>>): void {
   const lines = Object.entries(all)
     .filter(([name]) => SOURCES.includes(name))
@@ -54,7 +63,7 @@ export function writeResults(all: Readonly<Record<string, Results>>): void {
   renameSync(`${RECORD}.${process.pid}`, RECORD);
 }
 
-/** Sums up the record for the sources as they are now, by module and in all. */
+/** Totals the stored results that still apply to the current sources, per module and overall. */
 export function summary() {
   const loaded = SOURCES.map((source) => ({ source, ...load(source) }));
   return [...MODULES, "all"].map((module) => {

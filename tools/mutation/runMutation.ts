@@ -4,9 +4,12 @@ import { moduleOf } from "../modules";
 import { MODULES, SOURCES, load, save, summary, triedOf } from "./record";
 import { prepareTests, type TestRun } from "./testRun";
 
-// Entry point of `npm run mutation`. Mutants exist only in this process; only the record is written.
+// Entry point of `npm run mutation`. Mutants exist only in memory, and only the results file is written to disk.
 
-/** Tries a source's survivors again, then its untried mutants. Returns the number of survivors. */
+/**
+ * Retests a source file's surviving mutants, then tests those that have not been tried yet. Returns the number of
+ * survivors.
+ */
 async function mutate(source: string, fresh: boolean, run: TestRun): Promise<number> {
   const { mutants, results: earlier } = load(source, fresh);
   const judge = new Judge(source, run);

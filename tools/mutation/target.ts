@@ -1,12 +1,18 @@
-/** Sources to mutate, the contracts that contain them, and the tests, one of which must fail. */
+/**
+ * A mutation testing target: the sources to mutate, the contracts that contain them, and the tests. At least one test
+ * must fail for each mutant.
+ */
 export interface Target {
   /** Paths under `contracts/`. */
   readonly sources: readonly string[];
-  /** Contracts with their files under `contracts/`. */
+  /** Maps each contract name to its file under `contracts/`. */
   readonly contracts: Readonly<Record<string, string>>;
-  /** Test files, quick ones first. */
+  /** Test files, ordered with the fastest first. */
   readonly tests: readonly string[];
-  /** Set if the contracts compile, or their tests pass, only with the optimizer, which triples the time to compile. */
+  /**
+   * Set this if the contracts need the optimizer to compile or to pass their tests. The optimizer triples the compile
+   * time.
+   */
   readonly optimized?: true;
 }
 

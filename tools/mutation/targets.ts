@@ -1,13 +1,13 @@
 import { APP_MUTATIONS } from "./apps";
 import type { Target } from "./target";
 
-/** Names test files of a folder of `test/contracts`. */
+/** Builds the paths of test files in a folder of `test/contracts` from a space-separated list of names. */
 const tests = (folder: string, names: string): string[] =>
   names.split(" ").map((name) => `test/contracts/${folder}/${name}.test.ts`);
 
 const POOL = ["staking/StakePool.sol", "staking/libraries/Accrual.sol", "staking/libraries/WeekHistory.sol"];
 
-/** The contracts that hold value, and their arithmetic libraries. */
+/** The mutation testing targets: the contracts that hold value, and their arithmetic libraries. */
 export const TARGETS: readonly Target[] = [
   {
     sources: ["layer2/RollupVault.sol", "layer2/libraries/ItemPayment.sol", "layer2/libraries/VaultEntry.sol"],

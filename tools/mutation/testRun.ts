@@ -8,7 +8,7 @@ import { mochaHooks } from "../../test/support/workerChain";
 import { loadSolc } from "../compiler/solc";
 import type { Codes } from "./compiler";
 
-/** Long enough that a slow machine does not kill a mutant. */
+/** Test timeout. It is long enough that a slow machine does not cause a mutant to be reported as killed. */
 const TIMEOUT_MS = 1_800_000;
 
 export interface Failure {
@@ -20,8 +20,8 @@ export interface Failure {
 type Observer = (title: string, ms: number) => void;
 
 /**
- * Runs a file's tests, or those with one of `titles`, on an empty chain; they deploy `codes`. It ends at the first
- * failure, unless `onEnd` is given, which hears of each test.
+ * Runs a test file on an empty chain, with `codes` replacing the bytecode that the tests deploy. If `titles` is given,
+ * only those tests run. The run stops at the first failure, unless `onEnd` is given, which is called after each test.
  */
 export type TestRun = (
   codes: Codes,
@@ -30,12 +30,16 @@ export type TestRun = (
   onEnd?: Observer,
 ) => Promise<Failure | undefined>;
 
-/** Takes over Hardhat's chain and artifacts for the rest of the process. */
+/**
+ * Prepares this process for testing mutants, and returns the function that runs tests. It takes control of Hardhat's
+ * chain and artifact loading for the rest of the process.
+ */
 export async function prepareTests(): Promise<TestRun> {
   // Without the optimizer, contracts exceed the size limit.
   Object.assign(network.config, { allowUnlimitedContractSize: true });
   await useFastKeccak();
-  // A test that fails may leave calls under way, which fail too. The compiler adds a listener that would crash then.
+  // A failed test can leave pending calls that reject later. Remove the listener that solc adds, because it would crash
+  // the process.
   loadSolc();
   process.removeAllListeners("unhandledRejection").on("unhandledRejection", () => undefined);
   let replaced: Codes = new Map();
@@ -59,14 +63,14 @@ function firstFailure(file: string, titles?: readonly string[], onEnd?: Observer
   const mocha = new Mocha({ bail: onEnd === undefined, timeout: TIMEOUT_MS, reporter, rootHooks: mochaHooks }).addFile(
     file,
   );
-  // Tests of gas and sizes hold for the optimised build only.
+  // Skip the gas and size tests, which pass only with the optimized build.
   if (titles === undefined) mocha.fgrep("[gas]").invert();
   else mocha.grep(new RegExp(`^(${titles.map((title) => title.replace(/\W/g, "\\$&")).join("|")})$`));
   return new Promise((done) => {
     let failure: Failure | undefined;
     const runner = mocha.run(() => {
       mocha.dispose();
-      // Calls that are under way must not reach the next run's chain.
+      // Wait briefly so that pending calls do not reach the next run's chain.
       setTimeout(done, 20, failure);
     });
     runner.on("test end", (test) => onEnd?.(test.fullTitle(), test.duration ?? 0));

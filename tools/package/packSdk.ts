@@ -5,15 +5,15 @@ import { build } from "esbuild";
 import ts from "typescript";
 
 /**
- * Makes the SDK's package: compiled modules, one for each use, their types, the contracts that a game's rules import,
- * and the command with its template. Prints the path of the tarball in its last line.
+ * Builds the SDK's npm package. It contains one compiled module per entry point, their type declarations, the contracts
+ * that game rules import, and the CLI with its project template. The last line of output is the path of the tarball.
  */
 const ROOT = resolve(__dirname, "../..");
 const ENTRIES = join(ROOT, "sdk/exports");
 const OUT = join(ROOT, ".data/sdk");
 const COMMAND = join(ROOT, "sdk/command/cosGamenet.ts");
 const DEV_PAGE = join(ROOT, "sdk/command/devPage.ts");
-/** Contracts that rules import. */
+/** The Solidity files that a game's rules contract imports. */
 const CONTRACTS = [
   "game/IGame.sol",
   "game/IGameItems.sol",
@@ -21,13 +21,19 @@ const CONTRACTS = [
   "game/libraries/OwnItems.sol",
 ];
 
-/** A relative import in a declaration. */
+/** Matches a relative import in a type declaration file. */
 const IMPORT = /(from "|import\(")(\.[^"]+)"/g;
-/** A doc comment that begins a line. The compiled modules leave them out: editors show those of the types. */
+/**
+ * Matches a doc comment at the start of a line. These are stripped from the compiled modules, because editors show the
+ * comments from the type declarations.
+ */
 const DOC_COMMENT = /^ *\/\*\*[\s\S]*?\*\/\n?/gm;
-/** The bundler's note of a source file, which the package does not have. */
+/**
+ * Matches the bundler's comments that give the path of a source file. They are stripped because the package does not
+ * include those files.
+ */
 const SOURCE_NOTE = /^\/\/ \S+\.ts\n/gm;
-/** The indentation of a declaration, which editors lay out by themselves. */
+/** Matches indentation. It is stripped from type declarations, because editors format declarations themselves. */
 const INDENTATION = /^ +/gm;
 
 interface Manifest {
@@ -56,12 +62,12 @@ async function main(): Promise<void> {
   }
   const names = entries.map((entry) => parse(entry).name);
   writeFileSync(join(OUT, "package.json"), `${JSON.stringify(manifest(names, imported), null, 2)}\n`);
-  // By a shell, since npm is a batch file on Windows.
+  // Run npm through a shell, because it is a batch file on Windows.
   const tarball = execSync("npm pack --silent", { cwd: OUT, encoding: "utf8" }).trim();
   console.log(join(OUT, tarball));
 }
 
-/** Compiles the entries; returns the packages that they import. */
+/** Bundles the entry points and returns the names of the packages that they import. */
 async function compile(entries: readonly string[]): Promise<ReadonlySet<string>> {
   const { metafile } = await build({
     entryPoints: entries.map((entry) => ({ in: entry, out: parse(entry).name })),
@@ -73,7 +79,7 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
     platform: "neutral",
     packages: "external",
     external: ["node:*"],
-    // Names and lines stay, for stack traces.
+    // Keep identifiers and line breaks, so that stack traces stay readable.
     minifySyntax: true,
     metafile: true,
     logLevel: "warning",
@@ -85,10 +91,13 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
   return new Set(imports.filter(({ external }) => external === true).map(({ path }) => packageOf(path)));
 }
 
-/** `@scure/bip39/wordlists/english.js` is of `@scure/bip39`. */
+/** Returns the package name of an import path, such as `@scure/bip39` for `@scure/bip39/wordlists/english.js`. */
 const packageOf = (path: string): string => path.split("/", path.startsWith("@") ? 2 : 1).join("/");
 
-/** Writes the entries' types. Their relative imports get an extension, which Node's resolution of modules wants. */
+/**
+ * Writes the type declarations of the entry points. It adds a file extension to their relative imports, because Node.js
+ * module resolution requires one.
+ */
 function declare(entries: readonly string[]): void {
   const { config } = ts.readConfigFile(join(ROOT, "tsconfig.json"), (path) => ts.sys.readFile(path));
   const { options } = ts.convertCompilerOptionsFromJson(
@@ -110,7 +119,7 @@ function declare(entries: readonly string[]): void {
     };
     throw new Error(ts.formatDiagnostics(errors, host));
   }
-  // Only what the entries' types refer to: half of the modules are nobody's business.
+  // Write only the declarations reachable from the entry points, because half of the modules are internal.
   const wanted = entries.map((entry) => join(OUT, "types/sdk/exports", `${parse(entry).name}.d.ts`));
   for (const path of wanted) {
     const text = (declarations.get(path) as string).replace(IMPORT, (_, before: string, module: string) => {

@@ -6,7 +6,7 @@ import type { SolcOutput } from "solidity-ast/solc";
 import { astDereferencer, findAll, type ASTDereferencer } from "solidity-ast/utils";
 import { loadSolc } from "../compiler/solc";
 
-/** A contract or interface of this repository. */
+/** A compiled contract or interface from this repository. */
 export interface Compiled {
   readonly name: string;
   readonly source: string;
@@ -16,7 +16,7 @@ export interface Compiled {
   readonly node: ContractDefinition;
   /** The contract itself and its bases, the most derived one first. */
   readonly bases: readonly ContractDefinition[];
-  /** Finds any node of the build by its id. */
+  /** Looks up any AST node of the build by its ID. */
   readonly deref: ASTDereferencer;
 }
 
@@ -54,7 +54,10 @@ function outputOf(root: string): Output {
   return output;
 }
 
-/** Returns all definitions, by name, except those of tests and of the developers' own games in `contracts/games`. */
+/**
+ * Returns the contracts, structs and enums of this repository, sorted by name. It excludes mocks and the developers'
+ * own games in `contracts/games`.
+ */
 export function buildOf(root: string): Build {
   const output = outputOf(root);
   const deref = astDereferencer(output);

@@ -3,10 +3,13 @@ export interface Caller {
   readonly effect: string;
 }
 
-/** Callers by contract and function, from the tables in `docs/THREAT_MODEL.md`. */
+/**
+ * Who may call each function, keyed by contract name and then by function. Parsed from the tables in
+ * `docs/THREAT_MODEL.md`.
+ */
 export type Callers = ReadonlyMap<string, ReadonlyMap<string, Caller>>;
 
-/** Splits a table row into cells; escaped bars are content. */
+/** Splits a Markdown table row into cells. Escaped pipe characters stay part of a cell. */
 function cellsOf(row: string): readonly string[] {
   return row
     .split(/(?<!\\)\|/)
@@ -14,7 +17,7 @@ function cellsOf(row: string): readonly string[] {
     .map((cell) => cell.trim());
 }
 
-/** Adapts the document's links to a folder below it. */
+/** Rewrites the links in text from the threat model so that they work from a subfolder of `docs`. */
 const fromBelow = (text: string): string =>
   text.replace(/\]\(#/g, "](THREAT_MODEL.md#").replace(/\]\((?!https?:|#|\/)/g, "](../");
 

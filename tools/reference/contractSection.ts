@@ -7,7 +7,7 @@ import { hidesATag, natspecOf, saysSomething, type Natspec } from "./natspec";
 import { revertsOf } from "./reverts";
 import { capital, cell, code, headed, table, typeName } from "./text";
 
-/** A function without a comment, and its declaring contract. */
+/** A function whose NatSpec is missing or has two tags on one line, and the contract that declares it. */
 export interface Unexplained {
   readonly contract: string;
   readonly declaredIn: string;
@@ -18,13 +18,16 @@ export interface Unexplained {
 interface Entry extends JsonFragment {
   readonly name: string;
   readonly signature: string;
-  /** Topic 0 for an event. */
+  /** The 4-byte selector of a function or error, or topic 0 of an event. */
   readonly selector: string;
-  /** Its definitions in the bases and the used code, the most derived one first. */
+  /**
+   * The entry's definitions in the contract, its base contracts and the other code that it uses, with the most derived
+   * definition first.
+   */
   readonly definitions: readonly Node[];
 }
 
-/** Paragraphs, headings and tables of Markdown. */
+/** A list of Markdown blocks, such as paragraphs, headings and tables. */
 type Blocks = readonly string[];
 
 const isView = ({ stateMutability }: Entry): boolean => stateMutability === "view" || stateMutability === "pure";
@@ -33,9 +36,9 @@ const listed = (parameters: readonly JsonFragmentType[] = []): string =>
   parameters.map((each) => [typeOf(each), each.indexed && "indexed", each.name].filter(Boolean).join(" ")).join(", ");
 const returned = (outputs: string): string => (outputs === "" ? "" : ` → ${code(outputs)}`);
 
-/** Writes the reference of one contract. */
+/** Renders the reference documentation for one contract. */
 export class ContractSection {
-  /** Filled by `render`. */
+  /** The functions with missing or malformed NatSpec. Populated by `render`. */
   readonly unexplained: Unexplained[] = [];
 
   constructor(
@@ -178,7 +181,7 @@ function parameterTable(heading: string, parameters: readonly JsonFragmentType[]
   return table([heading, "type", "meaning"], rows);
 }
 
-/** Describes an event or an error. */
+/** Returns the table row that documents an event or an error. */
 function rowOf({ name, inputs, selector, definitions }: Entry): readonly string[] {
   const { text, params } = docOf(definitions);
   const meaning = [

@@ -1,16 +1,16 @@
 import type { Node } from "solidity-ast/node";
 
-/** The parsed comment of a definition. */
+/** The parsed NatSpec comment of a definition. */
 export interface Natspec {
   readonly title: string;
   /** Paragraphs of `@notice`, then of `@dev`. */
   readonly text: readonly string[];
   readonly params: ReadonlyMap<string, string>;
-  /** Texts of `@return` in order; a named value begins with its name. */
+  /** The texts of the `@return` tags, in order. The text for a named return value starts with its name. */
   readonly returns: readonly string[];
 }
 
-/** Splits a comment into tags and texts; a beginning without a tag is a notice. */
+/** Splits a NatSpec comment into pairs of tag and text. Any text before the first tag is treated as `@notice`. */
 function tagged(comment: string): readonly (readonly [string, string])[] {
   const lines = comment.split("\n").map((line) => line.trim());
   const entries: [string, string[]][] = [["notice", []]];
@@ -43,7 +43,10 @@ export function saysSomething({ title, text, params, returns }: Natspec): boolea
   return title !== "" || text.length + params.size + returns.length > 0;
 }
 
-/** True if a comment has a tag within a line, which the compiler reads as text of the tag before it. */
+/**
+ * Returns true if a comment has a tag in the middle of a line. The compiler treats such a tag as part of the previous
+ * tag's text.
+ */
 export function hidesATag({ text, params, returns }: Natspec): boolean {
   return [...text, ...params.values(), ...returns].some((words) => / @(param|return|dev|notice) /.test(words));
 }

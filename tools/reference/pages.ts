@@ -6,7 +6,7 @@ import { capital, headed, table } from "./text";
 import { typeSection, typesIn } from "./types";
 
 export interface Reference {
-  /** Texts by file name in `docs/reference`. */
+  /** The content of each page, keyed by its file name in `docs/reference`. */
   readonly pages: ReadonlyMap<string, string>;
   readonly unexplained: readonly Unexplained[];
 }

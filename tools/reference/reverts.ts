@@ -9,15 +9,15 @@ const shapeOf = ({ nodeType, name, parameters }: Callable): string =>
   [nodeType, name, ...parameters.parameters.map(({ typeDescriptions }) => typeDescriptions.typeIdentifier)].join(" ");
 
 /**
- * Names the errors with which functions revert in a contract's own code, including internal calls, modifiers and
- * libraries, but not errors of external calls.
+ * Returns the names of the custom errors that the given functions can revert with. It follows internal calls, modifiers
+ * and libraries, but not external calls.
  */
 export function revertsOf({ bases, deref }: Compiled, functions: readonly FunctionDefinition[]): readonly string[] {
   const members = bases.flatMap(({ nodes }) => nodes).filter(isCallable) as Callable[];
   const lastOverride = (declared: Callable): Callable =>
     (members.includes(declared) && members.find((each) => each.body && shapeOf(each) === shapeOf(declared))) ||
     declared;
-  // Built-in names have negative ids, which the compiler writes as unsigned numbers of 32 bits.
+  // Built-ins have negative IDs, which the compiler outputs as unsigned 32-bit numbers.
   const declarationOf = ({ referencedDeclaration: id }: { readonly referencedDeclaration?: number | null }) =>
     typeof id === "number" && (id | 0) >= 0 ? deref("*", id) : undefined;
 
@@ -26,7 +26,7 @@ export function revertsOf({ bases, deref }: Compiled, functions: readonly Functi
   for (const callable of reached) {
     for (const node of findAll(["FunctionCall", "Identifier", "IdentifierPath", "MemberAccess"], callable)) {
       if (node.nodeType === "FunctionCall") {
-        // Only a call of an error raises it; `Error.selector` does not.
+        // Only calling an error raises it. A reference such as `Error.selector` does not.
         const called = "referencedDeclaration" in node.expression ? declarationOf(node.expression) : undefined;
         if (called?.nodeType === "ErrorDefinition") errors.add(called.name);
         continue;
@@ -35,7 +35,7 @@ export function revertsOf({ bases, deref }: Compiled, functions: readonly Functi
       const type = node.nodeType === "IdentifierPath" ? "" : (node.typeDescriptions.typeIdentifier ?? "");
       const isInternal = declared?.nodeType === "FunctionDefinition" && type.startsWith("t_function_internal");
       if (!isInternal && declared?.nodeType !== "ModifierDefinition") continue;
-      // `super.f` and `Base.f` call exactly that function; a plain `f` calls the last override.
+      // `super.f` and `Base.f` call exactly that function, while a plain `f` calls the most derived override.
       reached.add(node.nodeType === "MemberAccess" ? declared : lastOverride(declared));
     }
   }

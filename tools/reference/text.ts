@@ -1,4 +1,4 @@
-/** Formats a text for a table cell: one line, with escaped bars. */
+/** Formats text for a Markdown table cell by joining it into one line and escaping pipe characters. */
 export function cell(text: string): string {
   return text.replace(/\s+/g, " ").replaceAll("|", "\\|").trim();
 }
@@ -10,7 +10,7 @@ export function capital(text: string): string {
 
 export const code = (text: string): string => `\`${text}\``;
 
-/** Formats a table as one block; none if there are no rows. */
+/** Formats a Markdown table as a single block. Returns an empty list if there are no rows. */
 export function table(columns: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
   const lines = [columns, columns.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`);
   return rows.length === 0 ? [] : [lines.join("\n")];
@@ -20,5 +20,8 @@ export function table(columns: readonly string[], rows: readonly (readonly strin
 export const headed = (heading: string, blocks: readonly string[]): readonly string[] =>
   blocks.length === 0 ? [] : [heading, ...blocks];
 
-/** Returns a type's name as the source has it. */
+/**
+ * Returns a type's name as it is written in Solidity source, without the compiler's `struct`, `enum` or `contract`
+ * prefix.
+ */
 export const typeName = (type: string): string => type.replaceAll(/\b(struct|enum|contract) /g, "");

@@ -3,7 +3,7 @@ import type { EnumDefinition, StructDefinition } from "solidity-ast";
 import { natspecOf } from "./natspec";
 import { cell, code, table, typeName } from "./text";
 
-/** Names the structs and enums in parameters and in their members. */
+/** Returns the names of the structs and enums used by ABI parameters, including those of nested members. */
 export function typesIn(parameters: readonly JsonFragmentType[]): readonly string[] {
   return parameters.flatMap(({ internalType = "", components = [] }) => [
     ...(/^(?:struct|enum) ([\w.]+)/.exec(internalType)?.slice(1) ?? []),
@@ -11,7 +11,7 @@ export function typesIn(parameters: readonly JsonFragmentType[]): readonly strin
   ]);
 }
 
-/** Describes a struct with its members, or an enum with its values. */
+/** Renders the documentation for a struct and its members, or for an enum and its values. */
 export function typeSection(node: StructDefinition | EnumDefinition): readonly string[] {
   const { text, params } = natspecOf(node);
   const head = [`### ${node.canonicalName}`, ...text];

@@ -10,8 +10,9 @@ type Output = CompilerOutput & {
 };
 
 /**
- * Writes the syntax trees of all production contracts into `artifacts`, as one job of Hardhat's without code. Slither
- * analyses each job by itself, and those of a real build depend on the number of cores and on earlier builds.
+ * Writes the ASTs of all production contracts to `artifacts`, as a single Hardhat build-info file without bytecode. A
+ * real build is unsuitable because Slither analyzes each compilation job separately, and the split into jobs depends on
+ * the number of CPU cores and on earlier builds.
  */
 export function writeBuildInfo(repository: string, artifacts: string): void {
   const read = (...path: readonly string[]): string => readFileSync(join(repository, ...path), "utf8");

@@ -11,7 +11,10 @@ import { compare, isOurs, notAnalysed, slitherOutputSchema, subjectOf, readTriag
  */
 const REPOSITORY = resolve(__dirname, "../..");
 const NOT_RUN = 3;
-/** Other versions have other findings: the triage is of this one. */
+/**
+ * The required Slither version. `slither.triage.json` was written for this version, and other versions report different
+ * findings.
+ */
 const VERSION = "0.11.6";
 
 const INSTALL = `python3 -m pip install slither-analyzer==${VERSION}`;
@@ -37,7 +40,7 @@ function main(): number {
   try {
     const file = join(folder, "findings.json");
     writeBuildInfo(REPOSITORY, folder);
-    // The triage is our own, because Slither's identifies findings by line numbers.
+    // We use our own triage file, because Slither's triage identifies findings by line number.
     const args = [".", "--hardhat-artifacts-directory", folder, "--no-fail-pedantic", "--json", file];
     const slither = spawnSync("slither", args, {
       cwd: REPOSITORY,

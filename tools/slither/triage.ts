@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import * as z from "zod";
 import { appToolFiles } from "../modules";
 
-/** A part of the source that a finding names, in Slither's JSON. */
+/** A source element that a finding refers to, as it appears in Slither's JSON output. */
 interface Element {
   readonly type: string;
   readonly name: string;
@@ -30,7 +30,10 @@ export const slitherOutputSchema = z.object({
     .default({ detectors: [] }),
 });
 
-/** Explained findings. `where` is a finding's subject (`subjectOf`), or a contract for all findings in it. */
+/**
+ * Schema of a triage file, which lists accepted findings with their reasons. Each item of `where` is either a finding's
+ * subject (see `subjectOf`) or a contract name, which covers all of that check's findings in the contract.
+ */
 export const triageSchema = z.array(
   z.strictObject({
     check: z.string().min(1),
@@ -42,7 +45,7 @@ export const triageSchema = z.array(
 export type Finding = z.infer<typeof slitherOutputSchema>["results"]["detectors"][number];
 export type Triage = z.infer<typeof triageSchema>;
 
-/** Reads the explained findings of the core, and those of each application in `tools/apps`. */
+/** Reads the triaged findings of the core contracts and of each application in `tools/apps`. */
 export const readTriage = (): Triage =>
   [resolve(__dirname, "../../slither.triage.json"), ...appToolFiles("slither.triage.json")].flatMap((file) =>
     triageSchema.parse(JSON.parse(readFileSync(file, "utf8"))),
@@ -55,20 +58,20 @@ const subjectElement = ({ elements }: Finding): Element | undefined =>
   elements.find(({ type }) => type !== "node") ?? elements[0];
 
 /**
- * Returns the contract, function or variable that a finding is about, such as `Vault.fund`, which edits do not change
- * as they do line numbers.
+ * Returns the name of the contract, function or variable that a finding is about, such as `Vault.fund`. Unlike a line
+ * number, this name stays the same when the file is edited.
  */
 export function subjectOf(finding: Finding): string {
   const subject = subjectElement(finding);
   return subject === undefined ? "" : pathOf(subject);
 }
 
-/** Detector's name for a function that Slither has skipped. */
+/** The detector name given to the synthetic finding for a function that Slither skipped. */
 const NOT_ANALYSED = "not-analysed";
 
 /**
- * Functions for which Slither could not build its representation, by its messages. It goes on without them, and finds nothing in
- * them: each is a finding, which needs a reason like any other.
+ * Parses Slither's log for functions whose intermediate representation it could not build. Slither skips such a
+ * function and reports nothing in it, so each one is returned as a finding that must be triaged like any other.
  */
 export function notAnalysed(messages: string): readonly Finding[] {
   const skipped = messages.matchAll(/Impossible to generate IR for (?:top level function )?(\S+) \(([^)#]+)/g);
@@ -84,28 +87,31 @@ export function notAnalysed(messages: string): readonly Finding[] {
   return [...found.values()];
 }
 
-/** Sources that are not the project's to deploy: dependencies, mocks, and games that developers write in their clone. */
+/**
+ * Matches the source files that this project does not deploy: dependencies, mocks, and games that developers write in
+ * their own clone.
+ */
 export const FOREIGN = /(^|\/)node_modules\/|^contracts\/(mocks|games)\//;
 
 /**
- * Tells whether a finding is about a production contract. Slither's own `filter_paths` would also drop a finding about one that
- * only touches a dependency, such as an inherited modifier.
+ * Returns true if the subject of a finding is in a production contract. Slither's `filter_paths` option is not used,
+ * because it also drops findings in our contracts that merely involve a dependency, such as an inherited modifier.
  */
 export function isOurs(finding: Finding): boolean {
   return !FOREIGN.test(subjectElement(finding)?.source_mapping?.filename_relative ?? "");
 }
 
 export interface Outcome {
-  /** Findings without an explanation. */
+  /** Findings that have no triage entry. */
   readonly unexplained: readonly Finding[];
-  /** Explanations without a finding. */
+  /** Triage entries that no longer match any finding. */
   readonly stale: readonly string[];
   readonly triaged: number;
 }
 
 /**
- * Compares findings with their explanations. An explanation without a finding is not stale where Slither has skipped a function of
- * that contract: it then also misses findings in the others.
+ * Matches findings against the triage entries. An unmatched entry is not reported as stale if Slither skipped a
+ * function of its contract, because Slither then also misses findings in that contract's other functions.
  */
 export function compare(findings: readonly Finding[], triage: Triage): Outcome {
   const used = new Set<string>();

@@ -65,7 +65,8 @@ const HAND_WRITTEN = {
     "function getReserves() view returns (uint112 reserve0, uint112 reserve1, uint32 time)",
     "event Swap(address indexed sender, uint256 amount0In, uint256 amount1In, uint256 amount0Out, uint256 amount1Out, address indexed to)",
   ],
-  // No contract emits this event. The indexer derives one per swap from the pools' events. The zero address is the coin.
+  // No contract emits this event. The indexer derives one per swap from the pools' events. The zero address stands for
+  // the native token.
   Swapped: ["event Swapped(address to, address tokenIn, uint256 amountIn, address tokenOut, uint256 amountOut)"],
 } as const;
 

@@ -24,10 +24,13 @@ function changed(before: unknown, now: unknown): readonly string[] {
 
 export type Measurements = Readonly<Record<string, unknown>>;
 
-/** Relative difference to ignore: gas varies with zero bytes in timestamps and hashes. */
+/**
+ * Relative difference that is ignored as noise. Gas usage varies with the number of zero bytes in timestamps and
+ * hashes.
+ */
 const NOISE = 0.001;
 
-/** Returns `now`, with the figures of `before` where the difference is noise. */
+/** Returns the measurements in `now`, but keeps the value from `before` wherever the difference is only noise. */
 export function settled(before: Measurements, now: Measurements): Measurements {
   return Object.fromEntries(
     Object.entries(now).map(([path, measurement]) => {

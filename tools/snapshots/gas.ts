@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { COMMANDS, runNode } from "../commands";
 import { differences, settled, type Measurements } from "./differences";
 
-/** The gas benchmarks, by the file that each writes. */
+/** The commands that run the gas benchmarks, keyed by the results file that each one writes. */
 const BENCHES = {
   "tools/bench/results/crosschain-gas.json": COMMANDS.bench.gas,
   "tools/bench/results/economy-gas.json": COMMANDS.bench.economy,
@@ -11,13 +11,16 @@ const BENCHES = {
   "tools/bench/results/layer2.json": [...COMMANDS.bench.layer2, "contract"],
 } as const;
 
-/** Flattens figures to paths such as `deliver.7.32.100`. */
+/** Flattens nested measurements into pairs of path and value, with paths such as `deliver.7.32.100`. */
 function measurements(value: unknown, path = ""): readonly (readonly [string, unknown])[] {
   if (typeof value !== "object" || value === null) return [[path, value]];
   return Object.entries(value).flatMap(([key, inner]) => measurements(inner, path === "" ? key : `${path}.${key}`));
 }
 
-/** Runs all gas benchmarks at once and prints the differences; with `check` their files stay unchanged. True if there is none. */
+/**
+ * Runs all gas benchmarks concurrently and prints how their results changed. With `check`, the results files are left
+ * unchanged. Returns true if nothing changed.
+ */
 export async function snapshotGas(check: boolean): Promise<boolean> {
   console.log("measuring gas");
   const runs = Object.entries(BENCHES).map(async ([results, program]) => {
@@ -27,7 +30,7 @@ export async function snapshotGas(check: boolean): Promise<boolean> {
     const [before, was] = [text(), read()];
     const status = await runNode(program, "ignore");
     const changed = differences(was, settled(was, read()));
-    // Restores the file also after a failed benchmark.
+    // Restore the file even if the benchmark failed.
     if (check) writeFileSync(file, before);
     for (const line of changed.length > 0 || status !== 0 ? changed : ["as before"]) console.log(`${results}: ${line}`);
     return { results, status, changed };

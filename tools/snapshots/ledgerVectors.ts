@@ -23,9 +23,9 @@ import { bodyOf } from "../../test/support/layer2/segmentBody";
 import { Random } from "../../test/support/random";
 
 /**
- * Writes `test/vectors/ledger`: transactions, leaves, trees, entries and segments of the ledger as TypeScript encodes
- * them; tests in both languages read them. After a change of a format, run `npm run snapshot -- vectors` and review the
- * diff.
+ * Writes the test vectors in `test/vectors/ledger`: L2 transactions, leaves, trees, L1 queue entries and segments, as
+ * the TypeScript implementation encodes them. The tests of both the TypeScript and the Solidity implementation read
+ * them. After changing a format, run `npm run snapshot -- vectors` and review the diff.
  */
 const FOLDER = resolve(__dirname, "../../test/vectors/ledger");
 const RULES = getBytes("0x00000000000000000000000000000000000a11ce");
@@ -48,7 +48,7 @@ function write(name: string, content: unknown): void {
   process.exitCode = 1;
 }
 
-/** Returns an arbitrary context for a transaction kind. */
+/** Returns a `LeafContext` with arbitrary values for the fields that a transaction kind uses. */
 function someLeafContext(kind: TransactionKind): LeafContext {
   const some: LeafContext = {
     ...{ receiver: player(2).address, asset: 3, id: (1n << 255n) + 7n },
@@ -165,7 +165,10 @@ function trees(): readonly unknown[] {
   });
 }
 
-/** Returns consecutive segments of one ledger, with the answers of the rules. */
+/**
+ * Generates consecutive segments of one ledger, together with the results that the game rules returned while executing
+ * them.
+ */
 async function segments(): Promise<unknown> {
   const path = resolve(__dirname, "../../artifacts/contracts/mocks/ScriptedGameMock.sol/ScriptedGameMock.json");
   const { deployedBytecode } = JSON.parse(readFileSync(path, "utf8")) as { deployedBytecode: string };
@@ -223,7 +226,10 @@ async function segments(): Promise<unknown> {
   return { rules: { address: RULES, code: deployedBytecode }, segments: vectors };
 }
 
-/** Returns two of each form of the entries that the segments consume: of all kinds, forced in each way, and malformed. */
+/**
+ * Selects up to two samples of each form of L1 queue entry that the segments consume. The forms include every entry
+ * kind, every way of forcing a transaction, and malformed entries.
+ */
 function entries(made: readonly Uint8Array[]): readonly unknown[] {
   const all = made.map((bytes) => ({
     bytes,

@@ -2,11 +2,14 @@ import { createHash } from "node:crypto";
 import { PACKED_BUILD, packBuild, readPacked, writePacked } from "../../deploy/build/packedArtifacts";
 import { differences } from "./differences";
 
-/** Updates the packed build if it is stale; with `check` only reports that. */
+/**
+ * Updates the packed build if it is out of date. With `check`, it only reports the differences. Returns true if it was
+ * up to date.
+ */
 export async function snapshotPacked(check: boolean): Promise<boolean> {
   const now = await packBuild();
   const before = await readPacked().catch(() => undefined);
-  // Compares the content, because versions of Node.js compress the same text differently.
+  // Compare the uncompressed content, because Node.js versions compress the same text differently.
   const isSame = now === before;
   const changed = before === undefined ? ["cannot be read"] : differences(digests(before), digests(now));
   for (const line of isSame ? ["as before"] : changed) console.log(`${PACKED_BUILD}: ${line}`);
@@ -14,7 +17,7 @@ export async function snapshotPacked(check: boolean): Promise<boolean> {
   return isSame;
 }
 
-/** Returns a digest of each contract and source in the file. */
+/** Returns a short hash of each contract and each source file in a packed build. */
 function digests(text: string): Readonly<Record<string, string>> {
   const { contracts = {}, sources = {} } = JSON.parse(text) as Readonly<
     Record<string, Readonly<Record<string, unknown>>>

@@ -7,8 +7,8 @@ import { recorded, writeResults } from "../mutation/record";
 const exists = (source: string): boolean => existsSync(resolve(__dirname, "../../contracts", source));
 
 /**
- * Removes deleted contracts from the records of coverage and mutation testing, which take too long to measure again.
- * With `check`, nothing is written. Returns true if the records name only contracts that exist.
+ * Removes deleted contracts from the stored coverage and mutation testing results, which would take too long to measure
+ * again. With `check`, nothing is written. Returns true if the results refer only to contracts that exist.
  */
 export async function snapshotRecords(check: boolean): Promise<boolean> {
   const [{ contracts, gaps }, mutation] = [readRecord(), recorded()];

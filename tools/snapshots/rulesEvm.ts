@@ -9,8 +9,9 @@ const MODULE = "sdk/rules/engine/evmModule.ts";
 const OPTIONS = ["-O3", "--noAssert", "--runtime", "stub", "--use", "abort="];
 
 /**
- * Compiles the EVM for rules to WebAssembly, as text in a module: any bundler takes it, and nothing is loaded at run time.
- * With `check` nothing is written. True if it was as before.
+ * Compiles the EVM that runs game rules to WebAssembly, and embeds it as base64 in a TypeScript module. This works with
+ * any bundler and needs no file loading at run time. With `check`, nothing is written. Returns true if the module was
+ * up to date.
  */
 export function snapshotRulesEvm(check: boolean): boolean {
   const now = evmModule(compileRulesEvm());
@@ -21,7 +22,10 @@ export function snapshotRulesEvm(check: boolean): boolean {
   return isSame;
 }
 
-/** Returns the WebAssembly. Throws if instructions are found by comparisons instead of a jump table, which is slow. */
+/**
+ * Compiles the EVM and returns the WebAssembly binary.
+ * @throws If the binary has no jump table, because dispatching opcodes through comparisons is slow.
+ */
 function compileRulesEvm(): Buffer {
   const folder = mkdtempSync(join(tmpdir(), "rules-evm-"));
   const [binary, text] = [join(folder, "evm.wasm"), join(folder, "evm.wat")];
@@ -35,7 +39,10 @@ function compileRulesEvm(): Buffer {
   }
 }
 
-/** The module's text, as the formatter would have it. Has a type, so that declarations do not repeat the text. */
+/**
+ * Returns the source of the generated module, already formatted. The constant has an explicit type so that declaration
+ * files do not repeat its value.
+ */
 function evmModule(binary: Buffer): string {
   return [
     "// Written by `npm run snapshot` from `assembly`.",

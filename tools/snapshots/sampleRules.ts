@@ -6,8 +6,8 @@ import type { Compiled } from "./views";
 const MODULE = "protocol/game/sampleRules.ts";
 
 /**
- * Writes the sample games' code into a module, so that pages and sites have it without a build. With `check` nothing is
- * written. True if it was as before.
+ * Writes the bytecode of the sample games to a TypeScript module, so that the web app and the site's services can use
+ * it without compiling the contracts. With `check`, nothing is written. Returns true if the module was up to date.
  */
 export function snapshotSampleRules(contracts: readonly Compiled[], check: boolean): boolean {
   const codes = Object.keys(SAMPLE_CALL_GAS).map(

@@ -18,7 +18,7 @@ export interface Compiled {
   readonly name: string;
   readonly deployedBytecode: string;
   readonly abi: readonly JsonFragment[];
-  /** Compiler output beyond Hardhat's types. */
+  /** The raw compiler output, which has fields that Hardhat's types omit. */
   readonly output: object;
 }
 
@@ -34,7 +34,7 @@ export function abiOf({ abi }: Pick<Compiled, "abi">): readonly string[] {
     .sort();
 }
 
-/** Lists the storage position of each variable, with the members of structs. */
+/** Lists the storage slot and offset of each state variable, including struct members. */
 export function layoutOf({ name, output }: Compiled): readonly string[] {
   const { storageLayout } = output as { readonly storageLayout?: StorageLayout };
   if (storageLayout === undefined) throw new Error(`${name} has no storage layout: run npx hardhat compile --force`);
@@ -45,7 +45,7 @@ export function layoutOf({ name, output }: Compiled): readonly string[] {
       `${owner}${slot}:${offset} ${label}: ${types[type]?.label ?? type}`,
       ...membersWithin(type),
     ]);
-  // A struct's members are listed after its first use, also as the value of a mapping or an array.
+  // List a struct's members after its first use, even if that use is as a mapping value or an array element.
   const membersWithin = (type: string): readonly string[] =>
     Object.entries(types).flatMap(([key, { label, members }]) => {
       if (members === undefined || told.has(key) || !type.includes(key)) return [];

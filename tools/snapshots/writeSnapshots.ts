@@ -15,17 +15,26 @@ import { snapshotSampleRules } from "./sampleRules";
 import { layoutOf, sizeOf, type Compiled } from "./views";
 
 /**
- * Writes the production contracts' sizes and storage layouts into this folder and their ABIs into `protocol/abi`, whose
- * diffs reviewers read, packs the build for `npm start` and the sample games' code, compiles the SDK's EVM for rules, records gas, and
- * removes deleted contracts from the records of coverage and mutation testing. Subjects in
- * the arguments choose among these. With `--check` it writes nothing, prints the differences and exits with 1.
+ * Entry point of `npm run snapshot`, which updates these generated files:
+ * - The production contracts' sizes and storage layouts in this folder, and their ABIs in `protocol/abi`. Reviewers
+ *   read their diffs.
+ * - The packed build for `npm start`, and the sample games' bytecode.
+ * - The SDK's compiled EVM for game rules.
+ * - The gas benchmark results.
+ * - The coverage and mutation testing results, from which deleted contracts are removed.
+ *
+ * Arguments select a subset. With `--check`, it writes nothing, prints any differences, and exits with code 1 if there
+ * are any.
  */
 const VIEWS = { size: sizeOf, layout: layoutOf } as const;
 const FOLDER = resolve(__dirname, ".");
 
 type Contracts = () => Promise<readonly Compiled[]>;
 
-/** Updates or checks a subject; true if it was unchanged. Those of the compiler's output ask for the contracts. */
+/**
+ * Updates or checks one snapshot, and returns true if it was up to date. Snapshots that need compiler output call
+ * `contracts` to get it.
+ */
 type Snapshot = (check: boolean, contracts: Contracts) => boolean | Promise<boolean>;
 
 const SUBJECTS: Readonly<Record<string, Snapshot>> = {
@@ -39,10 +48,16 @@ const SUBJECTS: Readonly<Record<string, Snapshot>> = {
   gas: snapshotGas,
   vectors: snapshotVectors,
 };
-/** Vectors hold the formats still: they are written only when they are named. */
+/**
+ * The snapshots that are updated by default. The test vectors guard against format changes, so they are written only
+ * when requested by name.
+ */
 const USUAL = Object.keys(SUBJECTS).filter((subject) => subject !== "vectors");
 
-/** Returns a reader of the compiler's output that parses each file once: one file has nearly all contracts. */
+/**
+ * Returns a function that reads a contract's build info. It parses each file only once, because a single file holds
+ * nearly all contracts.
+ */
 function buildInfos(): (qualified: string) => BuildInfo {
   const parsed = new Map<string, BuildInfo>();
   return (qualified) => {
@@ -55,7 +70,9 @@ function buildInfos(): (qualified: string) => BuildInfo {
   };
 }
 
-/** Returns the deployed contracts, without mocks and libraries with only internal functions. */
+/**
+ * Returns the deployable contracts, excluding mocks, developers' own games, and libraries with only internal functions.
+ */
 async function production(): Promise<readonly Compiled[]> {
   const names = (await artifacts.getAllFullyQualifiedNames()).filter(
     (name) => name.startsWith("contracts/") && !/^contracts\/(mocks|games)\//.test(name),
@@ -83,7 +100,7 @@ async function snapshotVectors(check: boolean): Promise<boolean> {
   return status === 0;
 }
 
-/** Updates or checks a view; returns true if it was unchanged. */
+/** Updates or checks the snapshot of contract sizes or storage layouts. Returns true if it was up to date. */
 function snapshotView(view: View, contracts: readonly Compiled[], check: boolean): boolean {
   const file = join(FOLDER, `${view}.json`);
   const now = Object.fromEntries(contracts.map((contract) => [contract.name, VIEWS[view](contract)]));

@@ -3,7 +3,7 @@ import "./ui/style.css";
 import "./ui/ui.css";
 import { applySettings } from "./ui/settings";
 
-// The texts come first: modules translate their tables when they load.
+// Load the language before importing the app, because modules translate their strings at load time.
 applySettings()
   .then(() => import("./app/start"))
   .catch(() => document.getElementById("failed")?.removeAttribute("hidden"));

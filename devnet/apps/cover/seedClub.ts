@@ -4,7 +4,10 @@ import type { Seeding } from "../../seeding";
 
 const CAP = parseEther("100");
 
-/** Founds a club of three, with two caps each. It has no claim, which would need 30 days. */
+/**
+ * Creates a mutual cover club with three members, who each deposit twice the club's cap. It does not create a claim,
+ * because that would take 30 days.
+ */
 export async function seedClub({ network: { home }, tokens, fund }: Seeding): Promise<void> {
   const [{ mutual }, cos] = [home.deployment, tokens.cos.home];
   if (mutual === undefined) return;

@@ -10,7 +10,10 @@ import type { Seeding } from "../../seeding";
 const TABLE = resolve(__dirname, "../../../examples/tokens/chaos.yaml");
 const TOKEN = { name: "Chaos", symbol: "CHAOS", decimals: 18 } as const;
 
-/** Creates CHAOS by its paper's table, as `qsc:create --allocations` does. The issuer has its certificate since GOLD. */
+/**
+ * Creates the CHAOS token with the allocations from its white paper, as `qsc:create --allocations` does. The issuer was
+ * already certified when it created GOLD.
+ */
 export async function seedDistribution({ network: { home, artifacts } }: Seeding): Promise<void> {
   const { distributions, qscFactory } = home.deployment;
   if (distributions === undefined) throw new Error("the home chain has no Distributions");

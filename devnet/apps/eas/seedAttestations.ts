@@ -8,7 +8,10 @@ import type { Seeding } from "../../seeding";
 /** The hash of the file that `echo "Organic tea"` writes. */
 const CERTIFICATE = sha256(toUtf8Bytes("Organic tea\n"));
 
-/** Registers the schemas, and writes a trace, a forked one, a notice, and a credit record with its consent. */
+/**
+ * Registers the EAS schemas and creates example attestations: a product trace, a trace that forks, a notice, and a
+ * credit record with its subject's consent.
+ */
 export async function seedAttestations({ network: { home }, fund }: Seeding): Promise<void> {
   const { provider, deployment } = home;
   const eas = deployment.parameters.apps.eas?.address as string;
@@ -17,7 +20,7 @@ export async function seedAttestations({ network: { home }, fund }: Seeding): Pr
     await fund(wallet.address);
     return new NonceManager(wallet);
   };
-  // The issuer of the local tokens has a certificate.
+  // The farm uses the local token issuer's account, because that account is certified.
   const [farm, mill, shop] = [home.account(ACCOUNTS.issuer), await firm(), await firm()];
   const call = (to: string, data: string) => provider.call({ to, data });
   const reader = new EasReader({ eas, factory: await deployment.qscFactory.getAddress(), now: 0, call });

@@ -7,13 +7,16 @@ import { AMPLE_GAS } from "../../economy";
 import { ACCOUNTS } from "../../network";
 import type { Seeding } from "../../seeding";
 
-/** Four of these are more than three local quorums, and one gift of the faucet outvotes each. */
+/**
+ * The amount of COS that each validator delegates to itself. Four of these exceed three times the local quorum, and the
+ * COS from one faucet request outvotes any one of them.
+ */
 const BOND = parseEther("8000");
 const GRANT = { amount: parseEther("2000"), vestingSeconds: 365 * 86_400, purpose: "A board for Liar's Dice" } as const;
 
 /**
- * Makes governance live: the validators bond COS, the multisig hands the parameters over, and two validators pass a grant,
- * which the keeper then executes.
+ * Activates governance on a local network. The validators delegate COS to themselves, and the multisig hands control of
+ * the parameters over to the governor. Two validators then pass a grant proposal, which the keeper executes.
  */
 export async function seedGovernance({ network, deploymentPath, fund, pass }: Seeding): Promise<void> {
   const { home, artifacts, relayers } = network;
@@ -24,7 +27,7 @@ export async function seedGovernance({ network, deploymentPath, fund, pass }: Se
   const manager = accessManager.connect(multisig);
   const calls = await handoverCalls(deployment, "parameters", parameters.multisig);
   const send = async (encode: (data: string) => string) => {
-    // Tasks use this account, too.
+    // Reset the nonce, because Hardhat tasks use this account too.
     multisig.reset();
     return (
       await manager.multicall(

@@ -5,12 +5,15 @@ import type { Deployment } from "../../../deploy/deployment";
 import type { DeploymentFile } from "../../../deploy/deploymentFile/deploymentFile";
 import { AdminTxReader, withAdminTx } from "../../../deploy/roles/adminTxs";
 
-/** Returns the item bridge's parameters for a remote chain, which name the home chain's `ItemLockbox`. */
+/** Returns the item bridge's parameters for a remote chain, which specify the home chain's `ItemLockbox`. */
 export function remoteItemParameters(home: DeploymentFile): AppParameters {
   return { items: { lockbox: { chainId: BigInt(home.chainId), address: home.contracts.ItemLockbox?.address ?? "" } } };
 }
 
-/** Links another chain and records that, like `asset:link`, but before the hand-over, when no delay applies. */
+/**
+ * Links the item bridge to a remote chain and saves the transaction in the deployment file, as `asset:link` does. It
+ * runs before the handover, so no delay applies.
+ */
 export async function linkItems(
   { signer, deploymentStore, artifacts = buildArtifacts() }: DeploymentOptions,
   { deploymentFile: home }: Deployment,

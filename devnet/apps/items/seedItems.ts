@@ -3,7 +3,7 @@ import { connect } from "../../../deploy/contracts";
 import { AMPLE_GAS } from "../../economy";
 import type { Seeding } from "../../seeding";
 
-/** Buys the town's newest work, and takes it to the other chain with its description. */
+/** Buys the newest creation in the example town, and bridges it to the remote chain together with its description. */
 export async function seedItems({ network: { home, remote, artifacts }, fund, seed }: Seeding): Promise<void> {
   const { world, games, token, deploymentFile } = home.deployment;
   if (!world || !games || !token) throw new Error("not the home chain");

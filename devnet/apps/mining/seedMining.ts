@@ -3,10 +3,13 @@ import { AMPLE_GAS } from "../../economy";
 import { ACCOUNTS } from "../../network";
 import type { Seeding } from "../../seeding";
 
-/** The ceiling is the price of GOLD in its pool. */
+/** The example campaign's daily issuance and price ceiling. The ceiling equals the price of GOLD in its swap pool. */
 const [DAILY_ISSUE, CEILING] = [parseEther("2"), parseEther("0.02")];
 
-/** Gives GOLD a funded programme, with locked tokens and one payment. FROST has none. */
+/**
+ * Creates and funds a payment rewards campaign for GOLD, locks some tokens in it and makes one payment. FROST gets no
+ * campaign.
+ */
 export async function seedMining({ network: { home }, tokens, fund }: Seeding): Promise<void> {
   const operator = Wallet.createRandom(home.provider);
   const mining = home.deployment.mining?.connect(operator);

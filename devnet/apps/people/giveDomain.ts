@@ -8,10 +8,13 @@ import { waitFor, withStudio } from "../../../sdk/command/studio";
 import { ACCOUNTS } from "../../network";
 import type { Seeding } from "../../seeding";
 
-/** The domain of a local site's free names. */
+/** The domain under which a local site gives players free names. */
 export const DOMAIN = "guest";
 
-/** Buys the site's domain for its sponsor as an operator would, with a new key and the faucet's coins. */
+/**
+ * Registers the site's domain for its sponsor account in the same way as an operator would, using a new key funded by
+ * the faucet.
+ */
 export const giveDomain = ({ site, network }: Seeding): Promise<void> =>
   withStudio({ site, key: Wallet.createRandom().privateKey, say: () => undefined }, async (studio) => {
     const { wallet, provider, contracts } = studio;

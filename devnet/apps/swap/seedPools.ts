@@ -2,12 +2,12 @@ import { MaxUint256, Wallet, parseEther } from "ethers";
 import { SWAP_ROUTER } from "../../../protocol/abi/swapRouter";
 import type { Seeding } from "../../seeding";
 
-/** Gifts of the faucet that fill the pools. */
+/** The number of faucet requests needed to fund the swap pools. */
 const GIFTS = 5;
 const NEW_POOL_GAS = 4_000_000n;
 const [COS, BNB, GOLD] = [parseEther("25000"), parseEther("250"), parseEther("500")];
 
-/** Fills the pools of BNB and of GOLD. FROST has none. */
+/** Adds liquidity to the COS/BNB and COS/GOLD pools. FROST gets no pool. */
 export async function seedPools({ network: { home }, tokens, fund }: Seeding): Promise<void> {
   const wallet = Wallet.createRandom(home.provider);
   for (let gift = 0; gift < GIFTS; gift++) await fund(wallet.address);

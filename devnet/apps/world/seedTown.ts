@@ -13,7 +13,10 @@ import { lockFile } from "../../../sdk/nostr/lock";
 import { relayInfo } from "../../../sdk/nostr/relayInfo";
 import { CROWN, TOP_HAT, TREASURE, townPlan } from "./townPlan";
 
-/** Enough for each call. An estimate would fail while the call before it is not mined. */
+/**
+ * A fixed gas limit that is enough for every call. Estimating gas would fail while the previous transaction is still
+ * pending.
+ */
 const GAS = 500_000;
 
 const CREATIONS: readonly (Omit<UserCreation, "model"> & { readonly model?: Uint8Array; readonly price: string })[] = [
@@ -27,7 +30,10 @@ const CREATIONS: readonly (Omit<UserCreation, "model"> & { readonly model?: Uint
   { kind: "wearable", name: "Crown", description: "No game comes with it.", model: CROWN, price: "50" },
 ];
 
-/** Builds the town of a local network as any visitor could: with a new key, the faucet's coins, and the site's uploads. */
+/**
+ * Builds the example town of a local network in the same way as any user could, with a new key, funds from the faucet,
+ * and the site's upload API.
+ */
 export const seedTown = (site: string): Promise<void> =>
   withStudio({ site, key: Wallet.createRandom().privateKey, say: () => undefined }, build);
 

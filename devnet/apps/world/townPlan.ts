@@ -21,7 +21,7 @@ export const CROWN = drawGlb(({ drum, ball }) => {
   }
 });
 
-/** The locked house's inside, which only a ticket's holder sees. */
+/** The interior of the locked Treasury building, which only holders of its ticket can see. */
 export const TREASURE = drawGlb(({ drum, ball, box }) => {
   box(RUST, [2.4, 0.04, 11], [0, 0, 2]);
   drum(CREAM, [1.6, 1.9, 0.8], [0, 0, -2], 8);
@@ -51,7 +51,7 @@ const garden = (house: KitName, turn: number, one: KitName, other: KitName): rea
   ] as const),
 ];
 
-/** In an order in which each parcel touches an earlier one. */
+/** The town's parcels, ordered so that each one is adjacent to an earlier one. */
 // prettier-ignore
 const PLOTS: readonly Plot[] = [
   [0, -1, "Market Row", [["stall", -4.5, 5], ["stall", 4.5, 5], ["cottage", -4.2, -3], ["villa", 4.2, -3], ["lamp", -1.6, 7], ["lamp", 1.6, 7]]],
@@ -78,11 +78,15 @@ export interface PlannedParcel {
   readonly x: number;
   readonly y: number;
   readonly scene: Scene;
-  /** The files of the kit that it names. */
+  /** The model files from the building kit that the scene refers to. */
   readonly files: readonly Uint8Array[];
 }
 
-/** @param games Numbers of the games that get a table. @param treasure `TREASURE`, locked. */
+/**
+ * Returns the scene and files of each parcel in the example town.
+ * @param games The IDs of the games that get a table.
+ * @param treasure The locked version of the `TREASURE` model.
+ */
 export function townPlan(games: readonly number[], treasure: Model): readonly PlannedParcel[] {
   const tablesAt = (spots: readonly (readonly [number, number])[], from: number): Scene["tables"] =>
     spots.flatMap(([x, z], at) =>

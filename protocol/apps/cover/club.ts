@@ -1,10 +1,10 @@
 /* The rules of `Mutual` that pages and tasks show. Times are Unix seconds. */
 
 const DAY = 86_400n;
-/** `leavesAt` of a member without a notice. */
+/** The value of `leavesAt` for a member that has not given notice to leave. */
 const NEVER = 2n ** 40n - 1n;
 
-/** An account's state in a club, as `IMutual.Member` explains it. */
+/** An account's state in a mutual cover club. `IMutual.Member` documents the fields. */
 export type Member = Readonly<
   Record<
     | "balance"
@@ -20,7 +20,10 @@ export type Member = Readonly<
   >
 >;
 
-/** `short`: it has less than the cap. `waiting`: its 30 days run. */
+/**
+ * An account's membership status in a club. `short` means that its balance is below the club's cap, and `waiting` means
+ * that its 30-day waiting period is not over.
+ */
 export type Standing = "outside" | "invited" | "short" | "waiting" | "covered" | "leaving";
 
 export const isStaying = ({ leavesAt }: Member): boolean => leavesAt === NEVER;
@@ -32,18 +35,26 @@ export function standingOf(member: Member, cap: bigint, now: bigint): Standing {
   return now < member.coveredFrom ? "waiting" : "covered";
 }
 
-/** Returns the time before which a member that is short can refill without a new wait. */
+/**
+ * Returns the deadline before which a member whose balance fell below the cap can top it up without starting a new
+ * waiting period.
+ */
 export const refillsUntil = ({ paidAt }: Member): bigint => paidAt + 14n * DAY;
 
 export const hasSeat = (seats: bigint, seat: bigint): boolean => (seats >> seat) % 2n === 1n;
 
-/** Returns the end of a claim's voting, the time at which it lapses, and its stage. */
+/**
+ * Returns the time at which voting on a claim ends, the time at which the claim expires, and whether it is still being
+ * voted on and still open.
+ */
 export function claimTimes(claim: { readonly openedAt: bigint; readonly isSettled: boolean }, now: bigint) {
   const [endsAt, expiresAt] = [claim.openedAt + 7n * DAY, claim.openedAt + 14n * DAY];
   return { endsAt, expiresAt, isVoting: now < endsAt, isOpen: !claim.isSettled && now < expiresAt };
 }
 
-/** Counts the votes for the motion on an account, and those that it needs. */
+/**
+ * Counts the votes for the motion to admit or expel an account, and the number of votes that the motion needs to pass.
+ */
 export function tallyOf(subject: Member, members: readonly Member[], now: bigint) {
   const voters = members.filter(isStaying);
   const backers = voters.filter(({ seat }) => now < subject.motionEndsAt && hasSeat(subject.backers, seat));

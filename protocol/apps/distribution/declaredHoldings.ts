@@ -1,13 +1,16 @@
 import type { Log } from "ethers";
 import { DISTRIBUTIONS } from "../../abi/distributions";
 
-/** `QSCHolding` of `IQSC`. */
+/** An account's initial token balance. Mirrors `QSCHolding` in `IQSC`. */
 export interface Holding {
   readonly account: string;
   readonly amount: bigint;
 }
 
-/** Returns the holdings with which `createQSC` fills a distribution, from the logs of the transaction that declared it. */
+/**
+ * Returns the initial holdings to pass to `createQSC` in order to fund a distribution. They are read from the logs of
+ * the transaction that declared the distribution.
+ */
 export function declaredHoldings(logs: readonly Log[]): Holding[] {
   const declared = logs.map((log) => DISTRIBUTIONS.parseLog(log)).find((event) => event !== null);
   if (declared === undefined) throw new Error("the transaction did not declare a token distribution");

@@ -2,7 +2,7 @@ import { formatUnits, parseUnits, toUtf8Bytes } from "ethers";
 import * as z from "zod";
 import type { Allocation } from "../../token/allocation";
 
-/** The limits of `Distributions`. */
+/** The limits that the `Distributions` contract enforces. */
 const [MAX_ALLOCATIONS, MAX_LABEL_BYTES] = [16, 40];
 const DAY_SECONDS = 86_400;
 const SHARE_DECIMALS = 6;
@@ -48,9 +48,11 @@ export interface Distribution {
 }
 
 /**
- * Parses a file of allocations (docs/commerce.md); throws a RangeError that names the fault. Beneficiaries stay as written.
- * @param content Its YAML with every value as a text, so that no digit is lost.
- * @param now Unix seconds from which days count if the file has no `start`.
+ * Parses a file of token allocations, in the format described in docs/commerce.md. Beneficiaries are returned as
+ * written, so names are not resolved.
+ * @param content The parsed YAML, with every value as a string so that no digits are lost.
+ * @param now The Unix time, in seconds, from which days are counted if the file has no `start`.
+ * @throws RangeError with a description of the problem if the file is invalid.
  */
 export function parseDistribution(content: unknown, decimals: number, now: number): Distribution {
   const { data: file, error } = fileSchema.safeParse(content);
@@ -92,7 +94,10 @@ function amountOf({ label, share = "", amount }: Entry, supply: bigint, decimals
   return product / WHOLE;
 }
 
-/** Each phase gets half as much as the one before, and the last one the rest, as in `EmissionSchedule`. */
+/**
+ * Splits an entry into one allocation per phase. The first phase gets half of the total, each later phase gets half as
+ * much as the previous one, and the last phase gets the remainder, as in `EmissionSchedule`.
+ */
 function phasesOf(
   { label, to, lockDays, vestDays, cliffDays, phases }: Entry,
   total: bigint,

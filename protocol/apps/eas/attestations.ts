@@ -6,26 +6,29 @@ import { type RawAttestation } from "./eas";
 export const ATTESTATION_KINDS = ["trace", "notice", "credit", "identity", "consent"] as const;
 export type AttestationKind = (typeof ATTESTATION_KINDS)[number];
 
-/** `lastTime` is the end of the year 9999. */
+/** The limits on an attestation's fields and on the length of a trace. `lastTime` is the end of the year 9999. */
 export const ATTESTATION_LIMITS = { lotBytes: 64, textBytes: 200, stepsInLine: 64, lastTime: 253_402_300_799 } as const;
 
-/** The part of a record that its writer chooses. Times are Unix seconds. */
+/** The fields of an EAS attestation that its attester chooses. Times are in Unix seconds. */
 export interface AttestationContent {
   readonly kind: AttestationKind;
-  /** The next writer of a trace, or the account that a credit or identity record is about. */
+  /**
+   * For a trace, the account that may attest the next step. For a credit or identity attestation, the account that it
+   * is about.
+   */
   readonly subject?: string | undefined;
-  /** The previous step of a trace, or the record that a consent is for. */
+  /** The UID of the previous step of a trace, or of the attestation that a consent applies to. */
   readonly refersTo?: string | undefined;
   readonly lot?: string | undefined;
-  /** The words of a step, or a notice's title. */
+  /** The description of a trace step, or the title of a notice. */
   readonly text?: string | undefined;
-  /** SHA-256 of a file. */
+  /** The SHA-256 hash of an attached file. */
   readonly document?: string | undefined;
   readonly validFrom?: number | undefined;
   readonly expires?: number | undefined;
 }
 
-/** A well-formed attestation of one of the schemas, with lowercase addresses. */
+/** A well-formed EAS attestation that uses one of `SCHEMAS`. Addresses are in lower case. */
 export interface EasAttestation extends AttestationContent {
   readonly uid: string;
   readonly writer: string;
@@ -36,14 +39,20 @@ export interface EasAttestation extends AttestationContent {
 const FIELDS = ["subject", "refersTo", "lot", "text", "document", "validFrom", "expires"] as const;
 type Field = (typeof FIELDS)[number];
 
-/** @param columns The schema's declarations in order, by the fields that they hold. */
+/**
+ * Defines an EAS schema, with its required (`needs`) and optional (`allows`) fields.
+ * @param columns The schema's field declarations in order, keyed by the `AttestationContent` field that each one holds.
+ */
 function schemaOf(columns: Partial<Record<Field, string>>, needs: readonly Field[], allows: readonly Field[]) {
   const [text, isRevocable] = [Object.values(columns).join(), allows.includes("expires")];
   const uid = solidityPackedKeccak256(["string", "address", "bool"], [text, ZeroAddress, isRevocable]);
   return { uid, text, isRevocable, encoded: Object.keys(columns) as Field[], needs, allows };
 }
 
-/** Schemas without a resolver. A kind that may expire is revocable. The ids are the same whoever registers them. */
+/**
+ * The EAS schema of each kind of attestation. None has a resolver, and a kind that can expire is also revocable. The
+ * schema UIDs do not depend on who registers them.
+ */
 export const SCHEMAS: Readonly<Record<AttestationKind, ReturnType<typeof schemaOf>>> = {
   trace: schemaOf(
     { lot: "string lot", text: "string step", document: "bytes32 document" },
@@ -65,7 +74,10 @@ export const kindOf = (schema: string): AttestationKind | undefined =>
 
 export const needsConsent = (kind: AttestationKind | undefined): boolean => kind === "credit" || kind === "identity";
 
-/** Returns a typed text as records have it: composed, with single spaces between its words. */
+/**
+ * Normalizes user input to the form that attestations require: Unicode NFC, trimmed, and with single spaces between
+ * words.
+ */
 export const tidyText = (text: string): string => text.normalize("NFC").replace(/\s+/g, " ").trim();
 
 const isText = (text: string, maxBytes: number): boolean =>
@@ -73,7 +85,10 @@ const isText = (text: string, maxBytes: number): boolean =>
   text === tidyText(text) &&
   toUtf8Bytes(text).length <= maxBytes;
 
-/** Returns the first field that is missing, out of place or out of bounds. Readers ignore a record that has one. */
+/**
+ * Returns the first field that is missing, not allowed for this kind, or out of range. Returns undefined if the content
+ * is valid. Clients ignore attestations that have such a field.
+ */
 export function faultOf(content: AttestationContent): Field | undefined {
   const { needs, allows } = SCHEMAS[content.kind];
   return FIELDS.find((field) => {
@@ -93,7 +108,7 @@ function dataOf(content: AttestationContent): string {
   );
 }
 
-/** Returns the calldata for the registry of schemas. */
+/** Returns the calldata that registers this kind's schema in the EAS schema registry. */
 export const encodeRegister = (kind: AttestationKind): string =>
   SCHEMA_REGISTRY.encodeFunctionData("register", [SCHEMAS[kind].text, ZeroAddress, SCHEMAS[kind].isRevocable]);
 
@@ -116,7 +131,10 @@ export const encodeRevoke = (attestations: readonly Pick<EasAttestation, "kind" 
     attestations.map(({ kind, uid }) => ({ schema: SCHEMAS[kind].uid, data: [{ uid, value: 0 }] })),
   ]);
 
-/** Decodes an attestation; undefined if it has another schema or is malformed. EAS does not check data against a schema. */
+/**
+ * Decodes and validates an attestation, because EAS does not check data against its schema. Returns undefined if the
+ * attestation is malformed or uses an unknown schema.
+ */
 export function decodeAttestation(raw: RawAttestation): EasAttestation | undefined {
   const { uid, attester, recipient, refUID, time, expirationTime, revocationTime, data } = raw;
   const kind = kindOf(raw.schema);
@@ -141,7 +159,10 @@ function decodeData(kind: AttestationKind, data: string): Readonly<Record<string
   }
 }
 
-/** True for a step that continues `earlier`, and for a consent to it: only the account that it names can write either. */
+/**
+ * Returns true if `attestation` is a trace step that continues `earlier`, or a consent to `earlier`. In both cases, its
+ * attester must be the subject of `earlier`.
+ */
 export const follows = (attestation: EasAttestation, earlier: EasAttestation): boolean =>
   attestation.refersTo === earlier.uid &&
   attestation.writer === earlier.subject &&
@@ -152,17 +173,23 @@ export const follows = (attestation: EasAttestation, earlier: EasAttestation): b
 export const isInForce = ({ revoked, expires = Infinity }: EasAttestation, now: number): boolean =>
   revoked === undefined && now < expires;
 
-/** Returns the time from which a notice applies. A writer cannot date it back. */
+/**
+ * Returns the time from which a notice applies. It is never before the attestation was made, so a notice cannot be
+ * backdated.
+ */
 export const appliesFrom = ({ time, validFrom = 0 }: EasAttestation): number => Math.max(time, validFrom);
 
-/** Steps that follow each other, up to the end of a trace or up to a fork. */
+/** A sequence of consecutive steps in a trace, up to the end of the trace or the next fork. */
 export interface Branch {
   readonly steps: readonly EasAttestation[];
-  /** Empty, or two and more. */
+  /** The branches that continue after these steps. There are either none, or at least two. */
   readonly forks: readonly Branch[];
 }
 
-/** Arranges the steps of the lot that `first` begins, and drops all others. Its writer's second beginning is a fork too. */
+/**
+ * Arranges the trace steps of the lot that starts with `first` into a tree, and ignores all other attestations. If the
+ * same attester started the lot more than once, that also counts as a fork.
+ */
 export function traceOf(first: EasAttestation, attestations: readonly EasAttestation[]): Branch {
   const grow = (next: readonly EasAttestation[], depth: number): Branch => {
     const [step, other] = next;

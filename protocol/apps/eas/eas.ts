@@ -10,7 +10,10 @@ interface Log {
   readonly data: string;
 }
 
-/** Finds the id of a writer's attestation in a receipt. A bundle's receipt also has those of other accounts. */
+/**
+ * Finds the UID of the attestation that `writer` made, in a receipt's logs. It filters by attester because the receipt
+ * of a bundle can also contain other accounts' attestations.
+ */
 export const attestedIn = (logs: readonly Log[], eas: string, writer: string): string | undefined =>
   logs.find(
     ({ address, topics: [event, , attester = 0] }) =>

@@ -1,6 +1,6 @@
 import { AbiCoder, Utf8ErrorFuncs, keccak256, toUtf8String } from "ethers";
 
-/** `IGovernor.ProposalState`, by its number. */
+/** The names of the `IGovernor.ProposalState` values, indexed by their number. */
 export const PROPOSAL_STATES = [
   "pending",
   "active",
@@ -14,12 +14,12 @@ export const PROPOSAL_STATES = [
 /** The stage of a proposal. One that passes is `pending`, `active`, `succeeded`, `queued` and then `executed`. */
 export type ProposalState = (typeof PROPOSAL_STATES)[number];
 
-/** A vote's `support`, by its number. */
+/** The names of a vote's `support` values, indexed by their number. */
 export const SUPPORTS = ["against", "for", "abstain"] as const;
 /** The choice of a vote. */
 export type Support = (typeof SUPPORTS)[number];
 
-/** Seconds for which a proposal that has passed can be queued, and then executed. */
+/** The number of seconds for which a successful proposal can be queued. The same limit then applies to executing it. */
 export const EXPIRY_SECONDS = 7 * 86_400;
 
 /** A call that the governor makes when it executes a proposal. */
@@ -57,7 +57,7 @@ export interface ProposalContent {
 
 const CREATED = ["uint256", "address", "address[]", "uint256[]", "bytes[]", "bytes[]", "uint256", "uint256", "bytes"];
 
-/** Reads the data of a log `ProposalCreated`. */
+/** Decodes a proposal's calls and description from the data of a `ProposalCreated` log. */
 export function contentOf(data: string): ProposalContent {
   const [, , targets, values, , datas, , , text] = AbiCoder.defaultAbiCoder().decode(CREATED, data);
   const calls = Array.from(targets as string[], (to, at) => ({
@@ -68,7 +68,7 @@ export function contentOf(data: string): ProposalContent {
   return { calls, description: toUtf8String(text, Utf8ErrorFuncs.replace), descriptionHash: keccak256(text) };
 }
 
-/** Encodes the `params` with which a delegator votes with its bonds. */
+/** Encodes the vote `params` that let a delegator vote with the COS that it has delegated to these validators. */
 export function voteParams(validators: readonly string[]): string {
   const ascending = validators.map((address) => address.toLowerCase()).sort();
   return validators.length === 0 ? "0x" : AbiCoder.defaultAbiCoder().encode(["address[]"], [ascending]);
@@ -78,6 +78,9 @@ export function voteParams(validators: readonly string[]): string {
 export const signedDescription = (text: string, proposer: string): string =>
   `${text.trim()}\n#proposer=${proposer.toLowerCase()}`;
 
-/** Returns the text of a description for readers. Its first line is the title. */
+/**
+ * Removes the `#proposer=` suffix from a proposal's description, for display. The first line of the result is the
+ * title.
+ */
 export const descriptionText = (description: string): string =>
   description.replace(/#proposer=0x\w{40}$/, "").trimEnd();

@@ -1,10 +1,10 @@
 import { ZeroHash, dataLength, dataSlice, solidityPacked } from "ethers";
 import { interoperableAddress } from "../../crosschain/message";
 
-/** Least gas of a message that moves pieces of an item. */
+/** The minimum gas limit of a cross-chain message that transfers items. */
 export const ITEM_GAS = 250_000n;
 
-/** Pieces of an item on their way to another chain: see `contracts/apps/items`. */
+/** A bridge transfer of some amount of a game item. See `contracts/apps/items`. */
 export interface ItemTransfer {
   readonly from: string;
   readonly to: string;
@@ -12,7 +12,10 @@ export interface ItemTransfer {
   readonly amount: bigint;
 }
 
-/** Returns the arguments of `receiveMessage` with which a gateway would deliver a transfer of the contract `source`. */
+/**
+ * Returns the arguments with which a gateway would call `receiveMessage` to deliver an item transfer sent by the
+ * contract `source`.
+ */
 export function itemDelivery(
   sourceChainId: bigint,
   source: string,
@@ -22,7 +25,7 @@ export function itemDelivery(
   return [ZeroHash, interoperableAddress(sourceChainId, source), payload];
 }
 
-/** Decodes a message's payload; undefined if it has another length than a transfer. */
+/** Decodes an item transfer from a message's payload. Returns undefined if the payload has the wrong length. */
 export function readItemTransfer(payload: string): ItemTransfer | undefined {
   if (dataLength(payload) !== 80) return undefined;
   const part = (start: number, end: number): string => dataSlice(payload, start, end);

@@ -1,14 +1,20 @@
 import { ZeroHash, concat, id, keccak256 } from "ethers";
 
-/** Least and most characters of a label. */
+/** The minimum and maximum number of characters in a label. */
 const LABEL_LENGTH = { min: 3, max: 32 } as const;
 
-/** The reason why a text is no label. A `foreign` character is outside of ASCII, and may look like a letter of it. */
+/**
+ * The reason why a string is not a valid label. A `foreign` character is outside ASCII, and may look like an ASCII
+ * letter.
+ */
 export type LabelFault =
   | { readonly kind: "foreign" | "character"; readonly character: string }
   | { readonly kind: "length" | "hyphen" | "address" };
 
-/** Checks a label as `Names` does; undefined if it is valid. */
+/**
+ * Validates a label with the same rules as the `Names` contract. Returns the problem, or undefined if the label is
+ * valid.
+ */
 export function labelFault(label: string): LabelFault | undefined {
   const [character] = /[^a-z0-9-]/u.exec(label) ?? [];
   if (character !== undefined) return { kind: character > "~" ? "foreign" : "character", character };
@@ -17,15 +23,21 @@ export function labelFault(label: string): LabelFault | undefined {
   return /^-|--|-$/.test(label) ? { kind: "hyphen" } : undefined;
 }
 
-/** True for a text that is meant as an address, right or wrong. Forty hex digits are one that has lost its start. */
+/**
+ * Returns true if the input looks like an attempt to enter an address, whether or not it is valid. Forty hex digits
+ * count as an address without its `0x` prefix.
+ */
 export const meansAddress = (text: string): boolean => /^(0x|[0-9a-f]{40}$)/i.test(text);
 
-/** Trims a typed name, and lowers its capitals. Only those of ASCII: the Kelvin sign must not become a k. */
+/**
+ * Trims user input and converts it to lower case. Only ASCII letters are converted, so that a character such as the
+ * Kelvin sign does not become a k.
+ */
 const asTyped = (text: string): string => text.trim().replace(/[A-Z]/g, (letter) => letter.toLowerCase());
 
 /** Splits `ada`, `@ada`, `ada@cos` or `ada.cos` into one label, and `ada@dice` or `ada.dice.cos` into two, without checking them. */
 export function labelsOf(text: string): readonly string[] {
-  // Otherwise the holder of `cos` would get what is meant for any other name.
+  // Treat `ada@cos` as `ada`, or the owner of the name `cos` could receive what is meant for any other name.
   const typed = asTyped(text)
     .replace(/^@/, "")
     .replace(/^([^.@]*)@cos$/, "$1");
@@ -58,6 +70,6 @@ export function ensName(text: string): string | undefined {
 export const nodeOf = (name: string): string =>
   name.split(".").reduceRight((parent, label) => keccak256(concat([parent, id(label)])), ZeroHash);
 
-/** Returns a text that is the same for ENS forms which are easily mistaken for each other, such as `bill` and `bi1l`. */
+/** Reduces a name in ENS form to a string that is the same for lookalike names, such as `bill` and `bi1l`. */
 export const outlineOf = (name: string): string =>
   name.replace(/-/g, "").replace(/0/g, "o").replace(/[1i]/g, "l").replace(/m/g, "rn").replace(/w/g, "vv");

@@ -1,6 +1,9 @@
 import * as z from "zod";
 
-/** A name in its ENS form; a free one has no holder. @property resembles An older name that it is easily mistaken for. */
+/**
+ * A name in ENS form, as the indexer returns it. `holder` is absent if the name is available. `resembles` is an older
+ * name that this one can easily be mistaken for.
+ */
 export const indexedNameSchema = z.object({
   name: z.string(),
   holder: z.string().optional(),
@@ -8,6 +11,6 @@ export const indexedNameSchema = z.object({
 });
 export type IndexedName = z.infer<typeof indexedNameSchema>;
 
-/** ENS forms of the names that accounts show, by their addresses in lower case. */
+/** The display names of accounts in ENS form, keyed by lowercase address. */
 export const shownNamesSchema = z.record(z.string(), z.string());
 export type ShownNames = z.infer<typeof shownNamesSchema>;

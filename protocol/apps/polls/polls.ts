@@ -8,7 +8,10 @@ export const POLL_LIMITS = {
   ...{ questionBytes: 400, choiceBytes: 100 },
 } as const;
 
-/** `GET` gives the keeper's `payee`. `POST` to `/polls` below it takes the `data` of a call of `register` or `vote`. */
+/**
+ * The path of a site's keeper service. `GET` returns the keeper's `payee`. A `POST` to `/polls` under this path submits
+ * the calldata (`data`) of a `register` or `vote` call.
+ */
 export const KEEPER_PATH = "/keeper";
 
 /** Names of `IPolls.Stage`, by their numbers. */
@@ -18,7 +21,7 @@ export type Stage = (typeof STAGES)[number];
 /** Gas limit of a registration. */
 export const REGISTRATION_GAS = 300_000n;
 
-/** Returns the gas limit of a vote in a ring of so many keys. */
+/** Returns the gas limit for a vote whose ring signature covers this many keys. */
 export const voteGas = (keys: number): bigint => 220_000n + 37_000n * BigInt(keys);
 
 export interface Point {
@@ -26,14 +29,14 @@ export interface Point {
   readonly y: bigint;
 }
 
-/** A poll, with the chain and the contract that have it. */
+/** Identifies a poll by its chain, its `Polls` contract and its ID. */
 export interface PollPlace {
   readonly chainId: number;
   readonly contract: string;
   readonly pollId: string;
 }
 
-/** `IPolls.Terms`. */
+/** The parameters of a poll. Mirrors `IPolls.Terms`. */
 export interface PollTerms {
   readonly question: string;
   readonly choices: string[];
@@ -43,14 +46,14 @@ export interface PollTerms {
   readonly salt: string;
 }
 
-/** A ring key, and the proof that its member knows the secret. */
+/** A member's public key for ring signatures, with a proof that the member knows its secret key. */
 export interface ProvenKey {
   readonly key: Point;
   readonly challenge: bigint;
   readonly response: bigint;
 }
 
-/** `IPolls.Ballot`. */
+/** A vote with its ring signature. Mirrors `IPolls.Ballot`. */
 export interface Ballot {
   readonly choice: number;
   readonly payee: string;
@@ -67,7 +70,7 @@ export function pollIdOf(creator: string, terms: PollTerms): string {
 export const prepaymentOf = ({ members, registrationPay, votePay }: PollTerms): bigint =>
   BigInt(members.length) * (registrationPay + votePay);
 
-/** Returns addresses in the order of a poll's seats, each once. */
+/** Returns the members' addresses in the order that a poll requires: sorted, in lower case, and without duplicates. */
 export const seated = (members: readonly string[]): string[] =>
   [...new Set(members.map((member) => member.toLowerCase()))].sort();
 
@@ -76,7 +79,7 @@ const domainOf = ({ chainId, contract }: PollPlace) => ({
   ...{ chainId, verifyingContract: contract },
 });
 
-/** Returns the data that a member signs (EIP-712), so that another account can register its key. */
+/** Returns the EIP-712 typed data that a member signs so that another account can register the member's ring key. */
 export const consentData = (place: PollPlace, { x, y }: Point, payee: string) => ({
   domain: domainOf(place),
   types: {
@@ -90,7 +93,10 @@ export const consentData = (place: PollPlace, { x, y }: Point, payee: string) =>
   message: { poll: place.pollId, x, y, payee },
 });
 
-/** Returns the data whose signature gives a wallet's ring key. Never change it: members could not vote. */
+/**
+ * Returns the EIP-712 typed data that a wallet signs to derive its ring key. Never change it, because registered
+ * members would derive a different key and could no longer vote.
+ */
 export const pollSecretData = (place: PollPlace) => ({
   domain: domainOf(place),
   types: {

@@ -10,12 +10,15 @@ const { Fp, Fn, BASE } = Curve;
 type Element = typeof BASE;
 
 const [KEY_LABEL, SCOPE_LABEL] = [id("cos-gamenet/polls/key/1"), id("cos-gamenet/polls/scope/1")];
-/** Never change it: members could not vote. */
+/**
+ * The domain separator for deriving ring keys. Never change it, because registered members would derive a different key
+ * and could no longer vote.
+ */
 const SECRET_LABEL = toUtf8Bytes("cos-gamenet/polls/secret/1");
-/** Offset of the ring in the ABI encoding of a scope. */
+/** The byte offset of the ring in the ABI-encoded data that `scopeOf` hashes. */
 const RING_OFFSET = 160;
 
-/** A poll whose ring is fixed. */
+/** A poll with its ring, the final list of registered keys. */
 export interface RingPoll extends PollPlace {
   readonly ring: readonly Point[];
 }
@@ -24,25 +27,26 @@ type Word = bigint | number | string;
 
 const wordsOf = (words: readonly Word[]): string => concat(words.map((word) => wordToHex(BigInt(word))));
 const hashOf = (...words: readonly Word[]): bigint => BigInt(keccak256(wordsOf(words)));
-/** The point at infinity is 0, 0. */
+/** Returns a curve point's affine coordinates. The point at infinity is (0, 0). */
 const coordinatesOf = (element: Element): bigint[] => (({ x, y }) => [x, y])(element.toAffine());
 
-/** Derives a scalar above 0 from secret bytes. Its 512 bits leave no bias. */
+/** Derives a nonzero scalar from secret bytes. It reduces a 512-bit hash, so the modulo bias is negligible. */
 function scalarOf(...parts: readonly (string | Uint8Array)[]): bigint {
   const halves = ["0x00", "0x01"].map((half) => sha256(concat([...parts, half])));
   return (BigInt(concat(halves)) % (Fn.ORDER - 1n)) + 1n;
 }
 
 /**
- * Derives the secret of a member's ring key, which is another one in each poll.
- * @param material The owner's private key; or a wallet's compact signature of `pollSecretData`. As 0x hex.
+ * Derives the secret of a member's ring key. The secret is different for each poll.
+ * @param material Either the owner's private key or a wallet's compact signature of `pollSecretData`, as 0x-prefixed
+ * hex.
  */
 export const ringSecretOf = (material: string, { chainId, contract, pollId }: PollPlace): bigint =>
   scalarOf(SECRET_LABEL, hexToBytes(material), wordsOf([chainId, contract, pollId]));
 
 export const ringKeyOf = (secret: bigint): Point => BASE.multiply(secret).toAffine();
 
-/** Proves that `member` knows a key's secret (Schnorr). */
+/** Creates a Schnorr proof that `member` knows the secret of its ring key. */
 export function proveKey(secret: bigint, { chainId, contract, pollId }: PollPlace, member: string): ProvenKey {
   const [key, context] = [ringKeyOf(secret), hashOf(KEY_LABEL, chainId, contract, pollId, member)];
   const nonce = scalarOf(wordsOf([secret, context]));
@@ -65,7 +69,10 @@ function baseOf(scope: bigint): Element {
   }
 }
 
-/** Returns the two ways to a challenge: from a pair of commitments, and from the challenge and response of a key. */
+/**
+ * Returns two functions that compute a ring signature's challenges. `challengeOf` hashes a pair of commitments. `next`
+ * derives the following challenge from one key's challenge and response.
+ */
 function linksOf(scope: bigint, base: Element, { choice, payee, tag }: Pick<Ballot, "choice" | "payee" | "tag">) {
   const [message, tagged] = [hashOf(scope, choice, payee, tag.x, tag.y), Curve.fromAffine(tag)];
   const challengeOf = (left: Element, right: Element): bigint =>
@@ -79,8 +86,9 @@ function linksOf(scope: bigint, base: Element, { choice, payee, tag }: Pick<Ball
 }
 
 /**
- * Signs a ballot; undefined if the secret's key is not in the ring.
- * @param entropy Random bytes. The secret and the ballot are hashed with them, so poor ones reveal nothing.
+ * Signs a ballot with a linkable ring signature. Returns undefined if the secret's public key is not in the ring.
+ * @param entropy Random bytes. They are hashed together with the secret and the ballot, so weak randomness does not
+ * leak anything.
  */
 export function signBallot(
   secret: bigint,
@@ -94,7 +102,7 @@ export function signBallot(
   const base = baseOf(scope);
   const tag = base.multiply(secret).toAffine();
   const { challengeOf, next } = linksOf(scope, base, { choice, payee, tag });
-  // The signer's own place has its nonce, until the ring is closed.
+  // The signer's own entry holds the nonce until the ring is closed.
   const responses = ring.map((_, at) => scalarOf(wordsOf([secret, scope, choice, payee, at]), entropy));
   const nonce = responses[own] as bigint;
   const challenges: bigint[] = [];
@@ -108,7 +116,10 @@ export function signBallot(
   return { choice, payee, tag, challenge: challenges[0] as bigint, responses };
 }
 
-/** True if the holder of a key of the ring has signed the ballot. Its tag may be used, and its choice unknown. */
+/**
+ * Returns true if the ballot was signed with one of the ring's keys. It does not check whether the tag was already used
+ * or whether the choice exists.
+ */
 export function isSigned(poll: RingPoll, ballot: Ballot): boolean {
   const [{ ring }, { tag, challenge, responses }, scope] = [poll, ballot, scopeOf(poll)];
   const areScalars = [challenge, ...responses].every((scalar) => Fn.isValid(scalar));

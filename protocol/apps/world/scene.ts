@@ -3,11 +3,17 @@ import { CID } from "../../files/cid";
 
 /* The files that describe a parcel and a work (Cosmos Cyber Reality paper). Lengths are metres. */
 
-/** A parcel's width, and the distance between two parcels' centres: the rest is street. */
+/**
+ * The width of a parcel, and the distance between the centers of adjacent parcels, in meters. The gap between parcels
+ * is a street.
+ */
 export const [PARCEL_METRES, PITCH_METRES] = [16, 20];
-/** Highest coordinate of a parcel, and the negative of the lowest. */
+/** The largest parcel coordinate. Coordinates range from `-EDGE` to `EDGE`. */
 export const EDGE = 150;
-/** Most bytes of a scene or a work's metadata, of a parcel's different models together, and of a picture. */
+/**
+ * Size limits in bytes: `json` for a scene or a creation's metadata, `models` for all distinct models of a parcel
+ * together, and `picture` for one picture.
+ */
 export const MAX_BYTES = { json: 16_384, models: 4 * 2 ** 20, picture: 256_000 } as const;
 export const SCENE_LIMITS = { name: 40, description: 300, models: 64, tables: 8 } as const;
 
@@ -21,18 +27,18 @@ const file = (max: number) => ({
 const across = between(-PARCEL_METRES / 2, PARCEL_METRES / 2);
 
 const lock = v.object({
-  /** Id of the ticket in `GameAssets`, decimal. */
+  /** The `GameAssets` ID of the ticket item that unlocks the file, as a decimal string. */
   item: v.pipe(v.string(), v.regex(/^[1-9]\d{0,76}$/)),
-  /** Nostr public key of the host that gives the file's key to the ticket's holders. */
+  /** The Nostr public key of the key server that gives the file's decryption key to holders of the ticket. */
   keyServer: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
 });
 export type Lock = v.InferOutput<typeof lock>;
 
-/** A GLB file; with a lock it is encrypted. */
+/** A reference to a 3D model in a GLB file. The file is encrypted if `lock` is set. */
 const model = { ...file(MAX_BYTES.models), lock: v.optional(lock) };
 export type Model = v.InferOutput<v.ObjectSchema<typeof model, undefined>>;
 
-/** Schema of a parcel's scene. Its origin is the parcel's centre; x points east, y up, z south. */
+/** The schema of a parcel's scene. The origin is the parcel's center, with x pointing east, y up and z south. */
 export const sceneSchema = v.object({
   name: text(SCENE_LIMITS.name),
   models: v.pipe(
@@ -40,15 +46,15 @@ export const sceneSchema = v.object({
       v.object({
         ...model,
         at: v.tuple([across, between(0, 32), across]),
-        /** Degrees, against the clock as seen from above. */
+        /** The model's rotation in degrees, counterclockwise as seen from above. */
         turn: between(0, 360),
-        /** Default 1. */
+        /** The model's scale factor. Defaults to 1. */
         scale: v.optional(between(0.0001, 1_000)),
       }),
     ),
     v.maxLength(SCENE_LIMITS.models),
   ),
-  /** Tables, by their games' numbers in `GameRegistry`, at x and z. */
+  /** The game tables on the parcel, each with its game's ID in `GameRegistry` and its x and z position. */
   tables: v.pipe(
     v.array(v.object({ game: whole(1), at: v.tuple([across, across]) })),
     v.maxLength(SCENE_LIMITS.tables),
@@ -56,18 +62,18 @@ export const sceneSchema = v.object({
 });
 export type Scene = v.InferOutput<typeof sceneSchema>;
 
-/** Schema of a work's metadata, which its URI names as `ipfs://<cid>`. */
+/** The schema of a user creation's metadata file, which the creation's URI refers to as `ipfs://<cid>`. */
 export const userCreationSchema = v.object({
   kind: v.picklist(["model", "wearable", "ticket"]),
   name: text(SCENE_LIMITS.name),
   description: text(SCENE_LIMITS.description),
-  /** A PNG of at most 1,024 pixels a side. */
+  /** A PNG image of at most 1,024 pixels on each side. */
   picture: v.optional(v.object(file(MAX_BYTES.picture))),
   model: v.optional(v.object(model)),
 });
 export type UserCreation = v.InferOutput<typeof userCreationSchema>;
 
-/** Parses a JSON file; undefined if it is too long or does not fit the schema. */
+/** Parses a JSON file. Returns undefined if it is too large or does not match the schema. */
 export function parseFile<Value>(schema: v.GenericSchema<unknown, Value>, bytes: Uint8Array): Value | undefined {
   try {
     return bytes.length > MAX_BYTES.json ? undefined : v.parse(schema, JSON.parse(new TextDecoder().decode(bytes)));

@@ -3,7 +3,7 @@ import { address, amount, count, hash, place, time } from "../../api/indexerApi"
 
 /* The index's answers about land, works, files and complaints. Pages import their types only. */
 
-/** Longest URI of a work that the index keeps. */
+/** The maximum length of a creation's URI that the indexer stores. */
 export const MAX_URI_CHARACTERS = 512;
 
 const file = z.object({ cid: z.string(), size: count.describe("Bytes.") });

@@ -1,13 +1,20 @@
-/** Layer 1's bounds on the work and the leaves that batches cause. Twin of `contracts/layer2/BatchRateLimiter.sol`. */
+/**
+ * The batch rate limit, with which layer 1 bounds the execution work and the new state leaves that batches can add.
+ * Each of the two limits is a clock that batches advance and that must not pass the current time. Mirrors
+ * `contracts/layer2/BatchRateLimiter.sol`.
+ */
 
-/** Time of layer 1 that a batch is charged; fixed at deployment. */
+/**
+ * The amount of layer 1 time that the batch rate limit charges for each part of a batch. These rates are fixed at
+ * deployment.
+ */
 export interface WorkRates {
   readonly batchMicros: bigint;
   readonly blobMicros: bigint;
   readonly segmentMicros: bigint;
-  /** Gas granted to rules per microsecond. */
+  /** The amount of gas granted to game rules that is charged as one microsecond. */
   readonly gasPerMicro: bigint;
-  /** Milliseconds of the growth clock per new leaf. */
+  /** The number of milliseconds charged to the leaf growth limit for each new state leaf. */
   readonly leafMillis: bigint;
 }
 
@@ -20,23 +27,29 @@ export const WORK_RATES: WorkRates = {
   leafMillis: 490n,
 };
 
-/** A rollup's constants that its clocks depend on. */
+/** The constants of a rollup that its batch rate limit depends on. */
 export interface RateLimitParams {
   readonly rates: WorkRates;
   readonly challengeSeconds: bigint;
 }
 
-/** The clocks after a batch, with the counters of its state: the answer of `Rollup.rateLimitState`. */
+/**
+ * The state of the batch rate limit after a batch, as returned by `Rollup.rateLimitState`. It includes the gas and leaf
+ * counters of that batch's state.
+ */
 export interface RateLimitState {
   readonly gas: bigint;
   readonly nextLeaf: bigint;
-  /** The work clock, in Unix microseconds. */
+  /** The Unix time, in microseconds, up to which the budget for execution work has been used. */
   readonly busyUntil: bigint;
-  /** The growth clock, in Unix milliseconds. */
+  /** The Unix time, in milliseconds, up to which the budget for new state leaves has been used. */
   readonly grownUntil: bigint;
 }
 
-/** The parts of a batch that are charged. `gas` and `nextLeaf` are those of the state after it. */
+/**
+ * The quantities of a batch that the rate limit charges for. `gas` and `nextLeaf` are the counters of the state after
+ * the batch.
+ */
 export interface BatchLoad {
   readonly gas: bigint;
   readonly nextLeaf: number;
@@ -53,13 +66,19 @@ const FREE_LEAVES_PER_ENTRY = 2;
 
 const max = (a: bigint, b: bigint): bigint => (a > b ? a : b);
 
-/** Idle time that can be spent later as work. A batch that costs more can never be posted. */
+/**
+ * Returns the maximum idle time that can be saved up and spent on work later, in microseconds. A batch that costs more
+ * than this can never be posted.
+ */
 export function savedMicros(challengeSeconds: bigint): bigint {
   const [half, cap] = [(challengeSeconds * MICROS) / 2n, MAX_SAVED_WORK_SECONDS * MICROS];
   return half < cap ? half : cap;
 }
 
-/** Returns the clocks after a batch that is posted at `now`, in Unix seconds. A counter that falls costs nothing. */
+/**
+ * Returns the rate limit state after a batch that is posted at `now`, in Unix seconds. A counter that decreases is
+ * charged nothing.
+ */
 export function charged(
   { rates, challengeSeconds }: RateLimitParams,
   before: RateLimitState,
@@ -78,7 +97,7 @@ export function charged(
   };
 }
 
-/** True if layer 1 accepts, at `now`, a batch that leads to these clocks. */
+/** Returns true if layer 1 would accept, at the Unix time `now`, a batch that results in this rate limit state. */
 export function isWithinRateLimit({ busyUntil, grownUntil }: RateLimitState, now: bigint): boolean {
   return busyUntil <= now * MICROS && grownUntil <= now * MILLIS;
 }

@@ -17,19 +17,28 @@ interface SegmentEnd extends Omit<StateHeader, "root"> {
   readonly claimed: Uint8Array;
 }
 
-/** Executes a batch beside the state of its parent, which it only reads: a whole ledger, or the leaves of a witness. */
+/**
+ * Re-executes a batch on top of its parent batch's state. Changes are held in memory, so the parent state is never
+ * modified. That state can come from a full ledger or from just the leaves of a witness.
+ */
 export class BatchReplay implements LedgerView {
   nextLeaf: number;
-  /** Present values of all leaves that were read or written. */
+  /** The current value of every leaf that has been read or written, by leaf index. */
   readonly touched = new Map<number, Leaf | undefined>();
   private queue: bigint;
   private gas: bigint;
-  /** Leaves that the present step has read or written, with their values before it. */
+  /**
+   * The leaves that the current step (one transaction or L1 queue entry) has read or written, with their values before
+   * the step.
+   */
   private ofStep = new Map<number, Leaf | undefined>();
   private readonly ofSegment = new Set<number>();
   private readonly ends: SegmentEnd[] = [];
 
-  /** @param read Returns a leaf's bytes in the parent's state; undefined or none for an empty leaf. */
+  /**
+   * @param read Returns the encoded leaf at an index in the parent batch's state. For an empty leaf, it returns
+   * undefined or zero bytes.
+   */
   constructor(
     private readonly parent: StateHeader,
     private readonly read: (index: number) => Uint8Array | undefined,
@@ -42,7 +51,7 @@ export class BatchReplay implements LedgerView {
     return new Set(this.ends.flatMap(({ changed }) => changed.map(({ index }) => index)));
   }
 
-  /** Reads a leaf without adding it to the touched ones. */
+  /** Reads a leaf without adding it to `touched`. */
   peek(index: number): Leaf | undefined {
     return this.touched.has(index) ? this.touched.get(index) : decodeLeaf(this.read(index) ?? NO_BYTES);
   }
@@ -76,7 +85,10 @@ export class BatchReplay implements LedgerView {
     return ofStep;
   }
 
-  /** Executes the next segment. `entries` are those of the whole batch. */
+  /**
+   * Executes the next segment of the batch. `entries` must hold the L1 queue entries of the whole batch, not only those
+   * of this segment.
+   */
   *execute(
     { body, claimed }: PostedSegment,
     entries: readonly L1QueueEntry[],
@@ -94,8 +106,9 @@ export class BatchReplay implements LedgerView {
   }
 
   /**
-   * Returns the first executed segment that claims a false state; undefined if all are true. Throws a RangeError unless
-   * the witness proves all touched leaves in the parent's state.
+   * Returns the index of the first executed segment whose claimed state hash is wrong, or undefined if all claims are
+   * correct.
+   * @throws RangeError if the witness does not prove every touched leaf against the parent batch's state root.
    */
   firstInvalidSegment(crypto: LedgerCrypto, { leaves, siblings }: Witness): number | undefined {
     const indices = new Set(leaves.map(({ index }) => index));
@@ -111,7 +124,10 @@ export class BatchReplay implements LedgerView {
   }
 }
 
-/** The paths of some leaves. The first `write` names them all, and takes their siblings from a multiproof. */
+/**
+ * A partial Merkle tree that holds only the paths of some leaves. The first call to `write` must include all of those
+ * leaves, because it fills in their sibling hashes from the multiproof.
+ */
 class PartialTree {
   private readonly levels = Array.from({ length: TREE_DEPTH }, () => new Map<number, Uint8Array>());
   private used = 0;

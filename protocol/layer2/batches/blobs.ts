@@ -1,22 +1,28 @@
 import type { PostedSegment } from "../batch";
 import type { LedgerCrypto } from "../crypto";
 
-/** Field elements of a blob (EIP-4844); each takes 32 bytes and carries 31. */
+/** The number of field elements in an EIP-4844 blob. Each element occupies 32 bytes, of which 31 hold data. */
 export const ELEMENTS_PER_BLOB = 4_096;
 const ELEMENT_BYTES = 32;
 const CARRIED_BYTES = 31;
 export const BLOB_BYTES = ELEMENTS_PER_BLOB * ELEMENT_BYTES;
-/** Segments per blob. */
+/** The number of slots in a blob. A slot is a fixed-size region that holds one segment of a batch. */
 export const SLOTS_PER_BLOB = 64;
 const SLOT_ELEMENTS = ELEMENTS_PER_BLOB / SLOTS_PER_BLOB;
 const SLOT_BYTES = SLOT_ELEMENTS * CARRIED_BYTES;
 const LENGTH_BYTES = 2;
 const WORD = 32;
-/** Length and state hash before each body. */
+/** The size of the header at the start of each slot, which holds the body's length and the claimed state hash. */
 const HEAD_BYTES = LENGTH_BYTES + WORD;
-/** Field elements of the head, which a proof opens for the previous segment. */
+/**
+ * The number of field elements that a slot's header spans. A fraud proof opens these elements of the previous slot to
+ * establish the state before the disputed segment.
+ */
 const HEAD_ELEMENTS = 2;
-/** Longest body; a slot that claims more has an empty body. */
+/**
+ * The maximum size of a segment body in a blob, in bytes. A slot that declares a greater length is decoded as having an
+ * empty body.
+ */
 export const MAX_BLOB_BODY = SLOT_BYTES - HEAD_BYTES;
 
 /** Order of the scalar field of KZG commitments. */
@@ -26,23 +32,28 @@ const ROOT = 0x564c0a11a0f704f4fc3e8acfe0f8245f0ad1347b378fbf96e206da11a5d36306n
 
 /** KZG operations, injected because implementations differ in speed. */
 export interface Kzg {
-  /** 48 bytes. */
+  /** Returns the blob's 48-byte KZG commitment. */
   readonly blobToKzgCommitment: (blob: Uint8Array) => Uint8Array;
   /** Proves that the blob's polynomial has `value` at `point`. */
   readonly prove: (blob: Uint8Array, point: bigint) => { readonly value: Uint8Array; readonly proof: Uint8Array };
-  /** EIP-4844: 0x01 and the end of a commitment's SHA-256. */
+  /**
+   * Returns the EIP-4844 versioned hash, which is 0x01 followed by the last 31 bytes of the commitment's SHA-256 hash.
+   */
   readonly versionedHash: (commitment: Uint8Array) => Uint8Array;
 }
 
-/** The first field elements of a slot, with their proofs. */
+/** The leading field elements of a blob slot (the region that holds one segment), with their KZG proofs. */
 export interface SlotOpening {
   readonly commitment: Uint8Array;
   readonly values: readonly Uint8Array[];
-  /** 48 bytes each. */
+  /** The concatenated KZG proofs, 48 bytes for each value. */
   readonly proofs: Uint8Array;
 }
 
-/** Proof of one segment of a batch in blobs. Twin of `BlobOpening` in `contracts/layer2/BlobSegments.sol`. */
+/**
+ * Proves the contents of one segment of a batch that was posted in blobs. Mirrors `BlobOpening` in
+ * `contracts/layer2/BlobSegments.sol`.
+ */
 export interface BlobOpening {
   readonly versionedHashes: readonly Uint8Array[];
   /** Opening of the previous slot; empty for the first segment. */
@@ -55,7 +66,10 @@ export const BLOB_OPENING_TYPE =
   "tuple(bytes32[] versionedHashes, tuple(bytes commitment, bytes32[] values, bytes proofs) before, " +
   "tuple(bytes commitment, bytes32[] values, bytes proofs) shown)";
 
-/** Encodes segments into blobs, 64 each. Throws a RangeError for no segment or one too long. */
+/**
+ * Encodes segments into blobs, with up to 64 segments per blob.
+ * @throws RangeError if there are no segments or a segment's body is too large.
+ */
 export function encodeBlobs(segments: readonly PostedSegment[]): readonly Uint8Array[] {
   if (segments.length === 0) throw new RangeError("a batch must have at least one segment");
   const blobs = Array.from({ length: Math.ceil(segments.length / SLOTS_PER_BLOB) }, () => new Uint8Array(BLOB_BYTES));
@@ -76,9 +90,10 @@ export function encodeBlobs(segments: readonly PostedSegment[]): readonly Uint8A
 }
 
 /**
- * Decodes the segments of posted blobs. Total: every blob has exactly one reading.
- * @param count Segments of the batch, at most 64 per blob.
- * @param last Hash of the batch's state, which its last segment claims.
+ * Decodes the segments of a batch from its posted blobs. Decoding never fails, and any blob contents decode to exactly
+ * one result.
+ * @param count The number of segments in the batch, at most 64 per blob.
+ * @param last The batch's state hash, which is used as the claimed state of the last segment.
  */
 export function decodeBlobs(blobs: readonly Uint8Array[], count: number, last: Uint8Array): readonly PostedSegment[] {
   return Array.from({ length: count }, (_, i) => {
@@ -88,7 +103,10 @@ export function decodeBlobs(blobs: readonly Uint8Array[], count: number, last: U
   });
 }
 
-/** `batch.data` of a batch in blobs. */
+/**
+ * Computes the `data` field of a batch that is posted in blobs, which is the Keccak-256 hash of the concatenated
+ * versioned hashes.
+ */
 export function blobsCommitment(crypto: LedgerCrypto, versionedHashes: readonly Uint8Array[]): Uint8Array {
   const hashes = new Uint8Array(WORD * versionedHashes.length);
   versionedHashes.forEach((hash, i) => hashes.set(hash, WORD * i));
@@ -106,7 +124,10 @@ export function pointOf(index: number): bigint {
   return point;
 }
 
-/** Proves segment number `segment`: one proof for each of its field elements, and two for the state before it. */
+/**
+ * Builds the KZG opening of the segment at index `segment`. It contains one proof for each field element that the
+ * segment uses, and two proofs for the previous slot's header, which holds the state hash before the segment.
+ */
 export function openBlobSegment(kzg: Kzg, blobs: readonly Uint8Array[], segment: number): BlobOpening {
   const slot = slotOf(blobs, segment);
   const elements = Math.max(HEAD_ELEMENTS, Math.ceil((HEAD_BYTES + bodyLength(slot)) / CARRIED_BYTES));
@@ -127,7 +148,7 @@ export function openBlobSegment(kzg: Kzg, blobs: readonly Uint8Array[], segment:
   };
 }
 
-/** Bytes of a slot: the lower 31 of each field element. */
+/** Returns the data in a segment's slot by concatenating the low 31 bytes of each field element. */
 function slotOf(blobs: readonly Uint8Array[], segment: number): Uint8Array {
   const blob = blobs[Math.floor(segment / SLOTS_PER_BLOB)] as Uint8Array;
   const first = (segment % SLOTS_PER_BLOB) * SLOT_ELEMENTS;

@@ -1,10 +1,10 @@
 import { TypedDataEncoder, type TypedDataDomain } from "ethers";
 
-/** An operator's signed statement that it re-executed a batch and got the claimed state. */
+/** A validator's signed statement that it re-executed a batch and arrived at the claimed state. */
 export interface Certificate {
   readonly batchHash: string;
   readonly number: bigint;
-  /** Epoch of the gateway's signer set that the operator belongs to. */
+  /** The epoch of the gateway's signer set that the validator belongs to. */
   readonly epoch: bigint;
 }
 

@@ -1,32 +1,40 @@
 import type { L1QueueEntry } from "../transactions/l1QueueEntries";
 import type { TransactionKind } from "../transactions/transactions";
 
-/** Maximum number of transactions and entries in a segment, together. */
+/** The maximum combined number of transactions and L1 queue entries in a segment. */
 export const MAX_IN_SEGMENT = 16;
 
 /**
- * Maximum proof cost of a segment. Each kind is charged its worst case in a full tree: its gas, or `BYTE` per byte of
- * its proof, whichever is more.
+ * The maximum cost of a segment's fraud proof, in meter units. Each transaction type is charged its worst-case cost in
+ * a full state tree. That cost is the greater of its gas usage and its proof size in bytes multiplied by `BYTE`.
  */
 export const SEGMENT_METER = 9_000_000;
-/** Cost per proof byte: limits a segment's proof to 90 KB. */
+/** The meter cost of one byte of proof data. This limits a segment's fraud proof to 90 KB. */
 export const BYTE = 100;
 
-/** Cost of a transaction without its leaves, its signature included. */
+/** The base cost of a transaction, including its signature but excluding the leaves that it accesses. */
 const BASE = 28_000;
-/** Cost by bytes: a path of 32 siblings, the index and up to 64 encoded bytes. */
+/**
+ * The size-based cost of a small leaf, which covers a Merkle path of 32 siblings, the leaf index and up to 64 encoded
+ * bytes.
+ */
 const LEAF = 118_000;
-/** Cost by bytes: an account with four keys, or any shorter leaf. */
+/** The size-based cost of an account leaf with four session keys. It also covers any shorter leaf. */
 const ACCOUNT = 144_000;
-/** Cost by bytes: a running session. Any index that a transaction names may be one, if only to be refused. */
+/**
+ * The size-based cost of a running game session's leaf. Any leaf index in a transaction may point to such a leaf, even
+ * if the transaction is then rejected.
+ */
 const LONG_LEAF = 253_000;
-/** Cost of a transfer, and the least for anything signed. */
+/** The cost of a transfer, which is also the minimum cost of any signed transaction. */
 const SIGNED = BASE + 2 * LEAF + 2 * ACCOUNT;
-/** Cost by bytes: a setup of 255 bytes, and seven guests. */
+/** The size-based cost of a 255-byte game setup and the addresses of seven invited players. */
 const SETUP = 40_000;
-/** Cost by gas: one call to rules, with a state of 1,024 bytes before and after it. */
+/**
+ * The gas-based cost of one call to a game's rules contract, with a 1,024-byte game state before and after the call.
+ */
 const CALL = 1_070_000;
-/** Cost by gas: one leaf of a transaction that calls rules. */
+/** The gas-based cost of each leaf in a transaction that calls a game's rules contract. */
 const CALL_LEAF = 45_000;
 
 export const METER: Readonly<Record<TransactionKind, number>> = {
@@ -53,11 +61,14 @@ export const METER: Readonly<Record<TransactionKind, number>> = {
   GiveSeat: BASE + 2 * LEAF + ACCOUNT + LONG_LEAF,
 };
 
-/** Cost of a plain entry, and of a forced one that is no valid transaction. */
+/** The cost of any L1 queue entry other than a forced transaction, such as a deposit. */
 export const DEPOSIT = SIGNED;
 const MALFORMED = LEAF;
 
-/** Proof cost of an entry; a forced transaction costs the same as a signed one. */
+/**
+ * Returns the fraud proof cost of an L1 queue entry. A forced transaction costs the same as a regular transaction of
+ * its type.
+ */
 export function meterOf(entry: L1QueueEntry): number {
   if (entry.kind !== "Forced") return DEPOSIT;
   return entry.transaction === undefined ? MALFORMED : METER[entry.transaction.kind];

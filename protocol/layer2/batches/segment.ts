@@ -8,15 +8,15 @@ import { readSigned, type SignedTransaction } from "../transactions/transactions
 import type { LedgerView } from "../ledger/ledgerView";
 import { WireReader } from "../wireFormat";
 
-/** Results of a segment's entries and transactions, in order. */
+/** The results of a segment's L1 queue entries and transactions, in execution order. */
 export interface SegmentResult {
   readonly entries: readonly Result[];
   readonly transactions: readonly Result[];
-  /** Queue position after the segment. */
+  /** The total number of L1 queue entries consumed once the segment has been executed. */
   readonly queue: bigint;
 }
 
-/** An entry or a transaction, with its result. */
+/** An executed L1 queue entry or transaction, with its result. */
 export type ExecutedStep = { readonly result: Result } & (
   | { readonly entry: L1QueueEntry }
   | { readonly signed: SignedTransaction }
@@ -24,9 +24,10 @@ export type ExecutedStep = { readonly result: Result } & (
 export type StepObserver = (step: ExecutedStep) => void;
 
 /**
- * Executes a segment. Total: execution stops at the first unknown or truncated transaction, after 16 of them, or at the
- * meter's limit.
- * @param entryAt Returns the queue entry with this number, as layer 1 has it.
+ * Executes a segment's L1 queue entries and then its transactions. Any body has a defined result, even a malformed one.
+ * Execution stops at the first unknown or truncated transaction, after 16 entries and transactions in total, or when
+ * the proof cost would exceed `SEGMENT_METER`.
+ * @param entryAt Returns the L1 queue entry with the given number, as queued on layer 1.
  */
 export function* executeSegment(
   view: LedgerView,

@@ -3,14 +3,20 @@ import { PAGE_BYTES, type Pages } from "./pages";
 const SLOTS_IN_PAGE = 64;
 const SLOT_BYTES = PAGE_BYTES / SLOTS_IN_PAGE;
 
-/** Encoded leaves by index: short ones in pages of fixed slots, longer ones (sessions) in a page each. */
+/**
+ * Stores the encoded leaves of the state tree by index. Short leaves share storage pages that are divided into
+ * fixed-size slots. Each longer leaf, such as a game session, gets its own page.
+ */
 export class LeafStore {
   constructor(
     private readonly pages: Pages,
     private readonly long: Pages,
   ) {}
 
-  /** Returns a leaf's bytes; undefined if empty. The store reuses them: do not keep them across a `set`. */
+  /**
+   * Returns an encoded leaf, or undefined if the leaf is empty. The result is a view of the store's own memory, so do
+   * not hold on to it across a call to `set`.
+   */
   get(index: number): Uint8Array | undefined {
     const page = this.pages.read(Math.floor(index / SLOTS_IN_PAGE));
     if (page === undefined) return undefined;
@@ -22,7 +28,7 @@ export class LeafStore {
 
   /**
    * Writes a leaf.
-   * @param bytes Undefined empties the leaf.
+   * @param bytes The encoded leaf, or undefined to clear the leaf.
    */
   set(index: number, bytes: Uint8Array | undefined): void {
     const page = this.page(Math.floor(index / SLOTS_IN_PAGE));
@@ -43,5 +49,5 @@ export class LeafStore {
   }
 }
 
-/** Marker in place of a length: the leaf has its own page. */
+/** A marker that replaces a slot's length byte when the leaf is stored in its own page. */
 const LONG = 255;

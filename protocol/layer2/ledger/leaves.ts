@@ -1,6 +1,9 @@
 import { WireReader, WireWriter, type Fields, type Values } from "../wireFormat";
 
-/** Terms and earnings of the sales of one item in one asset. */
+/**
+ * The fields of a market, which holds the royalty and fee rates and the accrued earnings for sales of one item in one
+ * asset.
+ */
 const MARKET = {
   id: "u256",
   asset: "u32",
@@ -10,7 +13,10 @@ const MARKET = {
   fees: "u128",
 } as const satisfies Fields;
 
-/** A leaf's fields after its type byte; contracts/layer2/DESIGN.md explains each. */
+/**
+ * The type byte of each leaf kind and the fields that follow it. See contracts/layer2/DESIGN.md for an explanation of
+ * each.
+ */
 const LEAVES = {
   Account: { type: 1, fields: { owner: "address", nonce: "u64" } },
   Balance: { type: 2, fields: { account: "u32", asset: "u32", amount: "u128" } },
@@ -59,38 +65,43 @@ const SESSION_HEAD = {
   phase: "u8",
   moveSeconds: "u32",
   lifeSeconds: "u32",
-  /** On the game clock, as is `endsBy`. */
+  /**
+   * The deadline of the current turn. Like `endsBy`, it is measured on the game clock, which is Unix time minus the
+   * time during which moves were halted.
+   */
   deadline: "u64",
   endsBy: "u64",
-  /** Hash of the opener, its nonce and the setup: no two sessions have the same. */
+  /** The unique session ID, which is a hash of the account that opened the session, its nonce and the game setup. */
   opening: "u256",
-  /** Last Unix second in which it can start. */
+  /** The last Unix second in which the session can start. */
   startBy: "u64",
-  /** Number of times that the present turn was given again. */
+  /** The number of times that the current turn has been restarted after a late timeout. */
   extensions: "u8",
 } as const satisfies Fields;
 
 const SEAT = {
-  /** Leaf of the player's balance; 0 for a free seat. */
+  /** The leaf index of the player's balance, or 0 if the seat is free. */
   balance: "u32",
-  /** Session key that may play here beside the owner; zero for none. */
+  /**
+   * The session key that may play at this seat in addition to the account owner, or the zero address if there is none.
+   */
   key: "address",
-  /** Position from 1 of the guest that it was admitted as; 0 for none. */
+  /** The player's 1-based position in the list of invited players, or 0 if the player did not join by invitation. */
   guest: "u8",
-  /** Nonce of its next move or leave. */
+  /** The nonce for this seat's next `SessionMove` or `SessionLeave` transaction. */
   nonce: "u64",
 } as const satisfies Fields;
 export type Seat = Values<typeof SEAT>;
 
-/** A slot of an account. Without a key all but its nonce is zero. */
+/** The fields of a session key slot in an account. In an empty slot, every field except the nonce is zero. */
 const KEY = {
   address: "address",
   expiry: "u64",
   scope: "u8",
-  /** The only game that it may play; 0 for any. */
+  /** The ID of the only game that the key may play, or 0 for any game. */
   gameId: "u64",
   asset: "u32",
-  /** Amount of `asset` that it may still stake or spend. */
+  /** The remaining amount of `asset` that the key may wager or spend. */
   budget: "u128",
   nonce: "u64",
 } as const satisfies Fields;
@@ -107,34 +118,43 @@ export const RUNNING = 1;
 export interface SessionLeaf extends Values<typeof SESSION_HEAD> {
   readonly kind: "Session";
   readonly seats: readonly Seat[];
-  /** Game state; the setup while the session waits for players. */
+  /** The game state. While the session is waiting for players, this field holds the game setup instead. */
   readonly state: Uint8Array;
-  /** Owners that may sit down, 20 bytes each; empty once it runs, and if anyone may. */
+  /**
+   * The concatenated 20-byte addresses of the invited players. Empty if anyone may join, and cleared when the game
+   * starts.
+   */
   readonly guests: Uint8Array;
-  /** Id of the item that each player has shown, 0 for none; empty once it runs, and if it is played without items. */
+  /**
+   * The ID of the item that each player brings to the game, or 0 for a player without one. Empty if the game is played
+   * without items, and cleared when the game starts.
+   */
   readonly items: readonly bigint[];
 }
 
-/** A session that was paid by its outcome, until its leaf is reused. `endsBy` is the Unix time of the payment. */
+/**
+ * A game session whose outcome has been paid out. It stays in the tree until its leaf is reused. In this leaf, `endsBy`
+ * is the Unix time of the payout.
+ */
 export interface FinishedSessionLeaf extends Omit<SessionLeaf, "kind"> {
   readonly kind: "FinishedSession";
 }
 
-/** Fields behind those of an item that is for sale. */
+/** The fields of a sale offer. They are appended to an item's leaf while the item is for sale. */
 const OFFER = {
-  /** Pieces that are left. */
+  /** The quantity that is still for sale. */
   amount: "u64",
-  /** Balance that is paid. */
+  /** The leaf index of the balance that receives the proceeds. */
   receive: "u32",
   market: "u32",
-  /** Highest fee of the market that the seller accepts. */
+  /** The maximum market fee that the seller accepts, in basis points. */
   feeBps: "u16",
-  /** Price of one piece. */
+  /** The price per unit. */
   price: "u128",
   until: "u64",
-  /** The only owner that may buy; zero for any. */
+  /** The only address that may buy, or the zero address if anyone may. */
   buyer: "address",
-  /** The owner or the session key that made it. */
+  /** The address of the account owner or session key that signed the offer. */
   signer: "address",
 } as const satisfies Fields;
 export type Offer = Values<typeof OFFER>;

@@ -8,7 +8,7 @@ import { stateHash } from "../batch";
 
 const EMPTY = new Uint8Array(32);
 
-/** Summary of a state; `hash` commits to the other fields. */
+/** A summary of the layer 2 state. `hash` commits to the other fields. */
 export interface LedgerState {
   readonly root: Uint8Array;
   readonly nextLeaf: number;
@@ -27,15 +27,18 @@ export interface Undo {
 
 /** Everything needed to execute a segment without the full state: the leaves it reads and their multiproof. */
 export interface Witness {
-  /** Ascending. */
+  /** The leaves, in ascending order of index. */
   readonly leaves: readonly { readonly index: number; readonly bytes: Uint8Array }[];
   readonly siblings: Multiproof;
 }
 
-/** Sets of pages that a ledger needs. */
+/** The number of page sets (separate `Pages` stores) that a `Ledger` needs for its Merkle tree and its leaves. */
 export const PAGE_SETS = TREE_PAGE_SETS + 2;
 
-/** The full state, in pages. A segment works on decoded copies of the leaves that it touches; `commit` writes them. */
+/**
+ * The full layer 2 state, held in paged storage. Executing a segment changes only decoded copies of the leaves that it
+ * touches. Call `commit` to write those changes to storage.
+ */
 export class Ledger implements LedgerView {
   private readonly leaves: LeafStore;
   private readonly tree: LedgerTree;
@@ -47,7 +50,7 @@ export class Ledger implements LedgerView {
   private granted = 0n;
   private committedGas = 0n;
 
-  /** @param open Opens one of the `PAGE_SETS` sets of pages that hold the state; default: in memory. */
+  /** @param open Opens one of the `PAGE_SETS` page sets that store the state. Defaults to in-memory storage. */
   constructor(
     private readonly crypto: LedgerCrypto,
     open: OpenPages = () => new MemoryPages(),
@@ -60,12 +63,12 @@ export class Ledger implements LedgerView {
     return this.next;
   }
 
-  /** Gas granted to calls of rules so far. */
+  /** The total gas granted so far to calls to games' rules contracts. */
   get gas(): bigint {
     return this.granted;
   }
 
-  /** Number of queue entries consumed. */
+  /** The number of L1 queue entries consumed so far. */
   get queue(): bigint {
     return this.position;
   }
@@ -82,7 +85,7 @@ export class Ledger implements LedgerView {
     return this.leaves.get(index)?.slice();
   }
 
-  /** Last committed value of a leaf; reading it does not add it to the witness. */
+  /** Returns the last committed value of a leaf, without adding the leaf to the witness. */
   committedLeaf(index: number): Leaf | undefined {
     const bytes = this.leaves.get(index);
     return bytes === undefined ? undefined : decodeLeaf(bytes);
@@ -103,14 +106,16 @@ export class Ledger implements LedgerView {
     this.granted += BigInt(gas);
   }
 
-  /** Witness of all leaves touched since the last commit, against the state before them. */
+  /**
+   * Returns a witness for all leaves touched since the last commit. It proves their values in the last committed state.
+   */
   witness(): Witness {
     const indices = [...this.touched.keys()].sort((a, b) => a - b);
     const leaves = indices.map((index) => ({ index, bytes: this.leaves.get(index)?.slice() ?? new Uint8Array() }));
     return { leaves, siblings: this.tree.prove(indices) };
   }
 
-  /** Commits all changes and returns how to undo them. */
+  /** Commits all pending changes and returns the data that `revert` needs to undo them. */
   commit(queue: bigint): Undo {
     const before = new Map<number, Uint8Array | undefined>();
     for (const index of this.changed) {
@@ -149,7 +154,7 @@ export class Ledger implements LedgerView {
     return { ...header, hash: stateHash(this.crypto, header) };
   }
 
-  /** Siblings on the path of a committed leaf, from the leaf upwards. */
+  /** Returns the Merkle proof of a committed leaf, with the sibling hashes ordered from the leaf up to the root. */
   prove(index: number): Multiproof {
     this.tree.root();
     return this.tree.prove([index]);
@@ -157,7 +162,8 @@ export class Ledger implements LedgerView {
 
   private write(index: number, bytes: Uint8Array | undefined): void {
     this.leaves.set(index, bytes);
-    // Hashed in place: WebAssembly and native code read a view of a large buffer faster than a separate small array.
+    // Hash the stored bytes, because WebAssembly and native code read a view of a large buffer faster than a small
+    // array.
     const stored = this.leaves.get(index);
     this.tree.set(index, stored === undefined ? EMPTY : this.crypto.keccak256(stored));
   }

@@ -1,19 +1,22 @@
 import type { Leaf, LeafKind } from "./leaves";
 
-/** Access to leaves for a state transition. */
+/** The interface through which the state transition reads and writes the leaves of the layer 2 state. */
 export interface LedgerView {
   readonly nextLeaf: number;
   /** Returns a leaf; undefined if empty. */
   leaf(index: number): Leaf | undefined;
-  /** Writes a leaf; undefined empties it. */
+  /** Writes a leaf. Pass undefined to clear it. */
   put(index: number, leaf: Leaf | undefined): void;
-  /** Writes to the first unused index and returns it. */
+  /** Writes a leaf at the first unused index and returns that index. */
   append(leaf: Leaf): number;
-  /** Counts gas that a call to rules gets. It stays counted if the transaction is refused. */
+  /**
+   * Adds the gas limit of a call to a game's rules contract to the state's gas counter. The gas stays counted even if
+   * the transaction is rejected.
+   */
   grant(gas: number): void;
 }
 
-/** Capacity of the tree: the next free index must fit into 32 bits too. */
+/** The capacity of the state tree. It is one less than 2^32 because the next free index must also fit in 32 bits. */
 export const TREE_CAPACITY = 2 ** 32 - 1;
 
 export function hasCapacity(view: LedgerView, leaves: number): boolean {

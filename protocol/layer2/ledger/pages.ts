@@ -1,23 +1,26 @@
-/** Byte strings by number, from 0 to 2^32 - 1. */
+/** A store of byte arrays (pages), each addressed by a number from 0 to 2^32 - 1. */
 export interface Pages {
-  /** Returns a page to read; undefined if there is none. */
+  /** Returns a page for reading, or undefined if it does not exist. */
   read(number: number): Uint8Array | undefined;
-  /** Returns a page to change in place, before any other call; undefined if there is none. */
+  /**
+   * Returns a page that may be modified in place, or undefined if it does not exist. Finish modifying it before making
+   * any other call to the store.
+   */
   edit(number: number): Uint8Array | undefined;
   /**
-   * Adds or replaces a page.
-   * @param page Undefined removes it.
+   * Adds, replaces or removes a page.
+   * @param page The new contents, or undefined to remove the page.
    */
   put(number: number, page: Uint8Array | undefined): void;
 }
 
-/** Opens a set of pages by its number, from 0. */
+/** Opens the page set (a separate `Pages` store) with the given zero-based number. */
 export type OpenPages = (set: number) => Pages;
 
-/** Size of most pages: with its key, one fits into a page of SQLite. */
+/** The standard page size in bytes. It is chosen so that a page and its key fit in one SQLite database page. */
 export const PAGE_BYTES = 4_032;
 
-/** Pages in memory. */
+/** An in-memory implementation of `Pages`. */
 export class MemoryPages implements Pages {
   private readonly pages: Uint8Array[] = [];
 

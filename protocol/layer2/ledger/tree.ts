@@ -1,21 +1,24 @@
 import { MemoryPages, PAGE_BYTES, type OpenPages, type Pages } from "./pages";
 
-/** Levels above the leaves. */
+/** The number of levels above the leaves in the state tree. */
 export const TREE_DEPTH = 32;
 
 const HASH_BYTES = 32;
-/** Levels whose hashes share pages: a page has the subtree above 64 nodes, so that a path needs few pages. */
+/**
+ * The number of consecutive tree levels that share a storage page. A page holds a subtree with 64 nodes at its base, so
+ * reading a Merkle path touches only a few pages.
+ */
 const LEVELS_IN_PAGE = 6;
-/** Sets of pages that a tree needs. */
+/** The number of page sets (separate `Pages` stores) that a `LedgerTree` needs. */
 export const TREE_PAGE_SETS = Math.ceil((TREE_DEPTH + 1) / LEVELS_IN_PAGE);
 
 type Hash = (bytes: Uint8Array) => Uint8Array;
 
-/** Hashes of one level; unwritten ones are zero. */
+/** The node hashes of one level of the tree. A hash that was never written reads as zero. */
 class Level {
-  /** Log2 of this level's hashes per page. */
+  /** The base-2 logarithm of the number of hashes that this level stores in each page. */
   private readonly bits: number;
-  /** Position of this level's hashes in a page, behind those of the levels below. */
+  /** The position of this level's first hash within a page. It follows the hashes of the lower levels. */
   private readonly first: number;
 
   constructor(
@@ -33,7 +36,7 @@ class Level {
     return page.subarray(start, start + HASH_BYTES);
   }
 
-  /** Two sibling hashes, starting at an even index; one of them was written. */
+  /** Returns two adjacent sibling hashes, starting at the even `index`. At least one of them must have been written. */
   pair(index: number): Uint8Array {
     const start = this.startOf(index);
     return (this.pages.read(index >>> this.bits) as Uint8Array).subarray(start, start + 2 * HASH_BYTES);
@@ -58,12 +61,16 @@ class Level {
 
 const ZERO = new Uint8Array(HASH_BYTES);
 
-/** Siblings needed to verify several leaves at once: level by level, ascending. */
+/**
+ * The sibling hashes needed to verify several leaves at once. They are ordered level by level from the leaves upward,
+ * and by ascending index within each level.
+ */
 export type Multiproof = readonly Uint8Array[];
 
 /**
- * Sparse Merkle tree over leaf hashes. Leaves are used from index 0 upwards, so the hashes of each level are adjacent;
- * a node is zero if both children are. `root` hashes each changed node once.
+ * The sparse Merkle tree over the leaf hashes of the layer 2 state. Leaves are allocated from index 0 upward, so the
+ * hashes of each level are stored contiguously. A node is zero if both of its children are zero. Hashing is deferred
+ * until `root` is called, which rehashes each changed node once.
  */
 export class LedgerTree {
   private readonly levels: readonly Level[];
@@ -83,7 +90,7 @@ export class LedgerTree {
 
   /**
    * Writes a leaf hash.
-   * @param hash Zero empties the leaf.
+   * @param hash The new hash, or zero to clear the leaf.
    */
   set(index: number, hash: Uint8Array): void {
     (this.levels[0] as Level).set(index, hash);
@@ -111,8 +118,9 @@ export class LedgerTree {
   }
 
   /**
-   * Returns the multiproof of some leaves. Call `root` after the last change first.
-   * @param indices Ascending, without duplicates.
+   * Returns a multiproof for the given leaves. Call `root` first if the tree has changed, so that the inner nodes are
+   * up to date.
+   * @param indices The leaf indices, in ascending order and without duplicates.
    */
   prove(indices: readonly number[]): Multiproof {
     const siblings: Uint8Array[] = [];

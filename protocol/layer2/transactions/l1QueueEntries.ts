@@ -1,7 +1,10 @@
 import { SIGNATURE_BYTES, TRANSACTIONS, encodeTransaction, readTransaction, type Transaction } from "./transactions";
 import { WireReader, WireWriter, type Fields, type Values } from "../wireFormat";
 
-/** Entries that layer 1 queues: their fields after `queuedAt` and the kind. */
+/**
+ * The types of L1 queue entries, other than forced transactions. Each lists the fields that are encoded after
+ * `queuedAt` and the kind byte.
+ */
 const ENTRIES = {
   Deposit: { kind: 1, fields: { to: "address", balance: "u32", asset: "u32", amount: "u128" } },
   ItemDeposit: { kind: 2, fields: { to: "address", account: "u32", id: "u256", amount: "u64" } },
@@ -19,18 +22,30 @@ export type PlainEntryOf<Kind extends PlainKind> = {
   readonly queuedAt: bigint;
 } & Values<Definitions[Kind]["fields"]>;
 
-/** A transaction from layer 1: with its signature, or authorized by its sender. */
+/**
+ * A layer 2 transaction that was submitted through the L1 queue. It is authorized either by an attached signature or by
+ * the layer 1 account that sent it.
+ */
 export interface ForcedEntry {
   readonly kind: "Forced";
   readonly queuedAt: bigint;
   readonly sender: Uint8Array;
-  /** Undefined if the bytes are not exactly one transaction with what may follow it: it has no effect then. */
+  /**
+   * The decoded transaction. Undefined if the bytes are not exactly one transaction plus its permitted trailing fields,
+   * in which case the entry has no effect.
+   */
   readonly transaction: Transaction | undefined;
-  /** Signature that authorizes it in the sender's place. */
+  /** The transaction's signature. If present, it authorizes the transaction and `sender` is ignored. */
   readonly signature?: Uint8Array;
-  /** Last nonce at which it is valid; it uses up all nonces up to there. Undefined: it uses the next one. */
+  /**
+   * The last nonce at which the transaction is valid. Applying it consumes all nonces up to and including this one. If
+   * undefined, the transaction consumes only the next nonce.
+   */
   readonly lastNonce: bigint | undefined;
-  /** Hash of the leaves' context that the sender expects (`contextHashOf`); absent for any. */
+  /**
+   * The hash of the leaf contents that the sender expects the transaction to refer to (see `contextHashOf`). If absent,
+   * the contents are not checked.
+   */
   readonly contextHash?: Uint8Array;
 }
 
@@ -43,7 +58,7 @@ const KINDS = new Map<number, PlainKind>(
   (Object.keys(ENTRIES) as PlainKind[]).map((kind) => [ENTRIES[kind].kind, kind] as const),
 );
 
-/** Decodes a queue entry; undefined for bytes that layer 1 never queues. */
+/** Decodes an L1 queue entry. Returns undefined if the bytes are not an entry that layer 1 could have queued. */
 export function decodeL1QueueEntry(bytes: Uint8Array): L1QueueEntry | undefined {
   const reader = new WireReader(bytes);
   const head = reader.readAll({ queuedAt: "u64", kind: "u8" });
@@ -71,21 +86,31 @@ function readForced(reader: WireReader, queuedAt: bigint): ForcedEntry | undefin
   return { ...entry, transaction: reader.left === 0 ? transaction : undefined, lastNonce, ...expected };
 }
 
-/** True if its sender authorizes a transaction only with its context: a session's index may be another's by then. */
+/**
+ * Returns true if forcing this transaction without a signature requires a `contextHash`. This applies to transactions
+ * that act on a seat in a game session, because another session may have reused the leaf index by the time they
+ * execute.
+ */
 export function needsContext({ kind }: Transaction): boolean {
   return kind === "SessionJoin" || kind === "SessionLeave" || kind === "SessionMove" || kind === "GiveSeat";
 }
 
 /**
- * Encodes the argument of `Rollup.force` for a transaction that its sender authorizes. With `lastNonce` the transaction expires after that nonce and uses up all
- * nonces up to it. With `contextHash` it is valid only while its leaves have that context.
+ * Encodes the argument of `Rollup.force` for a transaction that is authorized by its layer 1 sender instead of a
+ * signature.
+ *
+ * With `lastNonce`, the transaction expires after that nonce and consumes all nonces up to it. With `contextHash`, it
+ * is valid only while the contents of the leaves that it refers to match that hash.
  */
 export function forcedBytes(transaction: Transaction, lastNonce?: bigint, contextHash?: Uint8Array): Uint8Array {
   const nonce = lastNonce === undefined ? [] : new WireWriter().write("u64", lastNonce).bytes();
   return Uint8Array.from([...encodeTransaction(transaction), ...(contextHash ?? []), ...nonce]);
 }
 
-/** Encodes an entry as layer 1 does; a forced one contains a signed transaction, or the result of {@link forcedBytes}. */
+/**
+ * Encodes an L1 queue entry exactly as layer 1 does. The `body` of a forced entry is either a signed transaction or the
+ * result of {@link forcedBytes}.
+ */
 export function encodeL1QueueEntry(
   entry:
     | Exclude<L1QueueEntry, ForcedEntry>

@@ -2,23 +2,25 @@ import type { Leaf, LeafKind, LeafOf, SessionLeaf } from "../ledger/leaves";
 import type { LeafContext, Transaction } from "./transactions";
 import { WireWriter } from "../wireFormat";
 
-/** Read access to a state. */
+/** Read-only access to the leaves of a layer 2 state. */
 export interface Leaves {
-  /** Undefined for an empty leaf. */
+  /** Returns the leaf at `index`, or undefined if it is empty. */
   leaf(index: number): Leaf | undefined;
 }
 
 type Read = <Kind extends LeafKind>(index: number, kind: Kind) => Extract<Leaf, { readonly kind: Kind }>;
 
-/** A named leaf is missing, or has another kind than the transaction needs. */
+/** Thrown when a leaf that a transaction refers to is empty or is not of the required kind. */
 class LeafKindMismatch extends Error {}
 
 const NOTHING: LeafContext = {};
 
 /**
- * Returns the content of a transaction's leaves in this state. It is signed with the transaction, so that an index
- * cannot come to mean another owner's leaf, another asset or another game, in whatever order transactions are executed.
- * Undefined if a leaf is missing or of another kind: then the transaction has no effect.
+ * Returns the leaf context of a transaction, which is the relevant content of the leaves that it refers to by index.
+ * The signature covers this context, so reordering transactions cannot make a signed index refer to a different owner,
+ * asset or game.
+ *
+ * Returns undefined if a leaf is empty or of the wrong kind. In that case, the transaction has no effect.
  */
 export function leafContextOf(leaves: Leaves, transaction: Transaction): LeafContext | undefined {
   try {
@@ -94,7 +96,7 @@ function shownId(item: number, leaf: Read): bigint {
   return item === 0 ? 0n : leaf(item, "Item").id;
 }
 
-/** The items of a session as a joining player signs them: a word for each id. */
+/** Encodes a session's item IDs as one 32-byte word each, which is the form that a joining player signs. */
 export function itemWords(items: readonly bigint[]): Uint8Array {
   return items.reduce((writer, id) => writer.write("u256", id), new WireWriter()).bytes();
 }

@@ -2,18 +2,26 @@ import type { LeafOf, SessionLeaf } from "../ledger/leaves";
 import type { Leaves } from "./leafContext";
 import type { SignerAccount, Transaction, TransactionOf } from "./transactions";
 
-/** The signer that a transaction needs in some state, with its next nonce. */
+/** Describes who must sign a transaction in a given state, and with which nonce. */
 export interface Signing extends SignerAccount {
   readonly account: LeafOf<"Account">;
-  /** Address of the owner, or of the key in the transaction's slot; undefined if the account has no such slot. */
+  /**
+   * The address of the account owner, or of the session key in the transaction's `signerSlot`. Undefined if the account
+   * has no such slot.
+   */
   readonly address: Uint8Array | undefined;
-  /** Name of the counter that the nonce comes from: transactions with the same name are valid in one order only. */
+  /**
+   * Identifies the counter that the nonce comes from. Transactions that share a counter are valid only in nonce order.
+   */
   readonly counter: string;
-  /** The seat whose nonce a move or a leave uses. */
+  /** The seat whose nonce a `SessionMove` or `SessionLeave` transaction uses. */
   readonly seat?: { readonly session: SessionLeaf; readonly player: number };
 }
 
-/** Returns the signer of a transaction; undefined if it is not signed, or a leaf on the way to its account is missing. */
+/**
+ * Returns the required signer and nonce of a transaction. Returns undefined if the transaction type is unsigned, or if
+ * a leaf that is needed to find the signing account is missing.
+ */
 export function signingOf(leaves: Leaves, transaction: Transaction): Signing | undefined {
   const seat = "session" in transaction ? seatOf(leaves, transaction) : undefined;
   const taken = seat?.session.seats[seat.player];
@@ -32,10 +40,13 @@ export function signingOf(leaves: Leaves, transaction: Transaction): Signing | u
   return { holder, owner, nonce: taken.nonce, account, address, counter, seat };
 }
 
-/** Name of the counter of an account's owner (slot 0) or key. */
+/** Returns the identifier of the nonce counter for an account's owner (slot 0) or one of its session keys. */
 export const counterOf = (account: number, slot: number): string => `${account}/${slot}`;
 
-/** The seat that a `SessionLeave` gives up: the first one of its balance; -1 if there is none. */
+/**
+ * Returns the index of the seat that a `SessionLeave` vacates, which is the first seat funded by the transaction's
+ * balance. Returns -1 if there is no such seat.
+ */
 export function leftSeat({ seats, joined }: SessionLeaf, { balance }: TransactionOf<"SessionLeave">): number {
   return seats.slice(0, joined).findIndex((seat) => seat.balance === balance);
 }
@@ -48,7 +59,10 @@ function seatOf(leaves: Leaves, transaction: Transaction): Signing["seat"] {
   return { session, player: kind === "SessionLeave" ? leftSeat(session, transaction) : transaction.player };
 }
 
-/** The account that signs a transaction which names no seat. */
+/**
+ * Returns the index of the account that must sign a transaction, for transaction types that do not act on an existing
+ * seat.
+ */
 function holderOf(leaves: Leaves, transaction: Transaction): number | undefined {
   switch (transaction.kind) {
     case "OpenBalance":

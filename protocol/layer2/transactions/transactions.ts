@@ -8,21 +8,24 @@ import { WireReader, WireWriter, type Fields, type Value, type Values, type Wire
  * - `Games`: take seats in games, and pay their wagers within the key's budget.
  */
 export const SCOPE = { Transfers: 1, Items: 2, Games: 4 } as const;
-/** Session keys that an account can have at once, in the slots from 1. */
+/** The maximum number of session keys that an account can have at once. Key slots are numbered from 1. */
 export const MAX_KEYS = 4;
 
 interface Definition {
   readonly type: number;
   readonly fields: Fields;
-  /** Context of the named leaves: signed with the fields, but not part of the data. */
+  /**
+   * Values from the leaves that the transaction refers to. They are signed along with the fields, but are not part of
+   * the encoded transaction.
+   */
   readonly leafContext: Fields;
   readonly signed: boolean;
 }
 
 const GAME = { gameId: "u64", rules: "address", rakeBps: "u16", asset: "u32" } as const;
-/** Hash of the opener, its nonce and the setup. */
+/** The session ID, which is a hash of the account that opened the session, its nonce and the game setup. */
 const OPENING = { opening: "u256" } as const;
-/** Identity and terms of a session. */
+/** The signed fields that identify a game session and its settings. */
 const SESSION = {
   ...GAME,
   stake: "u128",
@@ -32,7 +35,10 @@ const SESSION = {
   ...OPENING,
 } as const;
 
-/** Transaction types: fields in the order of the data and of the signed struct. */
+/**
+ * The definitions of all layer 2 transaction types. Fields are listed in the order in which they appear in both the
+ * encoded transaction and the signed EIP-712 struct.
+ */
 export const TRANSACTIONS = {
   Transfer: {
     type: 1,
@@ -143,7 +149,7 @@ export type TransactionKind = keyof Definitions;
 
 export type TransactionOf<Kind extends TransactionKind> = {
   readonly kind: Kind;
-  /** Slot of the session key that signs; absent or 0 for the owner. */
+  /** The slot of the session key that signs the transaction. Absent or 0 if the account owner signs. */
   readonly signerSlot?: number;
 } & Values<Definitions[Kind]["fields"]>;
 
@@ -160,7 +166,10 @@ export type Transaction = { [Kind in TransactionKind]: TransactionOf<Kind> }[Tra
  */
 export type LeafContext = Values<Fields>;
 
-/** The signing account: its leaf (`holder`), its owner, and the nonce that the signature uses up (`signingOf`). */
+/**
+ * The account that signs a transaction, described by its account index (`holder`), its owner's address and the nonce
+ * that the signature consumes. Use `signingOf` to look it up.
+ */
 export interface SignerAccount {
   readonly holder: number;
   readonly owner: Uint8Array;
@@ -172,9 +181,12 @@ const SIGNER_ACCOUNT = { holder: "u32", owner: "address", signerSlot: "u8", nonc
 /** A transaction as encoded in a segment. */
 export interface SignedTransaction {
   readonly transaction: Transaction;
-  /** 64 bytes; undefined for a kind that is not signed. */
+  /** The 64-byte signature, or undefined if the transaction type is unsigned. */
   readonly signature: Uint8Array | undefined;
-  /** Leaf that the poster chose for a `SessionOpen`, in a prefix that nobody signs; absent for a new leaf. */
+  /**
+   * The leaf index that the batch poster chose to reuse for a `SessionOpen`. It is encoded in an unsigned prefix. If
+   * absent, the session gets a new leaf.
+   */
   readonly at?: number;
 }
 
@@ -183,13 +195,13 @@ const KINDS = new Map<number, TransactionKind>(
 );
 
 export const SIGNATURE_BYTES = 64;
-/** A first byte is `type + TYPES · signerSlot`. */
+/** The number of possible type codes. The first byte of an encoded transaction is `type + TYPES · signerSlot`. */
 const TYPES = 32;
-/** First byte of the prefix that names the leaf for a `SessionOpen`. */
+/** The first byte of the optional prefix that specifies the leaf index for a `SessionOpen`. */
 const AT = 128;
 export const AT_BYTES = 5;
 
-/** Puts the prefix that names a leaf before the bytes of a signed `SessionOpen`. */
+/** Prepends a prefix to an encoded, signed `SessionOpen` so that the session is stored at leaf index `at`. */
 export function placedAt(at: number, signed: Uint8Array): Uint8Array {
   return Uint8Array.from([...new WireWriter().write("u8", AT).write("u32", at).bytes(), ...signed]);
 }
@@ -228,7 +240,7 @@ export function readSigned(reader: WireReader): SignedTransaction | undefined {
   return at === undefined ? { transaction, signature } : { transaction, signature, at };
 }
 
-/** Encodes a transaction as in a segment. */
+/** Encodes a transaction and its signature in the format used inside a segment. */
 export function encodeSigned({ transaction, signature, at }: SignedTransaction): Uint8Array {
   const head = encodeTransaction(transaction);
   const bytes = new Uint8Array(head.length + (signature?.length ?? 0));
@@ -250,7 +262,10 @@ const SOLIDITY: Readonly<Record<Wire, string>> = {
   bytes16: "bytes",
 };
 
-/** EIP-712 members of the signed struct: the fields, the leaves' context, then the signing account. */
+/**
+ * Returns the members of the EIP-712 struct for a transaction type. The transaction's fields come first, followed by
+ * its leaf context and then the signing account.
+ */
 export function typedFields(kind: TransactionKind): readonly { readonly name: string; readonly type: string }[] {
   const { fields, leafContext } = TRANSACTIONS[kind];
   const members = [fields as Fields, leafContext as Fields, SIGNER_ACCOUNT].flatMap((some) => Object.entries(some));
@@ -259,7 +274,10 @@ export function typedFields(kind: TransactionKind): readonly { readonly name: st
 
 type Members = readonly (readonly [string, Wire])[];
 
-/** Signed members of a transaction kind, and a buffer with its type hash and their words. */
+/**
+ * The signed members of a transaction type, with a reusable buffer that holds the EIP-712 type hash followed by one
+ * 32-byte word per member.
+ */
 interface TypedKind {
   readonly fields: Members;
   readonly leafContext: Members;
@@ -269,7 +287,10 @@ interface TypedKind {
 
 const WORD = 32;
 
-/** Hash of a context's words as they are signed; a forced transaction names its context by it. */
+/**
+ * Hashes a leaf context, encoded as the same 32-byte words that a signature covers. A forced transaction includes this
+ * hash to specify the leaf contents that its sender expects.
+ */
 export function contextHashOf(
   { keccak256 }: Pick<LedgerCrypto, "keccak256">,
   kind: TransactionKind,
@@ -281,7 +302,7 @@ export function contextHashOf(
   return keccak256(words);
 }
 
-/** Digests of transactions for one rollup. */
+/** Computes the EIP-712 digests of layer 2 transactions for one rollup deployment. */
 export class TransactionDigests {
   private readonly kinds: Readonly<Record<TransactionKind, TypedKind>>;
   /** `0x1901`, the domain separator and the struct hash. */
@@ -327,7 +348,10 @@ export class TransactionDigests {
   }
 }
 
-/** Writes members after `offset`; returns the end. */
+/**
+ * Writes the EIP-712 encoding of each member as a 32-byte word, starting at `offset`. Returns the offset after the last
+ * word.
+ */
 function putWords(
   keccak256: LedgerCrypto["keccak256"],
   { words, view }: Pick<TypedKind, "words" | "view">,

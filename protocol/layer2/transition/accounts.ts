@@ -25,8 +25,10 @@ export function grantKey(step: Step, transaction: TransactionOf<"GrantKey">): Re
 }
 
 /**
- * Revokes a session key, on behalf of the account's owner or of the key itself, also after its expiry. The owner's
- * revocation of an empty slot applies too: a key that revokes itself first must not stop the owner's next nonces.
+ * Revokes a session key. The account owner or the key itself can do this, even after the key has expired.
+ *
+ * The owner's revocation also succeeds if the slot is already empty. Otherwise, a key that revoked itself first would
+ * leave the owner's nonce unused and block the owner's later transactions.
  */
 export function revokeKey(step: Step, transaction: TransactionOf<"RevokeKey">): Result {
   const { view } = step;
@@ -44,7 +46,7 @@ export function revokeKey(step: Step, transaction: TransactionOf<"RevokeKey">): 
   return RESULT.Applied;
 }
 
-/** Gives an account to another owner, without its keys. */
+/** Transfers an account to a new owner and revokes all of its session keys. */
 export function changeOwner(step: Step, transaction: TransactionOf<"ChangeOwner">): Result {
   const { view } = step;
   if (leafOf(view, transaction.account, "Account") === undefined) return RESULT.WrongLeaf;
@@ -57,7 +59,10 @@ export function changeOwner(step: Step, transaction: TransactionOf<"ChangeOwner"
   return RESULT.Applied;
 }
 
-/** An empty slot keeps its nonce: otherwise old signatures of a key that is granted again would be valid again. */
+/**
+ * Returns an empty key slot that retains the key's nonce. If the nonce were reset, granting the same key again would
+ * allow its old signatures to be replayed.
+ */
 function revoked({ nonce }: SessionKey): SessionKey {
   return { address: NO_ADDRESS, expiry: 0n, scope: 0, gameId: 0n, asset: 0, budget: 0n, nonce };
 }

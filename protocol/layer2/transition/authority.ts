@@ -9,55 +9,68 @@ import { RESULT, type Result } from "./result";
 
 /** Values shared by all transactions of a batch. */
 export interface BatchContext {
-  /** The batch's clock, in Unix seconds. */
+  /** The batch's timestamp, in Unix seconds. */
   readonly time: bigint;
-  /** Queue cutoff in Unix seconds: the batch consumes every entry queued until then. */
+  /** The L1 queue cutoff, in Unix seconds. The batch consumes every entry that was queued up to this time. */
   readonly queueTime: bigint;
-  /** Queue position after the batch. */
+  /** The total number of L1 queue entries consumed once the batch has been executed. */
   readonly queueTo: bigint;
-  /** The latest halt of moves (`Rollup.movesHaltAt`). */
+  /** The most recent period in which game moves are halted, as returned by `Rollup.movesHaltAt`. */
   readonly movesHalt: Halt;
   readonly digests: TransactionDigests;
   readonly crypto: LedgerCrypto;
 }
 
-/** A transaction with all that decides whether it applies. Twin of `Step` in `LedgerAuthority.sol`. */
+/**
+ * A transaction together with everything needed to validate and execute it. Mirrors `Step` in `LedgerAuthority.sol`.
+ */
 export interface Step {
   readonly view: LedgerView;
   readonly transaction: Transaction;
-  /** Undefined if it is not signed, or if the sender of its entry authorizes it. */
+  /**
+   * The transaction's signature. Undefined for an unsigned transaction type, and for a forced transaction that is
+   * authorized by its layer 1 sender.
+   */
   readonly signature: Uint8Array | undefined;
-  /** The entry of a forced transaction. */
+  /** The L1 queue entry that contained the transaction, if it was forced. */
   readonly forced?: ForcedEntry;
-  /** Leaf that the poster chose for a `SessionOpen`; undefined for a new one. */
+  /**
+   * The leaf index that the batch poster chose to reuse for a `SessionOpen`. If undefined, the session gets a new leaf.
+   */
   readonly at?: number | undefined;
   /** The batch's time, or the time at which a forced transaction was queued. */
   readonly clock: bigint;
-  /** Number of the queue's entries consumed so far. */
+  /** The number of L1 queue entries consumed so far. */
   readonly queue: bigint;
   readonly context: BatchContext;
 }
 
-/** Limit on the nonces that one forced transaction uses up, so that no signer can run out of them. */
+/**
+ * The maximum number of nonces that one forced transaction can consume. The limit prevents a signer from running out of
+ * nonces.
+ */
 const MAX_NONCES = 2n ** 32n;
 
 type Account = LeafOf<"Account">;
 
-/** Permission that a session key needs. */
+/** The permission that a session key must have to sign a transaction. */
 export interface KeyRight {
-  /** Scope bits, of which it needs one; 0 if only the owner may sign. */
+  /**
+   * The accepted scope flags. The key must have at least one of them, so 0 means that only the account owner may sign.
+   */
   readonly scope: number;
-  /** The game of a stake. */
+  /** The ID of the game, if the transaction places a wager. */
   readonly gameId?: bigint;
-  /** Amount that is staked or spent. */
+  /** The asset and amount that the transaction wagers or spends, which is charged to the key's budget. */
   readonly spends?: { readonly asset: number; readonly amount: bigint };
 }
 
 export const OWNER_ONLY: KeyRight = { scope: 0 };
 
 /**
- * Authorizes a step for the account at leaf `holder`, and writes the signer's new nonce and budget: it must be the last
- * check. Returns `Applied`, or the reason why nothing was written.
+ * Checks that a transaction is authorized for the account at index `holder`, and stores the signer's new nonce and
+ * remaining budget. Because it writes state, it must be the transaction's last check.
+ * @returns `Applied` on success. Any other result is the reason for the failure, and nothing was written.
  */
 export function authorize(step: Step, holder: number, right: KeyRight): Result {
   const account = step.view.leaf(holder) as Account;
@@ -71,13 +84,19 @@ export function authorize(step: Step, holder: number, right: KeyRight): Result {
   return RESULT.Applied;
 }
 
-/** Returns a seat's nonce after a step; undefined unless its owner or its key has authorized the step. */
+/**
+ * Checks that a transaction is authorized by a seat's owner or by the session key assigned to the seat. Returns the
+ * seat's next nonce, or undefined if the transaction is not authorized.
+ */
 export function authorizeAt(step: Step, holder: number, seat: Seat): bigint | undefined {
   const key = keyOf(step, step.view.leaf(holder) as Account);
   return key === undefined || same(key.address, seat.key) ? nonceAfter(step, holder, seat.nonce) : undefined;
 }
 
-/** Returns a key after it has used a right at `clock`, or the reason why it may not. */
+/**
+ * Checks that a session key has the required permission at time `clock`. Returns the key with the spent amount deducted
+ * from its budget, or a failure result if the key is not permitted or the budget does not cover the amount.
+ */
 export function charged(key: SessionKey, { scope, gameId = 0n, spends }: KeyRight, clock: bigint): SessionKey | Result {
   const isOtherGame = gameId !== 0n && key.gameId !== 0n && key.gameId !== gameId;
   if (clock >= key.expiry || (key.scope & scope) === 0 || isOtherGame) return RESULT.NotAuthorized;
@@ -86,17 +105,26 @@ export function charged(key: SessionKey, { scope, gameId = 0n, spends }: KeyRigh
   return { ...key, budget: key.budget - spends.amount };
 }
 
-/** The key in a step's slot; undefined for the owner, and for a slot that the account does not have. */
+/**
+ * Returns the session key in the transaction's `signerSlot`. Returns undefined if the account owner signs or the
+ * account has no such slot.
+ */
 export function keyOf({ transaction: { signerSlot = 0 } }: Step, account: Account): SessionKey | undefined {
   return signerSlot === 0 ? undefined : account.keys[signerSlot - 1];
 }
 
-/** The account with this key in a slot that it has, or in the next one. */
+/**
+ * Returns a copy of the account with `key` stored in the given slot, which must be an existing slot or the next unused
+ * one.
+ */
 export function withKey(account: Account, slot: number, key: SessionKey): Account {
   return { ...account, keys: account.keys.toSpliced(slot - 1, 1, key) };
 }
 
-/** Returns the nonce that follows `nonce`; undefined unless the signer in the step's slot has authorized it for that. */
+/**
+ * Verifies that the signer in the transaction's `signerSlot` authorized the transaction at `nonce`. Returns the
+ * signer's next nonce, or undefined if the transaction is not authorized.
+ */
 export function nonceAfter(step: Step, holder: number, nonce: bigint): bigint | undefined {
   const { view, transaction, signature, forced, context } = step;
   const account = view.leaf(holder) as Account;
@@ -115,7 +143,10 @@ export function nonceAfter(step: Step, holder: number, nonce: bigint): bigint | 
   return recovered !== undefined && same(recovered, signer) ? nonce + 1n : undefined;
 }
 
-/** True if the leaves of a forced transaction have the context that its sender expects. */
+/**
+ * Returns true if the leaves that a forced transaction refers to match the context hash that its sender supplied.
+ * Without a hash, returns true only if the transaction type does not require one.
+ */
 function isExpected({ view, transaction, context }: Step, expected: Uint8Array | undefined): boolean {
   if (expected === undefined) return !needsContext(transaction);
   const leafContext = leafContextOf(view, transaction);

@@ -66,7 +66,7 @@ export function withdrawItem(step: Step, transaction: TransactionOf<"ItemWithdra
   return RESULT.Applied;
 }
 
-/** Offers pieces of an item, in place of an earlier offer. An amount of 0 only ends that one. */
+/** Offers a quantity of an item for sale, replacing any existing offer. An amount of 0 cancels the existing offer. */
 export function offerItem(step: Step, transaction: TransactionOf<"ItemOffer">): Result {
   const { view } = step;
   const { amount, receive, price, until, buyer } = transaction;
@@ -74,7 +74,7 @@ export function offerItem(step: Step, transaction: TransactionOf<"ItemOffer">): 
   const receiving = leafOf(view, receive, "Balance");
   const market = leafOf(view, transaction.market, "Market");
   if (item === undefined || receiving?.account !== item.account) return RESULT.WrongLeaf;
-  // A market names the item without a piece's serial.
+  // A market's ID is the item ID without the serial number in its low 128 bits.
   if (market?.id !== item.id - BigInt.asUintN(128, item.id) || market.asset !== receiving.asset)
     return RESULT.WrongLeaf;
   if (amount > item.amount || (amount !== 0n && price === 0n)) return RESULT.WrongAmount;
@@ -88,7 +88,10 @@ export function offerItem(step: Step, transaction: TransactionOf<"ItemOffer">): 
   return RESULT.Applied;
 }
 
-/** Buys pieces of an offer. The market keeps royalty and fee, and the seller gets the rest. */
+/**
+ * Buys some or all of an offered item. The royalty and fee accrue in the market's leaf, and the seller receives the
+ * rest of the payment.
+ */
 export function buyItem(step: Step, transaction: TransactionOf<"ItemBuy">): Result {
   const { view } = step;
   const { amount, price } = transaction;
@@ -123,7 +126,10 @@ export function buyItem(step: Step, transaction: TransactionOf<"ItemBuy">): Resu
   return RESULT.Applied;
 }
 
-/** True if an offer has not ended at `time`, by itself or with the rights of its signer. */
+/**
+ * Returns true if an offer is still valid at `time`. It must not have expired, and its signer must still be the account
+ * owner or an unexpired session key with the `Items` scope.
+ */
 export function isOpen({ until, signer }: Offer, { owner, keys }: Account, time: bigint): boolean {
   const isAdmitted = keys.some(({ address, expiry, scope }) => {
     return same(address, signer) && time < expiry && (scope & SCOPE.Items) !== 0;
@@ -132,11 +138,11 @@ export function isOpen({ until, signer }: Offer, { owner, keys }: Account, time:
 }
 
 interface ItemMove {
-  /** Leaf of the item. */
+  /** The leaf index of the item to move. */
   readonly item: number;
-  /** Receiving account. */
+  /** The index of the receiving account. */
   readonly account: number;
-  /** Item leaf of the receiving account to add to; 0 for none. */
+  /** The index of the receiving account's existing item leaf to add the amount to, or 0 for none. */
   readonly into: number;
   readonly amount: bigint;
 }
@@ -150,7 +156,10 @@ function checkMove(view: LedgerView, item: Item, { item: from, account, into, am
   return RESULT.Applied;
 }
 
-/** Moves an item. A whole leaf changes its account; a partial amount is added to another leaf or gets a new one. */
+/**
+ * Moves an amount of an item to another account. If `into` is set, the amount is added to that leaf. Otherwise, moving
+ * the whole amount reassigns the existing leaf, and moving part of it creates a new leaf.
+ */
 function moveItem(view: LedgerView, item: Item, { item: from, account, into, amount }: ItemMove): void {
   if (into !== 0) {
     const target = leafOf(view, into, "Item") as Item;

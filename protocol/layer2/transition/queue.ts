@@ -5,7 +5,10 @@ import { RESULT, type Result } from "./result";
 import { AMOUNT_LIMIT, openAccount } from "./transfers";
 import { hasCapacity, leafOf, type LedgerView } from "../ledger/ledgerView";
 
-/** Credits the named balance if it belongs to the receiver and has this asset; otherwise opens a new account. */
+/**
+ * Applies a deposit. Credits the balance that the entry specifies if it belongs to the recipient and holds the same
+ * asset. Otherwise, opens a new account for the recipient.
+ */
 export function deposit(view: LedgerView, entry: PlainEntryOf<"Deposit">): Result {
   const { to, asset, amount } = entry;
   const balance = leafOf(view, entry.balance, "Balance");
@@ -19,7 +22,10 @@ export function deposit(view: LedgerView, entry: PlainEntryOf<"Deposit">): Resul
   return RESULT.Applied;
 }
 
-/** Adds an item or allowance to the named account if it belongs to the receiver; otherwise to a new account. */
+/**
+ * Applies a deposit of an item or a mint allowance. Adds it to the account that the entry specifies if the recipient
+ * owns that account. Otherwise, opens a new account for the recipient.
+ */
 export function depositItem(view: LedgerView, entry: PlainEntryOf<"ItemDeposit" | "Allow">): Result {
   if (!hasCapacity(view, 2)) return RESULT.TreeFull;
   const { to, id, amount } = entry;
@@ -37,7 +43,7 @@ export function listGame(view: LedgerView, entry: PlainEntryOf<"ListGame">): Res
   return RESULT.Applied;
 }
 
-/** Ends new stakes in a game that layer 1 has retired. */
+/** Marks a game that was retired on layer 1 as retired on layer 2, so that it accepts no new wagers. */
 export function closeGame(view: LedgerView, entry: PlainEntryOf<"CloseGame">): Result {
   const game = leafOf(view, entry.game, "Game");
   if (game?.gameId !== entry.gameId) return RESULT.WrongLeaf;
@@ -45,7 +51,9 @@ export function closeGame(view: LedgerView, entry: PlainEntryOf<"CloseGame">): R
   return RESULT.Applied;
 }
 
-/** Opens the market of an item in an asset, or renews its royalty and fee. */
+/**
+ * Creates the market for selling an item in a given asset, or updates the royalty and fee rates of an existing market.
+ */
 export function listItem(view: LedgerView, entry: PlainEntryOf<"ListItem">): Result {
   const { id, asset, royaltyBps, feeBps } = entry;
   if (entry.market === 0) {

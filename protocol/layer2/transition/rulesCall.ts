@@ -1,4 +1,7 @@
-/** A call to a game's rules. The ledger runs no bytecode; its caller answers. */
+/**
+ * A request to call a game's rules contract. The state transition does not run EVM bytecode itself. It yields this
+ * request, and its caller executes the call and passes the result back.
+ */
 export type RulesCall = { readonly rules: Uint8Array; readonly callGas: number } & (
   | {
       readonly call: "start";
@@ -12,7 +15,10 @@ export type RulesCall = { readonly rules: Uint8Array; readonly callGas: number }
   | { readonly call: "outcome"; readonly state: Uint8Array; readonly players: number }
 );
 
-/** Decoded answer, as `GameCall` decodes it; undefined if the call failed or its answer is malformed. */
+/**
+ * The return data of a call to a rules contract, decoded in the same way as in `GameCall`. Undefined if the call failed
+ * or returned malformed data.
+ */
 export type RulesResult = { readonly state: Uint8Array } | Outcome | undefined;
 
 export interface Outcome {
@@ -21,5 +27,8 @@ export interface Outcome {
   readonly shareBps: readonly bigint[];
 }
 
-/** A computation that yields calls to rules and returns a value. */
+/**
+ * A generator that yields calls to a game's rules contract, is resumed with the result of each call, and finally
+ * returns a `Value`.
+ */
 export type Asking<Value> = Generator<RulesCall, Value, RulesResult>;

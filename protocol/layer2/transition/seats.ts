@@ -23,9 +23,15 @@ import { giveBack, grantCall } from "./turns";
 export const MAX_PLAYERS = 8;
 export const MIN_MOVE_SECONDS = 60;
 export const MAX_LIFE_SECONDS = 90 * 86_400;
-/** Minimum life of a session in moves: it ends games whose rules never do, not games that are being lost. */
+/**
+ * The minimum value of a session's maximum duration (`lifeSeconds`), as a multiple of its turn length. The duration
+ * limit exists to end games whose rules never finish, so it must be too long for a losing player to run it out.
+ */
 export const MIN_MOVES_IN_LIFE = 100;
-/** Longest time by which the queue of a batch that starts a session may be behind its clock. */
+/**
+ * The maximum number of seconds by which a batch's L1 queue cutoff (`queueTime`) may lag behind its timestamp if the
+ * batch starts a game session.
+ */
 export const MAX_QUEUE_LAG_SECONDS = 120n;
 
 const ADDRESS_BYTES = 20;
@@ -109,7 +115,10 @@ export function* joinSession(step: Step, transaction: TransactionOf<"SessionJoin
   return RESULT.Applied;
 }
 
-/** True unless moves are halted, or the poster could overtake a forced leave. */
+/**
+ * Returns true if the last player's join may start the game. It may not while moves are halted, or if the batch poster
+ * could be ordering the join ahead of a forced `SessionLeave` that is still in the L1 queue.
+ */
 function mayStart({ forced, clock, queue, context }: Step): boolean {
   if (isHalted(context.movesHalt, clock)) return false;
   return (
@@ -134,7 +143,10 @@ function* start({ view, context }: Step, index: number, session: SessionLeaf, ga
   });
 }
 
-/** A player leaves before the session is full; later players move up one seat. */
+/**
+ * Removes a player from a session that has not started yet and refunds the wager. Players in later seats move up by one
+ * seat.
+ */
 export function leaveSession(step: Step, transaction: TransactionOf<"SessionLeave">): Result {
   const { view } = step;
   const session = leafOf(view, transaction.session, "Session");
@@ -152,7 +164,10 @@ export function leaveSession(step: Step, transaction: TransactionOf<"SessionLeav
   return RESULT.Applied;
 }
 
-/** Lets the key in a slot play at a seat, at the expense of its budget; slot 0 leaves the seat to the owner alone. */
+/**
+ * Assigns a seat to the session key in `slot` and charges the wager to that key's budget. Slot 0 removes the seat's
+ * key, so that only the account owner can play.
+ */
 export function giveSeat(step: Step, transaction: TransactionOf<"GiveSeat">): Result {
   const { view } = step;
   const { player, slot } = transaction;
@@ -176,12 +191,15 @@ export function giveSeat(step: Step, transaction: TransactionOf<"GiveSeat">): Re
   return RESULT.Applied;
 }
 
-/** True if a new session may take a leaf that was used before. */
+/** Returns true if a new session may reuse this previously allocated leaf. */
 export function isFree(leaf: Leaf | undefined): boolean {
   return leaf === undefined || leaf.kind === "FinishedSession";
 }
 
-/** Identity of a session: the hash of the opener's account, its owner, its slot, its nonce and the setup. */
+/**
+ * Computes a session ID (`opening`) by hashing the opener's account index, owner address, signer slot and nonce
+ * together with the game setup.
+ */
 export function openingOf(
   opener: SignerAccount,
   signerSlot: number,
@@ -193,13 +211,19 @@ export function openingOf(
   return new WireReader(keccak256(bytes)).read("u256") as bigint;
 }
 
-/** The seat of a step's signer. @param account Its account before the step. */
+/**
+ * Creates the seat for the signer of a transaction that opens or joins a session.
+ * @param account The signer's account as it was before the transaction.
+ */
 function seatFor(step: Step, account: Account, balance: number, guest: number): Seat {
   const key = keyOf(step, account);
   return { balance, key: key?.address ?? NO_ADDRESS, guest, nonce: (key ?? account).nonce };
 }
 
-/** Position from 1 of a guest with this address who is not seated; 0 if anyone may sit; undefined if there is none. */
+/**
+ * Returns the 1-based position of an unused invitation for `owner` in the session's list of invited players. Returns 0
+ * if anyone may join, and undefined if `owner` has no unused invitation.
+ */
 function guestOf({ guests, seats }: SessionLeaf, owner: Uint8Array): number | undefined {
   if (guests.length === 0) return 0;
   for (let guest = 1; guest < seats.length; guest++) {
@@ -209,7 +233,10 @@ function guestOf({ guests, seats }: SessionLeaf, owner: Uint8Array): number | un
   return undefined;
 }
 
-/** Id of the item that a player shows, 0 for none; undefined unless it is an item of the balance's account. */
+/**
+ * Returns the ID of the item that a player brings to a game, or 0 if `index` is 0. Returns undefined if the leaf is not
+ * an item of the account that owns the balance.
+ */
 function shownId(view: LedgerView, index: number, { account }: Balance): bigint | undefined {
   if (index === 0) return 0n;
   const item = leafOf(view, index, "Item");

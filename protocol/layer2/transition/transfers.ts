@@ -5,11 +5,11 @@ import { SCOPE, type TransactionOf } from "../transactions/transactions";
 import { NO_ADDRESS, type LeafOf } from "../ledger/leaves";
 import { hasCapacity, leafOf, type LedgerView } from "../ledger/ledgerView";
 
-/** Upper bound of all amounts: no asset's total reaches it. */
+/** The exclusive upper bound of all amounts. The total of each asset on layer 2 stays below it. */
 export const AMOUNT_LIMIT = 1n << 128n;
 export const BPS = 10_000n;
 
-/** Adds to an amount. It cannot overflow: the total of an asset stays below 2^128. */
+/** Adds two amounts. The sum cannot overflow, because the total of each asset stays below 2^128. */
 export const plus = (amount: bigint, more: bigint): bigint => (amount + more) % AMOUNT_LIMIT;
 
 export function transfer(step: Step, transaction: TransactionOf<"Transfer">): Result {
@@ -63,7 +63,11 @@ export function withdraw(step: Step, transaction: TransactionOf<"Withdraw">): Re
   return result;
 }
 
-/** Authorizes a step for the account of a balance that has `amount`, and takes that from it and from a key's budget. */
+/**
+ * Authorizes a transaction for the account that owns the balance at `index`, and deducts `amount` from that balance. If
+ * a session key signed, the amount is also charged to its budget. The caller must first check that the balance is
+ * sufficient.
+ */
 export function spend(step: Step, index: number, amount: bigint, right: Omit<KeyRight, "spends">): Result {
   const balance = step.view.leaf(index) as LeafOf<"Balance">;
   const result = authorize(step, balance.account, { ...right, spends: { asset: balance.asset, amount } });
@@ -83,7 +87,10 @@ export function openAccount(view: LedgerView, owner: Uint8Array, asset: number, 
   view.append({ kind: "Balance", account, asset, amount });
 }
 
-/** Moves the earnings of a game or a market to an exit. */
+/**
+ * Moves the accrued fees of a game, or the fees and royalties of a market, into a new withdrawal leaf that can be
+ * claimed on layer 1.
+ */
 export function collectFees(view: LedgerView, transaction: TransactionOf<"CollectFees">): Result {
   const leaf = view.leaf(transaction.leaf);
   if (leaf?.kind !== "Game" && leaf?.kind !== "Market") return RESULT.WrongLeaf;

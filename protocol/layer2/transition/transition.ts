@@ -10,7 +10,10 @@ import { collectFees, openBalance, transfer, transferToNew, withdraw } from "./t
 import { playMove, settle, timeOut } from "./turns";
 import type { LedgerView } from "../ledger/ledgerView";
 
-/** Applies one transaction. Total: it is applied completely or changes no leaf. */
+/**
+ * Applies one transaction and returns its result code. Every input has a defined result, and a transaction either
+ * applies completely or changes no leaf.
+ */
 export function* applyTransaction(step: Step): Asking<Result> {
   const { transaction } = step;
   switch (transaction.kind) {
@@ -59,7 +62,7 @@ export function* applyTransaction(step: Step): Asking<Result> {
   }
 }
 
-/** Applies one queue entry; `queue` is the number of the next one. */
+/** Applies one L1 queue entry. `queue` is the number of the entry that follows it. */
 export function* applyL1QueueEntry(
   view: LedgerView,
   entry: L1QueueEntry,

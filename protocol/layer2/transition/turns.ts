@@ -8,19 +8,31 @@ import type { Asking, Outcome } from "./rulesCall";
 import { BPS, credit, plus } from "./transfers";
 
 /**
- * Shortest turn of a protected table. A poster may show the opponent's move 15 minutes late, and keep a follower 30
- * minutes behind: 15 minutes remain to force the answer. At a fast table, with a shorter turn, players trust the poster.
+ * The minimum turn length, in seconds, at which a table is protected against censorship by the batch poster.
+ *
+ * A poster can publish the opponent's move 15 minutes late and can make a follower node lag by another 30 minutes. A
+ * one-hour turn leaves the player 15 minutes to force a reply through the L1 queue. At a fast table, which has shorter
+ * turns, players must trust the poster.
  */
 export const PROTECTED_MOVE_SECONDS = 3_600;
-/** Time after a deadline within which a running sequencer times out; a later time-out follows an outage. */
+/**
+ * The number of seconds after a turn's deadline within which a running sequencer submits the timeout. A later timeout
+ * is treated as evidence of an outage.
+ */
 export const PROMPT_SECONDS = 900n;
-/** Times that one turn is given again, so that no poster can put a time-out off for ever. */
+/**
+ * The maximum number of times that one turn can be restarted after a late timeout. The limit prevents a batch poster
+ * from postponing a timeout forever.
+ */
 export const MAX_EXTENSIONS = 3;
 const MAX_EXTENSION_SECONDS = 7n * 86_400n;
 
 type Game = LeafOf<"Game">;
 
-/** Applies a move, also after the deadline: only a time-out ends a turn. */
+/**
+ * Applies a move. A move is accepted even after the deadline, because only a `SessionTimeout` transaction ends an
+ * overdue turn.
+ */
 export function* playMove(step: Step, transaction: TransactionOf<"SessionMove">): Asking<Result> {
   const { view, context } = step;
   const { player, move } = transaction;
@@ -41,8 +53,13 @@ export function* playMove(step: Step, transaction: TransactionOf<"SessionMove">)
 }
 
 /**
- * Handles an expired deadline. A finished game is paid, however late. A turn that an outage may have cut short is given
- * again; otherwise the rules decide. Stakes are returned if they cannot, or if the session never started or has ended.
+ * Applies a `SessionTimeout` to a game session whose deadline has passed.
+ * - If the game is over, its outcome is paid, no matter how late the timeout is.
+ * - If a sequencer outage may have cut the turn short, the turn is restarted.
+ * - Otherwise, the `expire` function of the rules contract decides what happens.
+ *
+ * The wagers are refunded if the rules contract fails to decide, if the session never started, or if it has reached its
+ * maximum duration.
  */
 export function* timeOut(step: Step, { session: index }: TransactionOf<"SessionTimeout">): Asking<Result> {
   const { view, context } = step;
@@ -66,7 +83,10 @@ export function* timeOut(step: Step, { session: index }: TransactionOf<"SessionT
   return RESULT.Applied;
 }
 
-/** A session whose turn is given again, for twice its delay if that is longer: the outage may not be over. */
+/**
+ * Returns the session with its current turn restarted after a late timeout. Because the outage may not be over, the new
+ * turn lasts twice the timeout's delay (capped at a week) if that is longer than a normal turn.
+ */
 function extended(now: bigint, session: SessionLeaf): SessionLeaf {
   const twice = 2n * (now - session.deadline);
   const longer = (twice < MAX_EXTENSION_SECONDS ? twice : MAX_EXTENSION_SECONDS) - BigInt(session.moveSeconds);
@@ -75,9 +95,10 @@ function extended(now: bigint, session: SessionLeaf): SessionLeaf {
 
 function isOverdue({ forced, clock, queue, context }: Step, session: SessionLeaf): boolean {
   const { movesHalt, queueTo, queueTime } = context;
-  // All moves that were forced in time come first: they are before a forced time-out in the queue.
+  // Moves that were forced in time must execute first. The queue's order already ensures this for a forced timeout.
   if (forced === undefined) return queue === queueTo && gameTime(movesHalt, queueTime) > session.deadline;
-  // A running sequencer's time-out comes first: otherwise a player could give itself the turn again.
+  // Wait for a running sequencer to time out first. Otherwise, a player could force a timeout to restart their own
+  // turn.
   const queued = gameTime(movesHalt, clock);
   return queued > session.deadline + PROMPT_SECONDS && queued > turnBegan(session) + BigInt(PROTECTED_MOVE_SECONDS);
 }
@@ -90,7 +111,7 @@ function* expire(step: Step, index: number, session: SessionLeaf, game: Game): A
   else view.put(index, nextTurn(step, session, response.state));
 }
 
-/** Ends a finished game and pays its outcome; refunds the stakes if the outcome is malformed. */
+/** Ends a finished game and pays out its outcome. Refunds the wagers if the outcome is malformed. */
 export function* settle(step: Step, { session: index }: TransactionOf<"SessionSettle">): Asking<Result> {
   const { view, context } = step;
   const session = leafOf(view, index, "Session");
@@ -107,12 +128,13 @@ export function* settle(step: Step, { session: index }: TransactionOf<"SessionSe
 
 const turnBegan = ({ deadline, moveSeconds }: SessionLeaf): bigint => deadline - BigInt(moveSeconds);
 
-/** True if a running session's life is used up: it has no further turn. */
+/** Returns true if a running session has reached its maximum duration, so that no further turn can be played. */
 export const hasEnded = (session: SessionLeaf): boolean => turnBegan(session) >= session.endsBy;
 
 /**
- * A session in the turn after a step. The past turn counts for its life until the step was sent, and at most until its
- * deadline: otherwise a poster could run the life out for the loser.
+ * Returns the session advanced to its next turn. The previous turn counts toward the maximum game duration only until
+ * the transaction was sent, and never beyond the turn's deadline. Otherwise, a batch poster could help the losing
+ * player by delaying transactions until the game expires.
  */
 function nextTurn({ context, clock }: Step, session: SessionLeaf, state: Uint8Array): SessionLeaf {
   const [sent, now] = [gameTime(context.movesHalt, clock), gameTime(context.movesHalt, context.time)];
@@ -121,25 +143,37 @@ function nextTurn({ context, clock }: Step, session: SessionLeaf, state: Uint8Ar
   return { ...turnFrom(now, session, end > began ? end - began : 0n), extensions: 0, state };
 }
 
-/** A session whose turn begins `now`, and whose life has lost only `used` seconds since the last one began. */
+/**
+ * Returns the session with a new turn that begins at `now`. `endsBy` is moved so that only `used` seconds of the
+ * previous turn count toward the maximum game duration.
+ */
 function turnFrom(now: bigint, session: SessionLeaf, used: bigint): SessionLeaf {
   const endsBy = session.endsBy + now - turnBegan(session) - used;
   return { ...session, deadline: now + BigInt(session.moveSeconds), endsBy };
 }
 
-/** Outcome of a session's state; undefined if the rules fail or answer malformed data. */
+/**
+ * Calls `outcome` on the rules contract with a session's game state. Returns undefined if the call fails or returns
+ * malformed data.
+ */
 function* outcomeOf(view: LedgerView, { players, state }: SessionLeaf, game: Game): Asking<Outcome | undefined> {
   const response = yield { call: "outcome", ...grantCall(view, game), state, players };
   return response !== undefined && "over" in response ? response : undefined;
 }
 
-/** Counts the gas of one call, and returns the rules to call. */
+/**
+ * Adds the gas limit of one call to the state's gas counter, and returns the rules contract's address and that gas
+ * limit.
+ */
 export function grantCall(view: LedgerView, { rules, callGas }: Game): Pick<Game, "rules" | "callGas"> {
   view.grant(callGas);
   return { rules, callGas };
 }
 
-/** Divides the pot minus the rake by each player's share; the last player gets the rounding. */
+/**
+ * Returns each player's payout, which is their share of the pot after the rake. The last player also receives the
+ * rounding remainder.
+ */
 export function paidOf(stake: bigint, rakeBps: number, shareBps: readonly bigint[]): readonly bigint[] {
   const pot = stake * BigInt(shareBps.length);
   const prize = pot - (pot * BigInt(rakeBps)) / BPS;
@@ -147,7 +181,7 @@ export function paidOf(stake: bigint, rakeBps: number, shareBps: readonly bigint
   return [...parts, parts.reduce((left, part) => left - part, prize)];
 }
 
-/** Pays the pot. The session stays as a finished one. */
+/** Pays the pot to the players and the rake to the game. The session stays in the tree as a `FinishedSession` leaf. */
 function payOutcome(
   { view, context }: Step,
   index: number,
@@ -162,7 +196,7 @@ function payOutcome(
   view.put(index, { ...session, kind: "FinishedSession", endsBy: context.time });
 }
 
-/** Returns the stakes and removes the session. */
+/** Refunds the players' wagers and removes the session. */
 export function giveBack(view: LedgerView, index: number, { seats, joined, stake }: SessionLeaf): void {
   for (const { balance } of seats.slice(0, joined)) credit(view, balance, stake);
   view.put(index, undefined);

@@ -8,7 +8,10 @@ import { ChainAccess, FIRST_EPOCH, renewedBeforeSeconds } from "../chainAccess";
 import { fail, find, wrongDeploymentHint, type Finding } from "./finding";
 import { trustedBlockFinding } from "./trustedBlockFinding";
 
-/** Checks a chain's contracts, the validity of its signer set and, for BSC, its trusted block. */
+/**
+ * Checks that a chain's contracts are deployed and that its signer set is not about to expire. For BSC, it also checks
+ * the trusted block from which finality is verified.
+ */
 export function contractFindings(chain: ChainConfig, store: StoreLocation, signal: AbortSignal): Promise<Finding>[] {
   const keys = (["gateway", "registry", "liveness", "stateChannels"] as const).filter(
     (key) => chain[key] !== undefined,
@@ -51,7 +54,7 @@ function epochFinding(chain: ChainConfig, signal: AbortSignal): Promise<Finding>
   });
 }
 
-/** Checks that one direction of a lane leads to the configured gateway. */
+/** Checks that the source gateway's lane to the target chain points to the configured target gateway. */
 export function laneFinding(lane: LaneEnds, config: RelayerConfig, signal: AbortSignal): Promise<Finding> {
   const source = chainOf(config, lane.sourceChainId);
   const target = chainOf(config, lane.targetChainId);

@@ -5,7 +5,10 @@ import { followsRollup, type RelayerConfig } from "../../config/config";
 import { fail, find, type Finding } from "./finding";
 
 const GIGABYTE = 1_000_000_000;
-/** Space for a sequencer, in checkpoint sizes: two checkpoints and the log between them. */
+/**
+ * The disk space that a sequencer needs, as a multiple of the checkpoint size. It covers two checkpoints and the log
+ * written between them.
+ */
 const CHECKPOINTS = 3;
 
 /** Checks the free disk space of all folders that this process writes to. */

@@ -15,7 +15,9 @@ import type { KeyOptions } from "../../../runtime/config/keystore";
 import { httpRequest } from "../../../runtime/http/httpRequest";
 import { requireOk, type PeerSettings } from "../../role/peerRequest";
 
-/** Lists the endpoint operators that are trusted for a chain. Informational, never fails. */
+/**
+ * Reports which RPC providers the relayer trusts for a chain's state. This finding is informational and never fails.
+ */
 function trustFindings(chain: ChainConfig): readonly Finding[] {
   const detail = endpointTrust(chain);
   return detail === undefined ? [] : [{ subject: chain.name, check: "relies on", ok: true, detail }];
@@ -42,7 +44,10 @@ function publicUrlFinding(publicUrl: string, signal: AbortSignal): Promise<Findi
   });
 }
 
-/** Checks that the quorum survives one more failure. @param own A signer that counts as ready. */
+/**
+ * Checks that the validators would still reach a quorum if one more signer went offline.
+ * @param own The address of this validator's signing key, which is counted as ready without being queried.
+ */
 export function reserveFinding(
   config: PeerSettings,
   home: ChainAccess,
@@ -56,7 +61,10 @@ export function reserveFinding(
   });
 }
 
-/** Checks the operator's registration, the quorum and its peers; empty for processes that do not sign. */
+/**
+ * Checks this validator's registration, the health of the quorum and the reachability of its peers. Returns no findings
+ * if the process has no signing role.
+ */
 async function operatorFindings(config: RelayerConfig, signal: AbortSignal): Promise<readonly Finding[]> {
   const { signer, roles, chains, api } = config;
   const own = signer === undefined ? undefined : await knownAddress(signer);
@@ -84,7 +92,7 @@ export async function diagnose(
   keys: KeyOptions,
   signal: AbortSignal,
 ): Promise<readonly Finding[]> {
-  // Further checks of an unreachable chain would only mislead.
+  // Skip further checks of RPC endpoints that fail the chain ID check, because their results would be misleading.
   const ill = new Set<string>();
   const chainIds = configured.chains.flatMap((chain) =>
     chain.endpoints.map(async ({ url }) => {
@@ -115,7 +123,7 @@ export async function diagnose(
   ];
 }
 
-/** Prints findings with a verdict; returns the exit code. */
+/** Prints the findings followed by a summary line. Returns the process exit code, which is 1 if any check failed. */
 export function reportFindings(findings: readonly Finding[], warnings: readonly string[] = []): number {
   const wrong = findings.filter(({ ok }) => !ok).length;
   const verdict = wrong === 0 ? "all is well" : `${wrong} of ${findings.length} checks failed`;

@@ -19,7 +19,7 @@ async function blockAt(rpc: RpcClient, tag: string, signal: AbortSignal): Promis
   return block ?? fail(`the endpoint has no ${tag} block`);
 }
 
-/** Name of an endpoint in findings. */
+/** Returns the label that identifies an RPC endpoint in the findings. */
 const subjectOf = (chain: ChainConfig, rpc: RpcClient): string => `${chain.name} ${rpc.name}`;
 
 export function chainIdFinding(chain: ChainConfig, url: string, signal: AbortSignal): Promise<Finding> {
@@ -35,7 +35,10 @@ export function chainIdFinding(chain: ChainConfig, url: string, signal: AbortSig
   });
 }
 
-/** Removes failing endpoints from the configuration, and chains, lanes and rollups that are left without one. */
+/**
+ * Returns the configuration without the failing RPC endpoints listed in `ill`. Chains that have no endpoint left are
+ * also removed, along with their lanes and rollup.
+ */
 export function withoutEndpoints(config: RelayerConfig, ill: ReadonlySet<string>): RelayerConfig {
   const chains = config.chains
     .map((chain) => ({ ...chain, endpoints: chain.endpoints.filter(({ url }) => !ill.has(`${chain.name} ${url}`)) }))
@@ -51,7 +54,8 @@ export function withoutEndpoints(config: RelayerConfig, ill: ReadonlySet<string>
 }
 
 /**
- * Checks that an endpoint supports the calls that a relayer makes; `remote` is a chain that the gateway has a lane to.
+ * Checks that an RPC endpoint supports the requests that a relayer makes. `remote` is the ID of any chain to which the
+ * gateway has a lane.
  */
 export function endpointFindings(
   chain: ChainConfig,

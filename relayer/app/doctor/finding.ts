@@ -10,7 +10,10 @@ export interface Finding {
   readonly remedy?: string;
 }
 
-/** A check: resolves to a description, rejects with the problem. */
+/**
+ * A diagnostic check. It resolves to a description of what it found, or rejects with an error that describes the
+ * problem.
+ */
 export type Check = () => Promise<string>;
 
 export async function find(subject: string, check: string, remedy: string, run: Check): Promise<Finding> {

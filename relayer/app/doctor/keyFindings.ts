@@ -5,11 +5,17 @@ import { addressOf, loadPrivateKey, type KeyOptions, type KeySource } from "../.
 import { RESERVE_GAS } from "../monitor";
 import { fail, find, type Finding } from "./finding";
 
-/** Address of a key; undefined if the keystore is unreadable, which another check reports. */
+/**
+ * Returns the address of a key, or undefined if its keystore cannot be read. A separate check reports unreadable
+ * keystores.
+ */
 export const knownAddress = (source: KeySource): Promise<string | undefined> =>
   addressOf(source).catch(() => undefined);
 
-/** Checks that the keys can be opened, that the signer is in the current epochs and that the sender has funds. */
+/**
+ * Checks that the keys can be loaded, that the signing key is in each chain's current signer set, and that the sender
+ * account has enough funds for gas.
+ */
 export async function keyFindings(config: RelayerConfig, keys: KeyOptions, signal: AbortSignal): Promise<Finding[]> {
   const findings: Finding[] = [];
   const { signer, sender } = config;

@@ -24,7 +24,9 @@ const UNSERVED =
   "If the rollup is overdue, start a sequencer immediately. A frozen rollup cannot be restarted: see " +
   "RollupFrozen in docs/OPERATING.md.";
 
-/** Check of a sequencer's bond, which a site pays at its first start. */
+/**
+ * The name of the check that the sequencer's bond is paid. A site pays this bond automatically when it first starts.
+ */
 export const HAS_BOND = "has the sender's bond";
 
 /** Returns the folder if this process can write to it or create it; throws otherwise. */
@@ -66,7 +68,10 @@ function sequencerFindings(
   ];
 }
 
-/** Checks that the chain takes blobs if the sequencer posts them, and that endpoints serve those of any poster. */
+/**
+ * Checks that the chain supports blobs if the sequencer is configured to post them. For the certifier and challenger
+ * roles, it also checks that the RPC endpoints serve blobs, because any batch poster may use them.
+ */
 function blobFindings(
   { roles }: RelayerConfig,
   { address, sequencer }: RollupConfig,
@@ -100,7 +105,7 @@ function blobFindings(
         const { blockNumber } = await access.view(ROLLUP, address, "head", [], signal);
         const { calls } = await wholeBody(ask, blockNumber);
         const latest = calls.findLast(({ to, blobHashes }) => to === address && blobHashes.length > 0);
-        // Any hash shows whether the method is there.
+        // Without a blob transaction, the zero hash is enough to test whether the RPC method is supported.
         const blobs = await blobsOf(ask, latest?.hash ?? ZeroHash);
         if (latest === undefined) return "the RPC method is supported (the latest batch uses calldata)";
         return blobs === undefined

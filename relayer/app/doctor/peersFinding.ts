@@ -5,7 +5,10 @@ import { withoutCredentials } from "../../../runtime/log/log";
 import { respondsOk, peerRequest } from "../../role/peerRequest";
 import { fail, find, type Finding } from "./finding";
 
-/** Checks that enough peers respond to form a quorum with this operator: an attestor signs nothing until then. */
+/**
+ * Checks that enough peers respond to form a quorum together with this validator. An attestor does not start signing
+ * until that many peers have responded.
+ */
 export function peersFinding(
   config: RelayerConfig,
   access: ReadonlyMap<bigint, ChainAccess>,

@@ -3,7 +3,7 @@ import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import { OPERATOR_STATUS, operatorView, type OperatorView } from "../../cassini/operatorStatus";
 import { fail, find, type Finding } from "./finding";
 
-/** Problems by operator status, with their remedies. */
+/** The problem description and remedy for each validator status that prevents signing. */
 const REMEDIES: Readonly<Record<string, string>> = {
   [`${OPERATOR_STATUS.candidate}`]:
     "is still a candidate. Ask the current validators to vote for it with validator:vote.",
@@ -12,7 +12,10 @@ const REMEDIES: Readonly<Record<string, string>> = {
   [`${OPERATOR_STATUS.slashed}`]: "was slashed, so its signatures no longer count",
 };
 
-/** Checks the registration of the operator with this signing key, and its registered endpoint. */
+/**
+ * Checks that a validator with this signing key is registered, and that its registered public URL matches the
+ * configuration.
+ */
 export function registrationFindings(
   access: ChainAccess,
   registry: string,
@@ -28,7 +31,7 @@ export function registrationFindings(
     }
     return fail(`no operator signs with ${own.signer}`);
   })();
-  // Each finding awaits the promise; without this handler an early rejection would end the process.
+  // The findings await this promise later. Without a handler, an early rejection would crash the process.
   operator.catch(() => undefined);
   return [
     find(

@@ -13,12 +13,15 @@ import { ChainAccess } from "../chainAccess";
 import { fail, find, type Finding } from "./finding";
 
 /**
- * Blocks after which a new validator set votes, rounded up: 177 blocks for 21 members. Older epoch blocks can be proven
- * at once.
+ * The number of blocks after a BSC epoch block before the new validator set starts voting, rounded up from 177 blocks
+ * for 21 validators. An epoch block that is at least this old can be verified immediately.
  */
 const SETTLED_BLOCKS = 200;
 
-/** Verifies BSC's finality as the relayer does, or suggests a block for the operator to verify. */
+/**
+ * Checks that BSC finality can be verified from validator votes, in the same way as the running relayer does it. If the
+ * trusted block is missing or too old, the finding suggests a new one for the operator to verify.
+ */
 export function trustedBlockFinding(
   chain: ChainConfig,
   location: StoreLocation,
@@ -43,7 +46,10 @@ export function trustedBlockFinding(
   });
 }
 
-/** Followed epochs of the relayer's store, read-only; empty if there is no store yet. */
+/**
+ * Returns a read-only view of the last verified BSC epoch in the relayer's database. It loads nothing if the database
+ * does not exist yet.
+ */
 function memoryIn(location: StoreLocation, chainId: bigint): EpochMemory {
   return {
     async load() {
@@ -68,7 +74,10 @@ export interface CandidateBlock {
   readonly hash: string;
 }
 
-/** Returns a recent epoch block for the operator to compare. Throws unless all endpoints show the same one. */
+/**
+ * Returns a recent BSC epoch block that the operator can verify and then configure as the trusted block. Throws unless
+ * all RPC endpoints report the same hash for it.
+ */
 export async function candidateBlock(chain: ChainConfig, signal: AbortSignal): Promise<CandidateBlock> {
   const epochLength = chain.votes?.epochLength ?? BSC_RULES.epochLength;
   const head = Number(await new ChainAccess(chain).request("eth_blockNumber", [], signal));

@@ -3,13 +3,14 @@ import { Scalar, isSeq, parseDocument } from "yaml";
 import { configError } from "../../../runtime/config/settings";
 
 /**
- * Enters an address into the values of a network that is not deployed yet: it joins a list, or fills an empty value.
- * Comments stay. Throws CONFIG_INVALID if the value is another address.
+ * Adds an address to the YAML settings file of a network that has not been deployed yet. If the setting `key` is a
+ * list, the address is appended. If it is empty, it is set to the address. Comments in the file are preserved.
+ * @throws CONFIG_INVALID if the setting already holds a different address.
  */
 export async function enrol(file: string, key: string, address: string): Promise<void> {
   const values = parseDocument(await readFile(file, "utf8"), { schema: "failsafe" });
   const present: unknown = values.get(key);
-  // Quoted, or other readers would take it for a number.
+  // Quote the address, because other YAML parsers would read it as a hexadecimal number.
   const entry = Object.assign(new Scalar(address), { type: Scalar.QUOTE_DOUBLE });
   const isOwn = (value: unknown): boolean => String(value).toLowerCase() === address.toLowerCase();
   if (isSeq(present)) {

@@ -10,13 +10,16 @@ export interface InitKey {
   readonly name: string;
   readonly address: string;
   readonly keystore: string;
-  /** Undefined: the password is asked for. */
+  /** The path of the password file. If undefined, the user is prompted for the password. */
   readonly passwordFile: string | undefined;
-  /** Its entry in a configuration beside the folder of keys. */
+  /** The key's entry for a configuration file that is in the same directory as the `keys` folder. */
   readonly source: object;
 }
 
-/** Makes `keys/<name>.json` in `parent`, with a random password in `keys/<name>.password`. Files that exist are kept. */
+/**
+ * Creates the keystore `keys/<name>.json` under `parent`, with a random password stored in `keys/<name>.password`.
+ * Existing files are not overwritten.
+ */
 export async function initKey(parent: string, name: string): Promise<InitKey> {
   const folder = join(parent, "keys");
   const [keystore, passwordFile] = [join(folder, `${name}.json`), join(folder, `${name}.password`)];

@@ -2,14 +2,14 @@ import { InvalidArgumentError, type Command } from "commander";
 
 /** Options of `relayer init` and `site init`. Paths are relative to the working directory. */
 export interface InitOptions {
-  /** Name of the network in tasks. */
+  /** The network name, as passed to Hardhat tasks with `--network`. */
   readonly network: string;
   /** Path of the deployment file. Default: `deploy/deployments/<network>.json`. */
   readonly deployment?: string;
-  /** URLs of BSC's endpoints. */
+  /** The RPC URLs for BSC. */
   readonly rpc: readonly string[];
   readonly port: number;
-  /** File to write. Keys and data go beside it. */
+  /** The path of the configuration file to write. Keys and data are stored in the same directory. */
   readonly config: string;
 }
 

@@ -8,7 +8,10 @@ import { gasMoney, initialize, shown, taskOptions, type Initializer } from "./in
 /** Gas that covers an owner's staking and registration transactions. */
 const REGISTRATION_GAS = 1_500_000n;
 
-/** `relayer init`: see {@link initialize}. `publicUrl` is the public URL of this relayer. */
+/**
+ * Implements the `relayer init` command with {@link initialize}. `publicUrl` is the URL at which peers can reach this
+ * relayer.
+ */
 export async function initRelayer(
   options: InitOptions & { readonly publicUrl: string },
   signal: AbortSignal,

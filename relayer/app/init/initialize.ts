@@ -18,14 +18,20 @@ import { enrol } from "./enrol";
 import { initKey, type InitKey } from "./initKey";
 import type { InitOptions } from "./initOptions";
 
-/** The part in which the `init` of an operator and of a site differ. */
+/** The parts of the setup that differ between `relayer init` and `site init`. */
 export interface Initializer {
   readonly name: "relayer" | "site";
-  /** File that explains every key. */
+  /** The path of the example configuration file that documents every setting. */
   readonly example: string;
-  /** The key that a deployment must know, and its name among the network's values. */
+  /**
+   * The key whose address must be known before the contracts are deployed (`key`), and the network setting under which
+   * that address is listed (`as`).
+   */
   readonly enrols: { readonly key: string; readonly as: string };
-  /** Returns the rest of the file, the BNB that its keys need, and the steps after funding them. */
+  /**
+   * Returns the remaining configuration settings, the amount of BNB that each key needs, and the steps that the
+   * operator must take after funding the keys.
+   */
   readonly prepare: (setting: {
     readonly access: ChainAccess;
     readonly contracts: Deployed["contracts"];
@@ -37,13 +43,13 @@ export interface Initializer {
   }>;
 }
 
-/** Twice the balance below which `doctor` fails. */
+/** Returns the recommended gas balance in wei, which is twice the minimum that `doctor` requires. */
 export const gasMoney = ({ config }: ChainAccess): bigint => 2n * RESERVE_GAS * config.maxGasPrice;
 
-/** Path from the working directory. */
+/** Formats a path for display, relative to the working directory. */
 export const shown = (path: string): string => relative(".", path);
 
-/** Options that let a task find the deployment. */
+/** Returns the command-line options that a Hardhat task needs to find the deployment file. */
 export const taskOptions = ({ network, deployment }: InitOptions): string =>
   `--network ${network}${deployment === undefined ? "" : ` --deployment ${deployment}`}`;
 
@@ -95,7 +101,7 @@ export async function initialize(
   const list = join(keys, `${name}-funds.json`);
   await writeFile(list, JSON.stringify(Object.fromEntries(funds.map(({ key, wei }) => [key.address, `${wei}`]))));
   const text = `# Written by \`${name} init\`. ${example} explains every key.\n`;
-  // The URL of an endpoint may contain an API key.
+  // Make the file private, because an RPC URL may contain an API key.
   await writeFile(config, text + stringify({ chains: [chainWith(block.hash)], ...settings }), {
     flag: "wx",
     mode: 0o600,
@@ -117,7 +123,10 @@ export async function initialize(
   ];
 }
 
-/** Returns the block to trust, if all endpoints serve the deployment file's chain and return that block. */
+/**
+ * Returns a BSC block to use as the trusted block. Throws CONFIG_INVALID unless all RPC endpoints serve the deployment
+ * file's chain and agree on the block's hash, and the gateway is deployed.
+ */
 async function checkedBlock(chain: ChainConfig, signal: AbortSignal): Promise<CandidateBlock> {
   const demand = (findings: readonly Finding[], key: string, remedy: string): void => {
     const failed = findings.filter(({ ok }) => !ok);

@@ -8,13 +8,13 @@ import { rollupService } from "./rollupService";
 import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
 import type { Store } from "../../store/store";
 
-/** Newest batches that are checked for a certificate. */
+/** The number of most recent batches that are checked for a certificate. */
 const CHECKED_BATCHES = 32n;
 
 /** Command that pays a poster's bond. */
 export const PAY_BOND = "npx hardhat layer2:bond --network <network> with KEYSTORE set to the sender's keystore";
 
-/** Status lines of a rollup, and what needs the operator. */
+/** The status lines for a rollup, and the problems that need the operator's attention (`needs`). */
 export interface RollupReport {
   readonly lines: readonly string[];
   readonly needs: readonly string[];
@@ -79,7 +79,10 @@ export async function describeRollup(
   return { lines, needs };
 }
 
-/** A certificate covers all earlier batches, so the highest certified one is reported. */
+/**
+ * Describes the most recent certified batch. A certificate also covers all earlier batches, so only the highest
+ * certified batch number is reported.
+ */
 async function formatCertified(view: Views<RollupAbi>, latest: bigint): Promise<string> {
   for (let number = latest; number > 0n && latest - number < CHECKED_BATCHES; number--) {
     if (await view("isCertified", await view("batchHashOf", number))) {

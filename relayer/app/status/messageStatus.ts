@@ -5,7 +5,10 @@ import { chainOf, type RelayerConfig } from "../../config/config";
 import type { Store } from "../../store/store";
 import { laneName } from "./relayerStatus";
 
-/** Finds a message by its id, or by source, target (names or chain ids) and sequence. */
+/**
+ * Resolves command-line arguments to a cross-chain message's lane and sequence number. The arguments are either a
+ * message ID, or a source chain, a target chain and a sequence number. Chains can be given by name or by chain ID.
+ */
 export function findMessage(
   config: RelayerConfig,
   words: readonly string[],
@@ -34,7 +37,7 @@ function describeContent(message: Message): readonly string[] {
   ];
 }
 
-/** Describes everything that the store has about one message. */
+/** Describes everything that the relayer's database knows about one cross-chain message. */
 export async function describeMessage(
   config: RelayerConfig,
   store: Store,

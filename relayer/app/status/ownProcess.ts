@@ -5,14 +5,17 @@ import { progressResponseSchema, type RollupProgress } from "../../layer2/follow
 /** Timeout of requests to a process on this machine. */
 const TIMEOUT_MS = 5_000;
 
-/** State of the running relayer with this configuration. */
+/** The state of the local relayer process that runs with this configuration, as reported by its HTTP API. */
 export type OwnProcess =
   | { readonly kind: "unavailable" }
   | {
       readonly kind: "responding";
       readonly ready: boolean;
       readonly reasons: readonly string[];
-      /** Undefined if it follows no rollup or has not polled it yet. */
+      /**
+       * The process's progress in re-executing the rollup. Undefined if it does not follow a rollup or has not polled
+       * it yet.
+       */
       readonly progress: RollupProgress | undefined;
     };
 

@@ -12,7 +12,7 @@ import { askOwnProcess, type OwnProcess } from "./ownProcess";
 import { describeRollup } from "./layer2Status";
 import type { Store } from "../../store/store";
 
-/** Recent headers of a lane whose signers are counted. */
+/** The number of recent lane headers over which the status report counts each signer's signatures. */
 const LATELY = 20;
 
 export const laneName = (config: RelayerConfig, lane: LaneEnds): string =>
@@ -20,10 +20,10 @@ export const laneName = (config: RelayerConfig, lane: LaneEnds): string =>
 
 const unknownDueTo = (error: unknown): string => `unknown (${describeError(error)})`;
 
-/** Age at which an open transaction needs the operator. */
+/** The age at which a pending transaction is reported as needing the operator's attention. */
 const STUCK_MS = 900_000;
 
-/** Last line of a status without problems. */
+/** The last line of the status report when there are no problems. */
 export const NOTHING_NEEDED = "nothing needs the operator";
 
 /** Addresses of the operator's keys; undefined if not configured. */
@@ -33,8 +33,8 @@ export interface OwnAccounts {
 }
 
 /**
- * Describes lanes, signers of the current epochs, transactions, balances and layer 2; ends with what needs the
- * operator.
+ * Returns the lines of the relayer's status report. The report covers lanes, current signer sets, pending transactions,
+ * balances and layer 2, and ends with any problems that need the operator's attention.
  */
 export async function describeStatus(
   config: RelayerConfig,
@@ -69,7 +69,7 @@ export async function describeStatus(
   return [...lines, ...(needs.length === 0 ? [NOTHING_NEEDED] : needs.map((need) => `! ${need}`))];
 }
 
-/** A report in the making. */
+/** The inputs and accumulated output of a status report that is being built. */
 interface Status {
   readonly config: RelayerConfig;
   readonly store: Store;
@@ -97,7 +97,7 @@ async function describeLane({ config, access, signal, lines, needs }: Status, la
   }
 }
 
-/** Describes which blocks of a lane are read, and who signed its latest headers. */
+/** Reports up to which source block a lane has been read, and which signers signed its latest lane headers. */
 async function describeSigning({ store, lines }: Status, lane: LaneEnds): Promise<void> {
   const headers = await store.attestations.attested(lane, 0n, LATELY);
   const read = (await store.lanes.cursor(lane)) ?? 0n;

@@ -6,12 +6,15 @@ import type { ChainAccess } from "../chainAccess";
 
 /** Whether batches are being posted on time, with a summary for the operator. */
 export interface RollupService {
-  /** `overdue`: posting is open to every bond. */
+  /** The posting state. `overdue` means that batches are so late that any account with a bond may post them. */
   readonly state: "unlaunched" | "served" | "overdue" | "frozen";
   readonly summary: string;
 }
 
-/** Says if a rollup is served at the chain's latest block, and what happens without another batch. */
+/**
+ * Determines whether the rollup's batches are being posted on time as of the chain's latest block. The summary says
+ * when posting opens to everyone and when the rollup can be frozen if no further batch is posted.
+ */
 export async function rollupService(access: ChainAccess, rollup: string, signal: AbortSignal): Promise<RollupService> {
   const view = access.views(ROLLUP, rollup, signal);
   const head = await view("head");

@@ -39,7 +39,10 @@ const messagesQuery = z.strictObject({
   limit: wholeNumber(PAGE_LIMIT).default(PAGE_LIMIT),
 });
 
-/** Adds the public routes of the lanes: signed headers and rotations, and messages. */
+/**
+ * Registers the public HTTP routes for cross-chain messaging. They serve signed lane headers, signed signer set
+ * rotations and messages.
+ */
 export function attestationRoutes(api: FastifyInstance, { store, lanes, clock }: AttestationRoutesDeps): void {
   const closing = closingSignal(api);
   const longPoll = new LongPoll(clock, (listener) => store.onAttested(listener));

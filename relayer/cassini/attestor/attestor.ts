@@ -17,22 +17,28 @@ import type { Emit } from "../cassiniEvents";
 import { requireLaneTo, sourceOf, targetOf } from "../lane";
 import type { SignerSets } from "../signerSets";
 
-/** Most headers signed per step; steps repeat while there are more. */
+/** The maximum number of lane headers that are signed in one step. Further steps follow while more remain. */
 const HEADERS_PER_STEP = 256;
-/** Pause between rounds of asking peers for this operator's earlier signatures. */
+/** The pause between rounds of requesting this validator's earlier signatures from its peers. */
 const RECOVERY_PAUSE_MS = 500;
-/** Timeout of one round; slower peers continue in the next round if needed. */
+/**
+ * The timeout of one round of signature recovery. If a slow peer's response is still needed, the download resumes in
+ * the next round.
+ */
 const RECOVERY_ROUND_MS = 5_000;
 
-/** Signs a lane's headers in epochs that include this operator. Signatures are stored before they are served. */
+/**
+ * Signs a lane's headers for the epochs in which this validator is in the signer set. Each signature is stored in the
+ * database before it is served to peers.
+ */
 export class Attestor {
   private recovered = false;
   private readonly responded = new Set<string>();
-  /** Source block up to which each peer has returned this operator's signatures. */
+  /** For each peer, the source block up to which this validator's earlier signatures have been recovered from it. */
   private readonly heardTo = new Map<string, bigint>();
   private adopted = 0;
   private signedTo: bigint | undefined;
-  /** Latest proven epoch of the source. */
+  /** The latest epoch of the source gateway that has been verified with a storage proof. */
   private latest: ProvenEpoch | undefined;
 
   constructor(
@@ -49,7 +55,7 @@ export class Attestor {
     },
   ) {}
 
-  /** Signs new headers; false if there were none. */
+  /** Signs new lane headers. Returns false if there were none. */
   async step(signal: AbortSignal): Promise<boolean> {
     if (!this.recovered) {
       await this.requireLaneBack(signal);
@@ -76,9 +82,11 @@ export class Attestor {
   }
 
   /**
-   * Signer set of an epoch. The current one is proven, so that a lying endpoint cannot silence this operator. Earlier
-   * ones are read by call from the source, or from the target if the source does not know them: a wrong answer only
-   * causes a useless or a missing signature.
+   * Returns the signer set of an epoch.
+   *
+   * The current set is verified with a storage proof, so that a malicious RPC endpoint cannot stop this validator from
+   * signing. Earlier sets are read with an unverified call to the source gateway, or to the target gateway if the
+   * source does not have them. A wrong response there can only cause an unnecessary or a missing signature.
    */
   private async signersOf(epoch: bigint, signal: AbortSignal): Promise<readonly string[]> {
     const { sets } = this.deps;
@@ -93,9 +101,11 @@ export class Attestor {
   }
 
   /**
-   * Refuses to sign for a target gateway whose own lane leads to a gateway other than this lane's source. Such
-   * signatures are useless and would conflict with those for the right gateway. If the target does not respond, signing
-   * continues: the store prevents equivocation in any case.
+   * Throws if the target gateway's return lane points to a gateway other than this lane's source. Signatures for such a
+   * lane would be useless and would conflict with those for the correct gateway.
+   *
+   * If the target chain does not respond, the check is skipped. This is safe because the database prevents equivocation
+   * in any case.
    */
   private async requireLaneBack(signal: AbortSignal): Promise<void> {
     const { target } = this.deps;
@@ -109,9 +119,11 @@ export class Attestor {
   }
 
   /**
-   * Restores own signatures that this store lost, for example after a restore from a backup; peers kept them. Nothing
-   * is signed until enough peers have answered for a quorum with this operator. The set is proven, so that a false one
-   * cannot end the recovery early.
+   * Downloads this validator's own earlier signatures from its peers, in case the database has lost them, for example
+   * after being restored from a backup.
+   *
+   * Nothing is signed until enough peers have responded to form a quorum together with this validator. The signer set
+   * is verified with a storage proof, so that a forged set cannot end the recovery early.
    */
   private async recover(signal: AbortSignal): Promise<void> {
     const { store, signer, emit, clock, peers } = this.deps;
@@ -151,7 +163,9 @@ export class Attestor {
     }
   }
 
-  /** Reads all of this operator's signatures from a peer, page by page. Only valid ones advance the cursor. */
+  /**
+   * Downloads all of this validator's signatures from one peer, page by page. Only valid signatures advance the cursor.
+   */
   private async adoptFrom(peer: AttestationPeer, from: bigint, signal: AbortSignal): Promise<void> {
     const { sourceChainId: source, targetChainId: target } = this.lane;
     const { address } = this.deps.signer;

@@ -11,19 +11,26 @@ import { sourceOf, targetOf } from "../lane";
 import type { SignerSets } from "../signerSets";
 import { readTarget } from "../deliverer/targetView";
 
-/** Longest time that a peer may hold a request. */
+/** The maximum time for which a peer may hold a long-poll request open. */
 const WAIT_MS = 20_000;
 /** Minimum interval between requests after an empty response. */
 const EMPTY_MS = 250;
-/** Interval at which a peer is asked from the beginning, in case it signed out of order or restarted. */
+/**
+ * The minimum interval between resets of the cursor to the last lane header that the target has processed. Requesting
+ * signatures again covers a peer that signed out of order or restarted.
+ */
 const REWIND_MS = 30_000;
 /**
- * Headers of one signer that are kept before this operator has reproduced them. As many again are kept if they
- * contradict others, so that invented headers cannot hide an equivocation.
+ * The maximum number of lane headers stored per signer that this relayer has not yet reproduced from the source chain.
+ * The same number again is allowed for headers that conflict with stored ones, so that a signer cannot hide an
+ * equivocation by filling the limit with fabricated headers.
  */
 const UNVERIFIED_HEADERS = 1_024;
 
-/** Maximum number of epochs per response whose sets are looked up: a peer may name any number. */
+/**
+ * The maximum number of epochs whose signer sets are looked up for one response. The limit is needed because a peer's
+ * response can refer to arbitrarily many epochs.
+ */
 const EPOCHS_PER_PAGE = 4;
 
 /** Collects one peer's signatures for one lane and verifies each. */
@@ -44,7 +51,10 @@ export class Collector {
     },
   ) {}
 
-  /** Requests one page; throws if the response was useless, so that misbehaving peers are asked less often. */
+  /**
+   * Requests one page of attestations from the peer. Throws if a non-empty response contains nothing useful, so that
+   * the caller backs off from a misbehaving peer.
+   */
   async step(signal: AbortSignal): Promise<void> {
     const { emit } = this.deps;
     this.after ??= await this.settled(signal);
@@ -77,7 +87,10 @@ export class Collector {
       );
   }
 
-  /** Block of the last header that the target has fully processed; older ones are useless. */
+  /**
+   * Returns the source block of the last lane header that the target has fully processed. Signatures for older headers
+   * are no longer needed.
+   */
   private async settled(signal: AbortSignal): Promise<bigint> {
     const { inSeq, ackSeq } = await readTarget(this.lane, this.deps.target, signal);
     return (await this.deps.store.blocks.lastPassed(this.lane, inSeq, ackSeq)) ?? 0n;
@@ -113,9 +126,10 @@ export class Collector {
         misbehaved("wrong_signature");
         continue;
       }
-      // Each epoch may need a call: the rest is checked with the next response.
+      // Each epoch may cost an RPC call, so leave the remaining attestations for the next request.
       if (epochs.add(header.epoch).size > EPOCHS_PER_PAGE) break;
-      // Not a fault: an operator that left the set may go on signing for a while.
+      // Skip non-members without reporting them, because a validator may keep signing for a while after leaving the
+      // set.
       const set = await sets.ofAny([sourceOf(this.lane), target], header.epoch, signal);
       if (set.includes(signer)) checked.push({ ...attestation, signer, target });
     }
@@ -123,8 +137,8 @@ export class Collector {
   }
 
   /**
-   * Stores attestations and returns their number. Reports equivocations: the second header is kept as evidence, further
-   * ones are not.
+   * Stores attestations and returns how many were stored. If a signer has signed two conflicting lane headers, this
+   * reports the equivocation and stores the second header as evidence. Any further conflicting headers are dropped.
    */
   private async keep(attestations: readonly Attestation[]): Promise<number> {
     const { store, emit } = this.deps;
@@ -150,7 +164,11 @@ export class Collector {
   }
 }
 
-/** Splits a response wherever it contradicts itself: the store finds an equivocation only against what it has. */
+/**
+ * Splits a peer's attestations into consecutive groups that contain no conflicting lane headers. The groups must be
+ * stored one after another, because an equivocation is only detected against attestations that are already in the
+ * database.
+ */
 function* consistentParts(attestations: readonly Attestation[]): Generator<readonly Attestation[]> {
   const [part, contents] = [[] as Attestation[], new Map<string, string>()];
   for (const attestation of attestations) {

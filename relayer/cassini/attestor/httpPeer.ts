@@ -11,11 +11,14 @@ const MAX_RESPONSE_BYTES = 1_048_576;
 type Query = Readonly<Record<string, bigint | number | string | undefined>>;
 
 /**
- * Attestation endpoint of another operator over HTTP. Only the format of responses is checked here; callers verify the
- * signatures.
+ * An HTTP client for another validator's attestation API. It checks only the format of responses, so callers must
+ * verify the signatures.
  */
 export class HttpPeer implements AttestationPeer {
-  /** @param request The default reaches any host: give `peerRequest` for an endpoint of the registry. */
+  /**
+   * @param request The function that makes HTTP requests. The default can connect to any host, so pass `peerRequest` if
+   * the URL comes from the validator registry.
+   */
   constructor(
     readonly publicUrl: string,
     private readonly request: PeerRequest = httpRequest,

@@ -3,14 +3,15 @@ import { address, uint64, lowercaseHex } from "../../../runtime/json";
 import type { Attestation, RotationAttestation } from "../../../runtime/ports";
 
 /**
- * Messages of the attestation endpoint: JSON with integers as decimal strings. Server and client use the same codecs.
+ * The wire format of the attestation API, which is JSON with integers encoded as decimal strings. The server and the
+ * client use the same codecs.
  */
 
-/** Most attestations or messages per answer. */
+/** The maximum number of attestations or messages in one response. */
 export const PAGE_LIMIT = 256;
-/** Longest wait of a request for news. */
+/** The maximum time that a long-poll request waits for new attestations. */
 export const WAIT_LIMIT_MS = 25_000;
-/** Most signers in a set. */
+/** The maximum number of signers in a signer set. */
 const SIGNERS_LIMIT = 64;
 
 const [bytes32, signature] = [lowercaseHex(32), lowercaseHex(64)];
@@ -42,12 +43,18 @@ const rotationAttestationCodec = z.object({
 const attestationsPage = z.object({ attestations: z.array(attestationCodec).max(PAGE_LIMIT) });
 const rotationsPage = z.object({ rotations: z.array(rotationAttestationCodec).max(PAGE_LIMIT) });
 
-/** Parses an answer to `/attestations`; throws a ZodError if invalid. */
+/**
+ * Parses a response from `/attestations`.
+ * @throws ZodError if the response is malformed.
+ */
 export function parseAttestations(body: unknown): readonly Attestation[] {
   return attestationsPage.parse(body).attestations;
 }
 
-/** Parses an answer to `/rotations`; throws a ZodError if invalid. */
+/**
+ * Parses a response from `/rotations`.
+ * @throws ZodError if the response is malformed.
+ */
 export function parseRotations(body: unknown): readonly RotationAttestation[] {
   return rotationsPage.parse(body).rotations;
 }

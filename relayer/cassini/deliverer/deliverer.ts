@@ -28,15 +28,21 @@ export interface DelivererOptions {
   readonly limits: DeliveryLimits;
   /** Address on the source chain that receives delivery fees. */
   readonly payout: string;
-  /** Delay between the turns of two operators. */
+  /** The delay between consecutive validators' turns to deliver. */
   readonly staggerMs: number;
-  /** Time that an acknowledgement without messages waits for messages to be delivered with it. */
+  /**
+   * How long to delay a delivery that contains only acknowledgments, in case messages arrive that can share its
+   * transaction.
+   */
   readonly ackDelayMs: number;
-  /** Time for the target to show a mined delivery before it is sent again. */
+  /** How long to wait for a mined delivery to appear in the target's state before sending it again. */
   readonly resubmissionTimeoutMs: number;
 }
 
-/** Headers considered per step. The newest covers all messages in flight; older ones matter if it lacks signatures. */
+/**
+ * The maximum number of lane headers considered in one step. The newest header covers all undelivered messages. Older
+ * ones are needed if it does not have enough signatures yet.
+ */
 const HEADERS_PER_STEP = 128;
 /** Pause before an epoch that the target rejected is tried again. */
 const REJECTED_EPOCH_MS = 10_000;
@@ -51,8 +57,11 @@ interface Plan extends ProvenHeader {
 }
 
 /**
- * Delivers headers with a quorum's signatures to one lane's target. It needs no state of its own: each step starts from
- * the target's state, and the target executes every message once, however often it is delivered.
+ * Delivers a lane's messages and acknowledgments to the target gateway, using lane headers that a quorum of validators
+ * has signed.
+ *
+ * The deliverer does not depend on any state of its own. Each step starts from the target's on-chain state, and the
+ * target executes each message only once, no matter how often it is delivered.
  */
 export class Deliverer {
   private since: { readonly at: string; readonly time: number } | undefined;
@@ -61,7 +70,7 @@ export class Deliverer {
   private settledBlock = 0n;
   /** True if the last step found no header to deliver. */
   private isIdle = false;
-  /** Plans that a call rejected before sending, for the target's state `at`. */
+  /** The number of planned deliveries that reverted in simulation while the target was in state `at`. */
   private rehearsed = { at: "", rejections: 0 };
 
   constructor(
@@ -73,15 +82,16 @@ export class Deliverer {
       readonly sets: SignerSets;
       readonly clock: Clock;
       readonly emit: Emit;
-      /** Address that determines this operator's turn. */
+      /** The address that determines this validator's position in the delivery order. */
       readonly operator: string;
       readonly options: DelivererOptions;
     },
   ) {}
 
   /**
-   * Delivers once if there is something to deliver and it is this operator's turn. Returns the milliseconds until the
-   * next step; undefined: wait for news.
+   * Makes one delivery if there is something to deliver and it is this validator's turn.
+   * @returns The number of milliseconds until the next step, or undefined if the caller should wait for new activity on
+   * the lane.
    */
   async step(signal: AbortSignal): Promise<number | undefined> {
     const { clock, store, options } = this.deps;
@@ -101,7 +111,7 @@ export class Deliverer {
     const attested = await store.attestations.attested(this.lane, this.settledBlock, HEADERS_PER_STEP);
     const candidates = attested.filter(({ header }) => bringsForward(view, header));
     this.isIdle = candidates.length === 0;
-    // Nothing is planned on a cached view.
+    // Never plan a delivery from cached state. Repeat the step with a fresh read instead.
     if (isCached && !this.isIdle) return this.step(signal);
     const proven = await this.prove(view, candidates, signal);
     const [newest] = proven;
@@ -128,15 +138,16 @@ export class Deliverer {
   }
 
   /**
-   * Handles earlier plans for the same target state, from any process of this operator: finishes open transactions, and
-   * gives the target time to show mined ones. Undefined: a new delivery may be planned.
+   * Follows up on earlier deliveries that any of this operator's processes planned for the same target state. It
+   * completes pending transactions, and allows time for mined ones to appear in the target's state.
+   * @returns The number of milliseconds until the next step, or undefined if a new delivery may be planned.
    */
   private async followUp(before: readonly DeliveryRow[], signal: AbortSignal): Promise<number | undefined> {
     const { store, txManager, clock, options } = this.deps;
     for (const { key, settledAt, transactionHash } of before.toReversed()) {
       if (settledAt !== undefined) {
         const age = clock.now() - settledAt;
-        // A larger difference means that the clock was set back since.
+        // Use the absolute age, because the system clock may have been set back since.
         const isFresh = Math.abs(age) < options.resubmissionTimeoutMs;
         if (transactionHash !== undefined && isFresh) return options.resubmissionTimeoutMs - age;
         continue;
@@ -174,7 +185,7 @@ export class Deliverer {
     return provenHeaders(view, candidates, sets);
   }
 
-  /** Lane accumulator after the last message that the target executed. */
+  /** Returns the lane's hash chain head after the last message that the target executed. */
   private async accBefore(view: TargetView): Promise<string> {
     if (view.inSeq === 0n) return messageSeed(this.lane);
     const [message] = await this.deps.store.blocks.messages(this.lane, view.inSeq, view.inSeq);
@@ -199,8 +210,9 @@ export class Deliverer {
   }
 
   /**
-   * Plans the largest delivery under the newest header. After each rejection the next smaller one follows, finally
-   * under the oldest header, which has the fewest leaves. Undefined if none fits the limits.
+   * Plans the next delivery, starting with the largest one that the newest lane header allows. After each rejection,
+   * the next smaller delivery is chosen. The last options use the oldest header, which needs the fewest leaf hashes.
+   * Returns undefined if no delivery fits within the limits.
    */
   private async plan(
     view: TargetView,
@@ -260,8 +272,11 @@ export class Deliverer {
   }
 
   /**
-   * Tries the delivery with a call on the target's current state; false if another operator was faster or the epoch is
-   * rejected. Gas is not estimated: that would execute the batch about twenty times, and the plan has an upper bound.
+   * Simulates a delivery with `eth_call` against the target's current state. Returns false if another validator has
+   * already delivered or the gateway does not accept the epoch, and throws on any other revert.
+   *
+   * This does not estimate gas, because estimation would execute the delivery about twenty times and the plan already
+   * includes an upper bound.
    */
   private async rehearse(plan: Plan, signal: AbortSignal): Promise<boolean> {
     const { target, clock, emit, sets } = this.deps;
@@ -287,7 +302,11 @@ export class Deliverer {
     }
   }
 
-  /** Settles deliveries that a crash or a faster operator left open, once the target has passed them. */
+  /**
+   * Records the final status of deliveries that are still marked as planned, for example after a crash. A delivery
+   * without a transaction outcome is marked as overtaken once the target has advanced past the state that it was
+   * planned for.
+   */
   private async sweep(view: TargetView): Promise<void> {
     const { store, clock } = this.deps;
     for (const row of await store.deliveries.planned(this.lane)) {

@@ -8,16 +8,18 @@ import { quorumProof, type QuorumProof } from "../../../protocol/crosschain/quor
 import { wordToHex } from "../../../protocol/hex";
 import type { AttestedHeader } from "../../store/repositories/attestationRepository";
 
-/** Limits of one transaction on the target and of its contents. */
+/** Limits on the size and contents of one delivery transaction on the target chain. */
 export interface DeliveryLimits {
   readonly maxGas: bigint;
-  /** Length of the call's data. */
+  /** The maximum calldata size, in bytes. */
   readonly maxBytes: number;
   readonly maxMessages: number;
   readonly maxResults: number;
 }
 
-/** BSC's limits per transaction, minus the overhead of the envelope. */
+/**
+ * The default delivery limits, which are BSC's per-transaction limits minus the overhead of the transaction envelope.
+ */
 export const DEFAULT_LIMITS: DeliveryLimits = {
   maxGas: 16_700_000n,
   maxBytes: MAX_TRANSACTION_BYTES - 512,
@@ -25,22 +27,28 @@ export const DEFAULT_LIMITS: DeliveryLimits = {
   maxResults: 64,
 };
 
-/** Progress of a target: the last message it executed, and the last of its own messages with a known result. */
+/**
+ * The progress of a lane's target gateway. `inSeq` is the sequence number of the last incoming message that it
+ * executed, and `ackSeq` is that of its last outgoing message that has been acknowledged.
+ */
 export interface TargetState {
   readonly inSeq: bigint;
   readonly ackSeq: bigint;
 }
 
-/** A header that the target accepts, with its quorum proof. */
+/** A lane header together with the quorum of signatures that the target gateway needs to accept it. */
 export interface ProvenHeader {
   readonly header: Header;
   readonly digest: string;
   readonly proof: QuorumProof;
-  /** Signers in the proof and in the set, such as `3/4`. */
+  /** The number of signatures in the proof and the size of the signer set, formatted like `3/4`. */
   readonly quorum: string;
 }
 
-/** Headers that advance the target and have a quorum of an accepted epoch's set, newest first; one per block. */
+/**
+ * Selects the lane headers that would advance the target and are signed by a quorum of an accepted epoch's signer set.
+ * The result has one header per source block, newest first.
+ */
 export function provenHeaders(
   target: TargetState,
   candidates: readonly AttestedHeader[],
@@ -57,25 +65,31 @@ export function provenHeaders(
   return proven.sort((a, b) => Number(b.header.sourceBlock - a.header.sourceBlock));
 }
 
-/** True if a delivery with this header advances the target and is not behind it. */
+/**
+ * Returns true if the lane header is ahead of the target in messages or acknowledgments, and is not behind it in
+ * either.
+ */
 export function bringsForward(target: TargetState, header: Header): boolean {
   const { toSeq, ackSeq } = header;
   return toSeq >= target.inSeq && ackSeq >= target.ackSeq && (toSeq > target.inSeq || ackSeq > target.ackSeq);
 }
 
-/** Everything that one header adds to the target's state, with the source blocks. */
+/**
+ * The messages and acknowledgments (`results`) that a lane header covers and the target has not processed yet, each
+ * with its source block.
+ */
 export interface Backlog {
   readonly proven: ProvenHeader;
-  /** Accumulator of the source's outbox before `leaves`. */
+  /** The hash chain head of the source's outbox before the first of `leaves`. */
   readonly accBefore: string;
-  /** Leaves of all messages in the backlog. */
+  /** The leaf hashes of all messages in the backlog. */
   readonly leaves: readonly string[];
-  /** The first messages, at least as many as fit into one delivery. */
+  /** The first messages of the backlog in full. There are at least as many as can fit in one delivery. */
   readonly messages: readonly { readonly packed: string; readonly block: bigint }[];
   readonly results: readonly (ResultRecord & { readonly block: bigint })[];
 }
 
-/** Number of messages and results that one delivery takes from a backlog. */
+/** The numbers of messages and acknowledgments (`results`) from a backlog that one delivery includes. */
 export interface Batch {
   readonly messages: number;
   readonly results: number;
@@ -83,27 +97,36 @@ export interface Batch {
   readonly gas: bigint;
 }
 
-/** Size of a part of a delivery: its bytes, and its gas apart from them. */
+/** The cost of one part of a delivery, as its size in bytes and the gas that it uses in addition to calldata gas. */
 interface Size {
   readonly bytes: number;
   readonly gas: bigint;
 }
 
-// Gas is rounded up; `test/relayer/cassini/fullLane.test.ts` checks it against the contract.
-/** The call without signatures, messages, records and leaves, padded to words. */
+// The gas constants below are rounded up. `test/relayer/cassini/fullLane.test.ts` checks them against the contract.
+/**
+ * The base cost of a `deliver` call, without signatures, messages, acknowledgments or leaf hashes. It includes the
+ * padding to a whole number of words.
+ */
 const EMPTY: Size = { bytes: 4 + 64 + 163 + 32, gas: 100_000n };
 const SIGNATURE: Size = { bytes: 64, gas: 5_000n };
 const LEAF: Size = { bytes: 32, gas: 200n };
-/** Calldata (EIP-2028), copied to memory and hashed. */
+/** The gas per byte of calldata (EIP-2028), including the cost of copying the byte to memory and hashing it. */
 const GAS_PER_BYTE = 18n;
-/** Minimum gas of a transaction (EIP-7623); nodes reject a lower limit regardless of execution. */
+/**
+ * The base of a transaction's gas floor (EIP-7623). Nodes reject a gas limit below the floor, regardless of how much
+ * gas execution needs.
+ */
 const FLOOR_GAS = 21_000n;
 const FLOOR_GAS_PER_BYTE = 40n;
-/** A failed message stores its leaf for a retry. */
+/** The gas overhead per message. It allows for a failed message, whose leaf hash the gateway stores for a retry. */
 const GAS_PER_MESSAGE = 30_000n;
-/** A record may credit a new account and write two new slots of failures. */
+/**
+ * The gas per acknowledgment. Processing one may credit fees to a new account and write two new storage slots to record
+ * failed messages.
+ */
 const GAS_PER_RESULT = 90_000n;
-/** Reading a message's fee takes a quarter of a slot. */
+/** The gas per acknowledged message. Each message's fee must be read, and it occupies a quarter of a storage slot. */
 const GAS_PER_ACKNOWLEDGED = 700n;
 
 const add = (a: Size, b: Size, times = 1): Size => ({
@@ -111,7 +134,10 @@ const add = (a: Size, b: Size, times = 1): Size => ({
   gas: a.gas + b.gas * BigInt(times),
 });
 
-/** A recipient gets 63/64 of the remaining gas (EIP-150). */
+/**
+ * Returns the cost of delivering one message. Its gas limit is multiplied by 64/63, because a call forwards at most
+ * 63/64 of the remaining gas to the recipient (EIP-150).
+ */
 const sizeOfMessage = (packed: string): Size => ({
   bytes: 3 + dataLength(packed),
   gas: (gasLimitOf(packed) * 64n) / 63n + GAS_PER_MESSAGE,
@@ -128,8 +154,11 @@ function gasOf({ bytes, gas }: Size): bigint {
 }
 
 /**
- * Fills one transaction, all leaves included: one item of each requested kind, then as many results as fit, then
- * messages. Undefined if not even the first items fit, or there are none.
+ * Determines how much of a backlog fits in one transaction, counting the leaf hashes of the items that are left out. It
+ * first takes one acknowledgment and one message, if the backlog and the limits include that kind. It then adds as many
+ * acknowledgments as fit, followed by messages.
+ *
+ * Returns undefined if there is nothing to deliver or if even the first items do not fit.
  */
 function fill({ proven, leaves, ...backlog }: Backlog, limits: DeliveryLimits): Batch | undefined {
   const sizes = {
@@ -141,7 +170,9 @@ function fill({ proven, leaves, ...backlog }: Backlog, limits: DeliveryLimits): 
   if (sizes.messages.length > 0) size = add(size, LEAF, leaves.length);
   if (sizes.results.length > 0) size = add(size, LEAF, backlog.results.length);
 
-  /** Replaces the next leaf of a kind by its full item; false if it does not fit. */
+  /**
+   * Replaces the next leaf hash of this kind with the full item. Returns false if no item is left or it does not fit.
+   */
   const take = (kind: keyof typeof sizes): boolean => {
     const next = sizes[kind][taken[kind]];
     if (next === undefined) return false;
@@ -158,8 +189,9 @@ function fill({ proven, leaves, ...backlog }: Backlog, limits: DeliveryLimits): 
 }
 
 /**
- * Distinct deliveries of one backlog within the limits, largest first: after a rejection the next one is tried. If
- * messages and results do not fit together, the older kind goes first, so that neither blocks the other forever.
+ * Returns the distinct deliveries that can be made from a backlog within the limits, largest first. If one is rejected,
+ * the deliverer tries the next. When messages and acknowledgments do not fit together, the older kind goes first, so
+ * that neither can block the other forever.
  */
 export function batchesOf(backlog: Backlog, limits: DeliveryLimits): readonly Batch[] {
   const { maxMessages, maxResults } = limits;
@@ -185,7 +217,7 @@ export function batchesOf(backlog: Backlog, limits: DeliveryLimits): readonly Ba
   return [...batches.values()];
 }
 
-/** Encodes the argument of `Gateway.deliver` for a batch of a backlog. */
+/** Encodes the argument of `Gateway.deliver` for the part of a backlog that the batch selects. */
 export function deliveryOf(backlog: Backlog, { messages, results }: Batch, payout: string): string {
   const { header, proof } = backlog.proven;
   return encodeDelivery({
@@ -202,8 +234,8 @@ export function deliveryOf(backlog: Backlog, { messages, results }: Batch, payou
 }
 
 /**
- * Position of an operator in the delivery order for a target state. The order differs for each state and every operator
- * computes the same one. Non-members come last.
+ * Returns a validator's position in the delivery order for a given target state. The order is pseudorandom and changes
+ * with each state, but all validators compute the same order. An address that is not in `operators` comes last.
  */
 export function turnOf(lane: string, target: TargetState, operators: readonly string[], self: string): number {
   const turn = keccak256(concat([lane, wordToHex(target.inSeq), wordToHex(target.ackSeq)]));

@@ -9,7 +9,10 @@ export interface TargetView extends TargetState {
   readonly paused: boolean;
 }
 
-/** Reads the target's state by call; the gateway checks deliveries itself. */
+/**
+ * Reads the lane's state from the target gateway with an unverified `eth_call`. No proof is needed, because the gateway
+ * validates every delivery itself.
+ */
 export async function readTarget(
   lane: LaneEnds,
   target: ChainReader,

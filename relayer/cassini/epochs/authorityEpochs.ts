@@ -4,20 +4,26 @@ import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import { type SignerSets, calledEpoch } from "../signerSets";
 
 /**
- * Epochs that a gateway may be behind with a signer set that is still valid: rotations are hours apart, sets are valid
- * for days.
+ * The maximum number of epochs by which a gateway can lag and still have a valid signer set. The lag is bounded because
+ * rotations are hours apart and a signer set is valid for days.
  */
 export const EPOCHS_BACK = 32n;
 
-/** The gateway whose epochs all others follow, and the registry that publishes them. */
+/**
+ * The authority gateway, whose epochs all other gateways follow, together with the validator registry that publishes
+ * those epochs.
+ */
 export interface Authority extends Target {
-  /** Absent: the epochs are published in another way, and only the current one can be relayed. */
+  /**
+   * The address of the validator registry. If absent, epochs are published in some other way, and only the current
+   * epoch can be relayed.
+   */
   readonly registry?: string;
-  /** Absent: this operator sends no liveness transactions. */
+  /** The address of the `Liveness` contract. If absent, this relayer sends no liveness transactions. */
   readonly liveness?: string;
 }
 
-/** Epochs of the authority, as rotations for the other gateways. */
+/** Reads the epochs of the authority gateway and provides them as signer set rotations for the other gateways. */
 export class AuthorityEpochs {
   private proven: ProvenEpoch | undefined;
 
@@ -28,8 +34,9 @@ export class AuthorityEpochs {
   ) {}
 
   /**
-   * Current epoch at the latest finalized block, proven by storage and code hash: the one that may be signed. Proven
-   * again only when a call reports a new epoch, since epochs never change.
+   * Returns the current epoch at the latest finalized block, verified with a storage proof and the gateway's code hash.
+   * This is the only epoch whose rotation may be signed. Because an epoch never changes, the proof is repeated only
+   * when an `eth_call` reports a different epoch number.
    */
   async current(signal: AbortSignal): Promise<ProvenEpoch> {
     const { gateway } = this.authority;
@@ -41,8 +48,9 @@ export class AuthorityEpochs {
   }
 
   /**
-   * Rotation to an epoch; undefined if unknown. The current one is proven, earlier ones are read from the registry by
-   * call: they need a quorum's signatures, all made while the epoch was the current one.
+   * Returns the rotation to an epoch, or undefined if the epoch is unknown. The current epoch is verified with a proof.
+   * Earlier epochs are read from the registry with an unverified call. This is safe because delivering a rotation
+   * requires a quorum of signatures, all of which were made while that epoch was current.
    */
   async rotation(epoch: bigint, signal: AbortSignal): Promise<Rotation | undefined> {
     const current = await this.current(signal);
@@ -58,7 +66,10 @@ export class AuthorityEpochs {
     return validUntil === 0n ? undefined : { epoch, validUntil, signers: [...signers] };
   }
 
-  /** Signer set of an epoch, read by call; empty if there is none. */
+  /**
+   * Returns the signer set of an epoch, read with an unverified call. The result is empty if the epoch has no signer
+   * set.
+   */
   signers(epoch: bigint, signal: AbortSignal): Promise<readonly string[]> {
     return this.sets.of(this.authority, epoch, signal);
   }

@@ -12,17 +12,22 @@ import { VALIDATOR_REGISTRY, type ValidatorRegistryAbi } from "../../../protocol
 import { decodeCallResult, revertName, revertOf } from "../../../runtime/chain/callResult";
 import type { SignerSets } from "../signerSets";
 
-/** Seed of the turn order for publishing epochs. */
+/** The seed of the pseudorandom order in which validators take turns to publish an epoch. */
 const PUBLICATION_TURN = "0x7075626c69636174696f6e";
 
 /**
- * Publishes the registry's set as the authority's next epoch as soon as the registry accepts one: after a change of the
- * set, or to renew it before it expires. First gives seats to standby operators that are due, one per turn. The first
- * epoch is published by the deployment.
+ * Publishes the registry's validator set as the authority gateway's next epoch, as soon as the registry allows it. That
+ * happens after the set has changed, or when it must be renewed before it expires.
+ *
+ * Before publishing, it moves eligible standby validators into the active set, one per turn. The first epoch is
+ * published during deployment instead.
  */
 export class EpochPublisher {
   private since: { readonly at: string; readonly time: number } | undefined;
-  /** Operators that were given a seat since that epoch, or could not be; each is tried once. */
+  /**
+   * The standby validators that this relayer has tried to move into the active set since epoch `after`. Each is tried
+   * only once.
+   */
   private tried: { readonly after: bigint; readonly operators: Set<string> } | undefined;
   private published: { readonly after: bigint; readonly time: number } | undefined;
   private rejected = "";
@@ -50,7 +55,7 @@ export class EpochPublisher {
       this.since = undefined;
       return;
     }
-    // The endpoint does not show the mined transaction yet, or a reorg undid it; in that case retry after a while.
+    // After a successful publication, the RPC endpoint may lag or a reorg may have undone it. Wait before retrying.
     if (this.published?.after === latest && clock.monotonic() < this.published.time + resubmissionTimeoutMs) return;
     const standby = await this.nextActiveSetCandidate(latest, signal);
     const at = `${latest}:${standby ?? ""}`;
@@ -77,8 +82,8 @@ export class EpochPublisher {
   }
 
   /**
-   * Compares with the later of this clock and the chain's: local chains produce blocks only on demand. The registry
-   * decides.
+   * Returns true if the next epoch can be published. It uses the later of the local clock and the chain's time, because
+   * local chains produce blocks only on demand. The registry contract makes the final check.
    */
   private async isOpen(signal: AbortSignal): Promise<boolean> {
     const from = await this.view("publishableFrom", signal);
@@ -92,7 +97,7 @@ export class EpochPublisher {
     return turnOf(PUBLICATION_TURN, { inSeq: this.authority.chainId, ackSeq: latest }, set, operator);
   }
 
-  /** Gives a standby operator its seat. If that fails, the set is published without it. */
+  /** Moves a standby validator into the active set. If that fails, the epoch is published without this validator. */
   private async enterActiveSet(latest: bigint, operator: string, signal: AbortSignal): Promise<void> {
     const { reader, txManager, store, emit } = this.deps;
     const { registry, chainId } = this.authority;
@@ -118,7 +123,7 @@ export class EpochPublisher {
     const gas = await reader.estimateGas({ from: txManager.address, to: registry, data }, signal).catch(revertOf);
     if (gas instanceof ContractRevert) {
       const reason = revertName(VALIDATOR_REGISTRY, gas);
-      // Another operator was faster, the set changed back, or the chain's clock is behind: wait for the next turn.
+      // Another validator was faster, the set change was undone, or the chain's clock lags. Wait for the next turn.
       this.since = undefined;
       if (reason !== "PublishedTooEarly") this.reject(latest, reason);
       return;
@@ -132,7 +137,7 @@ export class EpochPublisher {
     emit({ kind: "epoch_published", target: this.authority, after: latest, transactionHash: outcome.hash });
   }
 
-  /** Reports each combination of epoch and reason once. */
+  /** Emits a `publication_rejected` event, unless the previous one had the same epoch and reason. */
   private reject(latest: bigint, reason: string): void {
     if (this.rejected === `${latest}:${reason}`) return;
     this.rejected = `${latest}:${reason}`;

@@ -5,8 +5,8 @@ import { EPOCHS_BACK, type AuthorityEpochs } from "./authorityEpochs";
 import type { Emit } from "../cassiniEvents";
 
 /**
- * Signs each final epoch of the authority for all other gateways, reachable or not. An unreachable gateway will later
- * need signatures of the members of that time, who may be gone by then.
+ * Signs each finalized epoch of the authority gateway as a rotation for every other gateway, even one that is currently
+ * unreachable. To catch up later, such a gateway needs signatures from validators who may have left by then.
  */
 export class RotationAttestor {
   private signed = 0n;
@@ -24,9 +24,10 @@ export class RotationAttestor {
   async step(signal: AbortSignal): Promise<void> {
     const rotation = await this.deps.epochs.current(signal);
     if (rotation.epoch === this.signed) return;
-    // Another gateway would count the keys that RECOVERY added as elected, and accept a restored set of these alone.
+    // Never sign an epoch restored by the RECOVERY role. Other gateways would treat the added keys as elected, and
+    // would then accept a restored set that consists of those keys alone.
     if (rotation.restored) return;
-    // A gateway accepts signatures of its own current set, which may be any earlier epoch.
+    // A gateway accepts signatures from its own current signer set, which may be that of any earlier epoch.
     if (!(await this.wasMemberBefore(rotation.epoch, signal))) return;
     for (const target of this.targets) await this.sign(rotation, target);
     this.signed = rotation.epoch;

@@ -14,18 +14,21 @@ import { contractError, revertOf } from "../../../runtime/chain/callResult";
 import { turnOf } from "../deliverer/deliveryPlan";
 import { type SignerSets, calledEpoch } from "../signerSets";
 
-/** Seed of the turn order for rotations. */
+/** The seed of the pseudorandom order in which validators take turns to deliver a rotation. */
 const ROTATION_TURN = "0x726f746174696f6e";
 
-/** Longest pause between attempts: a gateway may be closed for hours, and endpoints may claim years. */
+/**
+ * The maximum pause between attempts to deliver a rotation. A gateway may reject rotations for hours, but the waiting
+ * time comes from an untrusted RPC endpoint that could report years.
+ */
 const LONGEST_CLOSED_SECONDS = 600n;
 
-/** Time for the members to sign before a missing quorum is reported. */
+/** How long validators have to sign a rotation before a missing quorum is reported. */
 const SIGNING_MS = 60_000;
 
 /**
- * Brings one gateway to the authority's newest epoch; in several rotations if its current set has no quorum for the
- * newest.
+ * Updates one gateway's signer set to the newest epoch of the authority gateway. If too few of the gateway's current
+ * signers have signed the newest rotation, it advances through intermediate epochs.
  */
 export class RotationRelay {
   /** Last known epoch of the gateway. */
@@ -51,14 +54,15 @@ export class RotationRelay {
   ) {}
 
   /**
-   * Collects signatures for the gateway, even while it is unreachable: their signers may be gone later. Then delivers
-   * one rotation if it has a quorum and it is this operator's turn.
+   * Collects rotation signatures from peers, and then delivers one rotation if it has a quorum and it is this
+   * validator's turn. Signatures are collected even while the gateway is unreachable, because their signers may no
+   * longer be available later.
    */
   async step(peers: readonly AttestationPeer[], signal: AbortSignal): Promise<void> {
     const { epochs } = this.deps;
     const { epoch: newest } = await epochs.current(signal);
     const oldest = newest > EPOCHS_BACK ? newest - EPOCHS_BACK : 1n;
-    // A gateway never goes back, so signatures for epochs up to the last known one are not needed.
+    // A gateway's epoch never decreases, so signatures for epochs up to the last known one are not needed.
     if (this.known === undefined || this.known < newest) {
       await this.collect(peers, this.known === undefined || this.known < oldest ? oldest : this.known, newest, signal);
     }
@@ -117,7 +121,9 @@ export class RotationRelay {
     );
   }
 
-  /** True if a member signed one of the missing rotations. */
+  /**
+   * Returns true if the attestation is a valid signature by one of `members` over one of the rotations in `digests`.
+   */
   private isValid(
     { rotation, signer, signature, target }: RotationAttestation,
     digests: ReadonlySet<string>,
@@ -137,7 +143,10 @@ export class RotationRelay {
     }
   }
 
-  /** Newest missing rotation with a quorum of the gateway's current set. */
+  /**
+   * Returns the newest missing rotation that a quorum of the gateway's current signer set has signed, together with the
+   * quorum proof.
+   */
   private async provable(
     current: bigint,
     missing: readonly Rotation[],
@@ -177,7 +186,7 @@ export class RotationRelay {
     const gas = await reader.estimateGas({ from: txManager.address, to, data }, signal).catch(revertOf);
     if (gas instanceof ContractRevert) {
       const rejection = contractError(GATEWAY, gas);
-      // Another operator was faster.
+      // Another validator has already delivered the rotation.
       if (rejection?.name === "EpochNotNewer") return;
       if (rejection?.name === "RotationTooEarly" || rejection?.name === "ValidityOutOfRange") {
         const [first, second] = rejection.args;
@@ -195,18 +204,24 @@ export class RotationRelay {
     const key = `rotation:${this.target.chainId}:${rotationDigest(rotation, this.target)}`;
     const call = { chainId: this.target.chainId, key, to, data, gasLimit: gasLimitFor(gas) };
     const outcome = await submitAttempt(store, txManager, call, signal);
-    // Reverted: another operator was faster, or the next step finds the reason.
+    // The transaction reverted. Either another validator was faster, or the next step will find the cause.
     if (!outcome.succeeded) return;
     emit({ kind: "rotation_delivered", target: this.target, rotation, transactionHash: outcome.hash });
   }
 
-  /** Pauses attempts: a gateway enforces a minimum time between rotations, and its clock may be behind. */
+  /**
+   * Pauses delivery attempts for `seconds`. This is needed because a gateway enforces a minimum time between rotations,
+   * and its chain's clock may lag.
+   */
   private async close(at: string, seconds: bigint, signal: AbortSignal): Promise<void> {
     const { timestamp } = await this.deps.reader.finalized(signal);
     this.closed = { at, until: this.deps.clock.monotonic() + Number(seconds) * 1_000, opens: timestamp + seconds };
   }
 
-  /** Checks this clock and the chain's. When the gateway opens, turns start from then. */
+  /**
+   * Returns true while delivery attempts are paused. The pause ends when it has elapsed on either the local clock or
+   * the chain's clock, and the validators' turns then start over.
+   */
   private async isClosed(at: string, signal: AbortSignal): Promise<boolean> {
     if (this.closed?.at !== at) return false;
     const { until, opens } = this.closed;
@@ -216,7 +231,7 @@ export class RotationRelay {
     return false;
   }
 
-  /** Reports a state that needs an operator, once. */
+  /** Emits a `rotation_stuck` event, which needs an operator's attention. Consecutive duplicates are suppressed. */
   private stuck(epoch: bigint, reason: "NO_QUORUM" | "SET_EXPIRED" | "ROTATION_EXPIRED"): void {
     if (this.said === `${epoch}:${reason}`) return;
     this.said = `${epoch}:${reason}`;

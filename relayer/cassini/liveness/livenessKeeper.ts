@@ -15,23 +15,29 @@ import { decodeCallResult, revertName, revertOf, type RevertName } from "../../.
 import { turnOf } from "../deliverer/deliveryPlan";
 import { type SignerSets, calledEpoch } from "../signerSets";
 
-/** Seed of the turn order for liveness transactions. */
+/** The seed of the pseudorandom order in which validators take turns to send liveness transactions. */
 const LIVENESS_TURN = "0x6c6976656e657373";
 /**
- * Maximum age of a sampled header. The contract accepts 256 blocks; the margin covers the time until the transaction is
- * mined.
+ * The maximum age, in blocks, of the lane header used for a liveness check. The contract accepts up to 256 blocks, and
+ * the margin allows time for the transaction to be mined.
  */
 const FRESH_BLOCKS = 192n;
-/** Headers per lane considered for a sample. */
+/** The maximum number of headers per lane that are considered when opening a liveness check. */
 const HEADERS_PER_LANE = 32;
-/** Time after which a slot that needed nothing is checked again: the endpoint may have been behind or lying. */
+/**
+ * How long to wait before re-reading a liveness slot that needed no action. It is read again because the RPC endpoint
+ * may have been lagging or malicious.
+ */
 const RECHECK_MS = 600_000;
-/** Most slots checked per step, whatever number endpoints report for a period. */
+/**
+ * The maximum number of liveness slots inspected per step, regardless of how many slots per period the RPC endpoint
+ * reports.
+ */
 const MAX_SLOTS = 256n;
-/** Most transactions that this operator sends per slot. */
+/** The maximum number of liveness transactions that this validator sends per slot. */
 const TRANSACTIONS_PER_SLOT = 4;
 
-/** Reverts that mean that another operator was faster or the chain's clock is behind. */
+/** Expected revert reasons, which mean that another validator was faster or the chain's clock lags. */
 const OVERTAKEN: ReadonlySet<RevertName<LivenessAbi>> = new Set([
   "CheckExists",
   "CheckNotFound",
@@ -48,11 +54,14 @@ interface Shown {
 }
 
 /**
- * Reports operators' liveness to the registry: opens a sample per slot, adds this operator's signature if missing, and
- * closes periods. Every step reads the chain; the state in memory only saves requests and gas.
+ * Records validators' uptime in the `Liveness` contract. Time is divided into periods, and each period into slots. In
+ * each slot, a liveness check records which validators signed a recent lane header.
+ *
+ * The keeper opens each slot's check, adds this validator's signature if it is missing, and closes finished periods.
+ * Every step reads the chain, and the in-memory state only serves to save requests and gas.
  */
 export class LivenessKeeper {
-  /** Time at which each slot was last seen to need nothing from this operator. */
+  /** For each slot, the time at which it was last found to need no action from this validator. */
   private readonly settled = new Map<bigint, number>();
   /** Time since which each transaction has been due. */
   private due = new Map<string, number>();
@@ -72,9 +81,9 @@ export class LivenessKeeper {
       readonly sets: SignerSets;
       readonly clock: Clock;
       readonly emit: Emit;
-      /** Address that determines this operator's turn. */
+      /** The address that determines this validator's turn to send transactions. */
       readonly operator: string;
-      /** Address of this operator's attestation key; absent: it has no signature to add. */
+      /** The address of this validator's signing key. If absent, the keeper has no signature of its own to add. */
       readonly signer?: string;
       readonly staggerMs: number;
     },
@@ -92,10 +101,10 @@ export class LivenessKeeper {
     const epoch = await calledEpoch(this.deps.reader, this.target, signal);
     const set = await this.deps.sets.of(this.target, epoch, signal);
 
-    /** Operators take turns at each transaction, starting when they see that it is due. */
+    /** Validators take turns to send each transaction, counting from when they first see that it is due. */
     const isTurn = (what: LivenessCall, subject: bigint, places = 0): boolean => {
       const { clock, operator, staggerMs } = this.deps;
-      // A sample that no slot has got stays due: a short slot may end before anybody's turn.
+      // The `openCheck` timer carries over between slots, because a short slot may end before any validator's turn.
       const key = what === "openCheck" ? what : `${what}:${subject}`;
       const since = before.get(key) ?? clock.monotonic();
       this.due.set(key, since);
@@ -119,8 +128,8 @@ export class LivenessKeeper {
   }
 
   /**
-   * Compares with the later of this clock and the chain's: local chains produce blocks only on demand. The contract
-   * decides.
+   * Returns true if the open period can be closed. It uses the later of the local clock and the chain's time, because
+   * local chains produce blocks only on demand. The contract makes the final check.
    */
   private async isClosable(signal: AbortSignal): Promise<boolean> {
     const from = await this.view("closableAt", [], signal);
@@ -129,8 +138,9 @@ export class LivenessKeeper {
   }
 
   /**
-   * Adds this operator's signature to samples that lack it, along with other missing ones. Only the two oldest open
-   * periods are handled; later ones follow when those are closed.
+   * Adds this validator's signature to the liveness checks that lack it, along with any other missing signatures that
+   * it has collected. Only the two oldest open periods are handled. Later periods are handled once those have been
+   * closed.
    */
   private async addMissing(first: bigint, current: bigint, isTurn: IsTurn, signal: AbortSignal): Promise<void> {
     const { signer } = this.deps;
@@ -144,7 +154,7 @@ export class LivenessKeeper {
       if (this.settled.has(slot)) continue;
       const check = await this.view("checkOf", [slot], signal);
       if (check.epoch === 0n) {
-        // A past slot cannot get a sample any more.
+        // A liveness check can no longer be opened for a past slot.
         if (slot < current) this.settled.set(slot, now);
         continue;
       }
@@ -178,14 +188,17 @@ export class LivenessKeeper {
   ): Promise<void> {
     if ((await this.view("checkOf", [slot], signal)).epoch !== 0n) return;
     const best = await this.bestShown(epoch, set, signal);
-    // Operators whose signature is missing get one turn's time to publish it: that is cheaper than another transaction.
+    // If signatures are missing, wait one extra turn for them, because adding them later costs another transaction.
     if (best === undefined || !isTurn("openCheck", slot, best.count < set.length ? 1 : 0)) return;
     const { lane, attested, proof } = best;
     const args = [lane.targetChainId, attested.header, proof.signers, proof.signatures] as const;
     await this.send("openCheck", args, slot, `${slot}`, signal);
   }
 
-  /** Recent header with the most known signatures of the current set; the newest one in a tie. */
+  /**
+   * Returns the recent lane header with the most known signatures from the current signer set. A tie goes to the newest
+   * header.
+   */
   private async bestShown(epoch: bigint, set: readonly string[], signal: AbortSignal): Promise<Shown | undefined> {
     const last = await this.view("lastCheckedBlock", [], signal);
     const { number } = await this.deps.reader.finalized(signal);
@@ -206,8 +219,8 @@ export class LivenessKeeper {
   }
 
   /**
-   * Sends a transaction once per slot, and only if it would not revert now, for example because another operator was
-   * faster.
+   * Sends a liveness transaction at most once per slot. The transaction is skipped if it would revert, for example
+   * because another validator was faster.
    */
   private async send<Name extends LivenessCall>(
     call: Name,
@@ -239,7 +252,7 @@ export class LivenessKeeper {
     emit({ kind: "liveness_called", target: this.target, call, subject, transactionHash: outcome.hash });
   }
 
-  /** Reports each combination of subject and reason once. */
+  /** Emits a `liveness_rejected` event, unless the previous one had the same call, subject and reason. */
   private reject(call: LivenessCall, subject: bigint, reason: string): void {
     if (this.rejected === `${call}:${subject}:${reason}`) return;
     this.rejected = `${call}:${subject}:${reason}`;
@@ -251,7 +264,10 @@ type IsTurn = (what: LivenessCall, subject: bigint, places?: number) => boolean;
 
 const has = (bits: bigint, index: number): boolean => ((bits >> BigInt(index)) & 1n) === 1n;
 
-/** All known signatures of the set except those in `shown`. */
+/**
+ * Builds a proof from all known signatures of the signer set, leaving out the signers whose bits are set in the bitmap
+ * `shown`.
+ */
 function proofOf(set: readonly string[], known: ReadonlyMap<string, string>, shown: bigint): QuorumProof {
   let signers = 0n;
   const signatures: string[] = [];

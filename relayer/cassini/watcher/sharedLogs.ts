@@ -1,7 +1,7 @@
 import type { ChainReader, LogPage } from "../../../runtime/ports";
 import { LANE_TOPICS } from "../gatewayLogs";
 
-/** Key of a page of logs. */
+/** Identifies a request for a page of logs by its block range and attempt number. */
 interface Place {
   readonly from: bigint;
   readonly to: bigint;
@@ -20,7 +20,10 @@ export class SharedLogs {
     private readonly reader: Pick<ChainReader, "logs">,
   ) {}
 
-  /** Like `ChainReader.logs`; lanes that wait for the same page share its failure too. */
+  /**
+   * Returns a page of logs, like `ChainReader.logs`. Lanes that wait for the same page share one request, so they all
+   * receive its error if it fails.
+   */
   async page(place: Place, signal: AbortSignal): Promise<LogPage> {
     const { from, to } = place;
     const latest = this.latest;
@@ -45,7 +48,10 @@ export class SharedLogs {
   }
 }
 
-/** True if the page contains the requested first block. A pending page must start there. */
+/**
+ * Returns true if the cached page can serve a request, because it contains the request's first block. A page that is
+ * still loading must start at exactly that block.
+ */
 function holds({ place, to }: { readonly place: Place; readonly to?: bigint }, { from, attempt }: Place): boolean {
   if (place.attempt !== attempt) return false;
   return to === undefined ? place.from === from : place.from <= from && from <= to;

@@ -10,18 +10,27 @@ import { advance, disagreementOf, initialCursor, normalized, type Disagreement, 
 import type { SharedLogs } from "./sharedLogs";
 import { sourceOf, targetOf, requireLaneTo } from "../lane";
 
-/** Blocks between two stored cursors while the lane is idle. */
+/** The number of blocks between writes of the cursor to the database while the lane is idle. */
 const IDLE_BLOCKS = 1_000n;
-/** Consecutive failures of a single endpoint before the next one is asked. */
+/**
+ * The number of consecutive failures after which log requests that are pinned to one RPC endpoint move to the next
+ * endpoint.
+ */
 const FAILURES_OF_ONE = 8;
 
 /** Error codes for a block that is too old to be proven. */
 const NO_PROOF: ReadonlySet<string> = new Set(["PROOF_UNAVAILABLE", "PROOF_INVALID", "FINALITY_UNPROVEN"]);
 
-/** 4 to this power exceeds the number of pages of any lane. */
+/**
+ * The cap on the exponent when dropping 4^n stored pages of logs after repeated mismatches. 4 to this power exceeds the
+ * number of pages of any lane.
+ */
 const MAX_DOUBTS = 15;
 
-/** Another process of this operator was faster: reload the position from the store. */
+/**
+ * Thrown when another of this operator's processes has advanced the lane first. The watcher then reloads its position
+ * from the database.
+ */
 class Superseded extends Error {}
 
 /** Lane state in a header, without the block number. */
@@ -35,20 +44,29 @@ const same = (a: LaneState, b: LaneState): boolean => areAlike(a, b) && a.header
 interface Position {
   /** Everything up to here is proven and recorded. */
   readonly cursor: LaneCursor;
-  /** State after the unproven logs that are stored; the cursor itself if there are none. */
+  /** The lane state after applying the stored logs that are not yet proven. It equals `cursor` if there are none. */
   readonly ahead: LaneCursor;
 }
 
 /**
- * Follows one lane's source. Proves its state and accepts logs only if they lead to it. Logs of several pages are
- * stored page by page until they are proven, so that an interruption costs one page.
+ * Follows one lane on its source chain. The watcher verifies the lane's state with a storage proof, and accepts logs
+ * only if replaying them produces that state.
+ *
+ * If the logs span several pages, each page is stored until all of them can be verified. An interruption therefore
+ * loses at most one page.
  */
 export class Watcher {
   private position: Position | undefined;
   private stored = 0n;
-  /** Consecutive mismatches between logs and the proven state; each time more logs are read again. */
+  /**
+   * The number of consecutive mismatches between the logs and the proven state. With each mismatch, more of the stored
+   * logs are fetched again.
+   */
   private doubts = 0;
-  /** The `attempt` for requesting logs: after a mismatch a single endpoint, then the next one. */
+  /**
+   * The `attempt` value for log requests. After a mismatch, logs are requested from a single RPC endpoint, and each
+   * further mismatch moves on to the next endpoint.
+   */
   private turn = 0;
   private failures = 0;
 
@@ -61,7 +79,7 @@ export class Watcher {
       readonly emit: Emit;
       /** Last block before the gateway's deployment, or any earlier one. */
       readonly startBlock: bigint;
-      /** Requests for the same logs before the step fails. */
+      /** The number of attempts to fetch logs that match the proven state before the step fails. */
       readonly logAttempts: number;
     },
   ) {}
@@ -127,7 +145,7 @@ export class Watcher {
         ahead = read.end;
         continue;
       }
-      // Only consecutive pages are stored, so another version of this program decoded this one differently.
+      // Stored pages are consecutive, so this can only fail if another relayer version decoded the page differently.
       await this.deps.store.unprovenLogs.dropNewest(this.lane, 1);
     }
   }
@@ -197,9 +215,11 @@ export class Watcher {
   }
 
   /**
-   * Checks that the newest header has the block in which the lane reached that state. Accumulators do not cover block
-   * numbers, and a header with a false one would get no other signatures. Older headers do not matter. Undefined if it
-   * is correct, or if no node can prove the surrounding states any more.
+   * Checks that the newest lane header has the correct source block, which is the block at which the lane reached the
+   * header's state. The hash chains do not cover block numbers, so an RPC endpoint could report a wrong one, and no
+   * other validator would sign that header. Older headers do not need this check.
+   *
+   * Returns undefined if the block is correct, or if no RPC node can prove the surrounding states any more.
    */
   private async misplaced(
     records: readonly BlockRecord[],
@@ -248,7 +268,8 @@ export class Watcher {
   }
 
   /**
-   * Drops stored logs that are probably false: none the first time, then one page, then four times as many each time.
+   * Handles a mismatch by switching to the next RPC endpoint and dropping the newest stored logs, which may be wrong.
+   * It drops nothing on the first mismatch, one page on the second, and four times as many pages on each further one.
    */
   private async doubt(): Promise<void> {
     const pages = this.doubts === 0 ? 0 : 4 ** Math.min(this.doubts - 1, MAX_DOUBTS);
@@ -273,7 +294,7 @@ export class Watcher {
       if (!found.ok) throw new Superseded();
       if (found.records.length > 0) await this.record(found.records, found.cursor);
       read = page.to;
-      // Logs after the last multiple of the cadence belong to a header that the next page completes.
+      // Logs after the last multiple of the header interval belong to a lane header that the next page completes.
       rest = logs.filter(({ blockNumber }) => blockNumber > found.cursor.block);
     }
   }

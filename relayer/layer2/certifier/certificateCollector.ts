@@ -8,7 +8,7 @@ import type { CertifierEpochs } from "./certifierEpochs";
 import type { EmitRollup } from "../follower/followerEvents";
 import type { Follower } from "../follower/follower";
 
-/** Another operator that serves its own certificates. */
+/** Another validator's relayer, which serves the batch certificates that it has signed. */
 export interface CertificatePeer {
   readonly publicUrl: string;
   certificates(query: { readonly after: bigint }, signal: AbortSignal): Promise<readonly SignedCertificate[]>;
@@ -16,7 +16,7 @@ export interface CertificatePeer {
 
 /** Collects one peer's certificates of batches that this node has executed, and verifies each. */
 export class CertificateCollector {
-  /** Keys of the certificates kept from the last page. */
+  /** The keys of the valid certificates in the previous response, which do not need to be verified again. */
   private known: ReadonlySet<string> = new Set();
 
   constructor(
@@ -55,8 +55,9 @@ export class CertificateCollector {
   }
 
   /**
-   * True for a valid certificate of a known batch by a member of its epoch. An unknown batch may be ahead of this node;
-   * its certificate is served again.
+   * Returns true if the certificate is for a known batch and is validly signed by a member of its epoch's signer set. A
+   * certificate for an unknown batch is skipped without being reported, because this node may be behind. The peer will
+   * serve it again later.
    */
   private async isGenuine(certificate: SignedCertificate, signal: AbortSignal): Promise<boolean> {
     const { node, epochs, emit } = this.deps;

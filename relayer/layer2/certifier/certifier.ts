@@ -15,26 +15,36 @@ import { abiBatch } from "../contract/rollupCalls";
 import type { RollupAt, RollupView } from "../contract/rollupView";
 import { sendOnce } from "../contract/sendOnce";
 
-/** Delay between two operators' turns at sending a certificate; longer than a transaction takes. */
+/**
+ * The delay between consecutive validators' turns to submit a certificate. It is longer than a transaction takes to be
+ * mined.
+ */
 const STAGGER_MS = 5_000;
-/** Most batches that wait for a certificate, which covers those before them, too: as many as a peer's answer has. */
+/**
+ * The maximum number of batches tracked as awaiting a certificate, which equals the page size of a peer's response.
+ * Older batches can be ignored, because a certificate also covers all earlier batches.
+ */
 const MAX_PENDING = NODE_PAGE;
-/** Newest batches that are checked for a certificate per step. */
+/** The number of newest batches that each step checks for an on-chain certificate. */
 const CHECKED_AT_ONCE = 4;
 
-/** The operator's key behind the store's guard against equivocation. */
+/** The validator's signing key, wrapped in the database's protection against equivocation. */
 export interface CertifierKey {
   readonly address: string;
-  /** Signs and stores a certificate; rejects with SIGNING_CONFLICT if another batch of its number was signed. */
+  /**
+   * Signs and stores a certificate. Rejects with SIGNING_CONFLICT if this key has already signed a different batch with
+   * the same number.
+   */
   sign(certificate: Certificate): Promise<unknown>;
 }
 
 /**
- * Signs re-executed batches and sends a quorum's signatures to the contract. A certificate covers all earlier batches,
- * so only the newest batch with a quorum is sent.
+ * Signs certificates for batches that this node has re-executed, and submits them to the rollup contract once a quorum
+ * of validators has signed. A certificate covers all earlier batches, so only the newest batch with a quorum is
+ * submitted.
  */
 export class Certifier {
-  /** Signed pending batches, as `hash:epoch`. */
+  /** The pending batches that have already been signed, as `hash:epoch` keys. */
   private signed = new Set<string>();
   /** Highest batch known to be certified on chain. */
   private certifiedTo = -1n;
@@ -78,7 +88,10 @@ export class Certifier {
       await whileSending(txManager, (term) => this.send(txManager, pending, set, term), signal);
   }
 
-  /** Finds the highest certified batch. If that batch was rolled back, lower ones count again. */
+  /**
+   * Updates the number of the highest batch that is certified on chain. If that batch was rolled back, earlier batches
+   * become pending again.
+   */
   private async refresh({ block }: RollupAt, signal: AbortSignal): Promise<void> {
     const { node, view } = this.deps;
     if (this.certifiedTo > node.replica.at.batch.number) this.certifiedTo = -1n;
@@ -142,8 +155,8 @@ export class Certifier {
   }
 
   /**
-   * True if it is this operator's turn, by an order derived from the batch's hash. An operator that is down costs one
-   * turn.
+   * Returns true if it is this validator's turn to submit the certificate. The order is derived from the batch hash,
+   * and an offline validator delays the submission by one turn.
    */
   private isTurn(hash: string, { signers }: CertifierSet): boolean {
     const { signer, txManager, clock } = this.deps;

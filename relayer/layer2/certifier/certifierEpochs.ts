@@ -2,16 +2,19 @@ import type { StateReader, VerifiedBlock } from "../../../runtime/ports";
 import { GATEWAY, type GatewayAbi } from "../../../protocol/abi/gateway";
 import { ContractView } from "../contract/contractView";
 
-/** Signer set of an epoch that certifies batches. */
+/** The signer set that certifies batches during one epoch. */
 export interface CertifierSet {
   readonly epoch: bigint;
-  /** Unix seconds. */
+  /** The Unix time in seconds until which the set is valid. */
   readonly validUntil: bigint;
-  /** Ascending. */
+  /** The signers' addresses, in ascending order. */
   readonly signers: readonly string[];
 }
 
-/** Signer sets of a gateway by epoch, read at final blocks and cached: they never change. */
+/**
+ * Reads a gateway's signer sets by epoch at finalized blocks. The sets are cached, because an epoch's set never
+ * changes.
+ */
 export class CertifierEpochs {
   private readonly known = new Map<bigint, CertifierSet>();
 
@@ -26,7 +29,7 @@ export class CertifierEpochs {
     return this.of(epoch, block, signal);
   }
 
-  /** Signer set of an epoch; without signers if the epoch does not exist. */
+  /** Returns the signer set of an epoch. Its list of signers is empty if the epoch does not exist. */
   async of(epoch: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<CertifierSet> {
     const known = this.known.get(epoch);
     if (known !== undefined) return known;

@@ -16,12 +16,15 @@ import type { RollupAt, RollupConstants, RollupView } from "../contract/rollupVi
 import { sendOnce, type Sent } from "../contract/sendOnce";
 import { servedAt } from "../contract/servedAt";
 
-/** Reverts that mean that a proof is not needed any more. */
+/** Revert reasons that mean that the fraud proof is no longer needed. */
 const OVERTAKEN: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>(["NotCanonical", "RollupIsFrozen"]);
-/** Reverts that mean that a proof must wait. */
+/** Revert reasons that mean that the fraud proof was sent too early and must be retried. */
 const TOO_EARLY: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>(["CommitmentTooYoung", "NoCommitment"]);
 
-/** Proves false batches for the reward, and freezes a rollup that is not served any more. */
+/**
+ * Submits fraud proofs against invalid batches and withdraws the rewards. It can also freeze a rollup whose sequencer
+ * has stopped posting batches or processing the L1 queue.
+ */
 export class Challenger {
   private rewardSeenAt: string | undefined;
   private lastRejection: string | undefined;
@@ -40,17 +43,20 @@ export class Challenger {
       readonly constants: Pick<RollupConstants, "challengeSeconds" | "openSeconds">;
       /** Address that receives rewards. */
       readonly payout: string;
-      /** True: freezes an overdue rollup. */
+      /** Whether to freeze the rollup once it has been overdue for long enough. */
       readonly freezes: boolean;
       readonly emit: EmitRollup;
     },
   ) {}
 
-  /** Performs what is due at the latest final block. Idempotent across steps and processes. */
+  /**
+   * Performs any action that is due at the latest finalized block. It is idempotent, so it is safe to repeat and to run
+   * in several processes.
+   */
   async step(signal: AbortSignal): Promise<void> {
     const { node, freezes } = this.deps;
     if (node.fraud !== undefined) {
-      // The proof rolls back to a batch at which the reward was checked before.
+      // The proof rolls the head back to a batch at which the reward was already checked, so force a new check.
       this.rewardSeenAt = undefined;
       await this.prove(node.fraud, signal);
     } else if (freezes && node.at !== undefined && node.isCurrent) await this.freeze(node.at, signal);
@@ -77,7 +83,7 @@ export class Challenger {
       emit({ kind: "proof_committed", number, segment, transactionHash: committed.outcome.hash });
     }
 
-    // The proof of a batch in blobs may take longer than this process holds the lease.
+    // Cache the proof, because building one for a blob batch may take longer than this process holds the sender lease.
     if (this.made?.commitment !== commitment) {
       const call = fraudProofCall(this.deps, found, claim);
       call.catch(() => (this.made = undefined));
@@ -86,7 +92,7 @@ export class Challenger {
     const proof = await orAborted(this.made.call, signal);
     const proven = await this.send(`rollup:prove:${commitment}`, proof, signal);
     if (typeof proven === "string") {
-      // Retried at the next block.
+      // A proof that was sent too early is retried at the next block.
       if (!TOO_EARLY.has(proven)) this.rejected(found, proven);
       return;
     }
@@ -102,7 +108,10 @@ export class Challenger {
     this.deps.emit({ kind: "proof_rejected", number: batch.batch.number, segment, reason });
   }
 
-  /** Freezes a launched rollup if no batch was posted for a whole window open to everyone, or if the queue was not served. */
+  /**
+   * Freezes a launched rollup once posting has been open to everyone for a full challenge window. Posting opens when no
+   * batch has been posted, or the L1 queue has not been processed, for `openSeconds`.
+   */
   private async freeze({ block, head }: RollupAt, signal: AbortSignal): Promise<void> {
     const { node, view, constants, emit } = this.deps;
     if (head.frozen) return;
@@ -120,7 +129,10 @@ export class Challenger {
     emit({ kind: "freeze_sent", number: last.batch.number, transactionHash: sent.outcome.hash });
   }
 
-  /** Withdraws rewards. Checked once per head: a reward comes with a proof, which changes the head. */
+  /**
+   * Withdraws this account's fraud proof rewards. The balance is checked only once per head batch, because a reward is
+   * earned by a proof, and every proof changes the head.
+   */
   private async withdraw({ block, headHash }: RollupAt, signal: AbortSignal): Promise<void> {
     const { view, txManager, payout, emit } = this.deps;
     if (this.rewardSeenAt === headHash) return;

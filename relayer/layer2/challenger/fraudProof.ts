@@ -10,7 +10,7 @@ import { abiBatch, abiState } from "../contract/rollupCalls";
 const coder = AbiCoder.defaultAbiCoder();
 const OPENING = ["tuple(bytes32[] segmentHashes, bytes32 bodyHashBefore, bytes body, bytes32 claimed)"];
 
-/** Encodes the opening of a segment in calldata. */
+/** Encodes the proof of one segment's contents (its opening) for a batch that was posted in calldata. */
 function calldataOpening(crypto: LedgerCrypto, { segments }: PostedBatch, at: number): string {
   const { body, claimed } = segments[at] as PostedBatch["segments"][number];
   const before = segments[at - 1];
@@ -19,7 +19,7 @@ function calldataOpening(crypto: LedgerCrypto, { segments }: PostedBatch, at: nu
   return coder.encode(OPENING, [{ segmentHashes, bodyHashBefore, body, claimed }]);
 }
 
-/** Encodes the opening of a segment in blobs. */
+/** Encodes the proof of one segment's contents (its opening) for a batch that was posted in blobs. */
 async function blobOpening(prover: Pick<BlobProver, "open">, { blobs }: PostedBatch, at: number): Promise<string> {
   return coder.encode([BLOB_OPENING_TYPE], [await prover.open(blobs ?? [], at)]);
 }
@@ -30,12 +30,15 @@ export interface ProofClaim {
   readonly salt: string;
 }
 
-/** Commitment that a prover publishes before the proof, so that others cannot copy it. */
+/**
+ * Computes the commitment that a prover publishes before revealing a fraud proof. It prevents others from copying the
+ * proof and taking the reward.
+ */
 export function commitmentOf(batchHash: string, segment: number, { prover, salt }: ProofClaim): string {
   return keccak256(coder.encode(["bytes32", "uint256", "address", "bytes32"], [batchHash, segment, prover, salt]));
 }
 
-/** Encodes the call of `proveFraud` for a false segment. */
+/** Encodes the `proveFraud` call for an invalid segment. */
 export async function fraudProofCall(
   { crypto, blobProver }: { readonly crypto: LedgerCrypto; readonly blobProver: Pick<BlobProver, "open"> },
   { batch: posted, parent, segment, before, witness }: InvalidSegment,

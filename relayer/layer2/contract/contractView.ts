@@ -2,7 +2,7 @@ import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../
 import { decodeCallResult } from "../../../runtime/chain/callResult";
 import type { StateReader, VerifiedBlock } from "../../../runtime/ports";
 
-/** Reads one contract at final blocks, without trust in a single endpoint. */
+/** Calls one contract's view functions at finalized blocks, without trusting any single RPC endpoint. */
 export class ContractView<Abi extends AbiTypes> {
   constructor(
     private readonly contract: ContractAbi<Abi>,

@@ -9,19 +9,25 @@ const BATCH_POSTED = ROLLUP.getEvent("BatchPosted").topicHash;
 
 /** A transaction that posts a batch. */
 export interface Posting {
-  /** Its number is 0 until a known hash tells it: the contract counts batches, the call does not. */
+  /**
+   * The posted batch. The contract assigns batch numbers and the calldata does not contain them, so `number` is 0 until
+   * `postingOf` matches the batch to a known hash.
+   */
   readonly batch: Batch;
-  /** Block of the parent batch. */
+  /** The layer 1 block in which the parent batch was posted. */
   readonly parentBlock: bigint;
-  /** Empty if they are in blobs. */
+  /** The batch's segments. Empty if the batch was posted in blobs. */
   readonly segments: readonly PostedSegment[];
   readonly blobs?: { readonly transaction: string; readonly hashes: readonly string[] };
 }
 
-/** Logs of the transactions that post to a rollup. */
+/** Returns the log filter for a rollup's `BatchPosted` events. */
 export const logsOfPostings = (rollup: string): LogFilter => ({ address: rollup, topics: [BATCH_POSTED] });
 
-/** Postings to a rollup in a block; one may have failed, or be an endpoint's invention. */
+/**
+ * Returns the transactions in a block that post a batch to the rollup. The results are unverified, so they may include
+ * reverted transactions or ones that the RPC endpoint fabricated.
+ */
 export function postingsIn(crypto: LedgerCrypto, rollup: string, body: BlockBody): readonly Posting[] {
   return body.calls.flatMap(({ hash: transaction, from: poster, to, input, blobHashes }) => {
     const call = to === rollup ? decodePosting(input) : undefined;

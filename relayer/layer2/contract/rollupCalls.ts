@@ -17,13 +17,13 @@ import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import type { KnownBatch } from "../replica/knownBatch";
 import type { PostedBatch } from "../replica/replica";
 
-/** A queue entry as stored by layer 1. */
+/** An L1 queue entry as stored in the rollup contract. */
 export type StoredL1QueueEntry = Returned<RollupAbi, "l1QueueEntryOf">;
 
 /** Latest batch and length of the queue, as returned by `head`. */
 export type RollupHead = Returned<RollupAbi, "head">;
 
-/** A poster, as returned by `posterOf`. */
+/** A batch poster's status, as returned by `posterOf`. */
 export type PosterView = Returned<RollupAbi, "posterOf">;
 
 /** State claimed by a poster. */
@@ -37,7 +37,7 @@ export interface BatchClaim {
 
 type AbiBatch = Args<RollupAbi, "finalState">[0];
 
-/** Converts a batch to an ABI argument. */
+/** Converts a batch to the struct that the rollup contract's functions take. */
 export function abiBatch(batch: Batch): AbiBatch {
   const { parent, poster, data, state } = batch;
   return {
@@ -63,10 +63,13 @@ export interface PostingCall {
   readonly count: number;
 }
 
-/** Digits of a word, and of `0x` with a selector. */
+/** The number of hex characters in an ABI word (`WORD`), and in the `0x` prefix plus function selector (`SELECTOR`). */
 const WORD = 64;
 const SELECTOR = 10;
-/** Words before the segments: eight of the claim, then the position of the segments or, for blobs, their number. */
+/**
+ * The number of ABI words before the segment data. The claim takes eight words. The ninth is the offset of the segments
+ * in `postBatch`, or the segment count in `postBlobs`.
+ */
 const HEAD_WORDS = 9;
 
 /** Decodes a call of `postBatch` or `postBlobs`; undefined for any other or a malformed one. */
@@ -77,7 +80,7 @@ export function decodePosting(input: string): PostingCall | undefined {
   if (selector !== postBatch.selector && selector !== postBlobs.selector) return undefined;
   const inCalldata = selector === postBatch.selector;
   try {
-    // Both functions begin alike. ethers would take 60 ms for the segments of a full batch.
+    // Decode only the first words, which both functions share. ethers would need 60 ms for a full batch's segments.
     const head = input.slice(SELECTOR, SELECTOR + HEAD_WORDS * WORD);
     const [claim, count] = ROLLUP.decodeFunctionData("postBlobs", `${postBlobs.selector}${head}`);
     const { root, nextLeaf, queue, gas } = claim.state;
@@ -98,7 +101,10 @@ export function decodePosting(input: string): PostingCall | undefined {
   }
 }
 
-/** Reads the segments of a call of `postBatch` as the contract does: their last word need not be filled up. */
+/**
+ * Extracts the segment bytes from `postBatch` calldata. Like the contract, it does not require the last word to be
+ * padded.
+ */
 function segmentsOf(input: string): Uint8Array {
   const wordAt = (digit: number): bigint => BigInt(`0x${input.slice(digit, digit + WORD)}`);
   const position = SELECTOR + 2 * Number(wordAt(SELECTOR + (HEAD_WORDS - 1) * WORD));
@@ -126,7 +132,7 @@ export function firstBatch(block: { readonly number: bigint; readonly timestamp:
   };
 }
 
-/** Values that the contract adds to a claim. */
+/** The fields of a batch that the rollup contract fills in when the batch is posted. */
 export interface PostingPlace {
   readonly number: bigint;
   readonly postedAt: bigint;
@@ -134,7 +140,10 @@ export interface PostingPlace {
   readonly poster: string;
 }
 
-/** Assembles a batch from a posting, its place and its data commitment. */
+/**
+ * Assembles a batch from the decoded posting call, the fields that the contract fills in, and the segment count and
+ * data commitment.
+ */
 function batchOf(
   { claim, mode }: PostingCall,
   { number, postedAt, blockNumber, poster }: PostingPlace,

@@ -6,7 +6,7 @@ import { type StoredL1QueueEntry, type RollupHead } from "./rollupCalls";
 import type { Halt } from "../../../protocol/layer2/transition/gameClock";
 import type { RateLimitState, WorkRates } from "../../../protocol/layer2/batches/batchRateLimiter";
 
-/** State of a rollup's contract at the end of a final block. */
+/** The state of the rollup contract at the end of a finalized block. */
 export interface RollupAt {
   readonly block: VerifiedBlock;
   readonly head: RollupHead;
@@ -22,7 +22,7 @@ export interface RollupConstants {
   readonly rates: WorkRates;
 }
 
-/** Reads a rollup's contract at final blocks, without trust in a single endpoint. */
+/** Reads the rollup contract at finalized blocks, without trusting any single RPC endpoint. */
 export class RollupView {
   private readonly contract: ContractView<RollupAbi>;
 
@@ -45,7 +45,8 @@ export class RollupView {
       this.contract.read("OPEN_SECONDS", [], block, signal),
       this.contract.read("workRates", [], block, signal),
     ]);
-    // Plain objects: the sequencer reads them for each transaction, and fields of ethers' results are slow.
+    // Copy to plain objects, because the sequencer reads these for every transaction and ethers' results are slow to
+    // access.
     const { batchMicros, blobMicros, segmentMicros, gasPerMicro, leafMillis } = rates;
     return {
       separator,
@@ -68,7 +69,10 @@ export class RollupView {
     return this.contract.read("l1QueueEntryOf", [number], block, signal);
   }
 
-  /** Seconds after which the queue's clock reached an entry. */
+  /**
+   * Returns the backlog delay of an L1 queue entry, which is the number of seconds between its being queued and the
+   * queue's rate limit reaching it.
+   */
   delay(number: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<bigint> {
     return this.contract.read("delayOf", [number], block, signal);
   }

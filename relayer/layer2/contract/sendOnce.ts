@@ -8,8 +8,8 @@ import { ROLLUP } from "../../../protocol/abi/rollup";
 import { revertName, revertOf } from "../../../runtime/chain/callResult";
 
 /**
- * Result of a call. `known`: it had already succeeded before. A string is the name of the error with which it would
- * revert now.
+ * The result of `sendOnce`. `known` is true if the transaction had already succeeded before this call. A string means
+ * that nothing was sent, and is the name of the error with which the call would revert, or `TooMuchGas`.
  */
 export type Sent = { readonly outcome: TransactionOutcome; readonly known: boolean } | string;
 
@@ -21,14 +21,15 @@ export interface SendDeps {
 }
 
 export type Call = Pick<TransactionCall, "to" | "data" | "value"> & {
-  /** A call whose estimate is higher is not sent. */
+  /** The maximum gas. The call is not sent if its gas estimate is higher. */
   readonly maxGas?: bigint;
 };
 
 /**
- * Calls a contract once per key, across repeated calls and crashes. A mined call is checked again, since a reorg may
- * have dropped it; a reverted one gets another attempt. A call that would revert is not sent.
- * @param wanted A call, or the data of one to the rollup.
+ * Sends a contract call at most once per `key`, even across repeated invocations and crashes. A mined transaction is
+ * checked again, because a reorg may have dropped it, and a reverted one is retried. A call that would revert is not
+ * sent.
+ * @param wanted The call to send, or just its calldata if it is a call to the rollup contract.
  */
 export async function sendOnce(deps: SendDeps, key: string, wanted: string | Call, signal: AbortSignal): Promise<Sent> {
   const { store, txManager, reader } = deps;
@@ -40,7 +41,7 @@ export async function sendOnce(deps: SendDeps, key: string, wanted: string | Cal
     outcome: await txManager.submit({ key: attempt, ...call, gasLimit }, signal),
     known,
   });
-  // Skip the estimate if a transaction is open: it could fail because of that one.
+  // Skip gas estimation if a transaction already exists, because its effects could make the estimate revert.
   if (row !== undefined && row.status !== "abandoned") return submit(row.gasLimit);
   const gas = await reader.estimateGas({ from: txManager.address, ...call }, signal).catch(revertOf);
   if (gas instanceof ContractRevert) return revertName(ROLLUP, gas);

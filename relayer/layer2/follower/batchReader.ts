@@ -12,20 +12,27 @@ import type { KnownBatch } from "../replica/knownBatch";
 import type { PostedBatch } from "../replica/replica";
 import { firstBatch } from "../contract/rollupCalls";
 
-/** Cached parents: more than the batches of a seven-day challenge window, one every 15 s. */
+/**
+ * The capacity of the cache of parent batch locations. It exceeds the number of batches in a seven-day challenge window
+ * at one batch every 15 seconds.
+ */
 const KNOWN_PARENTS = 65_536;
-/** Bytes of segments cached between finding a batch and executing it. */
+/** The maximum size, in bytes, of the segment data that is cached between finding a batch and executing it. */
 const CACHE_BYTES = 64 * 1024 * 1024;
 
-/** Batches on the way back from which on earlier blocks are read ahead. */
+/** The number of batches that a backward search must have passed before it starts prefetching earlier blocks. */
 const LONG_WAY = 3;
 
 /**
- * Reads batches by the transactions that posted them. Each batch names its parent's block, which leads back from the
- * latest one. Data from endpoints must match the hash that layer 1 stores.
+ * Reads batches from the layer 1 transactions that posted them. Each batch contains its parent's block number, so the
+ * reader can walk backward from the latest batch. All data from RPC endpoints is verified against the batch hashes
+ * stored on layer 1.
  */
 export class BatchReader {
-  /** Found batches. The last ones found are executed first, so the oldest are evicted. */
+  /**
+   * The batches found by the backward search. The last ones found are executed first, so the cache evicts the ones that
+   * were found earliest.
+   */
   private readonly cached: LRUCache<string, Posting>;
   private readonly postings: PostingReader;
   /** Parents of found batches, so that an interrupted search continues where it stopped. */
@@ -45,8 +52,9 @@ export class BatchReader {
   }
 
   /**
-   * Returns the batches after the first one that `isKnown` up to the latest, in order. They are found backwards; the
-   * data of the earliest ones stays cached until it is read. Rejects if `isKnown` throws.
+   * Walks backward from `latest` until it reaches a batch for which `isKnown` returns true. Returns that batch's hash
+   * as `from`, and the locations of all later batches in ascending order. The data of the earliest ones stays cached
+   * until it is read. Rejects if `isKnown` throws.
    */
   async pathTo(
     latest: BatchPlace,
@@ -98,7 +106,10 @@ export class BatchReader {
     );
   }
 
-  /** Adds the segments from a batch's blobs. The batch contains their hashes, so any endpoint may provide them. */
+  /**
+   * Fetches a batch's blobs and decodes its segments. The batch commits to the blobs' versioned hashes, so the blobs
+   * can come from any RPC endpoint.
+   */
   private async fromBlobs(
     { batch, hash }: KnownBatch,
     { transaction, hashes }: NonNullable<Posting["blobs"]>,
@@ -119,7 +130,10 @@ export class BatchReader {
     return matches.every(Boolean);
   }
 
-  /** Checks a blob by its proof. The commitment is computed only if the endpoint gave none. */
+  /**
+   * Returns true if a blob matches a versioned hash. It verifies the KZG proof that the RPC endpoint supplied, and
+   * computes the commitment itself only if the endpoint supplied none.
+   */
   private async hasHash(served: ServedBlob, hash: string): Promise<boolean> {
     const { prover } = this.deps;
     if (served.commitment === undefined) return versionedHash(await prover.commit(served.blob)) === hash;
@@ -127,7 +141,7 @@ export class BatchReader {
   }
 }
 
-/** Bytes of a posting's segments; at least one, as the cache requires. */
+/** Returns the size of a posting's segments in bytes. The minimum is 1, because the cache requires positive sizes. */
 function sizeOf({ segments }: Posting): number {
   return segments.reduce((sum, { body }) => sum + body.length, 0) || 1;
 }

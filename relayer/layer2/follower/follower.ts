@@ -8,15 +8,18 @@ import type { InvalidSegment, Replica } from "../replica/replica";
 import type { RollupAt, RollupConstants, RollupView } from "../contract/rollupView";
 import type { StoredRules } from "./storedRules";
 
-/** Most blocks whose logs stay unread while the queue does not grow. */
+/** The maximum number of blocks whose L1 queue logs may remain unread while the queue's length is unchanged. */
 const UNREAD_BLOCKS = 200n;
 
-/** Sees each batch while the replica has its parent's state. If it rejects, the batch comes again. */
+/**
+ * A hook that is called before each batch is executed, while the replica still holds the parent's state. If the hook
+ * rejects, it is called again later with the same batch.
+ */
 export type BeforeBatch = (batch: ReadyBatch, replica: Replica, signal: AbortSignal) => Promise<void>;
 
 /**
- * Follows a rollup: reads its contract at final blocks, re-executes every batch, follows rollbacks and stops at a false
- * batch.
+ * Follows a rollup by reading its contract at finalized blocks and re-executing every batch. It also applies rollbacks,
+ * and stops at the first invalid batch.
  */
 export class Follower {
   private seen: RollupAt | undefined;
@@ -48,7 +51,7 @@ export class Follower {
     return this.seen;
   }
 
-  /** First canonical batch that is false; undefined if there is none. */
+  /** The first invalid segment in the canonical chain of batches, or undefined if none has been found. */
   get fraud(): InvalidSegment | undefined {
     return this.found;
   }
@@ -66,7 +69,7 @@ export class Follower {
     const at = await view.at(block, signal);
     await this.syncQueue(at, signal).catch((error: unknown) => {
       if (signal.aborted) throw error;
-      // Missing entries are searched individually when needed.
+      // Continue despite the failure, because missing entries are fetched individually when they are needed.
       emit({ kind: "failed", part: "queue", error });
     });
     await this.follow(at, signal);
@@ -128,7 +131,7 @@ export class Follower {
     }
   }
 
-  /** Executes a batch; false if it is false. */
+  /** Executes a batch. Returns false if the batch is invalid. */
   private async apply({ posted, inputs }: ReadyBatch): Promise<boolean> {
     const { replica, emit } = this.deps;
     const { batch, hash } = posted;
@@ -144,7 +147,7 @@ export class Follower {
     return true;
   }
 
-  /** Makes the executed batches final whose window has passed. */
+  /** Finalizes the executed batches whose challenge window has ended. */
   private settle(block: RollupAt["block"]): void {
     const { replica } = this.deps;
     let last = replica.final.batch.number;

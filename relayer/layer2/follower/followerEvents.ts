@@ -1,10 +1,10 @@
 import type { KnownBatch } from "../replica/knownBatch";
 import type { InvalidSegment } from "../replica/replica";
 
-/** Parts of a rollup node, as named in failures. */
+/** The names of a rollup node's components, as used in `failed` events. */
 export type RollupPart = "node" | "queue" | "challenger" | "certifier" | "certificate collector" | "snapshots";
 
-/** All events around a rollup; each has its line in the log. */
+/** The events that a rollup node emits. They are reported through the log and metrics. */
 export type FollowerEvent =
   | {
       readonly kind: "batch_applied";
@@ -21,7 +21,10 @@ export type FollowerEvent =
       readonly kind: "followed";
       readonly number: bigint;
       readonly final: bigint;
-      /** Latest batch of the contract; ahead of `number` while the node catches up or has stopped at a false batch. */
+      /**
+       * The number of the contract's latest batch. It is greater than `number` while the node is catching up or has
+       * stopped at an invalid batch.
+       */
       readonly latest: bigint;
       readonly queueLength: bigint;
       /** Queue entries not yet consumed by a batch. */

@@ -2,11 +2,14 @@ import * as z from "zod";
 import { isHexBytes } from "../../../protocol/hex";
 import { address, uint64, lowercaseHex, wholeNumber } from "../../../runtime/json";
 
-/** Messages between rollup nodes: JSON with integers as decimal strings, parsed on both sides. */
+/**
+ * The wire format of messages between rollup nodes, which is JSON with integers encoded as decimal strings. Both the
+ * server and the client validate what they receive.
+ */
 
 /** Maximum number of certificates or L1 queue entries per response. */
 export const NODE_PAGE = 256;
-/** Longest entry of the queue. */
+/** The maximum size of an L1 queue entry, in bytes. */
 export const MAX_ENTRY_BYTES = 1_024;
 
 const [bytes32, signature] = [lowercaseHex(32), lowercaseHex(64)];
@@ -41,7 +44,7 @@ export interface RollupProgress {
   /** Latest batch that was re-executed and found correct. */
   readonly executed: bigint;
   readonly final: bigint;
-  /** First canonical batch that is false. */
+  /** The number of the first invalid batch in the canonical chain, or undefined if none has been found. */
   readonly invalidBatch: bigint | undefined;
 }
 

@@ -6,7 +6,7 @@ import type { Clock } from "../../../runtime/ports";
 import type { EmitRollup, FollowerEvent } from "./followerEvents";
 
 type Progress = Exclude<FollowerEvent, { readonly kind: "failed" }>;
-/** Events of every poll, which only set metrics. */
+/** The frequent polling events, which update metrics but are not logged. */
 type Gauged = Extract<Progress, { readonly kind: "followed" | "certified_on_chain" }>;
 type Logged = Exclude<Progress, Gauged>;
 
@@ -41,7 +41,7 @@ export function rollupObserver(deps: {
   const chain = `${deps.chainId}`;
   const progressed = (): void =>
     metrics.lastProgress.set({ part: "rollup", scope: chain }, Math.floor(clock.now() / 1_000));
-  // Without a first value, no alert would notice a node that fails from its start on.
+  // Set an initial value, so that an alert also fires for a node that never makes any progress.
   progressed();
   return (event) => {
     if (event.kind === "failed") return observeFailure(deps, event.part, event);

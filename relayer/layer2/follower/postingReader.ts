@@ -11,11 +11,11 @@ export interface BatchPlace {
   readonly blockNumber: bigint;
 }
 
-/** Blocks whose postings are cached. */
+/** The number of blocks whose batch-posting transactions are cached. */
 const CACHED_BLOCKS = 16;
-/** Blocks read concurrently on a long way back. */
+/** The number of blocks that are fetched concurrently during a long backward search for batches. */
 const BLOCKS_AHEAD = 8;
-/** Most blocks searched at once for earlier batches: 37 minutes on BSC. */
+/** The maximum block range of one log query for earlier batches. It corresponds to about 37 minutes on BSC. */
 const SEARCHED_BLOCKS = 5_000n;
 
 /**
@@ -24,9 +24,11 @@ const SEARCHED_BLOCKS = 5_000n;
  */
 export class PostingReader {
   private readonly blocks = new LRUCache<bigint, readonly Posting[]>({ max: CACHED_BLOCKS });
-  /** Earlier blocks with batches according to an endpoint, descending. */
+  /** The numbers of earlier blocks that contain batches, in descending order, as reported by an RPC endpoint. */
   private earlier: readonly bigint[] = [];
-  /** Blocks to search at once: fewer after an answer for fewer. */
+  /**
+   * The block range of the next log query. It shrinks when an RPC endpoint returns a smaller range than was requested.
+   */
   private range = SEARCHED_BLOCKS;
 
   constructor(
@@ -57,8 +59,8 @@ export class PostingReader {
   }
 
   /**
-   * Reads a block and the ones with batches before it concurrently. What is missing or false afterwards is read again by
-   * {@link find}, so failures do not matter.
+   * Concurrently prefetches block `last` and the preceding blocks that contain batches. Failures are ignored, because
+   * {@link find} fetches again whatever turns out to be missing or wrong.
    */
   async readAhead(last: bigint, signal: AbortSignal): Promise<void> {
     if (this.blocks.get(last) !== undefined) return;

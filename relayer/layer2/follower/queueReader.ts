@@ -10,7 +10,9 @@ import type { RollupView } from "../contract/rollupView";
 import { EMPTY_QUEUE_HASH, nextQueueHash } from "../../../protocol/layer2/batches/queueHash";
 import { wordToHex } from "../../../protocol/hex";
 
-/** Another node, for entries whose logs no endpoint has any more. */
+/**
+ * Another rollup node, used as a source of L1 queue entries whose logs are no longer available from any RPC endpoint.
+ */
 export interface L1QueuePeer {
   readonly publicUrl: string;
   entries(
@@ -19,28 +21,33 @@ export interface L1QueuePeer {
   ): Promise<ReadonlyMap<bigint, Uint8Array>>;
 }
 
-/** The contract's record of the last one of consecutive entries, and the queue's hash before the first. */
+/**
+ * The data needed to verify a range of L1 queue entries. It consists of what the contract stores for the last entry,
+ * and the queue's hash before the first entry.
+ */
 interface Expected extends StoredL1QueueEntry {
   readonly before: string;
 }
 
-/** Old blocks that are skipped at once if no endpoint has their logs any more. */
+/** The number of old blocks to skip at once when no RPC endpoint has their logs any more. */
 const BLOCKS_WITHOUT_LOGS = 20_000n;
-/** Age up to which every endpoint should have logs. */
+/** The minimum time for which RPC endpoints are expected to retain logs. */
 const LOG_RETENTION_SECONDS = 86_400n;
-/** Missing entries that are searched concurrently. */
+/** The maximum number of missing entries that are searched for concurrently. */
 const CONCURRENT = 16n;
-/** Endpoints that are asked in turn for a missing log. */
+/** The number of RPC endpoints that are tried, one after another, for a missing log. */
 const LOG_ATTEMPTS = 3;
-/** Most blocks searched per second of chain time. */
+/** The maximum number of blocks with the same timestamp that are searched for a missing entry. */
 const BLOCKS_OF_A_SECOND = 16n;
 
 const L1_QUEUE_ENTRY_ADDED = ROLLUP.getEvent("L1QueueEntryAdded").topicHash;
 
 /**
- * Reads layer 1's queue. Entries are stored when their block is final, so their logs are not needed later. Missing ones
- * are searched in the block bodies of their second, and requested from other nodes. Every returned entry matches the
- * hash in the contract.
+ * Reads the rollup's L1 queue. Entries are stored in the database as soon as their block is finalized, so their logs
+ * are not needed later.
+ *
+ * If an entry is missing, the reader searches the blocks with the entry's timestamp, and then requests it from other
+ * nodes. Every returned entry is verified against the hash in the contract.
  */
 export class QueueReader {
   constructor(
@@ -66,7 +73,7 @@ export class QueueReader {
         if (!(error instanceof RelayerError) || error.code !== "LOGS_INCOMPLETE") throw error;
         const timestamp = await reader.timestampOf(cursor + 1n, signal);
         if (block.timestamp - timestamp < LOG_RETENTION_SECONDS) throw error;
-        // No endpoint has these logs any more: missing entries are searched individually when needed.
+        // These logs have been pruned everywhere. Missing entries are fetched individually when they are needed.
         const end = cursor + BLOCKS_WITHOUT_LOGS;
         return { logs: [], to: end < block.number ? end : block.number };
       });
@@ -89,7 +96,10 @@ export class QueueReader {
     return Array.from({ length: Number(to - from) }, (_, i) => stored.get(from + BigInt(i)) as Uint8Array);
   }
 
-  /** Verifies a range of `stored`; finds wrong and missing entries by bisection, and replaces them, in the store too. */
+  /**
+   * Verifies a range of the entries in `stored` against the contract's hash chain. Wrong or missing entries are located
+   * by bisection, fetched again, and replaced both in `stored` and in the database.
+   */
   private async repair(
     stored: Map<bigint, Uint8Array>,
     [from, to]: readonly [bigint, bigint],
@@ -112,7 +122,7 @@ export class QueueReader {
     await Promise.all([lower, this.repair(stored, [middle, to], { ...expected, before: queueHash }, block, signal)]);
   }
 
-  /** Searches an entry that was missing in the logs. */
+  /** Fetches a missing L1 queue entry. It tries logs first, then block bodies, and then peers. */
   private async find(
     number: bigint,
     expected: Expected,
@@ -168,7 +178,7 @@ export class QueueReader {
     signal: AbortSignal,
   ): Promise<Uint8Array | undefined> {
     for (const number of blocks) {
-      // An endpoint may omit a transaction; search elsewhere only if none returns it.
+      // An RPC endpoint may omit a transaction, so move on only if no endpoint returns the entry.
       const found = await this.deps.reader
         .fromBody(number, (body) => entryWithin(body, expected), signal)
         .catch(unheld);
@@ -189,7 +199,7 @@ export class QueueReader {
     return undefined;
   }
 
-  /** Finds the blocks of one second by binary search up to `last`. */
+  /** Returns the numbers of the blocks whose timestamp equals `second`, using a binary search up to block `last`. */
   private async blocksOf(second: bigint, last: VerifiedBlock, signal: AbortSignal): Promise<readonly bigint[]> {
     const { reader, startBlock } = this.deps;
     let [low, high] = [startBlock, last.number];

@@ -4,7 +4,7 @@ import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { encodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import type { BlockBody, BlockCall } from "../../../runtime/ports";
 
-/** Functions whose queue entry follows from their arguments alone. */
+/** The contract functions whose L1 queue entry can be reconstructed from the call's arguments. */
 const QUEUEING = [
   { name: "force", fragment: ROLLUP.getFunction("force") } as const,
   ...(["deposit", "depositItems", "depositAllowance", "closeGame"] as const).map((name) => ({
@@ -17,19 +17,20 @@ type Queueing = (typeof QUEUEING)[number]["name"];
 
 type Arguments = readonly (string | bigint)[];
 
-/** Hex digits of a selector and of a word. */
+/** The number of hex digits in a function selector and in an ABI word. */
 const [SELECTOR, WORD] = [8, 64];
-/** `L1Queue.MAX_FORCED_BYTES`. */
+/** The maximum size of a forced transaction, in bytes. Equal to `L1Queue.MAX_FORCED_BYTES`. */
 const MAX_FORCED_BYTES = 512;
 /** ABI offset of the bytes argument of `force`. */
 const BYTES_OFFSET = "20".padStart(WORD, "0");
 
-/** Entries that a call may have queued at that time. */
+/** Returns the L1 queue entries that a call with these arguments could have created at time `queuedAt`. */
 function entriesOf(name: Queueing, args: Arguments, call: BlockCall, queuedAt: bigint): readonly Uint8Array[] {
   const [first, second, third, fourth] = args as [never, never, never, never];
   switch (name) {
     case "force": {
-      // The sender of a forced transaction is the caller: the account itself, or a contract that it called.
+      // The entry's sender is the caller of `force`, which is either the transaction's sender or the contract it
+      // called.
       const senders = call.to === undefined ? [call.from] : [call.from, call.to];
       return senders.map((sender) =>
         encodeL1QueueEntry({ kind: "Forced", queuedAt, sender: getBytes(sender), body: getBytes(first) }),
@@ -47,7 +48,7 @@ function entriesOf(name: Queueing, args: Arguments, call: BlockCall, queuedAt: b
         }),
       ];
     case "closeGame":
-      // Any call's data can hold a larger number than the entry takes.
+      // Truncate the game ID, because arbitrary calldata can hold a larger number than fits in the entry's 64 bits.
       return [
         encodeL1QueueEntry({ kind: "CloseGame", queuedAt, gameId: BigInt.asUintN(64, first), game: Number(second) }),
       ];
@@ -66,8 +67,9 @@ function entriesOf(name: Queueing, args: Arguments, call: BlockCall, queuedAt: b
 }
 
 /**
- * Entries that a block's transactions may have queued, directly or by nested calls in their data, as with
- * smart-contract wallets. Callers compare them with a known hash.
+ * Yields the L1 queue entries that a block's transactions may have created. It also finds calls that are nested in
+ * calldata, such as those made through smart contract wallets. The results are only candidates, so callers must check
+ * them against a known hash.
  */
 export function* entriesWithin(body: BlockBody): Generator<Uint8Array> {
   for (const call of body.calls) {
@@ -82,7 +84,7 @@ export function* entriesWithin(body: BlockBody): Generator<Uint8Array> {
   }
 }
 
-// Decodes arguments by hand: data may contain a selector in every fourth byte.
+// Arguments are decoded by hand for speed, because calldata may contain a matching selector every four bytes.
 const FUNCTIONS = QUEUEING.map(({ name, fragment: { selector, inputs } }) => ({
   name,
   selector: selector.slice(2),

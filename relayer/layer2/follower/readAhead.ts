@@ -10,7 +10,7 @@ import type { Halt } from "../../../protocol/layer2/transition/gameClock";
 import type { StoredRules } from "./storedRules";
 import { MAX_IN_SEGMENT } from "../../../protocol/layer2/batches/meter";
 
-/** A batch with all that its execution needs. */
+/** A batch together with all the inputs needed to execute it. */
 export interface ReadyBatch {
   readonly posted: PostedBatch;
   readonly inputs: BatchInputs;
@@ -20,10 +20,10 @@ export interface ReadyBatch {
 const AHEAD = 8;
 
 /**
- * Reads consecutive batches with their inputs, in order, and the next ones while the caller executes one. Throws at the
- * first batch that cannot be read, after all before it.
- * @param from Position in the queue of the first batch's parent.
- * @param block Final block at which the contract is read.
+ * Yields consecutive batches with their execution inputs, in order, and prefetches the next ones while the caller
+ * executes the current one. If a batch cannot be read, it throws only after yielding all earlier batches.
+ * @param from The number of L1 queue entries consumed up to and including the first batch's parent.
+ * @param block The finalized block at which the contract is read.
  */
 export async function* readAhead(
   places: readonly BatchPlace[],
@@ -43,8 +43,8 @@ export async function* readAhead(
   const ready = async (parentQueue: Promise<bigint>, reading: Promise<PostedBatch>): Promise<ReadyBatch> => {
     const [consumed, posted] = await Promise.all([parentQueue, reading]);
     const { time, state, segments } = posted.batch;
-    // An invalid batch may claim the whole queue, but is charged only for its segments.
-    // The last segment may read one more entry.
+    // An invalid batch may claim the whole queue but is charged only for its segments, so fetch only what those can
+    // consume, plus one entry that the last segment may read.
     const max = consumed + BigInt(segments * MAX_IN_SEGMENT + 1);
     const to = state.queue < max ? state.queue : max;
     const [entries, movesHalt] = await Promise.all([queue.entries(consumed, to, block, until), haltAt(time)]);
@@ -58,7 +58,7 @@ export async function* readAhead(
       const reading = batches.read(place, until);
       started.push(ready(parentQueue, reading));
       parentQueue = reading.then(({ batch }) => batch.state.queue);
-      // A failure counts when it is this batch's turn.
+      // Suppress unhandled rejections. A failure is thrown when the generator reaches this batch.
       for (const each of [parentQueue, started.at(-1)]) each?.catch(() => undefined);
       if (started.length === AHEAD) yield (await started.shift()) as ReadyBatch;
     }

@@ -10,12 +10,15 @@ import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
 import { sharedExecutors, type SharedExecutors } from "./sharedExecutors";
 import { StoredRules } from "./storedRules";
 
-/** A rollup's constants, and the digests of transactions that follow from them. */
+/** A rollup's constants, with the transaction digest calculator for its EIP-712 domain. */
 export interface RollupDomain extends RollupConstants {
   readonly digests: TransactionDigests;
 }
 
-/** Reads a rollup's contract, queue and game rules. The follower and the sequencer of one process share it. */
+/**
+ * Reads a rollup's contract state, its L1 queue and the code of games' rules contracts. The follower and the sequencer
+ * in one process share a single instance.
+ */
 export class RollupReaders {
   readonly crypto: LedgerCrypto;
   readonly view: RollupView;
@@ -52,7 +55,7 @@ export class RollupReaders {
     return (this.known ??= { ...constants, digests });
   }
 
-  /** Ends requests for the code of rules when `signal` aborts. */
+  /** Sets the signal that aborts RPC requests for the code of rules contracts. */
   endWith(signal: AbortSignal): void {
     this.ending = signal;
   }

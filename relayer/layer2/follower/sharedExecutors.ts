@@ -3,20 +3,26 @@ import { bytesToHex } from "../../../protocol/hex";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import type { RulesExecutor } from "../../../sdk/rules/rulesExecutor";
 
-/** Least `callGas` of a game whose answers are kept: a lighter call takes hardly longer than looking it up. */
+/**
+ * The minimum `callGas` of a game whose call results are cached. A lighter call takes hardly longer than a cache
+ * lookup.
+ */
 const HEAVY_GAS = 100_000;
-/** Most answers in memory, whatever players submit. */
+/** The maximum number of cached results, which bounds memory regardless of what players submit. */
 const CACHE_SIZE = 2_048;
 
-/** Rules as a process's sequencer and its follower call them. */
+/** The executors through which the sequencer and the follower in one process call games' rules contracts. */
 export interface SharedExecutors {
   readonly ofSequencer: RulesExecutor;
   readonly ofFollower: RulesExecutor;
 }
 
 /**
- * Lets a follower use the answers that heavy rules gave the sequencer of its process, so that players do not wait while
- * a posted batch runs them again. Rules are pure, and an answer is reused only for the same call: results do not change.
+ * Creates executors that let the follower reuse the results of expensive rules calls that the sequencer in the same
+ * process has already made. Without this, players would have to wait while the follower repeats those calls for a
+ * posted batch.
+ *
+ * Rules contracts are pure and a result is reused only for an identical call, so caching never changes the outcome.
  */
 export function sharedExecutors(rules: RulesExecutor): SharedExecutors {
   const cache = new LRUCache<string, NonNullable<RulesResult>>({ max: CACHE_SIZE });
@@ -36,7 +42,7 @@ export function sharedExecutors(rules: RulesExecutor): SharedExecutors {
   };
 }
 
-/** Returns every field of a call, with its name. */
+/** Builds a cache key from the names and values of all fields of a call. */
 function keyOf(call: RulesCall): string {
   return Object.entries(call)
     .map(([name, value]) => `${name}=${value instanceof Uint8Array ? bytesToHex(value) : String(value)}`)

@@ -13,15 +13,18 @@ import type { RulesSource } from "../../../sdk/rules/rulesExecutor";
 import { TimeSlices } from "../../../runtime/async/timeSlices";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 
-/** Codes in memory: at most 50 MB. */
+/** The maximum number of rules contracts whose bytecode is cached in memory, which takes at most 50 MB. */
 const CACHED = 2_048;
-/** Concurrent requests for the codes of one batch. */
+/** The maximum number of concurrent RPC requests for the bytecode of rules contracts. */
 const CONCURRENT = 16;
 const LEAVES_IN_TURN = 1_024;
 
 /**
- * The code of listed games. It is fetched when a batch lists the game, and kept in the store: layer 1's clock charges a
- * call for its gas, which does not pay for a request.
+ * Provides the bytecode of listed games' rules contracts. The code is fetched when a batch lists the game, and is
+ * stored in the database.
+ *
+ * It is not left until the first call, because the batch rate limit charges a call only for its gas, which does not
+ * cover the time of an RPC request.
  */
 export class StoredRules implements RulesSource {
   private readonly codes = new LRUCache<string, Uint8Array>({ max: CACHED });
@@ -33,7 +36,7 @@ export class StoredRules implements RulesSource {
     private readonly chain: CodeSource,
   ) {}
 
-  /** Stores the code of the games that these entries of the queue list. */
+  /** Fetches and stores the rules bytecode for each `ListGame` entry among these L1 queue entries. */
   async keepListed(entries: readonly Uint8Array[]): Promise<void> {
     const listed = entries
       .map(decodeL1QueueEntry)
@@ -41,7 +44,10 @@ export class StoredRules implements RulesSource {
     await this.keep(listed);
   }
 
-  /** Stores the code of all games in a ledger, whose listings this store may never have seen. */
+  /**
+   * Fetches and stores the rules bytecode of every game in a ledger. This is needed because the node may never have
+   * processed their `ListGame` entries, for example after loading a snapshot.
+   */
   async keepAll(ledger: Ledger, signal: AbortSignal): Promise<void> {
     const slices = new TimeSlices();
     const listed: string[] = [];
@@ -63,7 +69,7 @@ export class StoredRules implements RulesSource {
     }
   }
 
-  /** @param address Lowercase. */
+  /** @param address The address of the rules contract, in lowercase. */
   async rulesAt(address: string, callGas: number): Promise<Rules> {
     const code = await this.codeAt(address);
     this.evm ??= createRulesEvm();
@@ -85,7 +91,10 @@ export class StoredRules implements RulesSource {
   }
 }
 
-/** Missing or impure code matters only to a transaction that calls it. */
+/**
+ * Ignores errors for missing or impure rules code while prefetching. Such code matters only when a transaction calls
+ * it.
+ */
 function leaveToCall(error: unknown): void {
   if (!(error instanceof SdkError)) throw error;
 }

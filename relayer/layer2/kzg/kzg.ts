@@ -9,14 +9,14 @@ const SCALAR_DIGITS = 64;
 /** KZG operations, including those that a transaction's sidecar needs. */
 export interface BlobKzg extends Kzg {
   readonly computeBlobKzgProof: (blob: Uint8Array, commitment: Uint8Array) => Uint8Array;
-  /** True if the commitment is the blob's. */
+  /** Returns true if the proof shows that the commitment belongs to the blob. */
   readonly verifyBlobKzgProof: (blob: Uint8Array, commitment: Uint8Array, proof: Uint8Array) => boolean;
 }
 
 /** Functions of the package `@crate-crypto/node-eth-kzg` that are used. */
 interface CompiledContext extends Pick<BlobKzg, "blobToKzgCommitment" | "computeBlobKzgProof"> {
   computeKzgProof(blob: Uint8Array, point: Uint8Array): readonly [proof: Uint8Array, value: Uint8Array];
-  /** Throws for what is no blob, commitment or proof. */
+  /** Throws if the blob, commitment or proof is malformed. */
   verifyBlobKzgProof(blob: Uint8Array, commitment: Uint8Array, proof: Uint8Array): boolean;
 }
 
@@ -24,12 +24,18 @@ interface Compiled {
   readonly DasContextJs: { create(options: { readonly usePrecomp: boolean }): CompiledContext };
 }
 
-/** KZG by the compiled library if it is installed, otherwise in JavaScript. The former takes three seconds to start. */
+/**
+ * Creates a KZG implementation. It uses the native library if that is installed, and JavaScript otherwise. The native
+ * library takes three seconds to initialize.
+ */
 export function createKzg(): BlobKzg {
   return createCompiledKzg() ?? createJavaScriptKzg();
 }
 
-/** KZG by the compiled library, 3 to 60 ms for each operation; undefined if it has no build for this machine. */
+/**
+ * Creates a KZG implementation backed by the native library, which takes 3 to 60 ms per operation. Returns undefined if
+ * the library has no build for this platform.
+ */
 export function createCompiledKzg(): BlobKzg | undefined {
   let context: CompiledContext;
   try {

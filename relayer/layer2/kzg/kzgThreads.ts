@@ -9,7 +9,10 @@ const PROGRAM = require.resolve("./kzgThread");
 /** Runs KZG operations in threads, started on demand, so that transactions are accepted meanwhile. */
 export class KzgThreads implements BlobProver {
   private readonly threads: readonly JobThread<KzgJobs>[];
-  /** Separate thread for proofs of segments: they take up to half a minute and must not delay posting and reading. */
+  /**
+   * A separate thread for opening segments, which takes up to half a minute and must not delay posting and reading
+   * batches.
+   */
   private readonly opener = new JobThread<KzgJobs>(PROGRAM);
 
   constructor(max: number) {

@@ -17,9 +17,14 @@ import { certificatesPage, entriesPage } from "../follower/nodeMessages";
 /** Largest response that is read, in bytes; full pages are smaller. */
 const MAX_RESPONSE_BYTES = 1_048_576;
 
-/** Another rollup node over HTTP. Only the format of responses is checked here; callers verify the content. */
+/**
+ * An HTTP client for another rollup node. It checks only the format of responses, so callers must verify their content.
+ */
 export class NodePeer implements CertificatePeer, L1QueuePeer {
-  /** @param request The default reaches any host: give `peerRequest` for an endpoint of the registry. */
+  /**
+   * @param request The function that makes HTTP requests. The default can connect to any host, so pass `peerRequest` if
+   * the URL comes from the validator registry.
+   */
   constructor(
     readonly publicUrl: string,
     private readonly request: PeerRequest = httpRequest,

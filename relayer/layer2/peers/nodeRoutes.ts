@@ -22,7 +22,10 @@ export interface NodeRoutesDeps {
   readonly progress?: () => Promise<RollupProgress | undefined>;
 }
 
-/** Public routes of a rollup node: progress, certificates, queue entries and a snapshot. Peers verify all of it. */
+/**
+ * Registers a rollup node's public HTTP routes, which serve its progress, certificates, L1 queue entries and newest
+ * snapshot. Peers verify the data that they download.
+ */
 export function nodeRoutes(app: FastifyInstance, { rollup, store, snapshots, progress }: NodeRoutesDeps): void {
   app.get("/rollup/progress", async () => {
     const found = await progress?.();
@@ -43,7 +46,7 @@ export function nodeRoutes(app: FastifyInstance, { rollup, store, snapshots, pro
   });
 
   const readers = new Set<{ readonly client: string }>();
-  // HEAD would read the whole file and send nothing.
+  // Disable HEAD, because a HEAD request would read the whole file without sending any of it.
   app.get("/rollup/snapshot", { exposeHeadRoute: false }, async ({ ip }, reply) => {
     const client = clientIp(ip);
     const countFromIp = [...readers].filter((reader) => reader.client === client).length;

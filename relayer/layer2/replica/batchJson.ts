@@ -7,7 +7,7 @@ const bytesOf = (length: number) => lowercaseHex(length).transform((value) => ge
 
 export const uint32 = z.int().min(0).max(0xffffffff);
 
-/** A batch as `toJson` writes it. */
+/** Parses a batch from the JSON format that `toJson` produces. */
 export const batchCodec = z.strictObject({
   number: uint64,
   parent: bytesOf(32),

@@ -10,7 +10,10 @@ export class Checkpoints {
     return (this.latest = this.thread.ask("checkpoint", path));
   }
 
-  /** Waits for a running checkpoint first: a thread that is terminated inside SQLite aborts the process. */
+  /**
+   * Stops the thread after any running checkpoint has finished. Terminating a thread while it is inside SQLite would
+   * abort the whole process.
+   */
   async close(): Promise<void> {
     await this.latest.catch(() => undefined);
     await this.thread.close();

@@ -1,6 +1,6 @@
 import { RelayerError } from "../../../runtime/errors";
 
-/** Error for a state on disk that contradicts itself, with the remedy. */
+/** Creates the STATE_DAMAGED error for inconsistent layer 2 state on disk. Its message includes the remedy. */
 export function damagedState(reason: string, cause?: unknown): RelayerError {
   return new RelayerError(
     "STATE_DAMAGED",

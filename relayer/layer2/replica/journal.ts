@@ -2,33 +2,39 @@ import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { changedLeaves } from "./leafChanges";
 import type { KnownBatch } from "./knownBatch";
 
-/** Consecutive batches from the last final one on, each with the changes that lead to its state. */
+/**
+ * The sequence of executed batches, from the last final batch to the latest. Each batch is stored with its leaf
+ * changes, so that it can be undone or redone.
+ */
 export interface Journal {
   /** The last final batch, or the one that the replica started from. */
   readonly first: KnownBatch;
   readonly last: KnownBatch;
-  /** True if `save` is due. */
+  /** True if it is time to call `save`. */
   readonly isDue: boolean;
   /** Returns the batch with this number. */
   at(number: bigint): KnownBatch | undefined;
   find(hash: string): KnownBatch | undefined;
-  /** Returns the changes of a batch after the first. */
+  /** Returns the encoded leaf changes of a batch. They are available for every batch except `first`. */
   changes(number: bigint): Uint8Array;
   push(batch: KnownBatch, changes: Uint8Array): void;
   /** Removes the last batch. */
   pop(): void;
   /** Removes the first batch. */
   shift(): void;
-  /** Makes the journal durable, together with the ledgers of the same storage. Nothing may change until it resolves. */
+  /**
+   * Persists the journal together with the ledgers that share its storage. Neither may be modified until the promise
+   * resolves.
+   */
   save(): Promise<void>;
 }
 
-/** Takes a batch back on the ledger of its state. */
+/** Undoes a batch. The ledger must hold the state after that batch, and is left at the parent's state. */
 export function undoBatch(journal: Journal, number: bigint, ledger: Ledger): void {
   moveTo(ledger, journal, { to: number - 1n, by: number, side: "before" });
 }
 
-/** Repeats a batch on the ledger of its parent's state. */
+/** Reapplies a batch's stored changes to a ledger that holds the parent's state. */
 export function redoBatch(journal: Journal, number: bigint, ledger: Ledger): void {
   moveTo(ledger, journal, { to: number, by: number, side: "after" });
 }
@@ -43,7 +49,7 @@ function moveTo(
   const { nextLeaf, queue, gas } = reached.batch.state;
   const leaves = changedLeaves(journal.changes(by), side, (index) => ledger.bytes(index));
   ledger.revert({ leaves, nextLeaf, queue, gas });
-  // Now, as the tree remembers every change until its next root.
+  // Compute the root now to bound memory, because the tree tracks every change until then.
   ledger.state();
 }
 

@@ -9,10 +9,10 @@ type LeafValues = ReadonlyMap<number, Uint8Array | undefined>;
 type ReadLeaf = (index: number) => Uint8Array | undefined;
 
 const EMPTY = new Uint8Array();
-/** Most bytes of the five numbers of a leaf. */
+/** The maximum combined size, in bytes, of the five LEB128 numbers that are encoded for each changed leaf. */
 const MAX_NUMBER_BYTES = 25;
 
-/** Encodes the change of leaves from earlier values to their present ones. */
+/** Encodes the differences between the earlier values of some leaves and their current values. */
 export function encodeChanges(earlier: LeafValues, present: ReadLeaf): Uint8Array {
   const changes = [...earlier.keys()]
     .sort((a, b) => a - b)
@@ -54,7 +54,10 @@ function sharedEnd(a: Uint8Array, b: Uint8Array, start: number): number {
   return length;
 }
 
-/** Returns the values of changed leaves on one side of a change, from their present ones on its other side. */
+/**
+ * Decodes a set of changes and returns the changed leaves' values on the requested `side`, either before or after the
+ * changes. `present` must return their current values, which are those of the opposite side.
+ */
 export function changedLeaves(changes: Uint8Array, side: "before" | "after", present: ReadLeaf): LeafValues {
   const found = new Map<number, Uint8Array | undefined>();
   let at = 0;

@@ -1,33 +1,36 @@
 import type { Pages } from "../../../protocol/layer2/ledger/pages";
 
-/** Durable pages by their set and number. */
+/** Persistent storage for pages, addressed by page set and page number. */
 export interface PageRows {
   read(set: number, number: number): Uint8Array | undefined;
-  /** @param page Undefined deletes it. */
+  /** @param page The new contents, or undefined to delete the page. */
   write(set: number, number: number, page: Uint8Array | undefined): void;
 }
 
-/** A page in memory; an absent one has no bytes. */
+/** A cached page. A page that does not exist is cached with empty `bytes`. */
 interface Frame {
   readonly set: CachedPages;
   readonly number: number;
   bytes: Uint8Array;
   isChanged: boolean;
-  /** True if it was used since the cache last looked for a page to drop. */
+  /** True if the page has been accessed since the eviction scan last passed it. */
   isUsed: boolean;
 }
 
 const ABSENT = new Uint8Array();
-/** Memory of a page besides its bytes. */
+/** The memory overhead of a cached page in addition to its contents, in bytes. */
 const FRAME_BYTES = 250;
-/** Pages that `flush` writes before other work of the process has a turn. */
+/** The number of pages that `flush` writes before yielding to the event loop. */
 const WRITTEN_AT_ONCE = 128;
 
-/** Pages in a bounded part of memory. Changed ones are written when they are dropped, or by `flush`. */
+/**
+ * A size-limited, write-back cache of pages. A modified page is written to storage when it is evicted or when `flush`
+ * is called.
+ */
 export class PageCache {
   private readonly sets = new Map<number, CachedPages>();
   private readonly frames: Frame[] = [];
-  /** Position of the next frame that may be dropped. */
+  /** The position of the next eviction candidate in `frames` (the hand of the clock algorithm). */
   private hand = 0;
   private used = 0;
 
@@ -36,7 +39,7 @@ export class PageCache {
     private readonly maxBytes: number,
   ) {}
 
-  /** Memory that the pages take. */
+  /** The memory used by the cached pages, in bytes. */
   get bytes(): number {
     return this.used;
   }
@@ -47,7 +50,7 @@ export class PageCache {
     return set;
   }
 
-  /** Writes all changed pages. None may change until this resolves. */
+  /** Writes all modified pages to storage. No page may be modified until the promise resolves. */
   async flush(): Promise<void> {
     const changed = this.frames.filter(({ isChanged }) => isChanged);
     changed.sort((a, b) => a.set.id - b.set.id || a.number - b.number);
@@ -57,7 +60,9 @@ export class PageCache {
     }
   }
 
-  /** Ends the use of this cache: nothing more of it is written. */
+  /**
+   * Discards all unwritten changes, so that this cache never writes them to storage. Do not use the cache afterwards.
+   */
   abandon(): void {
     for (const frame of this.frames) frame.isChanged = false;
   }
@@ -76,7 +81,7 @@ export class PageCache {
     frame.isChanged = true;
   }
 
-  /** Drops the next frame that was not used since the last round. */
+  /** Evicts the next page that has not been accessed since the previous scan (the clock algorithm). */
   private dropOne(): void {
     for (;;) {
       if (this.hand >= this.frames.length) this.hand = 0;

@@ -18,9 +18,9 @@ import { SignersAhead } from "../signatures/signersAhead";
 import type { SignatureRecovery } from "../signatures/signatureBatch";
 import type { Halt } from "../../../protocol/layer2/transition/gameClock";
 
-/** Segments whose signers are recovered together. */
+/** The number of segments whose signers are recovered together as one group. */
 const IN_GROUP = 4;
-/** Groups that are being recovered while one is executed. */
+/** The number of later groups of segments whose signers are recovered while the current group is executed. */
 const GROUPS_AHEAD = 3;
 
 /** A batch with its data. */
@@ -30,11 +30,11 @@ export interface PostedBatch extends KnownBatch {
   readonly blobs?: readonly Uint8Array[];
 }
 
-/** Other inputs of a batch's execution, from layer 1. */
+/** The inputs from layer 1 that are needed to execute a batch, in addition to the batch's own data. */
 export interface BatchInputs {
-  /** Queue entries from the parent's position to the batch's. */
+  /** The L1 queue entries that the batch consumes, starting at its parent's queue position. */
   readonly entries: readonly Uint8Array[];
-  /** Rules are not called from this time on, in Unix seconds. */
+  /** The halt of game moves that applies to the batch. Rules contracts are not called during a halt. */
   readonly movesHalt: Halt;
 }
 
@@ -52,20 +52,22 @@ export type Verdict =
   /** The ledger is back at the parent. */
   | { readonly kind: "invalid"; readonly proof: InvalidSegment };
 
-/** A leaf with its path to the root of a batch's state, as the vault requires it. */
+/** A leaf with its Merkle proof against a batch's state root, in the form that the rollup vault requires. */
 export interface ProvenLeaf extends KnownBatch {
   readonly index: number;
   readonly leaf: Uint8Array;
-  /** From the leaf upwards. */
+  /** The sibling hashes, ordered from the leaf up to the root. */
   readonly siblings: readonly Uint8Array[];
 }
 
-/** Error of a ledger whose root is not the one of its batch. */
+/** Creates the error for a ledger whose root does not match its batch's state root. */
 const wrongRoot = (ledger: string): Error => damagedState(`the ledger of the ${ledger} state has an unexpected root`);
 
 /**
- * The ledger at a canonical batch, by re-execution. Non-final batches can be rolled back. Not reentrant: wait for
- * `apply` before any other call.
+ * A local copy of the layer 2 state, maintained by re-executing the canonical batches. Batches that are not final can
+ * be rolled back.
+ *
+ * The class is not reentrant, so wait for `apply` to resolve before making any other call.
  */
 export class Replica {
   private readonly slices = new TimeSlices();
@@ -75,15 +77,18 @@ export class Replica {
   constructor(
     private readonly deps: {
       readonly ledger: Ledger;
-      /** Second ledger that follows final batches; absent if not needed. */
+      /** A second ledger that holds the state of the last final batch. Absent if it is not needed. */
       readonly settled?: Ledger;
       readonly crypto: LedgerCrypto;
       readonly digests: TransactionDigests;
       readonly rules: RulesExecutor;
-      /** Recovers signers in threads; absent: they are recovered during the execution. */
+      /** Recovers transaction signers in worker threads. If absent, they are recovered during execution. */
       readonly recovery?: SignatureRecovery | undefined;
     },
-    /** Its last batch is the one whose state the ledger has, its first one that of `settled`. */
+    /**
+     * The journal of executed batches. `ledger` holds the state of its last batch, and `settled` holds the state of its
+     * first.
+     */
     private readonly journal: Journal,
   ) {
     this.signers = new KnownSigners(deps.crypto);
@@ -100,12 +105,12 @@ export class Replica {
     return this.deps.ledger;
   }
 
-  /** The batch whose state the ledger has. */
+  /** The latest executed batch, whose state `ledger` holds. */
   get at(): KnownBatch {
     return this.journal.last;
   }
 
-  /** Known batches, starting with the last final one; read one by one, as there may be many. */
+  /** The known batches, starting with the last final one. They are loaded lazily, because there may be many. */
   get batches(): Iterable<KnownBatch> {
     return this.from(this.final.batch.number);
   }
@@ -155,7 +160,7 @@ export class Replica {
           results.push(run);
           continue;
         }
-        // The witness must be against the state before: go back and execute the segment again.
+        // The witness must prove the state before the segment, so revert the segment and execute it again.
         this.ledger.revert(undos.pop() as Undo);
         this.ledger.state();
         const again = await runSegment(this.ledger, body, entryAt, context, this.rules);
@@ -194,7 +199,7 @@ export class Replica {
     return this.journal.first;
   }
 
-  /** The ledger at `final`; undefined if none is kept. */
+  /** The ledger that holds the state of `final`, or undefined if this replica does not maintain one. */
   get settled(): Ledger | undefined {
     return this.deps.settled;
   }
@@ -208,7 +213,7 @@ export class Replica {
     }
   }
 
-  /** Makes the state durable, if it is kept on a disk and that is due. */
+  /** Persists the state if it is stored on disk and a save is due. Pass true to force a save. */
   async save(isDue = this.journal.isDue): Promise<void> {
     if (!isDue) return;
     if (!same(this.ledger.state().root, this.at.batch.state.root)) throw wrongRoot("latest");
@@ -229,8 +234,8 @@ export class Replica {
   }
 
   /**
-   * Recovers signers in threads, some segments ahead of the execution.
-   * @returns Waits for the signers of a segment; call it for each in order.
+   * Recovers transaction signers in worker threads, a few segments ahead of execution.
+   * @returns A function that waits until a segment's signers are available. Call it for each segment in order.
    */
   private recoverAhead(segments: readonly PostedSegment[]): (segment: number) => Promise<void> {
     const { digests, recovery } = this.deps;
@@ -239,7 +244,7 @@ export class Replica {
     const asked: Promise<void>[] = [];
     const askNext = (): void => {
       const bodies = segments.slice(asked.length * IN_GROUP, (asked.length + 1) * IN_GROUP).map(({ body }) => body);
-      // The execution recovers those itself that are missing.
+      // Ignore failures, because execution recovers any missing signers itself.
       asked.push(ahead.ask(bodies).catch(() => undefined));
     };
     return async (segment) => {
@@ -254,7 +259,10 @@ export class Replica {
     for (let found = this.batch(number); found !== undefined; found = this.batch(++number)) yield found;
   }
 
-  /** Throws if a witness does not prove its leaves: then this ledger is damaged, and the batch may be true. */
+  /**
+   * Throws STATE_DAMAGED if a witness does not prove its leaves against the state root. In that case the local ledger
+   * is damaged, and the batch may well be valid.
+   */
   private requireGenuine({ leaves, siblings }: Witness, { root }: StateHeader): void {
     const { keccak256 } = this.deps.crypto;
     const indices = leaves.map(({ index }) => index);

@@ -13,7 +13,7 @@ import { damagedState } from "./damagedState";
 import type { PageRows } from "./pageCache";
 import type { KnownBatch } from "./knownBatch";
 
-/** Version of the tables. */
+/** The version of the database schema. */
 const VERSION = 1;
 const SCHEMA = `
   create table state (version integer, chain text, rollup text, proves_final integer) strict;
@@ -23,9 +23,9 @@ const SCHEMA = `
 const BUSY_TIMEOUT_MS = 50;
 /** Memory of SQLite's own cache, in kibibytes. */
 const CACHE_KIB = 16_384;
-/** Size to which the write-ahead log is cut after a commit. */
+/** The size, in bytes, to which SQLite truncates its write-ahead log after a commit. */
 const LOG_BYTES = 64 * 1024 * 1024;
-/** Keys of a set's pages begin at a multiple of this. */
+/** The range of row keys reserved for each page set. A page's key is its set times this value, plus its number. */
 const PAGES_IN_SET = 2 ** 32;
 
 const STATEMENTS = {
@@ -42,7 +42,7 @@ const STATEMENTS = {
   deleteBatch: "delete from batches where number = ?",
 } as const;
 
-/** Checkpoints of one database, which closes them. */
+/** The checkpoint runner of one database. The database owns it and closes it. */
 export type OwnCheckpoints = Pick<Checkpoints, "checkpoint" | "close">;
 
 interface PageRow {
@@ -60,8 +60,8 @@ interface StateRow {
 }
 
 /**
- * The SQLite file of a replica: pages and batches. All writes since the last commit are one transaction. After a failure
- * nothing more is written until `restart`.
+ * The SQLite file that stores a replica's state pages and batches. All writes since the last commit form one
+ * transaction. After any failure, all operations throw until `restart` is called.
  */
 export class ReplicaDatabase implements PageRows {
   private readonly statements: Statements;
@@ -78,7 +78,10 @@ export class ReplicaDatabase implements PageRows {
     this.statements = Object.fromEntries(prepared) as Statements;
   }
 
-  /** Opens or creates the file of a rollup. Throws if another process has it, or if it is damaged or another rollup's. */
+  /**
+   * Opens or creates the state file for a rollup. Throws if another process is using the file, if it is damaged, or if
+   * it belongs to a different rollup.
+   */
   static open(directory: string, rollup: RollupTarget, checkpoints: OwnCheckpoints): ReplicaDatabase {
     const lock = FileLock.take(join(directory, "lock.sqlite"), (cause) => {
       const message = "Another process is using rollup.directory. Stop it, or give each process its own directory.";
@@ -88,12 +91,12 @@ export class ReplicaDatabase implements PageRows {
     let database: LibsqlDatabase.Database | undefined;
     try {
       database = new LibsqlDatabase(path, { timeout: BUSY_TIMEOUT_MS });
-      // A commit that a power failure undoes leaves the one before, which is enough: everything comes from the chain.
+      // Losing the last commit in a power failure is acceptable, because the state can be rebuilt from the chain.
       for (const pragma of ["journal_mode = WAL", "synchronous = NORMAL", `cache_size = -${CACHE_KIB}`]) {
         database.pragma(pragma);
       }
       database.pragma(`journal_size_limit = ${LOG_BYTES}`);
-      // A commit would move the log to the file at once, and block the process meanwhile.
+      // Disable automatic checkpoints, which would block the process during a commit.
       database.pragma("wal_autocheckpoint = 0");
       database.exec("begin immediate");
       requireState(database, path, rollup);
@@ -110,7 +113,7 @@ export class ReplicaDatabase implements PageRows {
     return this.run(() => {
       const row = this.statements.page.get(keyOf(set, number)) as PageRow | undefined;
       if (row === undefined) return undefined;
-      // Not as a Buffer, whose `slice` makes no copy.
+      // Return a plain Uint8Array, because `Buffer.slice` does not copy.
       const bytes = new Uint8Array(row.bytes.buffer, row.bytes.byteOffset, row.bytes.length);
       if (crc32(bytes, number) !== row.checksum) throw damagedState(`page ${number} of set ${set} has changed`);
       return bytes;
@@ -125,7 +128,7 @@ export class ReplicaDatabase implements PageRows {
     });
   }
 
-  /** Copies the pages of sets from 0 on to the sets from `first` on. */
+  /** Copies all pages into new page sets that are numbered from `first`, so that set n is copied to set `first` + n. */
   copyPages(first: number): void {
     this.run(() => this.database.exec(`insert into pages select id + ${keyOf(first, 0)}, checksum, bytes from pages`));
   }
@@ -163,7 +166,7 @@ export class ReplicaDatabase implements PageRows {
     this.run(() => this.statements.deleteBatch.run(number));
   }
 
-  /** True if the file has the pages of the final state. */
+  /** True if the file also contains the pages of the last final batch's state. */
   get provesFinal(): boolean {
     return this.run(() => (this.statements.state.get() as StateRow).proves_final === 1);
   }
@@ -177,8 +180,11 @@ export class ReplicaDatabase implements PageRows {
   }
 
   /**
-   * Makes all writes durable, and moves them from the write-ahead log to the file in a thread, which takes seconds.
-   * Nothing may be written until this resolves: only then the next writes replace the log, instead of following it.
+   * Commits all writes, and then checkpoints the write-ahead log into the database file. The checkpoint runs in a
+   * worker thread and takes seconds.
+   *
+   * Do not write until the promise resolves. SQLite reuses the log from the start only after a complete checkpoint, and
+   * would otherwise keep appending to it.
    */
   async commit(): Promise<void> {
     this.run(() => this.database.exec("commit"));
@@ -189,7 +195,7 @@ export class ReplicaDatabase implements PageRows {
     }
   }
 
-  /** Takes back all writes since the last commit. */
+  /** Rolls back all writes since the last commit and clears any recorded failure. */
   restart(): void {
     this.failure = undefined;
     this.run(() => {
@@ -198,9 +204,9 @@ export class ReplicaDatabase implements PageRows {
     });
   }
 
-  /** Closes the file without writing. */
+  /** Closes the file and discards uncommitted writes. */
   async close(): Promise<void> {
-    // Prepared statements would go on writing, each by itself.
+    // Block further use, because prepared statements would keep writing in autocommit mode.
     this.isClosed = true;
     await this.checkpoints.close();
     close(this.database);
@@ -209,7 +215,7 @@ export class ReplicaDatabase implements PageRows {
 
   private run<Result>(work: () => Result): Result {
     if (this.isClosed) throw new Error("the state's file is closed");
-    // After a failure SQLite may have ended the transaction, and would make each further write durable by itself.
+    // After a failure, SQLite may have ended the transaction and would then autocommit each further write.
     if (this.failure !== undefined) throw this.failure;
     try {
       return work();
@@ -219,13 +225,19 @@ export class ReplicaDatabase implements PageRows {
   }
 }
 
-/** Closes a database. Its transaction would stay open until all its statements are garbage-collected. */
+/**
+ * Rolls back and closes a database. Without the rollback, its transaction would stay open until all of its prepared
+ * statements were garbage-collected.
+ */
 function close(database: LibsqlDatabase.Database): void {
   if (database.inTransaction) database.exec("rollback");
   database.close();
 }
 
-/** Creates the tables in an empty file. Throws if it has the state of another rollup or program. */
+/**
+ * Creates the tables if the file is empty. Throws STORE_INCOMPATIBLE if the file belongs to a different rollup, schema
+ * version or program.
+ */
 function requireState(database: LibsqlDatabase.Database, path: string, { chainId, rollup }: RollupTarget): void {
   const tables = database.prepare("select name from sqlite_schema where type = 'table'").all();
   if (tables.length === 0) {

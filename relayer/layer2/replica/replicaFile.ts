@@ -11,40 +11,48 @@ import type { KnownBatch } from "./knownBatch";
 import { ReplicaDatabase, type OwnCheckpoints } from "./replicaDatabase";
 import type { Ledgers, ReplicaStorage } from "./replicaStorage";
 
-/** Least time between two saves. After a crash, what followed the last one is executed again. */
+/** The minimum time between two saves. After a crash, the batches since the last save are executed again. */
 const SAVE_EVERY_MS = 60_000;
-/** Saving takes at most one part in so many of the time. */
+/**
+ * Limits the share of time spent on saving. The next save waits at least this many times as long as the last one took.
+ */
 const SHARE_OF_SAVING = 20;
-/** Batches kept in memory, without their changes. */
+/** The number of batches that are cached in memory, without their leaf changes. */
 const BATCHES_IN_MEMORY = 1_024;
-/** First set of pages of the final state; the latest one's come before. */
+/** The number of the first page set that holds the final state. The sets before it hold the latest state. */
 const FINAL_SETS = PAGE_SETS;
 
 export interface ReplicaFileOptions {
   readonly directory: string;
   readonly rollup: RollupTarget;
-  /** True if the ledger of the final state is kept, too. */
+  /** Whether to also maintain a ledger of the last final batch's state. */
   readonly provesFinal: boolean;
-  /** Memory for pages of both ledgers. */
+  /** The size of the page cache that both ledgers share, in bytes. */
   readonly cacheBytes: number;
   readonly crypto: LedgerCrypto;
   readonly clock: Pick<Clock, "monotonic">;
-  /** Default: a thread that this one starts. */
+  /** Runs SQLite checkpoints. By default, a new worker thread is started for them. */
   readonly checkpoints?: OwnCheckpoints;
 }
 
-/** Keeps a replica's state in a SQLite file, with a bounded part of it in memory. A crash leaves the last save. */
+/**
+ * Stores a replica's state in a SQLite file, and caches a limited part of it in memory. After a crash, the file holds
+ * the state as of the last save.
+ */
 export class ReplicaFile implements ReplicaStorage {
   private readonly database: ReplicaDatabase;
   private cache: PageCache;
 
-  /** Opens or creates the file. Throws if another process has it, or if it is damaged or another rollup's. */
+  /**
+   * Opens or creates the state file. Throws if another process is using the file, if it is damaged, or if it belongs to
+   * a different rollup.
+   */
   constructor(private readonly options: ReplicaFileOptions) {
     this.database = ReplicaDatabase.open(options.directory, options.rollup, options.checkpoints ?? new Checkpoints());
     this.cache = new PageCache(this.database, options.cacheBytes);
   }
 
-  /** Memory that pages take at present. */
+  /** The memory currently used by cached pages, in bytes. */
   get cachedBytes(): number {
     return this.cache.bytes;
   }
@@ -80,7 +88,7 @@ export class ReplicaFile implements ReplicaStorage {
     return this.journal(at, at);
   }
 
-  /** Closes the file. What was not saved is executed again after the next start. */
+  /** Closes the file. Batches that were not saved are executed again after the next start. */
   async close(): Promise<void> {
     await this.database.close();
   }
@@ -103,7 +111,10 @@ export class ReplicaFile implements ReplicaStorage {
   }
 }
 
-/** Continues a ledger whose pages have the state of a batch. */
+/**
+ * Restores the counters of a ledger whose stored pages already hold a batch's state. Throws STATE_DAMAGED if the
+ * ledger's root does not match the batch.
+ */
 function standAt(ledger: Ledger, { batch }: KnownBatch): void {
   const { nextLeaf, queue, gas, root } = batch.state;
   ledger.revert({ leaves: new Map(), nextLeaf, queue, gas });
@@ -130,7 +141,7 @@ class FileJournal implements Journal {
   }
 
   at(number: bigint): KnownBatch | undefined {
-    // Clients choose the number, and one that SQLite cannot hold would count as a failure of the file.
+    // The number may come from an API client, and a value too large for SQLite would be treated as a database failure.
     if (number < this.first.batch.number || number > this.last.batch.number) return undefined;
     const known = this.recent.get(number) ?? this.database.batchAt(number);
     if (known !== undefined) this.recent.set(number, known);

@@ -5,23 +5,23 @@ import type { KnownBatch } from "./knownBatch";
 
 export interface Ledgers {
   readonly ledger: Ledger;
-  /** The ledger of the final state; absent if none is kept. */
+  /** The ledger that holds the state of the last final batch. Absent if the storage does not maintain one. */
   readonly settled?: Ledger;
 }
 
-/** The state of a replica, in memory or on a disk. */
+/** The storage for a replica's state, either in memory or on disk. */
 export interface ReplicaStorage {
   /** Opens the state that was saved last; undefined if there is none. */
   open(): (Ledgers & { readonly journal: Journal }) | undefined;
   /** Returns empty ledgers. They replace what was saved only when the journal is saved. */
   clear(): Ledgers;
-  /** Begins a journal at the batch whose state the ledgers have. */
+  /** Starts a new journal at the batch whose state the ledgers hold. */
   begin(at: KnownBatch): Journal;
 }
 
 /** Keeps a replica's state in memory only. */
 export class MemoryStorage implements ReplicaStorage {
-  /** @param provesFinal True if the ledger of the final state is kept, too. */
+  /** @param provesFinal Whether to also maintain a ledger of the last final batch's state. */
   constructor(
     private readonly crypto: LedgerCrypto,
     private readonly provesFinal: boolean,

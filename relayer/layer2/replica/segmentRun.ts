@@ -4,7 +4,7 @@ import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { executeSegment, type SegmentResult } from "../../../protocol/layer2/batches/segment";
 import type { RulesExecutor } from "../../../sdk/rules/rulesExecutor";
 
-/** Returns the queue entry with this number, as layer 1 has it. */
+/** Returns the encoded L1 queue entry with the given number, as queued on layer 1. */
 export type EntryBytes = (number: bigint) => Uint8Array;
 
 /** Result of an executed segment that is not committed yet. */

@@ -1,6 +1,6 @@
 import { RESULT, type Result } from "../../../protocol/layer2/transition/result";
 
-/** Reasons for which a transaction is rejected, as clients see them. */
+/** Error codes that clients receive when a transaction is rejected. */
 export type RejectionCode =
   | "MALFORMED"
   | "OVERSIZED"
@@ -25,15 +25,15 @@ export type RejectionCode =
   | "RATE_LIMITED"
   | "BUSY";
 
-/** A rejected transaction, with a remedy for its signer. */
+/** The reason why a transaction was rejected, with a message that tells the signer what to do. */
 export interface RejectedTransaction {
   readonly code: RejectionCode;
   readonly message: string;
-  /** The next nonce, if the given one was wrong. */
+  /** The expected nonce, included if the signature did not match it. */
   readonly nonce?: bigint;
 }
 
-/** Remedies by code. */
+/** The message for each rejection code, which explains the cause and the remedy. */
 export const REMEDIES: Readonly<Record<RejectionCode, string>> = {
   MALFORMED: "The data is not a valid signed transaction. Encode it again.",
   OVERSIZED: "The data exceeds the maximum transaction size. Submit transactions one at a time, or as a batch.",
@@ -76,7 +76,10 @@ export function rejected(code: RejectionCode, nonce?: bigint): RejectedTransacti
   return { code, message: REMEDIES[code], ...(nonce !== undefined && { nonce }) };
 }
 
-/** Codes for the ledger's results; wrong amounts and signatures are diagnosed further. */
+/**
+ * Maps execution result codes to rejection codes. `diagnose` refines the codes for wrong amounts and invalid
+ * signatures.
+ */
 export const LEDGER_REJECTIONS: Readonly<Record<Exclude<Result, 0>, RejectionCode>> = {
   [RESULT.WrongLeaf]: "UNKNOWN_LEAF",
   [RESULT.WrongAmount]: "UNDERFUNDED",

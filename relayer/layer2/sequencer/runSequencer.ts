@@ -25,7 +25,7 @@ import { ChainStakes, NO_STAKES } from "./quotas/stakes";
 
 export interface SequencerRunDeps {
   readonly chainId: bigint;
-  /** Lowercase. */
+  /** Address of the rollup contract, in lowercase. */
   readonly rollup: string;
   readonly pollMs: number;
   readonly config: SequencerConfig;
@@ -34,7 +34,7 @@ export interface SequencerRunDeps {
   readonly blobProver: BlobProver;
   readonly recovery: SignatureRecovery;
   readonly store: Pick<Layer2Store, "transactions">;
-  /** Node that re-executes the same rollup in this process. */
+  /** The follower that re-executes the same rollup in this process. */
   readonly runner: Pick<RollupRunner, "node" | "between" | "batches" | "readers">;
   readonly clock: Clock;
   readonly emit: EmitSequencer;
@@ -42,19 +42,22 @@ export interface SequencerRunDeps {
 
 export interface RunningSequencer {
   readonly sequencer: Sequencer;
-  /** Adds its routes to an API that does not listen yet. */
+  /** Registers the sequencer's routes. Call this before the API starts listening. */
   routes(app: FastifyInstance): void;
-  /** Returns the handler for a `SocketServer`, whose `send` it is given. */
+  /** Creates the message handler for a `SocketServer`, given that server's `send` function. */
   sockets(send: SendText): SocketHandler;
-  /** Runs until `signal` aborts; rejects on an error that needs the operator. */
+  /** Runs the sequencer until `signal` aborts. Rejects on an error that requires operator action. */
   work(signal: AbortSignal): Promise<void>;
 }
 
 /** Longest backoff after a failure of the archive. */
 const MAX_BACKOFF_MS = 15_000;
-/** Longest age of an empty batch: a third of the contract's tolerance. */
+/** Maximum time that an empty batch stays open: a third of the timestamp tolerance of the rollup contract. */
 const MAX_EMPTY_AGE_MS = 5_000;
-/** Least age of a batch that is sealed while others wait; more would leave its clock far behind layer 1's. */
+/**
+ * Minimum age at which a batch is sealed while earlier batches are waiting to be posted. A longer wait would leave its
+ * timestamp far behind L1 time.
+ */
 const AGE_BEHIND_MS = 15_000;
 
 /** Assembles a sequencer. Reads the contract's constants first, and retries until `signal` aborts. */
@@ -103,7 +106,7 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
   };
 }
 
-/** Reads the rollup's constants, however long the chain does not respond. */
+/** Reads the rollup contract's constants, retrying for as long as the chain is unavailable. */
 function domainOf(
   { config, txManager, runner, clock, emit }: SequencerRunDeps,
   signal: AbortSignal,
@@ -148,7 +151,7 @@ async function requireBlobs(market: GasMarket, signal: AbortSignal): Promise<voi
   );
 }
 
-/** A sequencer's options, from its configuration and its rollup's constants. */
+/** Derives the sequencer's options from its configuration and the rollup contract's constants. */
 export function optionsOf(
   { config, chainId, rollup, pollMs }: Pick<SequencerRunDeps, "config" | "chainId" | "rollup" | "pollMs">,
   { openSeconds, challengeSeconds, rates }: Pick<RollupDomain, "openSeconds" | "challengeSeconds" | "rates">,
@@ -176,7 +179,7 @@ export function optionsOf(
     fastStakes: config.fastStakes,
     receipts: config.receipts,
     maxUnposted: config.maxUnposted,
-    // Well before posting opens to everyone.
+    // Post well within `openSeconds`, after which anyone may post batches.
     heartbeatSeconds: Math.floor(Number(openSeconds) / 4),
     checkpointBytes: config.checkpointBytes,
     takeOver: config.takeOver,

@@ -7,24 +7,30 @@ import type { RecoveredState, RecoveryDeps, RecoveryOptions } from "./recovery/r
 import { writeState } from "./storage/stateFile";
 
 export interface SealerOptions extends RecoveryOptions {
-  /** Unposted sealed batches at which nothing more is accepted. */
+  /** The sequencer stops accepting transactions when this many sealed batches are waiting to be posted. */
   readonly maxUnposted: number;
-  /** Time after which an empty batch is posted, so that posting never opens to everyone. */
+  /**
+   * Idle time after which an empty batch is posted. Without new batches, the rollup contract eventually lets anyone
+   * post.
+   */
   readonly heartbeatSeconds: number;
-  /** Bytes of log between two checkpoints. */
+  /** Number of bytes written to the write-ahead log between two checkpoints. */
   readonly checkpointBytes: number;
 }
 
-/** Batches that wait for layer 1 from which the open one goes on growing: one is being posted, one is ready. */
+/**
+ * Once this many batches are waiting for L1 (one being posted and one ready), the open batch stays open longer and
+ * keeps growing.
+ */
 const BATCHES_AHEAD = 2;
-/** Part of `maxUnposted` that batches may fill which are sealed early for the queue. */
+/** The fraction of `maxUnposted` that may be filled by batches sealed early to catch up with the L1 queue. */
 const EARLY_SHARE = 1 / 4;
-/** Time for which such a batch takes transactions. */
+/** How long a batch that is sealed early for the L1 queue accepts transactions. */
 const EARLY_MS = 250;
 
-/** Opens and seals the batches of a sequencer, says when each is due, and writes checkpoints between them. */
+/** Opens and seals the sequencer's batches, decides when each one is due, and writes checkpoints between them. */
 export class Sealer {
-  /** Rings when the next header has another parent. */
+  /** Fires when the parent of the next batch header changes. */
   readonly opened = new Notifier();
 
   constructor(
@@ -34,7 +40,10 @@ export class Sealer {
     private readonly publish: (changes: readonly Change[]) => void,
   ) {}
 
-  /** True if even an empty batch is due: the first one launches the rollup, and later ones keep posting closed. */
+  /**
+   * Returns true if a batch is due even when it is empty. The first batch launches the rollup, and later empty batches
+   * prevent posting from opening to everyone.
+   */
   isEmptyBatchDue({ engine, time }: RecoveredState): boolean {
     const now = BigInt(Math.floor(this.deps.clock.now() / 1_000));
     return engine.sealed === 0n || now >= time + BigInt(this.options.heartbeatSeconds);
@@ -49,7 +58,7 @@ export class Sealer {
     this.opened.notify();
   }
 
-  /** Returns the parent of the next batch, and the most entries that it may consume. */
+  /** Returns the parent of the next batch and the maximum number of L1 queue entries that the batch may consume. */
   nextBatch({ engine, batcher, time }: RecoveredState): readonly [parent: Parent, max: number] {
     return [parentOf(engine, time), batcher.budget.entries(engine, this.options.limits.entries)];
   }
@@ -58,13 +67,13 @@ export class Sealer {
     return recovered.engine.open !== undefined && this.nextSealMs(recovered) <= 0;
   }
 
-  /** Time until the open batch is sealed, unless it is full before. */
+  /** Returns the milliseconds until the open batch is sealed, unless it fills up sooner. */
   nextSealMs({ engine, batcher, openedAt, holdMs }: RecoveredState): number {
     const { ageMs, ageBehindMs, emptyAgeMs } = this.options.limits;
     const batch = engine.open;
     const isEmpty = batch === undefined || (batch.transactions === 0 && batch.header.entries.length === 0);
     const usual = isEmpty ? emptyAgeMs : batcher.unposted < BATCHES_AHEAD ? ageMs : ageBehindMs;
-    // A batch with this many entries has probably left some.
+    // If a batch has this many L1 queue entries, more are probably still waiting.
     const isFlooded = (batch?.header.entries.length ?? 0) >= MAX_FORCED;
     const mayHurry = batcher.unposted < this.options.maxUnposted * EARLY_SHARE;
     const max = isFlooded ? Math.max(holdMs, mayHurry ? Math.min(usual, EARLY_MS) : usual) : usual;
@@ -75,7 +84,7 @@ export class Sealer {
     const { engine, assembler, batcher, log } = recovered;
     const batch = engine.open;
     if (batch?.transactions === 0 && batch.header.entries.length === 0 && !this.isEmptyBatchDue(recovered)) {
-      // An empty batch is reopened later with a newer clock.
+      // Discard the empty batch. It is reopened later with a newer timestamp.
       engine.abandon();
       return this.opened.notify();
     }
@@ -98,7 +107,7 @@ export class Sealer {
     const began = this.deps.clock.monotonic();
     const number = engine.sealed;
     const state = { ledger: engine.ledger, number, time: recovered.time };
-    // Batches that may be rolled back need a checkpoint before them.
+    // Keep a checkpoint from before any batch that can still be rolled back.
     const oldest = this.progress.final < batcher.posted ? this.progress.final : batcher.posted;
     await log.checkpoint(number, oldest, (path) => writeState(path, state));
     recovered.logged = 0;

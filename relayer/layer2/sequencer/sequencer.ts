@@ -34,44 +34,50 @@ import { Sealer, type SealerOptions } from "./sealer";
 export interface SequencerOptions extends SealerOptions {
   readonly mempool: MempoolLimits;
   readonly quotas: QuotaTerms;
-  /** Highest stake of a fast table, by asset; 0 in any other. */
+  /** Maximum wager at a fast table, by asset. The limit is 0 for assets that are not listed. */
   readonly fastStakes: ReadonlyMap<number, bigint>;
-  /** Receipts in memory. */
+  /** Maximum number of receipts cached in memory. */
   readonly receipts: number;
 }
 
 export interface SequencerDeps extends RecoveryDeps {
   readonly recovery: SignatureRecovery;
   readonly stakes: StakeSource;
-  /** Posts batches; false: they are only sealed. */
+  /** Whether to post batches to L1. If false, batches are only sealed. */
   readonly send: boolean;
 }
 
-/** News for subscribers, published once durable. */
+/** An update for subscribers, published once its content is durably stored. */
 export interface SequencerNotification {
   readonly receipts: readonly Receipt[];
   readonly changes: readonly Change[];
 }
 
-/** Executed but not yet acknowledged. */
+/** A transaction that has been executed but not yet acknowledged to the client. */
 interface Accepted {
   readonly candidate: Candidate;
   readonly receipt: Receipt;
 }
 
-/** First and longest pause after a failure; doubled with each consecutive one. */
+/** Initial and maximum retry delay after a failure. The delay doubles with each consecutive failure. */
 const RETRY_MS = 1_000;
 const MAX_RETRY_MS = 15_000;
 
-/** Transfers, or what takes as long, that are executed before other work of the process has its turn. */
+/** Amount of work executed before yielding to the event loop, in units of one transfer. */
 const CHUNK = 64;
-/** Searches for the signed nonce, over all sources: 16 recoveries each, in the executing thread. */
+/**
+ * Rate limit, across all sources, on searches for the nonce that an invalid signature was made for. Each search costs
+ * up to 16 signature recoveries in the execution thread.
+ */
 const SEARCHES_PER_SECOND = 20;
 const SEARCHES_AT_ONCE = 100;
-/** Recoveries per source in the executing thread, for signatures whose nonce or leaves changed during verification. */
+/**
+ * Per-source rate limit on signature recoveries in the execution thread. They are needed when a transaction's nonce or
+ * leaves changed during verification.
+ */
 const RECOVERIES_PER_SECOND = 50;
 const RECOVERIES_AT_ONCE = 100;
-/** Chunks that may wait for the disk. */
+/** Maximum number of executed chunks that may be waiting to be written to disk. */
 const MAX_CHUNKS = 16;
 
 /**
@@ -88,11 +94,11 @@ export class Sequencer {
   private readonly sealer: Sealer;
   private readonly listeners = new Set<(notification: SequencerNotification) => void>();
   private readonly searches: RateLimit;
-  /** Rings when the execution may have something to do. */
+  /** Wakes the execution loop when there may be work to do. */
   private readonly notifier = new Notifier();
   private recovered: RecoveredState | undefined;
   private chunks = 0;
-  /** The halt of moves as it was last read. */
+  /** The period in which game moves are halted, as last read from L1. */
   private halt = NO_HALT;
 
   constructor(
@@ -143,7 +149,7 @@ export class Sequencer {
     };
   }
 
-  /** Throws during a recovery, when nothing is accepted. */
+  /** Throws while the sequencer is recovering, because it accepts no transactions then. */
   requireTaking(): void {
     if (this.recovered === undefined) throw new Error("the pending state of layer 2 is being recovered");
   }
@@ -171,7 +177,7 @@ export class Sequencer {
     return () => this.listeners.delete(listener);
   }
 
-  /** Runs until `signal` aborts; rejects on an error that needs the operator. */
+  /** Runs the sequencer until `signal` aborts. Rejects on an error that requires operator action. */
   async run(signal: AbortSignal): Promise<void> {
     const { directory } = this.options;
     await mkdir(directory, { recursive: true });
@@ -227,7 +233,7 @@ export class Sequencer {
     return this.repeat("batcher", step, (error) => !isRetriable(error), signal);
   }
 
-  /** Keeps the next batch's header current, so that no transaction waits for layer 1's endpoints. */
+  /** Keeps the next batch's header up to date in the background, so that transactions never wait for an L1 RPC call. */
   private async readAhead(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
     const opened = this.sealer.opened.listen();
     while (!signal.aborted) {
@@ -243,7 +249,7 @@ export class Sequencer {
   private timeOut(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
     const { timeouts, engine, nextHeader, batcher } = recovered;
     const step = async (until: AbortSignal): Promise<void> => {
-      // By a later clock than its batch's, a time-out would be refused, and keep that batch open.
+      // Prefer the open batch's time. A timeout based on a later time would be rejected and keep that batch open.
       const header = engine.open?.header ?? nextHeader.known(...this.sealer.nextBatch(recovered));
       const isServing = !this.isFull() && batcher.budget.allowance(engine, "seat") !== undefined;
       if (isServing && header !== undefined && !isHalted(header.movesHalt, header.time)) {
@@ -284,7 +290,7 @@ export class Sequencer {
         continue;
       }
       await this.executeChunk(recovered, signal);
-      // Everything above may run without a pause: requests and timers would wait for all that is there.
+      // Yield to the event loop. Otherwise requests and timers could wait until the mempool is empty.
       await setImmediate();
     }
     await log.durable();
@@ -321,7 +327,8 @@ export class Sequencer {
     try {
       return (await this.attempt("execution", () => this.executeOne(recovered, candidate, priority, signal))) ?? busy;
     } catch (error) {
-      // The run ends here, but clients need an answer. What waits may follow on this transaction.
+      // This error is fatal, but clients need a response. Waiting transactions may depend on this one, so reject them
+      // too.
       this.reject(candidate, busy.rejected);
       this.rejectWaiting();
       throw error;
@@ -358,7 +365,7 @@ export class Sequencer {
           this.publish({ receipts, changes });
           this.deps.emit({ kind: "accepted", count: receipts.length, waiting: this.mempool.length });
         },
-        // Nothing is acknowledged that may not be on disk; `execute` fails with the same error.
+        // Never acknowledge a transaction that may not be on disk. `execute` fails with the same error.
         () => undefined,
       )
       .finally(() => {
@@ -410,7 +417,7 @@ export class Sequencer {
     }
   }
 
-  /** Runs `step`; undefined after a retriable error. */
+  /** Runs `step`. If it fails with a retriable error, reports the error and returns undefined. */
   private async attempt<Value>(part: string, step: () => Promise<Value>): Promise<Value | undefined> {
     try {
       return await step();
@@ -421,10 +428,10 @@ export class Sequencer {
     }
   }
 
-  /** Opens a batch if there is something for it; true if one is open. */
+  /** Opens a batch if there is anything to include in it. Returns true if a batch is now open. */
   private async openIfNeeded(recovered: RecoveredState, signal: AbortSignal): Promise<boolean> {
     const { engine } = recovered;
-    // Entries wait too: the clock of a batch that is opened now would be too old when layer 1 has time for it.
+    // L1 queue entries wait too. A batch opened now would have a stale timestamp once the rate limit lets it be posted.
     if (recovered.batcher.budget.allowance(engine, "seat") === undefined) {
       this.rejectWaiting();
       return false;

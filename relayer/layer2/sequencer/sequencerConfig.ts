@@ -1,6 +1,9 @@
 import { NEEDS_ROLLUP, requires } from "../../config/configConflicts";
 
-/** Reports what the role sequencer lacks. Players rely on receipts: their batches must be posted. */
+/**
+ * Reports the configuration that the sequencer role is missing. Posting must be enabled, because players rely on
+ * receipts and so their batches must reach L1.
+ */
 export const validateSequencer = requires("sequencer", {
   rollup: NEEDS_ROLLUP,
   send: "Set send to true so that it can post batches.",

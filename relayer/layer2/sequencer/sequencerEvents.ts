@@ -1,6 +1,6 @@
 import type { RejectionCode } from "./rejections";
 
-/** Events of a sequencer, for log and metrics. */
+/** Events that the sequencer emits for logging and metrics. */
 export type SequencerEvent =
   | {
       readonly kind: "recovered";
@@ -24,7 +24,7 @@ export type SequencerEvent =
       readonly batch: bigint;
       readonly transactionHash: string;
       readonly gasUsed: bigint;
-      /** 0 if posted in calldata. */
+      /** Number of blobs, or 0 if the batch was posted in calldata. */
       readonly blobs: number;
       readonly transactions: number;
     }

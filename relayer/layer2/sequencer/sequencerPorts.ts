@@ -5,18 +5,18 @@ import type { SealedBatch } from "./execution/engine";
 import type { Halt } from "../../../protocol/layer2/transition/gameClock";
 import type { RateLimitState } from "../../../protocol/layer2/batches/batchRateLimiter";
 
-/** Final part of layer 1's queue. */
+/** The finalized part of the L1 queue. */
 export interface QueueView {
   /** Entries from `from` on, in order, up to the requested number. */
   readonly entries: readonly Uint8Array[];
-  /** Unix seconds; all entries that are not known yet have this `queuedAt` or a later one. */
+  /** A time in Unix seconds. Every entry that is not finalized yet will have a `queuedAt` at or after this time. */
   readonly knownUntil: bigint;
 }
 
 /** Data of layer 1 that the sequencer needs to open a batch. */
 export interface QueueSource {
   queue(from: bigint, limit: number, signal: AbortSignal): Promise<QueueView>;
-  /** The halt of moves that a batch with this `time` is executed with. */
+  /** Returns the period of halted game moves that applies to a batch with the given `time`. */
   movesHaltAt(time: bigint, signal: AbortSignal): Promise<Halt>;
 }
 
@@ -28,29 +28,35 @@ export interface ChainHead {
   readonly postedAt: bigint;
   readonly blockNumber: bigint;
   readonly frozen: boolean;
-  /** Unix seconds of the block in which it was read. */
+  /**
+   * The current time in Unix seconds: the later of the finalized block's timestamp and a lower bound from the local
+   * clock.
+   */
   readonly now: bigint;
 }
 
-/** Latest batch at a final block. */
+/** The latest batch as of a finalized L1 block. */
 export type SettledHead = Pick<ChainHead, "number" | "hash" | "postedAt" | "blockNumber" | "frozen">;
 
-/** Layer 1's clocks at a final block. */
+/** The state of the L1 batch rate limiter at a finalized block. */
 export interface SettledWork {
-  /** Latest batch that they count. */
+  /** The latest batch that is included in the rate limiter's state. */
   readonly number: bigint;
   readonly work: RateLimitState;
-  /** Unix seconds that layer 1's time has reached. */
+  /** A time in Unix seconds that L1 is known to have reached. */
   readonly now: bigint;
 }
 
-/** Result of posting a batch. `rejected`: rejected before sending, or reverted. */
+/**
+ * The result of posting a batch. `rejected` means that the batch failed simulation before sending, or that the
+ * transaction reverted.
+ */
 export type PostingOutcome =
   | {
       readonly kind: "posted";
       readonly transactionHash: string;
       readonly gasUsed: bigint;
-      /** 0 if posted in calldata. */
+      /** Number of blobs, or 0 if the batch was posted in calldata. */
       readonly blobs: number;
     }
   | {
@@ -62,20 +68,22 @@ export type PostingOutcome =
 
 /** The chain that batches are posted to. */
 export interface PostingChain {
-  /** Account that posts. */
+  /** Address of the account that posts batches. */
   readonly poster: Uint8Array;
   /** Latest batch according to a single endpoint. Never base an irreversible decision on it. */
   head(signal: AbortSignal): Promise<ChainHead>;
   /** Latest batch at the finalized block, according to a quorum. */
   settled(signal: AbortSignal): Promise<SettledHead>;
-  /** The clocks at the finalized block, according to a quorum. */
+  /** Returns the state of the batch rate limiter at the finalized block, according to a quorum of RPC endpoints. */
   work(signal: AbortSignal): Promise<SettledWork>;
-  /** True if the latest batch has this content, whoever posted it. */
+  /** Returns true if the batch `head` has the same content as `sealed`, regardless of who posted it. */
   isPosted(sealed: SealedBatch, head: SettledHead, signal: AbortSignal): Promise<boolean>;
   isProvenInvalid(hash: Uint8Array, signal: AbortSignal): Promise<boolean>;
-  /** Starts slow preparations for posting ahead of the batch's turn. */
+  /** Starts the slow preparations for posting a batch while earlier batches are still being posted. */
   prepare(batch: SealedBatch): void;
-  /** Posts a batch once, whatever crashes in between; resolves when it is mined or refused. */
+  /**
+   * Posts a batch at most once, even if the process crashes in between. Resolves when the batch is mined or rejected.
+   */
   post(batch: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome>;
 }
 
@@ -83,25 +91,31 @@ export interface PostingChain {
 export interface ChainState {
   readonly number: bigint;
   readonly time: bigint;
-  /** Account that posted it. */
+  /** The account that posted the batch. */
   readonly poster: Uint8Array;
   /** A copy; the caller may modify it. */
   readonly ledger: Ledger;
-  /** Hashes of the states of batches since the last final one, lowercase hex. */
+  /** State hashes of the batches since the last final one, in lowercase hex. */
   readonly passed: ReadonlySet<string>;
 }
 
-/** Re-executed state of the chain, from which a sequencer without a log starts. */
+/**
+ * Provides the L2 state obtained by re-executing posted batches. A sequencer without a write-ahead log starts from this
+ * state.
+ */
 export interface StateSource {
   latest(signal: AbortSignal): Promise<ChainState>;
 }
 
-/** Source of stakes and developers. Addresses are lowercase. No read rejects. */
+/** Provides COS stakes and game developers. Addresses are lowercase. Reads never throw or reject. */
 export interface StakeSource {
-  /** An owner's part of all staked COS, from 0 to 1, as last read; starts a read if that is old. */
+  /**
+   * Returns an owner's last known fraction of all staked COS, from 0 to 1. Starts a background refresh if the value is
+   * stale.
+   */
   shareOf(owner: string): number;
-  /** Like `shareOf`, after that read. */
+  /** Like `shareOf`, but waits for the refresh to finish. */
   readShare(owner: string): Promise<number>;
-  /** A game's developer, as last read; starts a read if that is old. */
+  /** Returns a game's last known developer. Starts a background refresh if the value is stale. */
   developerOf(gameId: bigint): string | undefined;
 }

@@ -7,16 +7,17 @@ interface Known {
   readonly address: Uint8Array | undefined;
 }
 
-/** Most cached signers; the oldest are evicted first. */
+/** Maximum number of cached signers. The oldest are evicted first. */
 const CAPACITY = 65_536;
 /**
- * Bytes of a digest in its cache key, as many as a number holds exactly. Digests with the same key replace each other.
+ * Number of digest bytes used as the cache key, the most that a JavaScript number holds exactly. Digests with the same
+ * key overwrite each other.
  */
 const KEY_BYTES = 6;
 
 /**
- * Ledger cryptography with a cache of signers that were recovered earlier, at intake or in a thread. Each entry is used
- * once. Unknown signatures are recovered on demand, so results never depend on the cache.
+ * A `LedgerCrypto` that caches signers recovered earlier, either during admission or in a worker thread. Each cache
+ * entry is used once. Signatures that are not cached are recovered on demand, so results never depend on the cache.
  */
 export class KnownSigners implements LedgerCrypto {
   readonly keccak256: LedgerCrypto["keccak256"];

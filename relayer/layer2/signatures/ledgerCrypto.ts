@@ -6,21 +6,21 @@ import { createKeccak256 } from "../../../sdk/rules/engine/keccak256";
 
 const DIGEST_BYTES = 32;
 const KEY_BYTES = 65;
-/** Half of the curve's order; a larger `s` is high. */
+/** Half of the secp256k1 curve order. Signatures with a larger `s` are rejected. */
 const MAX_S = Uint8Array.from(Buffer.from("7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0", "hex"));
 
 type Keccak256 = LedgerCrypto["keccak256"];
-/** Recovers the uncompressed public key (65 bytes) of `r ‖ s`; throws if there is none. */
+/** Recovers the uncompressed public key (65 bytes) from the signature `r ‖ s`. Throws if no key can be recovered. */
 type RecoverKey = (digest: Uint8Array, rs: Uint8Array, parity: number) => Uint8Array;
 
-/** Functions of the package `secp256k1` that are used. */
+/** The subset of the `secp256k1` package's API that this module uses. */
 interface Secp256k1 {
   ecdsaRecover(rs: Uint8Array, parity: number, digest: Uint8Array, compressed: boolean, output: Uint8Array): Uint8Array;
 }
 
 /**
- * Recovery by libsecp256k1; undefined if the optional package has no native build. Its JavaScript fallback is slower
- * than noble's.
+ * Returns a key recovery function backed by libsecp256k1, or undefined if the optional `secp256k1` package has no
+ * native build. The package's JavaScript fallback is not used, because it is slower than noble.
  */
 function nativeRecovery(): RecoverKey | undefined {
   let secp256k1: Secp256k1;
@@ -68,8 +68,8 @@ function isHigh(rs: Uint8Array): boolean {
 }
 
 /**
- * Creates the ledger's cryptography.
- * @param native False: use noble even if libsecp256k1 is installed.
+ * Creates the hashing and signature recovery functions used by L2 execution.
+ * @param native Pass false to use noble even if libsecp256k1 is installed.
  */
 export async function createLedgerCrypto(native = true): Promise<LedgerCrypto> {
   const keccak256 = await createKeccak256();

@@ -2,8 +2,8 @@ import type { KnownSigners } from "./knownSigners";
 import type { SignatureRecovery } from "./signatureBatch";
 
 /**
- * Lets a follower use the signers that the sequencer of its process recovered moments before, which halves the
- * recoveries. An answer is reused only for the same digest and signature, so results do not change.
+ * Lets the follower reuse the signers that the sequencer in the same process has just recovered, which halves the
+ * number of recoveries. A signer is reused only for the same digest and signature, so results are unaffected.
  */
 export function sharedRecovery(
   recovery: SignatureRecovery,
@@ -13,7 +13,7 @@ export function sharedRecovery(
     ofSequencer: {
       recover: async (items) => {
         const addresses = await recovery.recover(items);
-        // Copies: a signature is a view of its request, all of which would stay in memory for it.
+        // Copy each signature. It is a view into its request's buffer, which would otherwise stay in memory.
         const copies = items.map(({ digest, signature }) => ({ digest, signature: new Uint8Array(signature) }));
         memory.learn(copies, addresses);
         return addresses;

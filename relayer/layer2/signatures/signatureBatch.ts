@@ -15,10 +15,10 @@ export interface SignatureRecovery {
 const DIGEST_BYTES = 32;
 const ITEM_BYTES = 96;
 const ADDRESS_BYTES = 20;
-/** A flag byte and the address. */
+/** Size of one packed result: a success flag byte followed by the address. */
 const RESULT_BYTES = 1 + ADDRESS_BYTES;
 
-/** Packs items into one buffer, which is copied between threads at once. */
+/** Packs items into one buffer, so that they can be copied to another thread in a single operation. */
 export function packItems(items: readonly SignatureItem[]): Uint8Array<ArrayBuffer> {
   const packed = new Uint8Array(ITEM_BYTES * items.length);
   for (const [i, { digest, signature }] of items.entries()) {

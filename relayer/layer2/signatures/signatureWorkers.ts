@@ -3,10 +3,13 @@ import { JobThread } from "../../../runtime/threads/jobThread";
 import { packItems, unpackResults, type SignatureItem } from "./signatureBatch";
 import type { SignatureJobs } from "./signatureThread";
 
-/** Items per message: enough to amortize its cost, few enough to keep all threads busy. */
+/**
+ * Number of signatures per message to a worker thread. It is large enough to amortize the messaging overhead and small
+ * enough to keep all threads busy.
+ */
 const ITEMS_IN_MESSAGE = 128;
 
-/** Recovers signers in threads while the main thread executes. */
+/** Recovers signers in worker threads while the calling thread executes transactions. */
 export class SignatureWorkers {
   private constructor(private readonly threads: readonly JobThread<SignatureJobs>[]) {}
 
@@ -21,8 +24,8 @@ export class SignatureWorkers {
   }
 
   /**
-   * Returns the signers in the order of `items`; undefined for a malformed or high-s signature. Rejects if a thread
-   * ends meanwhile.
+   * Returns the signers in the order of `items`, with undefined for a malformed or high-s signature. Rejects if a
+   * worker thread exits before finishing.
    */
   async recover(items: readonly SignatureItem[]): Promise<(Uint8Array | undefined)[]> {
     const parts: Promise<(Uint8Array | undefined)[]>[] = [];

@@ -8,11 +8,13 @@ import type { KnownSigners } from "./knownSigners";
 import type { SignatureItem, SignatureRecovery } from "./signatureBatch";
 
 /**
- * Recovers the signers of segments in threads before the segments are executed. Nonces are not part of the data and are
- * predicted as if every transaction were valid; after an invalid one, execution recovers the signers itself.
+ * Recovers the signers of a segment's transactions in worker threads before the segment is executed.
+ *
+ * Posted data does not include nonces, so they are predicted on the assumption that every transaction is valid. After
+ * an invalid transaction the prediction is wrong, and execution recovers the affected signers itself.
  */
 export class SignersAhead {
-  /** Predicted next nonces by counter; the ledger's if absent. */
+  /** The predicted next nonce for each nonce counter. Counters that are absent use the nonce in the L2 state. */
   private readonly nonces = new Map<string, bigint>();
 
   constructor(
@@ -29,11 +31,11 @@ export class SignersAhead {
   }
 
   private itemsOf(body: Uint8Array): SignatureItem[] {
-    // Skip the number of entries.
+    // Skip the first byte, which holds the number of L1 queue entries.
     const reader = new WireReader(body, 1);
     const items: SignatureItem[] = [];
     const leaves = { leaf: (index: number) => this.ledger.committedLeaf(index) };
-    // A body can hold five times as many, which are neither executed nor charged by the work clock.
+    // A body can hold five times this limit, but the excess is neither executed nor charged to the batch rate limit.
     for (let count = 0; count < MAX_IN_SEGMENT; count++) {
       const signed = readSigned(reader);
       if (signed === undefined) break;

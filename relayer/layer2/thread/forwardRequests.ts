@@ -4,17 +4,17 @@ import { HttpError } from "../../../runtime/http/httpError";
 import { MAX_REQUEST_BYTES } from "../sequencer/api/requestMessages";
 import { enableCors } from "../sequencer/api/cors";
 
-/** A request costs one unit, and one more for each of these in its body. */
+/** A request costs one unit, plus one unit for every `UNIT_BYTES` bytes in its body. */
 const UNIT_BYTES = 4_096;
-/** Maximum units that wait for the thread's response, in total (128 MB) and per IP address. */
+/** Maximum request units that may be waiting for the L2 thread's response, in total (128 MB) and per IP address. */
 const MAX_WAITING = 32_768;
 const MAX_PER_IP = 1_024;
 
-/** A client's request, read to its end. No header but the type of its content is passed on. */
+/** A client's HTTP request with its complete body. `Content-Type` is the only header that is forwarded. */
 export interface ForwardedRequest {
   readonly method: "GET" | "HEAD" | "POST" | "OPTIONS";
   readonly url: string;
-  /** The client's address, as the trusted proxies name it. */
+  /** The client's IP address, as reported by the trusted proxies. */
   readonly ip: string;
   readonly contentType: string | undefined;
   readonly body: Uint8Array | undefined;
@@ -27,8 +27,8 @@ export interface ForwardedResponse {
 }
 
 /**
- * Adds routes that pass all requests for the sequencer to layer 2's thread, as messages.
- * @param ask Rejects if the thread has ended.
+ * Adds routes that forward all sequencer requests to the L2 thread as messages.
+ * @param ask Sends a request to the thread. Rejects if the thread has exited.
  */
 export function forwardRequests(
   api: FastifyInstance,
@@ -37,7 +37,7 @@ export function forwardRequests(
   const waiting = new WaitingRequests();
   const handler = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
     const { url, ip, headers } = request;
-    // A copy: a message would carry all of the pool that a small Buffer is a part of.
+    // Copy the body. A small Buffer is a slice of a shared pool, and a message would clone the whole pool.
     const body = request.body === undefined ? undefined : new Uint8Array(request.body as Buffer);
     const method = request.method as ForwardedRequest["method"];
     const done = waiting.add(clientIp(ip), 1 + Math.floor((body?.length ?? 0) / UNIT_BYTES));
@@ -61,12 +61,18 @@ function restarting(): never {
   throw new HttpError(503, "BUSY", "The sequencer is restarting. Send the same request again in a few seconds.");
 }
 
-/** Bounds the requests that a busy thread has not answered yet. A client that leaves frees nothing before that. */
+/**
+ * Limits the number of requests waiting for the L2 thread. A request counts until the thread responds, even if its
+ * client disconnects.
+ */
 class WaitingRequests {
   private readonly byClient = new Map<string, number>();
   private total = 0;
 
-  /** Counts a request until the returned function is called; throws an HttpError if too many wait. */
+  /**
+   * Counts a request as pending until the returned function is called.
+   * @throws An `HttpError` if too many requests are pending.
+   */
   add(client: string, units: number): () => void {
     if ((this.byClient.get(client) ?? 0) + units > MAX_PER_IP) {
       throw new HttpError(

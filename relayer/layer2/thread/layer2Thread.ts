@@ -6,31 +6,34 @@ import { ThreadEnded, ThreadLink } from "../../../runtime/threads/threadLink";
 import type { Context } from "../../role/role";
 import type { Layer2Settings, MainCalls, ThreadCalls } from "./threadCalls";
 
-/** Pause before a thread that ended is replaced. */
+/** Delay before a thread that has exited is replaced. */
 const PAUSE_MS = 500;
-/** Longest time for the roles to end and to save their state. */
+/** Maximum time for the roles to stop and save their state. */
 const CLOSE_MS = 14_000;
-/** Time after which a thread that does not end is terminated. */
+/** Time after which a thread that has not exited on request is terminated. */
 const EXIT_MS = 3_000;
-/** Memory for new objects. The execution makes many that live for one segment. */
+/** Size of V8's young generation heap. Execution allocates many objects that live for only one segment. */
 const YOUNG_GENERATION_MB = 96;
 
 type Link = Pick<ThreadLink<ThreadCalls>, "ask" | "tell">;
 
-/** One life of the thread. */
+/** One running instance of the worker thread. */
 interface Started {
   readonly worker: Worker;
   readonly link: Link;
-  /** Resolves when the thread has ended, and so has everything that it asked of this one. */
+  /** Resolves when the thread has exited and all of its calls to the main thread have finished. */
   readonly ended: Promise<void>;
   isOpen: boolean;
 }
 
-/** The thread in which layer 2's roles run. One that ends is replaced, and the new one continues from the disk. */
+/**
+ * Manages the worker thread that runs the L2 roles. If the thread exits, a new one is started and resumes from the
+ * state on disk.
+ */
 export class Layer2Thread {
   private started: Started | undefined;
 
-  /** @param onEnded Called when a thread has ended, with all that it had in memory. */
+  /** @param onEnded Called when a thread has ended, which means that its in-memory state is lost. */
   constructor(
     private readonly settings: Layer2Settings,
     private readonly calls: MainCalls,
@@ -47,7 +50,10 @@ export class Layer2Thread {
   readonly ask: Link["ask"] = (name, ...given) =>
     this.link?.ask(name, ...given) ?? Promise.reject(new Error("its thread is being replaced"));
 
-  /** Starts the thread and opens its state; rejects if that is locked, damaged or another rollup's. */
+  /**
+   * Starts the thread and opens its stored state. Rejects if the state is locked, is corrupt or belongs to another
+   * rollup.
+   */
   async open(signal: AbortSignal): Promise<void> {
     const worker = startWorker(require.resolve("./threadProgram"), {
       workerData: this.settings,
@@ -69,7 +75,10 @@ export class Layer2Thread {
     }
   }
 
-  /** Works until `signal` aborts; rejects on an error that needs the operator. Call `close` in both cases. */
+  /**
+   * Runs the roles until `signal` aborts, or rejects on an error that requires operator action. Call `close` afterwards
+   * in either case.
+   */
   run(signal: AbortSignal): Promise<void> {
     const { clock, log, metrics } = this.context;
     const onError = (error: unknown): void => {
@@ -81,7 +90,7 @@ export class Layer2Thread {
     return repeat((until) => this.runOnce(until), options, signal);
   }
 
-  /** Lets the roles end and save their state, and ends the thread; rejects if that fails or takes too long. */
+  /** Stops the roles, lets them save their state, and ends the thread. Rejects if this fails or times out. */
   async close(): Promise<void> {
     try {
       await within(CLOSE_MS, new AbortController().signal, async (signal) => this.link?.ask("close", signal));
@@ -105,7 +114,7 @@ export class Layer2Thread {
     if (started === undefined) return;
     this.started = undefined;
     this.onEnded();
-    // It ends itself between two steps: terminated inside a call to SQLite, it would abort the process.
+    // Ask the thread to exit between two steps. Terminating it inside a SQLite call would abort the process.
     started.link.tell("exit");
     const late = setTimeout(() => void started.worker.terminate(), EXIT_MS);
     await started.ended.finally(() => clearTimeout(late));

@@ -9,7 +9,7 @@ import { sequencerObserver } from "../sequencer/observeSequencer";
 import { txManagerCalls } from "./remoteTxManager";
 import { READS, type MainCalls } from "./threadCalls";
 
-/** Offers the process's store, reader, keys, log and metrics to layer 2's thread. */
+/** Exposes the main thread's store, chain reader, keys, log and metrics to the L2 thread. */
 export function mainCalls(
   context: Context,
   { chainId, address }: RollupConfig,
@@ -19,7 +19,7 @@ export function mainCalls(
     ...bound(readers.get(chainId) as Reader, READS),
     ...bound(store.rollup, ROLLUP_RECORDS),
     ...bound(store.transactions, ["find"]),
-    // Without a sender the thread is told of no account, and calls none of these.
+    // Without a transaction manager, the L2 thread is given no sender address and never calls these.
     ...txManagerCalls(txManagers.get(chainId) as LeasedTxManager),
     signCertificate: async (certificate) =>
       signer && store.rollup.sign({ chainId, rollup: address }, certificate, signer),
@@ -30,13 +30,13 @@ export function mainCalls(
   };
 }
 
-/** Some methods of an object, as functions. */
+/** Returns the named methods of an object as bound functions. */
 function bound<Source, Name extends keyof Source>(source: Source, names: readonly Name[]): Pick<Source, Name> {
   const functions = names.map((name) => [name, (source[name] as () => unknown).bind(source)]);
   return Object.fromEntries(functions) as Pick<Source, Name>;
 }
 
-/** Puts an event's error back, which travels beside it. */
+/** Wraps an event observer to reattach the event's error, which is sent between threads as a separate argument. */
 function withError<Event>(observe: (event: Event) => void): (event: Event, error?: PackedError) => void {
   return (event, error) => observe(error === undefined ? event : { ...event, error: unpackError(error) });
 }

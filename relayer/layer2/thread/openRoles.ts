@@ -13,11 +13,11 @@ import type { ServedSequencer } from "./serveSequencer";
 import type { Layer2Settings } from "./threadCalls";
 import type { ThreadPorts } from "./threadPorts";
 
-/** Layer 2's roles, with their state open. */
+/** The L2 roles, with their stored state opened. */
 export interface OpenRoles {
   readonly runner: RollupRunner;
   readonly sequencer: ServedSequencer | undefined;
-  /** Works until `signal` aborts or `close` is called; rejects on an error that needs the operator. */
+  /** Runs the roles until `signal` aborts or `close` is called. Rejects on an error that requires operator action. */
   run(signal: AbortSignal): Promise<void>;
   /** Ends all roles, and closes their threads and files. */
   close(): Promise<void>;
@@ -45,7 +45,7 @@ export async function openRoles(
       checkpoints: ports.checkpoints,
       cacheBytes: config.cacheMegabytes * 1_000_000,
     },
-    // Exits are proven by a sequencer, and snapshots are of final states.
+    // The final state is needed for a sequencer's withdrawal proofs and for snapshots.
     provesFinal: roles.sequencer || snapshots !== undefined,
   });
   const blobProver = new KzgThreads(config.sequencer?.kzgThreads ?? 1);
@@ -61,7 +61,7 @@ export async function openRoles(
   });
   let sequencer: ServedSequencer | undefined;
   if (config.sequencer !== undefined && txManager !== undefined) {
-    // Loaded for a sequencer only, with its HTTP server.
+    // Imported lazily, because only a sequencer needs this module and its HTTP server.
     const { serveSequencer } = await import("./serveSequencer");
     const own = { ...rollup, pollMs: chain.pollMs, config: config.sequencer, emit: ports.emitSequencer };
     const shared = { reader, store, txManager, clock, runner, blobProver, recovery: ofSequencer };

@@ -4,13 +4,19 @@ import type { GasMarket, GasPrices, TransactionCall, TransactionOutcome, TxManag
 import type { ThreadLink } from "../../../runtime/threads/threadLink";
 import type { LeasedTxManager } from "../../../runtime/txManager/leasedTxManager";
 
-/** Functions of the main thread's sender. A term is a time in which the process holds the account's lease. */
+/**
+ * The functions of the main thread's transaction manager that another thread can call. A term is one uninterrupted
+ * period in which this process holds the lease on the sending account.
+ */
 export type TxManagerCalls = Pick<GasMarket, "prices"> & {
-  /** Number of the present term; undefined if there is none. */
+  /** Returns the number of the current term, or undefined if this process does not hold the lease. */
   readonly term: () => number | undefined;
   /** Resolves when a term is over. */
   readonly termEnded: (term: number, signal: AbortSignal) => Promise<void>;
-  /** Rejects with SENDING_ELSEWHERE once the term is over: a step of one term sends nothing in a later one. */
+  /**
+   * Submits a transaction during the given term. Rejects with `SENDING_ELSEWHERE` once that term is over, so work
+   * started in one term never sends a transaction in a later one.
+   */
   readonly submit: (
     term: number | undefined,
     call: TransactionCall,
@@ -18,7 +24,7 @@ export type TxManagerCalls = Pick<GasMarket, "prices"> & {
   ) => Promise<TransactionOutcome>;
 };
 
-/** Offers a sender to a `RemoteTxManager` in another thread. */
+/** Exposes a transaction manager to a `RemoteTxManager` in another thread. */
 export function txManagerCalls(txManager: LeasedTxManager): TxManagerCalls {
   const signalOf = (term: number | undefined): AbortSignal | undefined => {
     const { sending } = txManager;
@@ -45,11 +51,14 @@ export function txManagerCalls(txManager: LeasedTxManager): TxManagerCalls {
 interface Term {
   readonly number: number;
   readonly signal: AbortSignal;
-  /** Signals that end with the term and with a caller's, by the caller's. */
+  /** Maps a caller's signal to a combined signal that aborts when either that signal aborts or the term ends. */
   readonly joined: WeakMap<AbortSignal, AbortSignal>;
 }
 
-/** The main thread's sender, for layer 2's thread. The main thread renews the lease, however busy this one is. */
+/**
+ * The L2 thread's proxy for the main thread's transaction manager. The main thread renews the account's lease, so
+ * renewal does not depend on how busy the L2 thread is.
+ */
 export class RemoteTxManager implements TxManager, GasMarket {
   private term: Term | undefined;
 
@@ -71,7 +80,7 @@ export class RemoteTxManager implements TxManager, GasMarket {
     const number = this.term?.number ?? (await this.link.ask("term"));
     if (number === undefined) return undefined;
     const term = (this.term ??= this.watch(number));
-    // Made once for a caller that polls: Node keeps a joined signal as long as its sources.
+    // Reuse the combined signal when a caller polls, because Node keeps each one alive as long as its sources.
     const both = term.joined.get(signal) ?? AbortSignal.any([signal, term.signal]);
     setMaxListeners(0, both);
     term.joined.set(signal, both);

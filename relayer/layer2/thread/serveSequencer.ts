@@ -5,13 +5,16 @@ import { assembleSequencer, type RunningSequencer, type SequencerRunDeps } from 
 import type { ForwardedResponse, ForwardedRequest } from "./forwardRequests";
 import type { ThreadPorts } from "./threadPorts";
 
-/** A sequencer that answers the requests and socket messages which the main thread forwards. */
+/** A sequencer that handles the HTTP requests and WebSocket messages forwarded by the main thread. */
 export interface ServedSequencer extends Pick<RunningSequencer, "sequencer" | "work"> {
   readonly sockets: SocketHandler;
   respond(request: ForwardedRequest): Promise<ForwardedResponse>;
 }
 
-/** Assembles a sequencer with its routes, which listen on no port. Waits for the chain until `signal` aborts. */
+/**
+ * Assembles a sequencer and its HTTP routes without listening on a port. If the chain is unavailable, waits for it
+ * until `signal` aborts.
+ */
 export async function serveSequencer(
   deps: SequencerRunDeps,
   { log, sendToSockets }: Pick<ThreadPorts, "log" | "sendToSockets">,
@@ -24,7 +27,7 @@ export async function serveSequencer(
   return { sequencer, work, sockets: sockets(sendToSockets), respond: (request) => handleRequest(api, request) };
 }
 
-/** Answers a forwarded request by the routes of `api`. */
+/** Handles a forwarded request by injecting it into `api`. */
 export async function handleRequest(
   api: FastifyInstance,
   { method, url, ip, contentType, body }: ForwardedRequest,

@@ -13,7 +13,7 @@ import type { SequencerEvent } from "../sequencer/sequencerEvents";
 import type { ForwardedResponse, ForwardedRequest } from "./forwardRequests";
 import type { TxManagerCalls } from "./remoteTxManager";
 
-/** Functions of the chain's reader that the main thread answers: it knows which blocks are final. */
+/** The chain reader functions that are executed in the main thread, because it tracks which blocks are finalized. */
 export const READS = [
   "finalized",
   "block",
@@ -27,17 +27,17 @@ export const READS = [
   "codeAt",
 ] as const;
 
-/** Settings of layer 2's thread. They contain no key. */
+/** Settings passed to the L2 thread. They contain no private keys. */
 export interface Layer2Settings extends Pick<RelayerConfig, "roles" | "api" | "peers"> {
   readonly rollup: RollupConfig;
   readonly chain: ChainConfig;
-  /** Address of the attestation key; undefined if the process signs nothing. */
+  /** Address of the signing key, or undefined if this process signs nothing. */
   readonly signer: string | undefined;
   /** Address of the sending account; undefined if sending is off. */
   readonly sender: string | undefined;
 }
 
-/** Functions that the main thread offers to layer 2's. */
+/** Functions that the main thread exposes to the L2 thread. */
 export type MainCalls = Pick<ChainReader & StateReader, (typeof READS)[number]> &
   Layer2Store["rollup"] &
   Layer2Store["transactions"] &
@@ -51,22 +51,25 @@ export type MainCalls = Pick<ChainReader & StateReader, (typeof READS)[number]> 
     readonly logError: (error: PackedError, message: string) => void;
   };
 
-/** Functions that layer 2's thread offers to the main one. */
+/** Functions that the L2 thread exposes to the main thread. */
 export type ThreadCalls = {
   /** Opens the state and assembles the roles. */
   readonly open: (signal: AbortSignal) => Promise<void>;
-  /** Works until `signal` aborts; rejects on an error that needs the operator. */
+  /** Runs the roles until `signal` aborts. Rejects on an error that requires operator action. */
   readonly run: (signal: AbortSignal) => Promise<void>;
   /** Ends the roles, and saves and closes their state. */
   readonly close: (signal: AbortSignal) => Promise<void>;
   /** Ends the thread. */
   readonly exit: () => void;
-  /** Rejects with the reason if the sequencer takes no transactions. */
+  /** Rejects with the reason if the sequencer is not accepting transactions. */
   readonly check: (signal: AbortSignal) => Promise<void>;
   readonly progress: (signal: AbortSignal) => RollupProgress | undefined;
-  /** Replaces the peers that the registry names. */
+  /** Replaces the list of peer URLs obtained from the validator registry. */
   readonly announce: (peerUrls: readonly string[]) => void;
-  /** This and the next two are for a sequencer only. */
+  /**
+   * Handles a forwarded HTTP request. `request`, `socketMessage` and `socketClosed` are available only if the thread
+   * runs a sequencer.
+   */
   readonly request: (request: ForwardedRequest) => Promise<ForwardedResponse>;
   readonly socketMessage: SocketHandler["received"];
   readonly socketClosed: SocketHandler["closed"];

@@ -16,7 +16,7 @@ import { READS, type Layer2Settings, type MainCalls } from "./threadCalls";
 
 type Link = Pick<ThreadLink<MainCalls>, "ask" | "tell">;
 
-/** Everything outside of layer 2's thread, as its roles see it. */
+/** The interfaces through which the L2 roles reach everything outside their thread. */
 export interface ThreadPorts {
   readonly reader: RollupDeps["reader"];
   readonly store: Layer2Store;
@@ -29,7 +29,10 @@ export interface ThreadPorts {
   readonly sendToSockets: SendText;
 }
 
-/** Makes ports that call the main thread. Only transactions and blobs, which may be large, are read in this one. */
+/**
+ * Creates ports that forward their calls to the main thread. Only transaction data and blobs, which can be large, are
+ * fetched directly in the L2 thread.
+ */
 export function threadPorts(link: Link, { chain, signer, sender }: Layer2Settings): ThreadPorts {
   const { chainId, endpoints, requestTimeoutMs: timeoutMs } = chain;
   const pool = new EndpointPool({ chainId, endpoints, timeoutMs, observe: (got) => link.tell("endpointEvent", got) });
@@ -52,13 +55,13 @@ export function threadPorts(link: Link, { chain, signer, sender }: Layer2Setting
   };
 }
 
-/** Some functions of the main thread. */
+/** Creates proxies for the named functions of the main thread. */
 function remote<Name extends keyof MainCalls>(link: Link, names: readonly Name[]): Pick<MainCalls, Name> {
   const functions = names.map((name) => [name, (...given: Parameters<MainCalls[Name]>) => link.ask(name, ...given)]);
   return Object.fromEntries(functions) as Pick<MainCalls, Name>;
 }
 
-/** Separates an event from its error, which a message would not copy whole. */
+/** Separates an event from its error, because errors are not copied completely in messages between threads. */
 function apart<Event extends object>(event: Event): [Event, PackedError?] {
   if (!("error" in event) || typeof event.error === "string") return [event];
   return [{ ...event, error: undefined }, packError(event.error)];

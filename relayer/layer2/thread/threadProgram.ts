@@ -7,7 +7,7 @@ import type { ServedSequencer } from "./serveSequencer";
 import type { Layer2Settings, MainCalls, ThreadCalls } from "./threadCalls";
 import { threadPorts } from "./threadPorts";
 
-// The program of layer 2's thread; `Layer2Thread` starts it.
+// Entry point of the L2 worker thread, which `Layer2Thread` starts.
 
 const settings = workerData as Layer2Settings;
 const peers = new PeerList({ ...settings, chains: [settings.chain] });

@@ -10,12 +10,15 @@ import { ensureLane, laneId } from "./laneRepository";
 import type { Schema } from "../schema";
 import { claim, claimHeader, contradictions, isSignedBy, lanesBetween, laneTarget } from "./signingGuard";
 
-/** A verified header with its known signatures, by checksummed signer. */
+/** A verified lane header and its known signatures, keyed by checksummed signer address. */
 export interface AttestedHeader extends StoredHeader {
   readonly signatures: ReadonlyMap<string, string>;
 }
 
-/** Signatures: this operator's own, which never conflict, and those collected from peers. */
+/**
+ * Stores signatures of lane headers and signer set rotations. These include this operator's own signatures, which are
+ * guaranteed never to conflict, and signatures collected from peers.
+ */
 export class AttestationRepository {
   constructor(
     private readonly db: Kysely<Schema>,
@@ -23,9 +26,10 @@ export class AttestationRepository {
   ) {}
 
   /**
-   * Signs a header, or returns the stored signature. Records the signed positions (`protocol/crosschain/equivocation.ts`) in the
-   * same transaction, before the signature is visible. Rejects with SIGNING_CONFLICT if this key has signed another
-   * content for one of them.
+   * Signs a lane header, or returns the stored signature if it was already signed. The signed positions (see
+   * `protocol/crosschain/equivocation.ts`) are recorded in the same database transaction, before the signature becomes
+   * visible.
+   * @throws `SIGNING_CONFLICT` if this key has already signed different content for one of those positions.
    */
   async sign(lane: LaneEnds, header: Header, signer: AttestationSigner): Promise<Attestation> {
     const target = laneTarget(lane);
@@ -59,8 +63,10 @@ export class AttestationRepository {
   }
 
   /**
-   * Restores an own signature that this store lost and a peer kept, so that nothing else is signed for its positions.
-   * The header does not count as verified. Returns false if it was known; rejects like {@link sign}.
+   * Restores one of this operator's own signatures that was lost from the store but kept by a peer, so that no
+   * conflicting content is signed for its positions. The lane header is not marked as verified.
+   * @returns False if the signature was already stored.
+   * @throws `SIGNING_CONFLICT`, like {@link sign}.
    */
   async adopt(lane: LaneEnds, attestation: Attestation): Promise<boolean> {
     const { header, signature } = attestation;
@@ -84,15 +90,18 @@ export class AttestationRepository {
   }
 
   /**
-   * Headers that `signer` attested and that contradict `header`: same block, sequence or acknowledgement, different
-   * content.
+   * Returns lane headers signed by `signer` that contradict `header`. Two headers contradict each other if they have
+   * different content for the same block, message sequence number or acknowledgment sequence number.
    */
   async contradicting(lane: LaneEnds, signer: string, header: Header): Promise<readonly StoredHeader[]> {
     const rows = await contradictions(this.db, lane, signer.toLowerCase(), header);
     return rows.map((row) => readHeader(lane, row));
   }
 
-  /** Signs a rotation, like {@link sign}: one content per target and epoch. */
+  /**
+   * Signs a signer set rotation with the same protection as {@link sign}. Only one rotation can be signed per target
+   * gateway and epoch.
+   */
   async signRotation(target: Target, rotation: Rotation, signer: AttestationSigner): Promise<RotationAttestation> {
     const attestation = await atomically(this.db, async (tx) => {
       const digest = rotationDigest(rotation, target);
@@ -116,8 +125,9 @@ export class AttestationRepository {
   }
 
   /**
-   * Stores signatures of others, which the caller has verified. A signer may have at most `limit` headers that this
-   * operator has not reproduced; otherwise one member could fill the disk. Returns the number of stored signatures.
+   * Stores other validators' signatures, which the caller must have verified. Each signer may add at most `limit` lane
+   * headers that this operator has not reproduced, because one validator could otherwise fill the disk.
+   * @returns The number of signatures stored.
    */
   async collect(lane: LaneEnds, attestations: readonly Attestation[], limit: number): Promise<number> {
     if (attestations.length === 0) return 0;
@@ -160,8 +170,11 @@ export class AttestationRepository {
   }
 
   /**
-   * Attestations after block `after`, oldest first: of one signer, or this operator's own by default. Those of a signer
-   * include signatures for other gateways of the source chain, which it must not contradict after losing its store.
+   * Returns the attestations for blocks after `after`, oldest first. If `signer` is undefined, returns this operator's
+   * own attestations.
+   *
+   * The results for a given signer also include its signatures for other gateways on the same source chain, because a
+   * signer that has lost its store must not contradict those either.
    */
   async bySigner(
     lane: LaneEnds,
@@ -214,7 +227,7 @@ export class AttestationRepository {
     return new Map(rows.map((row) => [getAddress(row.signer), row.signature]));
   }
 
-  /** Verified headers after block `after` with their signatures, newest first. */
+  /** Returns the verified lane headers for blocks after `after`, with their signatures, newest first. */
   async attested(lane: LaneEnds, after: bigint, limit: number): Promise<readonly AttestedHeader[]> {
     const id = laneId(lane);
     const headers = await verifiedHeaders(this.db, lane)
@@ -244,7 +257,10 @@ export class AttestationRepository {
     }));
   }
 
-  /** Rotations of the gateway `target` to epochs after `afterEpoch`, lowest first; with `own` only this operator's. */
+  /**
+   * Returns the signed rotations of the gateway `target` to epochs after `afterEpoch`, lowest epoch first. If
+   * `options.own` is set, only this operator's signatures are returned.
+   */
   async rotations(
     target: Target,
     afterEpoch: bigint,
@@ -307,7 +323,7 @@ async function insertRotations(
   }
 }
 
-/** Row of an own signature. */
+/** Builds the `attestations` row for one of this operator's own signatures. */
 function ownRow(lane: string, digest: string, signer: string, sourceBlock: bigint, signature: string) {
   return { lane, digest, signer, source_block: sourceBlock, signature, own: 1n };
 }

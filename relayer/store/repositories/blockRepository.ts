@@ -5,26 +5,26 @@ import { atomically } from "../atomically";
 import { ensureLane, laneId } from "./laneRepository";
 import type { Schema } from "../schema";
 
-/** A message accepted by the source's outbox. */
+/** A message accepted by the source gateway's outbox. */
 export interface StoredMessage {
   readonly seq: bigint;
   /** Packed message. */
   readonly packed: string;
   readonly leaf: string;
-  /** Accumulator of the outbox after the message. */
+  /** The outbox's hash chain head after this message. */
   readonly acc: string;
   readonly block: bigint;
   readonly transactionHash: string;
 }
 
 /**
- * A result record of the source's inbox. It concerns messages of the opposite direction and is relayed with this lane's
- * headers.
+ * An acknowledgment recorded by the source gateway's inbox. It covers messages sent in the opposite direction and is
+ * relayed with this lane's headers.
  */
 export interface StoredResult extends ResultRecord {
-  /** Position in the inbox's records, from 1. */
+  /** The acknowledgment's position in the inbox, starting at 1. */
   readonly index: bigint;
-  /** Accumulator of the inbox's results after the record. */
+  /** The head of the inbox's hash chain of acknowledgments after this one. */
   readonly acc: string;
   readonly block: bigint;
   readonly transactionHash: string;
@@ -35,15 +35,18 @@ export interface StoredHeader {
   readonly digest: string;
 }
 
-/** Result of one step of the watcher: everything after the previous cursor, up to and including `cursor`. */
+/**
+ * The data that one step of the lane watcher found in the blocks after the previous cursor, up to and including block
+ * `cursor`.
+ */
 export interface BlockRecord {
   readonly cursor: bigint;
-  /** Epoch and cadence of the lane at the end of that block; absent if unchanged. */
+  /** The lane's epoch and header interval at the end of block `cursor`. Each is absent if unchanged. */
   readonly epoch?: bigint;
   readonly headerInterval?: bigint;
   readonly messages: readonly StoredMessage[];
   readonly results: readonly StoredResult[];
-  /** Absent if the lane did not change. */
+  /** The new lane header, or undefined if the lane did not change. */
   readonly header: Header | undefined;
 }
 
@@ -113,14 +116,17 @@ function readResult(row: Selectable<Schema["results"]>): StoredResult {
   };
 }
 
-/** Verified messages, results and headers of lanes. */
+/** Stores the verified messages, acknowledgments and headers of each lane. */
 export class BlockRepository {
   constructor(private readonly db: Kysely<Schema>) {}
 
   /**
-   * Stores a record and advances the cursor in one transaction. Returns false, without any change, if another process
-   * has recorded this block or a later one. Also deletes unproven logs up to the cursor, whichever process stored them:
-   * the next stored page must follow them. The schema allows one verified header per block.
+   * Stores the result of a watcher step and advances the lane's cursor in one database transaction. The schema allows
+   * one verified lane header per block.
+   *
+   * This also deletes unproven logs up to the cursor, regardless of which process stored them, because the next stored
+   * page of logs must follow on from them.
+   * @returns False, without changing anything, if another process has already recorded this block or a later one.
    */
   async record(lane: LaneEnds, record: BlockRecord): Promise<boolean> {
     return atomically(this.db, async (tx) => {
@@ -182,7 +188,7 @@ export class BlockRepository {
     });
   }
 
-  /** Messages `from … to` in order, as far as stored. */
+  /** Returns the stored messages with sequence numbers `from` to `to` (inclusive), in order. */
   async messages(lane: LaneEnds, from: bigint, to: bigint): Promise<readonly StoredMessage[]> {
     const rows = await this.db
       .selectFrom("messages")
@@ -195,7 +201,7 @@ export class BlockRepository {
     return rows.map(readMessage);
   }
 
-  /** Leaves of messages `from … to` in order. */
+  /** Returns the leaf hashes of the messages `from` to `to` (inclusive), in order. */
   async leaves(lane: LaneEnds, from: bigint, to: bigint): Promise<readonly string[]> {
     const rows = await this.db
       .selectFrom("messages")
@@ -219,7 +225,7 @@ export class BlockRepository {
     return row && readMessage(row);
   }
 
-  /** Result records for messages after `ackSeq` up to `toSeq`, in order. */
+  /** Returns the acknowledgments for the messages after `ackSeq` up to and including `toSeq`, in order. */
   async results(lane: LaneEnds, ackSeq: bigint, toSeq: bigint): Promise<readonly StoredResult[]> {
     const rows = await this.db
       .selectFrom("results")
@@ -243,7 +249,7 @@ export class BlockRepository {
     return row && readResult(row);
   }
 
-  /** Result record for message `seq` of the opposite direction. */
+  /** Returns the acknowledgment that covers message `seq` of the opposite direction. */
   async resultOf(lane: LaneEnds, seq: bigint): Promise<StoredResult | undefined> {
     const row = await this.db
       .selectFrom("results")
@@ -265,7 +271,10 @@ export class BlockRepository {
     return rows.map((row) => readHeader(lane, row));
   }
 
-  /** Block of the last verified header that a target in this state has fully processed; undefined if none. */
+  /**
+   * Returns the block of the last verified lane header that a target gateway with the given `inSeq` and `ackSeq` has
+   * fully processed, or undefined if there is none.
+   */
   async lastPassed(lane: LaneEnds, inSeq: bigint, ackSeq: bigint): Promise<bigint | undefined> {
     const row = await verifiedHeaders(this.db, lane)
       // Sums, so that SQLite goes back from the newest header, and does not sort all that were passed.

@@ -1,7 +1,7 @@
 import type { Kysely, Selectable } from "kysely";
 import type { Schema } from "../schema";
 
-/** The `StateChannels` contract of the channels. */
+/** Identifies a `StateChannels` contract by its chain and address. */
 export interface ChannelsContract {
   readonly chainId: bigint;
   readonly channels: string;
@@ -12,15 +12,17 @@ export interface WatchedChannel {
   readonly channelId: string;
   readonly version: bigint;
   readonly challengeSeconds: bigint;
-  /** Encoded call of `respond` with this state. */
+  /** Calldata for calling `respond` with this state. */
   readonly response: string;
-  /** Unix milliseconds at which it was first seen closed, or its challenge expired. */
+  /** When the channel was first seen closed or with an expired challenge, in Unix milliseconds. */
   readonly endedAt: number | undefined;
-  /** Answers sent for the channel so far. */
+  /** Number of challenge responses sent for the channel so far. */
   readonly responses: number;
 }
 
-/** Stores versions as padded text, which sorts numerically: integer columns do not hold 64 unsigned bits. */
+/**
+ * Formats a version as zero-padded text, which sorts numerically. Integer columns cannot hold unsigned 64-bit values.
+ */
 const versionText = (version: bigint): string => version.toString().padStart(20, "0");
 
 function readChannel(row: Selectable<Schema["watched_channels"]>): WatchedChannel {
@@ -39,8 +41,8 @@ export class ChannelRepository {
   constructor(private readonly db: Kysely<Schema>) {}
 
   /**
-   * Stores a state and makes the channel due for a poll. Returns false, without any change, if this version or a newer
-   * one is stored.
+   * Stores a channel state and makes the channel due for a poll. Returns false, without changing anything, if this
+   * version or a newer one is already stored.
    */
   async keep(
     contract: ChannelsContract,
@@ -89,7 +91,7 @@ export class ChannelRepository {
     return Number(row.count);
   }
 
-  /** Channels due for a poll at `now`, longest due first. */
+  /** Returns the channels that are due for a poll at `now`, most overdue first. */
   async due(contract: ChannelsContract, now: number, limit: number): Promise<readonly WatchedChannel[]> {
     const rows = await this.rows(contract)
       .where("check_at", "<=", BigInt(now))
@@ -100,7 +102,7 @@ export class ChannelRepository {
     return rows.map(readChannel);
   }
 
-  /** Makes a channel due for a poll, or all of them. */
+  /** Makes a channel due for a poll. If `channelId` is omitted, applies to all channels of the contract. */
   async makeDue(contract: ChannelsContract, channelId?: string): Promise<void> {
     await this.db
       .updateTable("watched_channels")
@@ -127,7 +129,7 @@ export class ChannelRepository {
       .execute();
   }
 
-  /** Counts an answer, successful or not. */
+  /** Increments a channel's count of challenge responses, whether or not the response succeeded. */
   async countResponse(contract: ChannelsContract, channelId: string): Promise<void> {
     await this.db
       .updateTable("watched_channels")

@@ -6,18 +6,21 @@ import type { Schema } from "../schema";
 
 export type DeliveryStatus = "planned" | "delivered" | "failed";
 
-/** A delivery planned for a state of the target lane. */
+/** A delivery that was planned for a particular state of the lane on the target chain. */
 export interface DeliveryPlan {
-  /** Unique per lane; also the transaction's key. */
+  /** Identifies the delivery within its lane. It is also used as the key of the delivery transaction. */
   readonly key: string;
   readonly sourceBlock: bigint;
-  /** State of the target's inbox and outbox at that time. */
+  /**
+   * Sequence numbers of the target gateway's inbox (`inSeq`) and outbox acknowledgments (`ackSeq`) when the delivery
+   * was planned.
+   */
   readonly inSeq: bigint;
   readonly ackSeq: bigint;
-  /** Messages that it delivers; none if `last < first`. */
+  /** The range of messages delivered, from `first` to `last`. The range is empty if `last < first`. */
   readonly first: bigint;
   readonly last: bigint;
-  /** Number of result records that it delivers. */
+  /** Number of acknowledgments delivered. */
   readonly results: bigint;
   /** Unix milliseconds. */
   readonly plannedAt: number;
@@ -88,7 +91,7 @@ export class DeliveryRepository {
     });
   }
 
-  /** Records the outcome of a planned delivery; settled ones stay unchanged. */
+  /** Records the outcome of a planned delivery. A delivery that already has an outcome is left unchanged. */
   async settle(
     lane: LaneEnds,
     key: string,

@@ -2,11 +2,14 @@ import type { Kysely } from "kysely";
 import type { EpochMemory, FollowedEpoch } from "../../../runtime/chain/finality/votedBlocks";
 import type { Schema } from "../schema";
 
-/** Last followed validator set of each chain, by the header that announced it. */
+/**
+ * Stores the latest validator set that the relayer has followed on each chain, identified by the block header that
+ * announced it.
+ */
 export class FollowedEpochRepository {
   constructor(private readonly db: Kysely<Schema>) {}
 
-  /** Epoch memory of one chain. */
+  /** Returns an `EpochMemory` that loads and saves the followed epoch of one chain. */
   memoryOf(chainId: bigint): EpochMemory {
     return { load: () => this.last(chainId), save: (epoch) => this.keep(chainId, epoch) };
   }
@@ -20,7 +23,7 @@ export class FollowedEpochRepository {
     return row && { trustedBlock: row.trusted_block, number: row.number, hash: row.hash };
   }
 
-  /** Stores a later epoch, or one reached from another trusted block. */
+  /** Stores an epoch if it is later than the stored one or was reached from a different trusted block. */
   async keep(chainId: bigint, { trustedBlock, number, hash }: FollowedEpoch): Promise<void> {
     const epoch = { trusted_block: trustedBlock, number, hash };
     await this.db

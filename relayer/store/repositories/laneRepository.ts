@@ -3,10 +3,13 @@ import type { Kysely, Transaction } from "kysely";
 import { messageSeed, type LaneEnds } from "../../../protocol/crosschain/hashChain";
 import type { Schema } from "../schema";
 
-/** Cached ids: every query needs one. */
+/** Cache of lane IDs, because every query needs one. */
 const ids = new WeakMap<LaneEnds, string>();
 
-/** Id of a lane in all tables: the first 8 bytes of its message seed, equal in every store. */
+/**
+ * Returns the ID that identifies a lane in all tables. It is the first 8 bytes of the lane's message seed, so it is the
+ * same in every store.
+ */
 export function laneId(lane: LaneEnds): string {
   const known = ids.get(lane);
   if (known !== undefined) return known;
@@ -35,7 +38,7 @@ export async function ensureLane(tx: Transaction<Schema>, lane: LaneEnds): Promi
   return id;
 }
 
-/** Lanes with their reading positions. */
+/** Stores how far each lane's source chain has been processed. */
 export class LaneRepository {
   constructor(private readonly db: Kysely<Schema>) {}
 
@@ -44,7 +47,10 @@ export class LaneRepository {
     return (await this.position(lane))?.block;
   }
 
-  /** Position from which the watcher continues: last processed block, with the lane's epoch and cadence at its end. */
+  /**
+   * Returns the position from which the lane watcher resumes: the last processed block, and the lane's epoch and header
+   * interval at the end of that block.
+   */
   async position(
     lane: LaneEnds,
   ): Promise<{ readonly block: bigint; readonly epoch: bigint; readonly headerInterval: bigint } | undefined> {

@@ -15,7 +15,7 @@ export interface StoredProof {
   readonly salt: string;
 }
 
-/** Rows per INSERT, valid on every engine. */
+/** Maximum rows per INSERT, within the parameter limits of every supported database. */
 const ROWS = 256;
 
 const columns = ({ chainId, rollup }: RollupTarget) => ({ chain_id: chainId, rollup: rollup.toLowerCase() });
@@ -24,14 +24,20 @@ const columns = ({ chainId, rollup }: RollupTarget) => ({ chain_id: chainId, rol
 const isOf = ({ chainId, rollup }: RollupTarget) =>
   sql<boolean>`chain_id = ${chainId} and rollup = ${rollup.toLowerCase()}`;
 
-/** Data of rollup nodes: queue entries, code of games, certificates and salts of fraud proofs. */
+/**
+ * Stores the data of a rollup node: L1 queue entries, the bytecode of game rules, batch certificates and the salts of
+ * fraud proofs.
+ */
 export class Layer2Repository {
   constructor(
     private readonly db: Kysely<Schema>,
     private readonly committed: () => void,
   ) {}
 
-  /** Stores queue entries by number. `block`: all entries queued up to its end are stored now. */
+  /**
+   * Stores L1 queue entries by number.
+   * @param block If defined, records that all entries queued up to the end of this block are now stored.
+   */
   async keepEntries(
     rollup: RollupTarget,
     entries: ReadonlyMap<bigint, Uint8Array>,
@@ -55,7 +61,7 @@ export class Layer2Repository {
     });
   }
 
-  /** Deletes an entry that does not match layer 1's. */
+  /** Deletes a stored queue entry that does not match the entry on L1. */
   async dropEntry(rollup: RollupTarget, number: bigint): Promise<void> {
     await this.db.deleteFrom("rollup_queue_entries").where(isOf(rollup)).where("number", "=", number).execute();
   }
@@ -100,8 +106,10 @@ export class Layer2Repository {
   }
 
   /**
-   * Signs a certificate, or returns the stored signature. Records the signed batch in the same transaction, before the
-   * signature is visible: one batch per number, in any epoch. Rejects with SIGNING_CONFLICT if another one was signed.
+   * Signs a batch certificate, or returns the stored signature if it was already signed. The signed batch is recorded
+   * in the same database transaction, before the signature becomes visible. A key may sign only one batch per batch
+   * number, across all epochs.
+   * @throws `SIGNING_CONFLICT` if this key has signed a different batch with the same number.
    */
   async sign(rollup: RollupTarget, certificate: Certificate, signer: CertificateSigner): Promise<SignedCertificate> {
     const signed = await atomically(this.db, async (tx) => {
@@ -120,7 +128,7 @@ export class Layer2Repository {
     return signed;
   }
 
-  /** Stores certificates of others, which the caller has verified. */
+  /** Stores other validators' certificates, which the caller must have verified. */
   async collect(rollup: RollupTarget, found: readonly SignedCertificate[]): Promise<void> {
     if (found.length > 0) await atomically(this.db, (tx) => insert(tx, rollup, found, false));
   }
@@ -136,7 +144,10 @@ export class Layer2Repository {
     return row?.number ?? undefined;
   }
 
-  /** Certificates of batches after number `after`, lowest first; with `own` only this operator's. */
+  /**
+   * Returns the certificates of batches after number `after`, lowest first. If `options.own` is set, only this
+   * operator's certificates are returned.
+   */
   async certificates(
     rollup: RollupTarget,
     after: bigint,

@@ -6,7 +6,7 @@ import type { Schema, StoreEngine } from "../schema";
 import { TransactionRepository } from "./transactionRepository";
 import { lockAccount, senderOf } from "../accountLock";
 
-/** Unix milliseconds of the clock that all processes share. */
+/** SQL expressions for the database's current time in Unix milliseconds. All processes share this clock. */
 const CLOCK: Readonly<Record<StoreEngine["kind"], RawBuilder<bigint>>> = {
   postgres: sql<bigint>`(extract(epoch from clock_timestamp()) * 1000)::bigint`,
   sqlite: sql<bigint>`cast((julianday('now') - 2440587.5) * 86400000 as integer)`,
@@ -20,7 +20,7 @@ const of = (db: Kysely<Schema>, { chainId, sender, holder, term }: SenderLease) 
     .where("holder", "=", holder)
     .where("term", "=", term);
 
-/** Leases of sender accounts. */
+/** Manages leases on sending accounts, so that only one process at a time sends transactions from each account. */
 export class LeaseRepository implements SenderLeases {
   constructor(
     private readonly db: Kysely<Schema>,
@@ -36,8 +36,8 @@ export class LeaseRepository implements SenderLeases {
       const row = await lockAccount(tx, account);
       const now = await this.now(tx);
       const left = (row.expires_at ?? 0n) - now;
-      // A longer rest than any lease means that the database's clock was set back. A former holder is rejected by its
-      // term.
+      // More time left than a full lease means that the database clock was set back, so the lease is treated as
+      // expired. The former holder is then rejected because its term is outdated.
       const isOver = left <= 0n || left > BigInt(milliseconds);
       const isFree = row.holder === null || row.holder === holder || isOver;
       if (!isFree && !overrule) return { heldBy: row.roles ?? "" };

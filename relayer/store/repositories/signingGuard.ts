@@ -11,7 +11,10 @@ import type { Schema } from "../schema";
 
 export const laneTarget = (lane: LaneEnds): Target => ({ chainId: lane.targetChainId, gateway: lane.targetGateway });
 
-/** Records the content that `signer` signs for a position; throws SIGNING_CONFLICT if it has signed another one. */
+/**
+ * Records the content that `signer` signs for a position.
+ * @throws `SIGNING_CONFLICT` if the signer has already signed different content for that position.
+ */
 export async function claim(
   tx: Transaction<Schema>,
   signer: string,
@@ -51,8 +54,9 @@ const ANOTHER_GATEWAY =
   "of the lane.";
 
 /**
- * Records the positions of a signed header; the error names the conflicting gateway if it was signed for another
- * gateway of the source chain.
+ * Records the positions that signing a lane header commits to.
+ * @throws `SIGNING_CONFLICT` if different content was already signed. If it was signed for another gateway on the
+ * source chain, the error includes that gateway's address.
  */
 export async function claimHeader(
   tx: Transaction<Schema>,
@@ -77,7 +81,7 @@ export const isSignedBy = (signer: string) => sql<boolean>`exists (
   select 1 from attestations where lane = headers.lane and digest = headers.digest and signer = ${signer}
 )`;
 
-/** Up to two headers that `signer` attested for the same position as `header`, with another content. */
+/** Returns up to two lane headers that `signer` signed for the same position as `header` but with different content. */
 export async function contradictions(db: Kysely<Schema>, lane: LaneEnds, signer: string, header: Header) {
   const headers = db
     .selectFrom("headers")
@@ -85,7 +89,8 @@ export async function contradictions(db: Kysely<Schema>, lane: LaneEnds, signer:
     .where("lane", "in", await lanesBetween(db, lane));
   const ofSeq = headers.where("to_seq", "=", header.toSeq);
   const ofAck = headers.where("ack_seq", "=", header.ackSeq);
-  // Each part is a range of an index. With `or` and `!=`, each signature would read all headers of its lane.
+  // Each part of the union is an index range scan. With `or` and `!=`, every check would scan all of the lane's
+  // headers.
   const others = headers
     .where("source_block", "=", header.sourceBlock)
     .union([ofSeq.where("acc", "<", header.acc), ofSeq.where("acc", ">", header.acc)])
@@ -102,8 +107,8 @@ export async function contradictions(db: Kysely<Schema>, lane: LaneEnds, signer:
 }
 
 /**
- * Ids of all lanes with the same signing scope as `lane`, whatever the source's gateway. More than one only if the
- * configuration named another gateway before.
+ * Returns the IDs of all lanes with the same signing scope as `lane`, regardless of their source gateway. There is more
+ * than one only if a different source gateway was configured earlier.
  */
 export async function lanesBetween(db: Kysely<Schema>, lane: LaneEnds): Promise<readonly string[]> {
   const rows = await db

@@ -21,7 +21,10 @@ const OPEN: readonly TransactionStatus[] = ["reserved", "pending"];
 const NOT_MINED = { mined_hash: null, mined_succeeded: null, mined_block: null, mined_gas_used: null };
 const isOpen = (status: string): boolean => OPEN.some((open) => open === status);
 
-/** Lowest nonce from `floor` on that no open or mined row has, ignoring the row with the key `besides`. */
+/**
+ * Returns the lowest nonce at or above `floor` that no open or mined transaction uses, ignoring the transaction with
+ * the key `besides`.
+ */
 async function freeNonce(
   tx: Transaction<Schema>,
   account: TransactionAccount,
@@ -181,7 +184,10 @@ async function insert(tx: Transaction<Schema>, request: TransactionRequest, nonc
   return existing(tx, request);
 }
 
-/** SQL storage of transactions. With a lease, writes are rejected once another process holds it. */
+/**
+ * Stores outgoing transactions in the SQL database. If constructed with a lease, it rejects writes once another process
+ * has taken over that lease.
+ */
 export class TransactionRepository implements TransactionStore {
   constructor(
     private readonly db: Kysely<Schema>,
@@ -309,7 +315,7 @@ export class TransactionRepository implements TransactionStore {
 
   async open(account: TransactionAccount): Promise<readonly TransactionRow[]> {
     const rows = await selectAccount(this.db, account).where("status", "in", OPEN).execute();
-    // Sorted here: for `order by`, SQLite would go through all nonces of the account.
+    // Sort in memory, because `order by` would make SQLite scan all of the account's nonces.
     rows.sort((a, b) => Number(a.nonce - b.nonce));
     return Promise.all(rows.map((row) => completed(this.db, row)));
   }

@@ -14,8 +14,8 @@ export class UnprovenLogRepository {
   constructor(private readonly db: Kysely<Schema>) {}
 
   /**
-   * Stores the lane's logs of blocks `from … page.to`. Returns false, without any change, if they do not follow the
-   * stored ones because another process was faster.
+   * Stores a page of the lane's logs, covering blocks `from` to `to`. Returns false, without changing anything, if the
+   * page does not directly follow the stored logs because another process got there first.
    */
   async keep(lane: LaneEnds, from: bigint, { logs, to }: LogPage): Promise<boolean> {
     return atomically(this.db, async (tx) => {
@@ -43,7 +43,9 @@ export class UnprovenLogRepository {
     return (await newestOf(this.db, laneId(lane)))?.last_block;
   }
 
-  /** First page with blocks after `after`, without its earlier logs. */
+  /**
+   * Returns the first stored page that covers blocks after `after`, leaving out its logs from block `after` or earlier.
+   */
   async next(lane: LaneEnds, after: bigint): Promise<LogPage | undefined> {
     const row = await this.db
       .selectFrom("unproven_logs")
@@ -61,12 +63,12 @@ export class UnprovenLogRepository {
     return { logs: logs.filter(({ blockNumber }) => blockNumber > after), to: row.last_block };
   }
 
-  /** Deletes pages up to block `to`, whose contents are recorded. */
+  /** Deletes the pages up to block `to`. Call this once their contents have been recorded. */
   async settle(lane: LaneEnds, to: bigint): Promise<void> {
     await this.db.deleteFrom("unproven_logs").where("lane", "=", laneId(lane)).where("last_block", "<=", to).execute();
   }
 
-  /** Deletes the newest pages, which may be false. */
+  /** Deletes the given number of newest pages, whose logs may be incorrect. */
   async dropNewest(lane: LaneEnds, pages: number): Promise<void> {
     await atomically(this.db, async (tx) => {
       const id = laneId(lane);

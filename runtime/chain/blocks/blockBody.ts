@@ -32,7 +32,7 @@ export async function wholeBody(ask: Ask, number: bigint): Promise<BlockBody> {
   return parseBody(await ask("eth_getBlockByNumber", [toQuantity(number), true]));
 }
 
-/** Reads those transactions of a block that emitted such logs, in order. */
+/** Reads only those transactions of a block that emitted logs matching `emitted`, in order. */
 export async function emittingBody(ask: Ask, number: bigint, emitted: LogFilter): Promise<BlockBody> {
   const block = toQuantity(number);
   const [header, logs] = await Promise.all([

@@ -6,7 +6,10 @@ import type { EndpointPool } from "../endpoints/endpointPool";
 import type { Ask } from "../endpoints/rpc";
 import { blobsOf } from "./transactionBlobs";
 
-/** Reads transactions and blobs from single endpoints. Strangers choose their size, and callers verify them. */
+/**
+ * Reads transactions and blobs from one RPC endpoint at a time. Untrusted parties control the size of this data, and
+ * callers must verify it.
+ */
 export class BlockData implements BodyReader, BlobReader {
   constructor(
     private readonly chainId: bigint,
@@ -21,7 +24,7 @@ export class BlockData implements BodyReader, BlobReader {
   ): Promise<Value> {
     if (emitted !== undefined) {
       const read = (ask: Ask): Promise<BlockBody> => emittingBody(ask, number, emitted);
-      // Fails if no endpoint has these logs: then the whole block is read.
+      // This fails if no endpoint has these logs. In that case, fall back to reading the whole block.
       const found = await this.fromEndpoints(number, read, accept, signal).catch(() => undefined);
       if (found !== undefined) return found;
     }

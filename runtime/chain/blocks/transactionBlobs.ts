@@ -4,12 +4,14 @@ import type { ServedBlob } from "../../ports";
 import { bytes, fields, list } from "../endpoints/quantity";
 import { RpcError, type Ask } from "../endpoints/rpc";
 
-/** Length of a commitment and of a proof. */
+/** Length in bytes of a KZG commitment or proof. */
 const POINT_BYTES = 48;
 
 /**
- * Blobs of a transaction: by BSC's method (BEP-336), otherwise by Anvil's, which has no proofs. BSC has no beacon nodes.
- * Undefined if the endpoint has none of this transaction; throws if it serves no blobs.
+ * Fetches a transaction's blobs from an execution node, because BSC has no beacon nodes. Tries BSC's RPC method
+ * (BEP-336) first and then Anvil's, which returns no proofs.
+ * @returns The blobs, or undefined if the endpoint has none for this transaction.
+ * @throws If the endpoint does not serve blobs at all.
  */
 export async function blobsOf(ask: Ask, transaction: string): Promise<readonly ServedBlob[] | undefined> {
   try {
@@ -27,7 +29,7 @@ function sidecarOf(response: unknown): readonly ServedBlob[] {
   const blobs = parse(sidecar.blobs, "blob", BLOB_BYTES);
   const commitments = parse(sidecar.commitments ?? [], "commitment", POINT_BYTES);
   const proofs = parse(sidecar.proofs ?? [], "proof", POINT_BYTES);
-  // Proofs of cells (EIP-7594) are many for each blob, and prove something else.
+  // Ignore cell proofs (EIP-7594). There are many per blob, and they cannot be used as blob proofs.
   if (proofs.length !== blobs.length) return blobs.map((blob) => ({ blob }));
   return blobs.map((blob, i) => {
     const [commitment, proof] = [commitments[i], proofs[i]];

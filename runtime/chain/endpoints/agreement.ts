@@ -2,12 +2,12 @@ import { linkAbort } from "../../async/abort";
 import { RelayerError, type RelayerErrorCode, describeError } from "../../errors";
 import { NoResponseError, countOperators, type Endpoint, type EndpointPool, type Statement } from "./endpointPool";
 
-/** Requests that a quorum of endpoint operators must answer alike. */
+/** Sends requests for which a quorum of RPC providers must return the same response. */
 export class Agreement {
   constructor(
     readonly chainId: bigint,
     readonly pool: EndpointPool,
-    /** Number of operators. */
+    /** Number of distinct RPC providers that must agree. */
     readonly quorum: number,
   ) {}
 
@@ -17,8 +17,8 @@ export class Agreement {
   }
 
   /**
-   * Asks all candidates at once; resolves as soon as `done` returns a result. Rejects with every endpoint's answer if
-   * there is none in the end.
+   * Queries all candidate endpoints concurrently and resolves as soon as `done` returns a result. If no result is
+   * reached, rejects with an error that lists every endpoint's response.
    */
   async collect<Result>(
     subject: string,

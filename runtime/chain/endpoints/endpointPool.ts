@@ -3,14 +3,17 @@ import { linkAbort } from "../../async/abort";
 import { RpcClient } from "./rpc";
 import { quantity } from "./quantity";
 
-/** Events of single endpoints, for the operator; reads go on with the others. */
+/**
+ * Events about individual RPC endpoints, reported for the operator's information. Reads continue through the other
+ * endpoints.
+ */
 export type EndpointEvent =
   | { readonly kind: "endpoint_failed"; readonly endpoint: string; readonly reason: string }
   | {
       readonly kind: "endpoint_paused";
       readonly endpoint: string;
       readonly milliseconds: number;
-      /** Pauses since its last answer. */
+      /** Number of times the endpoint has been paused since its last successful response. */
       readonly pauses: number;
       readonly reason: string;
     }
@@ -19,23 +22,26 @@ export type EndpointEvent =
 
 export interface EndpointPoolOptions {
   readonly chainId: bigint;
-  /** Endpoints of the operator's choice; a plain URL counts as its own operator. */
+  /** The RPC endpoints to use, each with its provider (`operator`). A plain URL counts as a separate provider. */
   readonly endpoints: readonly (string | { readonly url: string; readonly operator: string })[];
   /** Timeout of one call. Default 5,000. */
   readonly timeoutMs?: number;
-  /** Delay before the next endpoint is asked too. Default 500. */
+  /** Delay in milliseconds before a request is also sent to the next endpoint. Defaults to 500. */
   readonly hedgeMs?: number;
-  /** First pause after two consecutive failures; doubles up to 16 times that. Default 1,000. */
+  /**
+   * How long an endpoint is paused after two consecutive failures, in milliseconds. The pause doubles with each further
+   * failure, up to 16 times this value. Defaults to 1,000.
+   */
   readonly penaltyMs?: number;
   readonly observe?: (event: EndpointEvent) => void;
 }
 
 const FAILURES_BEFORE_PAUSE = 2;
 const LONGEST_PAUSE = 16;
-/** Longest survey after its first answer, as a multiple of `hedgeMs`. */
+/** Maximum time that `survey` waits after the first response, as a multiple of `hedgeMs`. */
 const LONGEST_SURVEY = 4;
 
-/** One endpoint with its failure record. */
+/** One RPC endpoint and its recent failure history. */
 export class Endpoint {
   private failures = 0;
   private pausedUntil = 0;
@@ -44,7 +50,7 @@ export class Endpoint {
 
   constructor(
     readonly name: string,
-    /** Company or person that runs it. */
+    /** The RPC provider, meaning the company or person that runs the endpoint. */
     readonly operator: string,
     private readonly client: RpcClient,
     private readonly chainId: bigint,
@@ -74,7 +80,7 @@ export class Endpoint {
     }
   }
 
-  /** Records a wrong or missing answer. */
+  /** Records an incorrect or missing response, and pauses the endpoint after repeated failures. */
   failed(reason: string): void {
     this.chainChecked = false;
     this.failures += 1;
@@ -86,7 +92,9 @@ export class Endpoint {
     this.observe({ kind: "endpoint_paused", endpoint: this.name, milliseconds, pauses, reason });
   }
 
-  /** Asks this endpoint last for a while because the next one was faster; not a failure. */
+  /**
+   * Temporarily moves this endpoint behind the others because it was slow to respond. This does not count as a failure.
+   */
   demote(): void {
     this.slowUntil = performance.now() + this.penaltyMs;
   }
@@ -111,17 +119,17 @@ export class Endpoint {
   }
 }
 
-/** An endpoint's answer to a request that several were asked. */
+/** One endpoint's response to a request that was sent to several endpoints. */
 export interface Statement {
   readonly endpoint: string;
   readonly said: string;
 }
 
-/** Number of operators behind these endpoints; endpoints of one operator count as one. */
+/** Returns the number of distinct RPC providers behind the given endpoints. */
 export const countOperators = (endpoints: Iterable<Endpoint>): number =>
   new Set([...endpoints].map(({ operator }) => operator)).size;
 
-/** None of the endpoints that were asked has answered. */
+/** Thrown when none of the queried endpoints returned a usable response. */
 export class NoResponseError extends RelayerError {
   /** @param errors One for each endpoint, with its own error as the cause. */
   constructor(readonly errors: readonly Error[]) {
@@ -152,13 +160,18 @@ export class EndpointPool {
     });
   }
 
-  /** Endpoints to ask: those that are not paused, or all if too few operators remain. */
+  /**
+   * Returns the endpoints that are not paused, or all endpoints if those belong to fewer than `needed` RPC providers.
+   */
   candidates(needed: number): readonly Endpoint[] {
     const healthy = this.endpoints.filter((endpoint) => !endpoint.paused);
     return countOperators(healthy) >= needed ? healthy : this.endpoints;
   }
 
-  /** Asks only endpoint number `turn`; fails like {@link first}. */
+  /**
+   * Runs `operation` on only the endpoint at index `turn`, modulo the number of endpoints.
+   * @throws The signal's reason if it was aborted, or otherwise `NoResponseError`.
+   */
   async only<Result>(
     operation: (endpoint: Endpoint, signal: AbortSignal) => Promise<Result>,
     signal: AbortSignal,
@@ -175,9 +188,11 @@ export class EndpointPool {
   }
 
   /**
-   * First answer of any endpoint, starting with number `rotation`. The next one is asked when one fails or is slow;
-   * with `strict` only when one fails. A revert counts as an answer once a second operator's endpoint confirms it, if
-   * any other answers. Throws the aborted signal's reason, otherwise `NoResponseError`.
+   * Returns the first successful result from any endpoint, starting with the one at index `rotation`. The next endpoint
+   * is tried when one fails or is slow. With `strict`, it is tried only when one fails.
+   * @throws The `ContractRevert` if the call reverts, once a second RPC provider confirms the revert or all other
+   * endpoints have failed.
+   * @throws The signal's reason if it was aborted, or `NoResponseError` if all endpoints fail.
    */
   async first<Result>(
     operation: (endpoint: Endpoint, signal: AbortSignal) => Promise<Result>,
@@ -230,10 +245,14 @@ export class EndpointPool {
   }
 
   /**
-   * Answers of several endpoints, for values that no single one may decide. Asks all that are not paused at once. Ends
-   * as soon as more than half give the same answer, or `hedgeMs` after the first answer if more than half have answered
-   * by then. Fewer answers, which may be quick lies, count only after four times as long. `wording` defines equality.
-   * Throws the aborted signal's reason, or `NoResponseError`.
+   * Collects responses from several endpoints, for values that no single endpoint should decide. All endpoints that are
+   * not paused are queried concurrently.
+   *
+   * The survey ends as soon as more than half of them return the same response. From `hedgeMs` after the first
+   * response, it is enough that more than half have responded at all. Fewer responses could come from fast but
+   * dishonest endpoints, so they are accepted only after four times as long, or once all other endpoints have failed.
+   * @param wording Converts a response to the string by which responses are compared.
+   * @throws The signal's reason if it was aborted, or `NoResponseError` if no endpoint responds.
    */
   async survey<Reply>(
     question: (endpoint: Endpoint) => Promise<Reply>,

@@ -1,9 +1,11 @@
-/** Longest excerpt of an endpoint's answer, in characters. */
+/** Maximum length of an excerpt from an endpoint's response, in characters. */
 const MAX_EXCERPT_LENGTH = 200;
-/** Shorter parts of a path, such as `mainnet`, are not API keys. */
+/** Minimum length for part of a URL to be treated as an API key. Shorter parts, such as `mainnet`, are not. */
 const MIN_KEY_LENGTH = 12;
 
-/** Redacts the API keys of an endpoint's URL from its answers: providers repeat them in errors. */
+/**
+ * Redacts the API keys in an RPC URL from that endpoint's responses, because providers repeat them in error messages.
+ */
 export class EndpointRedactor {
   private readonly secrets: readonly string[];
 

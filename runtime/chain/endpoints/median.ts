@@ -1,4 +1,7 @@
-/** Median; the lower middle value for an even count. A single outlier does not decide among three values. */
+/**
+ * Returns the median, or the lower of the two middle values for an even count. With three or more values, a single
+ * outlier cannot determine the result.
+ */
 export function median(values: readonly bigint[]): bigint {
   const descending = [...values].sort((a, b) => (a > b ? -1 : a < b ? 1 : 0));
   const middle = descending[Math.floor(descending.length / 2)];

@@ -10,13 +10,16 @@ function malformed(what: string, value: unknown): RelayerError {
   });
 }
 
-/** Parses a hexadecimal quantity of a JSON-RPC answer; leading zeros are accepted. */
+/** Parses a hexadecimal quantity from a JSON-RPC response. Leading zeros are accepted. */
 export function quantity(value: unknown, what: string): bigint {
   if (typeof value !== "string" || !QUANTITY.test(value)) throw malformed(what, value);
   return BigInt(value);
 }
 
-/** Parses bytes of a JSON-RPC answer into lowercase; checks the length if given. */
+/**
+ * Validates hex bytes from a JSON-RPC response and returns them in lowercase. Also checks the length in bytes if one is
+ * given.
+ */
 export function bytes(value: unknown, what: string, length?: number): string {
   if (typeof value !== "string" || !isHexBytes(value)) throw malformed(what, value);
   if (length !== undefined && value.length !== 2 + 2 * length) throw malformed(what, value);

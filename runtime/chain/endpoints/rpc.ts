@@ -22,15 +22,18 @@ export class RpcError extends Error {
 /** Sends a JSON-RPC request to an endpoint of the caller's choice, and returns its result. */
 export type Ask = (method: string, params: readonly unknown[]) => Promise<unknown>;
 
-/** Largest normal answer in bytes: many requests run concurrently, and an endpoint may fill each answer. */
+/**
+ * Default maximum response size in bytes. Many requests run concurrently, and an endpoint could make every response
+ * this large.
+ */
 const MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
 /**
- * Largest answer whose length depends on block contents. The maximum is the logs of one block: 17.5 MB at 8 gas a byte
- * and 140 million gas, doubled by hex.
+ * Maximum size in bytes of a response whose length depends on a block's contents. The worst case is the logs of one
+ * block: 17.5 MB at 8 gas per byte and 140 million gas, doubled by hex encoding.
  */
 export const BLOCK_BYTES = 64 * 1024 * 1024;
 
-/** Answers with block contents: logs, receipts and full blocks. */
+/** Returns the response size limit for a request. Logs, receipts and full blocks get the larger limit. */
 function maxBytesOf(method: string, params: readonly unknown[]): number {
   const holdsBlock = /^eth_get(Logs|TransactionReceipt|BlockReceipts)$/.test(method) || params[1] === true;
   return holdsBlock ? BLOCK_BYTES : MAX_RESPONSE_BYTES;
@@ -54,7 +57,7 @@ function revertData(error: RpcError): string | undefined {
   return undefined;
 }
 
-/** Errors that are passed on; any other one means that there was no answer. */
+/** Error types that are rethrown unchanged. Any other error means that the endpoint did not respond. */
 const RESPONSE_ERRORS = [RpcError, RelayerError, ContractRevert, ResponseTooLargeError] as const;
 
 /** JSON-RPC over HTTP to one endpoint. All errors name the endpoint without its credentials. */
@@ -77,9 +80,11 @@ export class RpcClient {
   }
 
   /**
-   * Returns the result of one call. Throws an {@link RpcError} if the endpoint returned an error, a ContractRevert if
-   * that is a revert, ENDPOINT_UNAVAILABLE without an answer, ResponseTooLargeError beyond `maxBytes`, and the signal's
-   * reason once it aborts.
+   * Sends one JSON-RPC request and returns its result.
+   * @throws {@link RpcError} if the endpoint returned an error, or `ContractRevert` if that error is a revert.
+   * @throws `ENDPOINT_UNAVAILABLE` if there was no valid response.
+   * @throws `ResponseTooLargeError` if the response exceeds `maxBytes`.
+   * @throws The signal's reason if it was aborted.
    */
   async request(
     method: string,
@@ -139,7 +144,7 @@ export class RpcClient {
     return reply.result;
   }
 
-  /** Error for a missing answer; `status` is the HTTP status, if any. */
+  /** Creates the error for a missing or unusable response. `status` is the HTTP status or `"timeout"`, if known. */
   private unavailable(method: string, reason: string, status?: number | "timeout"): RelayerError {
     return new RelayerError("ENDPOINT_UNAVAILABLE", `${this.name}: ${reason}`, {
       retriable: true,

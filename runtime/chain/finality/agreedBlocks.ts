@@ -7,10 +7,10 @@ import type { Endpoint } from "../endpoints/endpointPool";
 import { notFinalYet, type FinalBlocks, CACHED_BLOCKS } from "./finalBlocks";
 import { toQuantity } from "../endpoints/quantity";
 
-/** Tag of the newest block that counts as final. */
+/** The block tag that identifies the newest block considered final. */
 export type Finality = "finalized" | "safe" | "latest";
 
-/** Final blocks according to a quorum of endpoints, for chains whose finality cannot be verified. */
+/** Provides final blocks as agreed by a quorum of RPC providers, for chains whose finality cannot be verified. */
 export class AgreedBlocks implements FinalBlocks {
   private readonly blocks = new LRUCache<bigint, VerifiedHeader>({ max: CACHED_BLOCKS });
   private readonly heads = new Map<Endpoint, VerifiedHeader>();
@@ -37,7 +37,7 @@ export class AgreedBlocks implements FinalBlocks {
       signal,
     );
 
-    // Late answers of earlier calls count too, so that a slow endpoint does not delay the result.
+    // Late responses to earlier calls count too, so that a slow endpoint does not delay the result.
     const highest = new Map<string, bigint>();
     for (const [{ operator }, { number }] of this.heads) {
       if (number >= (highest.get(operator) ?? 0n)) highest.set(operator, number);
@@ -66,8 +66,8 @@ export class AgreedBlocks implements FinalBlocks {
   }
 
   /**
-   * Newest final block of an endpoint. One request at a time; it survives the call that started it, and its answer
-   * counts whenever it arrives.
+   * Fetches an endpoint's newest final block. Only one request per endpoint is in flight at a time. It continues even
+   * if its caller aborts, and its response is recorded whenever it arrives.
    */
   private head(endpoint: Endpoint): Promise<VerifiedHeader> {
     const asked = this.asked.get(endpoint);
@@ -87,7 +87,9 @@ export class AgreedBlocks implements FinalBlocks {
     return endpointHeader(endpoint, await endpoint.ask("eth_getBlockByNumber", [this.finality, false], signal));
   }
 
-  /** Header with this number that a quorum returned along with its heads. */
+  /**
+   * Returns the header with this number if a quorum of endpoints has already reported it as their newest final block.
+   */
   private agreedHead(number: bigint): VerifiedHeader | undefined {
     const found = [...this.heads].filter(([, header]) => header.number === number);
     const saying = (hash: string): readonly Endpoint[] =>
@@ -95,14 +97,20 @@ export class AgreedBlocks implements FinalBlocks {
     return found.find(([, header]) => this.agreement.reached(saying(header.hash)))?.[1];
   }
 
-  /** Throws if a final block has changed: nothing is certain then until an operator has investigated. */
+  /**
+   * Throws if a previously final block has changed. After that, nothing can be trusted until an operator has
+   * investigated.
+   */
   private async rejectRewrite(last: VerifiedHeader, next: VerifiedHeader, signal: AbortSignal): Promise<void> {
     if (next.hash === last.hash || (next.number === last.number + 1n && next.parentHash === last.hash)) return;
     const now = next.number === last.number ? next : await this.agree(last.number, signal);
     if (now.hash !== last.hash) throw changedBlock(last, now);
   }
 
-  /** Header with this number according to a quorum of endpoints; not necessarily final, and not cached. */
+  /**
+   * Returns the header that a quorum of endpoints reports for this block number. The block is not necessarily final,
+   * and the result is not cached.
+   */
   async agree(number: bigint, signal: AbortSignal): Promise<VerifiedHeader> {
     const { pool } = this.agreement;
     const byHash = new Map<string, { readonly header: VerifiedHeader; readonly endpoints: Endpoint[] }>();

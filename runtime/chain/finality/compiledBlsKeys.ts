@@ -3,7 +3,7 @@ import { parseKeysInJavaScript, type ParseBlsKeys } from "../../../protocol/bsc/
 
 type Blst = typeof import("@chainsafe/blst");
 
-/** Loads the compiled library; undefined if the optional package is not installed. */
+/** Loads the native `blst` library, or returns undefined if the optional package is not installed. */
 function loadBlst(): Blst | undefined {
   try {
     return createRequire(__filename)("@chainsafe/blst") as Blst;
@@ -12,7 +12,10 @@ function loadBlst(): Blst | undefined {
   }
 }
 
-/** BLS by the compiled library, about 1 ms per signature; undefined if it has no build for this machine. */
+/**
+ * Returns a BLS key parser and verifier backed by the native `blst` library, which takes about 1 ms per signature.
+ * Returns undefined if the library has no build for this machine.
+ */
 export function compiledKeys(): ParseBlsKeys | undefined {
   const blst = loadBlst();
   if (blst === undefined) return undefined;

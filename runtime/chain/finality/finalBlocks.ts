@@ -1,7 +1,7 @@
 import { RelayerError } from "../../errors";
 import type { VerifiedHeader } from "./verifyHeader";
 
-/** Final blocks that a source keeps in memory. */
+/** Maximum number of final blocks that a `FinalBlocks` implementation caches in memory. */
 export const CACHED_BLOCKS = 1_024;
 
 /** Source of final blocks. */

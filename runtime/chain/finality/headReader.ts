@@ -7,47 +7,56 @@ import type { FinalBlocks } from "./finalBlocks";
 
 export interface PollingOptions {
   readonly pollMs: number;
-  /** Returns the contracts whose logs are news for this process. */
+  /** Returns the addresses of the contracts whose logs this process needs to react to. */
   readonly contracts: () => readonly string[];
-  /** Longest period, if it must be shorter than {@link MAX_PERIOD_MS}. */
+  /** Maximum time between two reads of the final block, if it must be shorter than {@link MAX_PERIOD_MS}. */
   readonly maxPeriodMs?: number;
   readonly clock: Pick<Clock, "monotonic">;
 }
 
-/** Limits of a period, in which the final block is read at least once, whatever endpoints say about logs. */
+/**
+ * Maximum length of a period, in milliseconds and in polls. The final block is read at least once per period, even if
+ * endpoints report no new logs.
+ */
 const MAX_PERIOD_MS = 10_000;
 const MAX_PERIOD_POLLS = 20;
-/** Periods for which answers of single endpoints are kept without news. */
+/** Number of periods for which responses from a single endpoint are cached while there are no new logs. */
 const CACHE_PERIODS = 3;
-/** Polls that read the final block after a hint, before the next hint is requested. */
+/** After a hint reports new logs, the final block is read on this many polls before the next hint is requested. */
 const BUSY_POLLS = 4;
-/** Final blocks whose logs are still news: a lane has a header only at each fourth block. */
+/** Number of recent final blocks whose logs still count as new, because a lane has a header only every fourth block. */
 const RECENT_BLOCKS = 4n;
-/** Time from a block of BSC to the header that makes it final. A hint that is as late delays nothing. */
+/** Time from a BSC block to the header whose votes make it final. A hint that arrives this late causes no delay. */
 const VOTES_MS = 900;
-/** Longest hint; a longer answer counts as news. */
+/** Maximum size of a hint response in bytes. A larger response is treated as containing new logs. */
 const HINT_BYTES = 256 * 1024;
 
 /**
- * Reads a chain's final block for all loops of a process: at most once a poll, and without news once a period. News are
- * logs of the process's contracts up to the latest block, by one endpoint's word. Such a hint only decides when a block is
- * read, never what it contains.
+ * Reads a chain's final block on behalf of all loops in a process. The block is read at most once per poll, and only
+ * once per period (at most 10 seconds) while the chain is quiet.
+ *
+ * To detect activity, the reader requests a hint: it asks one RPC endpoint whether the process's contracts have emitted
+ * logs up to the latest block. Hints are not verified, but they only affect when the final block is read, never its
+ * content.
  */
 export class HeadReader {
   /** True if the latest poll had no reason to read the final block. */
   isQuiet = false;
-  /** Answers of single endpoints in one round of {@link CACHE_PERIODS}, since its last news. */
+  /**
+   * Cached responses from single endpoints for the current round of {@link CACHE_PERIODS} periods. The cache is cleared
+   * when new logs are detected.
+   */
   private responses = { round: NaN, byKey: new Map<string, Promise<string>>() };
   private readonly periodPolls: number;
   private readonly pollsPerHint: number;
   private latest: { poll: number; readonly block: Promise<VerifiedBlock> } | undefined;
-  /** Undefined while a block is being read, and after a failure. */
+  /** The last final block read and the period in which it was read. Undefined during a read and after a failure. */
   private known: { readonly block: VerifiedBlock; readonly period: number } | undefined;
   private busyUntil = -Infinity;
   private nextHint = -Infinity;
   private hints = 0;
 
-  /** @param isVoted True if votes make blocks final. */
+  /** @param isVoted Whether finality is verified from validator votes. */
   constructor(
     private readonly final: Pick<FinalBlocks, "newest">,
     private readonly pool: EndpointPool,
@@ -60,7 +69,10 @@ export class HeadReader {
     this.pollsPerHint = isVoted ? 1 + Math.min(2, Math.floor(VOTES_MS / pollMs)) : 1;
   }
 
-  /** The final block of the current poll. Its requests survive the call that started them. */
+  /**
+   * Returns the final block for the current poll. The underlying requests are shared and continue even if the caller
+   * aborts.
+   */
   newest(signal: AbortSignal): Promise<VerifiedBlock> {
     const { poll } = this;
     if (this.latest === undefined || this.latest.poll < poll) {
@@ -72,8 +84,9 @@ export class HeadReader {
   }
 
   /**
-   * Shares the answer under `key` until a poll has news, for at most three periods.
-   * @param ask Gets the round's number, so that each round can ask another endpoint.
+   * Caches a response under `key` until a poll detects new logs, for at most three periods.
+   * @param ask Fetches the response. It receives the cache round's number, so that each round can use a different
+   * endpoint.
    */
   cached(key: string, ask: (round: number, signal: AbortSignal) => Promise<string>): Promise<string> {
     const round = Math.floor(this.period / CACHE_PERIODS);
@@ -106,7 +119,7 @@ export class HeadReader {
     [this.known, this.isQuiet] = [undefined, false];
     const block = await this.final.newest(signal);
     this.known = { block, period };
-    // The latest header may lack votes: waiting for the next period would double the block's age.
+    // The latest header may have had no votes. Retry soon, as waiting for the next period would double the block's age.
     const isStuck = this.isVoted && block.number === known?.block.number && known.period !== period;
     if (isStuck) this.busyUntil = poll + BUSY_POLLS;
     return block;
@@ -118,13 +131,16 @@ export class HeadReader {
     this.nextHint = poll + this.pollsPerHint;
     const from = final.number < RECENT_BLOCKS ? 0n : final.number - RECENT_BLOCKS + 1n;
     const asking = within(2 * this.pool.hedgeMs, signal, (limited) => this.hasLogs(from, limited));
-    // No hint, or a slow one, counts as news.
+    // If the hint request fails or is slow, assume that there are new logs.
     if (!(await asking.catch(() => true))) return false;
     this.busyUntil = poll + BUSY_POLLS;
     return true;
   }
 
-  /** Asks another endpoint each time, so that one that withholds logs delays them by one hint. */
+  /**
+   * Checks whether the process's contracts have emitted logs since block `from`. Each check starts with a different
+   * endpoint, so one that withholds logs delays them by only one hint.
+   */
   private async hasLogs(from: bigint, signal: AbortSignal): Promise<boolean> {
     const address = this.options.contracts();
     // A filter without addresses would match all logs.

@@ -17,7 +17,7 @@ import { type Endpoint } from "../endpoints/endpointPool";
 import { notFinalYet, type FinalBlocks, CACHED_BLOCKS } from "./finalBlocks";
 import { fields, quantity, toQuantity } from "../endpoints/quantity";
 
-/** An epoch header with known validators, reached from a block that the operator trusted. */
+/** A BSC epoch header whose validator set is known, because it was followed from a block that the operator trusts. */
 export interface FollowedEpoch {
   readonly trustedBlock: string;
   readonly number: bigint;
@@ -40,27 +40,30 @@ export interface VotesOptions {
 }
 
 /**
- * Maximum age of a trusted set: validators can withdraw their stake after seven days and then sign anything without a
- * loss.
+ * Maximum age of a validator set that is still trusted. After seven days, validators can withdraw their stake and then
+ * sign anything without penalty.
  */
 export const TRUST_SECONDS = 5 * 86_400;
 /** Epochs whose headers are requested concurrently while catching up. */
 const EPOCHS_AT_ONCE = 16;
-/** Headers in which a start looks for votes: more than the turn of a validator that leaves them out. */
+/**
+ * Number of earlier headers searched for votes at startup. This is longer than the turn of a single validator, which
+ * may omit votes from its blocks.
+ */
 const LOOK_BACK = 20n;
 const COMPARE =
   "Set votes.trustedBlock to the hash of a recent block, after checking that hash with two independent " +
   "sources. Run relayer doctor to see which block to use.";
-/** Cached verified votes: several endpoints return the same ones. */
+/** Number of verified vote sets that are cached, because several endpoints return the same votes. */
 const CACHED_VOTES = 64;
-/** Age of a final block up to which no other endpoint is asked for a newer one. */
+/** While the final block is at most this old, no other endpoint is queried for a newer one. */
 const RECENT_SECONDS = 5;
 
 type Shown = readonly [header: RpcHeader, twoLater: RpcHeader];
 
 /**
- * The light client of BSC: final blocks, proven by the votes of two thirds of its validators. Endpoints can withhold
- * blocks but not forge any: one honest endpoint is enough.
+ * A BSC light client. It provides final blocks that are proven by the votes of two thirds of BSC's validators. RPC
+ * endpoints can withhold blocks but cannot forge them, so one honest endpoint is enough.
  */
 export class VotedBlocks implements FinalBlocks {
   private readonly blocks = new LRUCache<bigint, VerifiedHeader>({ max: CACHED_BLOCKS });
@@ -70,7 +73,7 @@ export class VotedBlocks implements FinalBlocks {
   /** The last followed epoch header. */
   private epoch: VerifiedHeader | undefined;
   private last: VerifiedHeader | undefined;
-  /** Number of the endpoint that is asked alone, while `wasRecent`. */
+  /** Index of the endpoint that is queried on its own while `wasRecent` is true. */
   private turn = 0;
   private wasRecent = false;
 
@@ -79,7 +82,10 @@ export class VotedBlocks implements FinalBlocks {
     private readonly options: VotesOptions,
   ) {}
 
-  /** Asks one endpoint while its blocks are recent, otherwise all. Votes cover a block's time, so none can feign that. */
+  /**
+   * Returns the newest final block. Queries a single endpoint as long as its blocks are recent, and all endpoints
+   * otherwise. Votes cover a block's timestamp, so an endpoint cannot fake recency.
+   */
   async newest(signal: AbortSignal): Promise<VerifiedHeader> {
     if (this.wasRecent) {
       const { pool } = this.agreement;
@@ -104,7 +110,10 @@ export class VotedBlocks implements FinalBlocks {
     return this.last as VerifiedHeader;
   }
 
-  /** False too for a block ahead of this machine's clock, whose age is unknown. */
+  /**
+   * Returns true if the last final block is recent. Returns false if it is well ahead of this machine's clock, because
+   * its age is then unknown.
+   */
   private isRecent(): boolean {
     return Math.abs(this.options.clock.now() / 1_000 - Number(this.last?.timestamp)) <= RECENT_SECONDS;
   }
@@ -134,7 +143,10 @@ export class VotedBlocks implements FinalBlocks {
     }
   }
 
-  /** Processes the latest header of an endpoint. One request at a time; it survives the call that started it. */
+  /**
+   * Fetches and processes an endpoint's latest header. Only one request per endpoint is in flight at a time, and it
+   * continues even if its caller aborts.
+   */
   private refresh(endpoint: Endpoint): Promise<void> {
     const asked = this.heads.get(endpoint);
     if (asked !== undefined) return asked;
@@ -157,14 +169,14 @@ export class VotedBlocks implements FinalBlocks {
     if (header.hash !== final.hash) throw new Error(`the endpoint returned the wrong block, ${header.hash}`);
     // Another endpoint may have returned a later block meanwhile.
     if (this.last !== undefined && header.number < this.last.number) return;
-    // Two final blocks of the same height: a third of the validators is dishonest. Stop until an operator has
-    // investigated.
+    // Two final blocks at the same height mean that at least a third of the validators are dishonest. Stop until an
+    // operator has investigated.
     if (header.number === this.last?.number && header.hash !== this.last.hash) throw changedBlock(this.last, header);
     this.last = header;
     this.blocks.set(header.number, header);
   }
 
-  /** Block that a header's votes make final; undefined without votes. */
+  /** Returns the block that the votes in a header make final, or undefined if the header's votes finalize no block. */
   private async finalBy(endpoint: Endpoint, carrier: RpcHeader, signal: AbortSignal): Promise<Checkpoint | undefined> {
     const key = `${String(carrier.number)} ${keccak256(String(carrier.extraData))}`;
     const known = this.votes.get(key);
@@ -209,7 +221,7 @@ export class VotedBlocks implements FinalBlocks {
     shown: Shown,
     signal: AbortSignal,
   ): Promise<void> {
-    // Another endpoint's headers may have been faster.
+    // A concurrent call may already have followed this epoch using another endpoint.
     if (BigInt(finality.nextEpoch) !== epoch) return;
     const header = await provenBy(endpoint, shown, signal, (...proof) =>
       BigInt(finality.nextEpoch) === epoch ? finality.follow(...proof) : finality.prove(...proof),
@@ -219,7 +231,7 @@ export class VotedBlocks implements FinalBlocks {
     const before = this.epoch;
     if (before === undefined || before.number >= epoch) return;
     this.epoch = header;
-    // Save the previous epoch: a new set votes only some turns after its announcement.
+    // Save the previous epoch, because a new validator set starts voting only several turns after it is announced.
     const { memory, trustedBlock } = this.options;
     await memory.save({ trustedBlock, number: before.number, hash: before.hash });
   }
@@ -259,7 +271,7 @@ async function headerOf(endpoint: Endpoint, at: bigint | "latest", signal: Abort
   const response = await endpoint.ask("eth_getBlockByNumber", [at === "latest" ? at : toQuantity(at), false], signal);
   if (response === null) throw new Error(`the endpoint does not have block ${at}`);
   const header = fields(response, "block header");
-  // Votes prove that a header is final, not that it is the one that was asked for.
+  // Votes prove that a header is final, but not that it is the requested one.
   if (at !== "latest" && quantity(header.number, "block number") !== at)
     throw new Error(`the endpoint returned another block instead of block ${at}`);
   return header;
@@ -269,7 +281,7 @@ function shownAt(endpoint: Endpoint, number: bigint, signal: AbortSignal): Promi
   return Promise.all([headerOf(endpoint, number, signal), headerOf(endpoint, number + 2n, signal)]);
 }
 
-/** Proves a header with the votes of later ones of the same endpoint. */
+/** Proves that a header is final, using the votes in later headers from the same endpoint. */
 async function provenBy(
   endpoint: Endpoint,
   shown: Shown,
@@ -284,7 +296,7 @@ async function provenBy(
   }
 }
 
-/** Error for a block whose validators are older than the first known set: it cannot be proven. */
+/** Creates the error for a block that cannot be proven because it predates the first known validator set. */
 function forgotten(number: bigint, first: bigint): RelayerError {
   return new RelayerError(
     "FINALITY_UNPROVEN",
@@ -301,7 +313,8 @@ const isUnknownSet = (error: unknown): boolean =>
   error instanceof RelayerError && error.cause instanceof FinalityError && error.cause.code === "SET_UNKNOWN";
 
 /**
- * Error for an epoch header that the previous set did not vote for before the new one took over: it cannot be proven.
+ * Creates the error for an epoch header that cannot be proven because the previous validator set did not vote for it
+ * before the new set took over.
  */
 function brokenOff(epoch: bigint): RelayerError {
   return new RelayerError(
@@ -313,8 +326,8 @@ function brokenOff(epoch: bigint): RelayerError {
 }
 
 /**
- * Converts a failed proof into a retriable error; counts it as a failure of the endpoint unless votes are only missing
- * so far.
+ * Converts a failed finality proof into a retriable error. It also counts as a failure of the endpoint, unless the
+ * votes or the validator set are merely not available yet.
  */
 function unproven(endpoint: Endpoint, error: unknown): unknown {
   if (!(error instanceof FinalityError)) return error;

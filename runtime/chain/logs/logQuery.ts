@@ -4,7 +4,10 @@ import type { ChainLog, LogFilter } from "../../ports";
 import { bytes, fields, list, quantity } from "../endpoints/quantity";
 import { RpcError } from "../endpoints/rpc";
 
-/** Parses an answer to `eth_getLogs`; throws LOGS_INCOMPLETE on a log outside the filter. */
+/**
+ * Parses an `eth_getLogs` response.
+ * @throws `LOGS_INCOMPLETE` if a log does not match the filter or lies outside the block range.
+ */
 export function parseLogs(response: unknown, filter: LogFilter, from: bigint, to: bigint): readonly ChainLog[] {
   const logs: ChainLog[] = [];
   for (const raw of list(response, "logs")) {
@@ -30,7 +33,7 @@ export function parseLogs(response: unknown, filter: LogFilter, from: bigint, to
   return logs;
 }
 
-/** Parses the fields of a log that a filter names. */
+/** Parses the log fields that a filter is matched against: the address and the topics. */
 export function filteredFields(entry: Readonly<Record<string, unknown>>): Pick<ChainLog, "address" | "topics"> {
   return {
     address: bytes(entry.address, "log address", 20),
@@ -61,18 +64,18 @@ export function sortLogs(logs: readonly ChainLog[]): readonly ChainLog[] {
   );
 }
 
-/** Error texts of rate limits, for which a smaller range is no remedy. */
+/** Matches the error messages of rate limits, which a smaller block range would not avoid. */
 const TOO_OFTEN = /rate.?limit|request (rate|count)|too many requests|per second|capacity/i;
 const TOO_MUCH = /range|limit|exceed|too (many|large|wide|big)|more than|response size|time.?out|timed out/i;
 /** HTTP statuses, and timeouts, that may mean an overloaded endpoint or a range that is too large. */
 const BUSY_OR_TOO_MUCH: ReadonlySet<unknown> = new Set([500, 502, 503, 504, "timeout"]);
 
 /**
- * Reason for which an endpoint did not return logs for a range. Error texts differ by node software.
- * - `size`: it answers for fewer blocks.
- * - `size or load`: it may answer for fewer blocks; another endpoint may answer for all of them.
- * - `load`: it answers for the same range later.
- * - `other`: a smaller range is no remedy.
+ * Classifies why an endpoint did not return logs for a block range. Error messages differ between node implementations.
+ * - `size`: the range is too large, and a smaller one will succeed.
+ * - `size or load`: a smaller range may succeed, or another endpoint may serve the full range.
+ * - `load`: the endpoint is rate limited or overloaded, and the same range will succeed later.
+ * - `other`: a smaller range will not help.
  */
 export function rejectionOf(error: unknown): "size" | "size or load" | "load" | "other" {
   if (error instanceof ResponseTooLargeError) return "size";

@@ -13,37 +13,41 @@ import { RpcError } from "../endpoints/rpc";
 export type LogQuery = LogFilter & { readonly from: bigint; readonly to: bigint; readonly attempt: number };
 
 /**
- * Largest answer to `eth_getLogs` in bytes; beyond it half as many blocks are requested. A single block has no limit.
+ * Maximum size of an `eth_getLogs` response in bytes. If it is exceeded, the block range is halved. This limit does not
+ * apply to requests for a single block.
  */
 const PAGE_BYTES = 4 * 1024 * 1024;
-/** Blocks per page if no endpoint answers for ranges. Their headers are requested concurrently. */
+/** Number of blocks per page when no endpoint supports range queries. Their headers are requested concurrently. */
 const BLOCKS_BY_HASH = 8n;
 /**
- * Consecutive answers after which the range doubles again. Some endpoints give the same error for a large range and for
- * overload; if the range is the reason, only one request in this many fails.
+ * Number of consecutive successful responses after which a reduced block range is doubled again. Some endpoints return
+ * the same error for overload as for a range that is too large, so a reduction cannot be permanent. If the range really
+ * was the cause, only about one request in this many fails.
  */
 const SUCCESSES_TO_WIDEN = 8;
-/** Refused requests for single blocks that are remembered. */
+/** Maximum number of rejected single-block requests that are remembered. */
 const MAX_REJECTED = 256;
 
 /** Reads logs of final blocks page by page. Endpoints have different limits and may omit logs. */
 export class LogReader {
-  /** Reduced range per endpoint, with the number of answers since. */
+  /** The reduced block range of each endpoint, and the number of successful responses since the range last changed. */
   private readonly narrowed = new Map<Endpoint, { readonly range: bigint; readonly responses: number }>();
   private readonly rejected = new LRUCache<string, true>({ max: MAX_REJECTED });
 
   constructor(
     private readonly pool: EndpointPool,
-    /** Most blocks per `eth_getLogs`. */
+    /** Maximum number of blocks per `eth_getLogs` request. */
     private readonly range: number,
     /** Returns a final header according to a quorum of endpoints. */
     private readonly header: (number: bigint, signal: AbortSignal) => Promise<VerifiedHeader>,
   ) {}
 
   /**
-   * Reads as many blocks as an endpoint answers for at once. Falls back to single blocks by hash only if every endpoint
-   * rejects even one block with an error of its own. A block that an endpoint finds too large again is read from its
-   * receipts: strangers decide how many logs it has.
+   * Reads the logs of as many blocks as an endpoint serves in one response.
+   *
+   * If every endpoint returns a JSON-RPC error even for a single block, this falls back to querying blocks by hash. If
+   * an endpoint rejects the same block as too large a second time, the block's logs are read from its receipts, because
+   * anyone can fill a block with logs.
    */
   async page(query: LogQuery, signal: AbortSignal): Promise<LogPage> {
     try {
@@ -54,7 +58,10 @@ export class LogReader {
     }
   }
 
-  /** Attempt 0 asks any endpoint, later ones a single endpoint: mixing answers could spoil a correct one. */
+  /**
+   * Runs `operation` with failover on attempt 0. Later attempts each use a single endpoint, because mixing responses
+   * from several could corrupt a correct one.
+   */
   private ask<Result>(
     operation: (endpoint: Endpoint, signal: AbortSignal) => Promise<Result>,
     { attempt }: LogQuery,
@@ -90,7 +97,10 @@ export class LogReader {
     }
   }
 
-  /** Records the refusal of one block. A first one may be an overload, or mean that the endpoint serves logs by hash only. */
+  /**
+   * Records that an endpoint rejected a single-block query, and returns true if it has done so before. A first
+   * rejection may be due to overload, or may mean that the endpoint only serves logs by block hash.
+   */
   private isRejectedAgain(endpoint: Endpoint, { address, topics, from }: LogQuery): boolean {
     const request = JSON.stringify([endpoint.name, `${from}`, address, topics]);
     const isKnown = this.rejected.has(request);
@@ -136,7 +146,7 @@ export class LogReader {
   }
 }
 
-/** True if every endpoint answered with an error other than overload. */
+/** Returns true if every endpoint returned a JSON-RPC error other than a rate limit. */
 function servesNoRange(error: unknown): boolean {
   return error instanceof NoResponseError && error.errors.every(({ cause }) => cause instanceof RpcError);
 }

@@ -1,6 +1,9 @@
 import { keccak256 } from "ethers";
 
-/** Tests a bloom filter for an address or topic. False is certain, true is not. */
+/**
+ * Tests whether a logs bloom filter may contain an address or topic. False positives are possible, but false negatives
+ * are not.
+ */
 export function bloomAdmits(bloom: string, value: string): boolean {
   const hash = keccak256(value);
   for (const pair of [0, 1, 2]) {

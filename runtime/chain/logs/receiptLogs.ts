@@ -7,15 +7,22 @@ import { bytes, fields, list, toQuantity } from "../endpoints/quantity";
 import { BLOCK_BYTES } from "../endpoints/rpc";
 import { filteredFields, matches, rejectionOf } from "./logQuery";
 
-/** Time limit for one block: the endpoint says how many transactions there are. */
+/**
+ * Timeout for reading one block's receipts. It is needed because the endpoint controls how many transactions it
+ * reports.
+ */
 const BLOCK_MS = 60_000;
 const RECEIPTS_AT_ONCE = 4;
-/** Pause after a rate limit. Beginning the block anew would meet the same limit each time. */
+/**
+ * Delay before retrying a rate-limited request. Restarting the whole block instead would hit the same limit every time.
+ */
 const PAUSE_MS = 500;
 
 /**
- * Reads a block's logs from its receipts: all at once, or else one by one. Returns what `eth_getLogs` would have, unchecked.
- * Throws if a receipt is missing, TimedOut after a minute, and ResponseTooLargeError for more logs than a block can have.
+ * Reads a block's logs from its receipts, fetching them all at once if possible and otherwise one by one.
+ * @returns The unvalidated logs that `eth_getLogs` would have returned.
+ * @throws If a receipt is missing, `TimedOut` after a minute, or `ResponseTooLargeError` if there are more logs than a
+ * block can hold.
  */
 export function receiptLogs(
   endpoint: Endpoint,
@@ -39,7 +46,7 @@ export function receiptLogs(
 }
 
 async function* receiptsOf(endpoint: Endpoint, block: string, signal: AbortSignal): AsyncGenerator<unknown> {
-  // Not every endpoint has this method; its answer may be too large as well, and a pruned one may be empty.
+  // The method may be unsupported, its response may be too large, or a pruned node may return an empty list.
   const all = await endpoint.ask("eth_getBlockReceipts", [block], signal).catch(() => undefined);
   if (Array.isArray(all) && all.length > 0) return yield* all;
   const ask = async (method: string, ...params: readonly unknown[]): Promise<unknown> => {
@@ -56,7 +63,7 @@ async function* receiptsOf(endpoint: Endpoint, block: string, signal: AbortSigna
   const hashes = list(transactions, "transactions").map((hash) => bytes(hash, "transaction", 32));
   for (let at = 0; at < hashes.length; at += RECEIPTS_AT_ONCE) {
     const some = hashes.slice(at, at + RECEIPTS_AT_ONCE);
-    // All are awaited: one that waits out a rate limit must not outlive the time limit.
+    // Wait for all requests, so that one that is retrying after a rate limit cannot outlive the timeout.
     for (const asked of await Promise.allSettled(some.map((hash) => ask("eth_getTransactionReceipt", hash)))) {
       if (asked.status === "rejected") throw asked.reason;
       yield asked.value;

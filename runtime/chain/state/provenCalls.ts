@@ -11,9 +11,9 @@ import type { StateProofs } from "./stateProofs";
 
 /** Gas limit of local calls. */
 const CALL_GAS = 30_000_000n;
-/** Functions whose last slots are cached. */
+/** Maximum number of contract functions for which the most recently read storage slots are cached. */
 const CACHED_FUNCTIONS = 256;
-/** Calls whose last answer is cached. */
+/** Maximum number of calls whose latest result is cached. */
 const CACHED_RESPONSES = 256;
 
 const WORD_BYTES = 32;
@@ -21,10 +21,16 @@ const ZERO_ADDRESS = createZeroAddress().toString();
 
 type Block = NonNullable<EVMRunCallOpts["block"]>;
 
-/** Slots by account; an account of which only code, balance or nonce was read has none. */
+/**
+ * The storage slots that a call read, by account. The set is empty if only the account's code, balance or nonce was
+ * read.
+ */
 type Slots = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** An answer of a call that saw neither number nor time of its block, with the state that it read. */
+/**
+ * The cached result of a call that read neither the block number nor the timestamp, together with the state that it
+ * read.
+ */
 interface KnownResult {
   readonly returnData: string;
   readonly read: Slots;
@@ -70,7 +76,9 @@ class ProvenState extends SimpleStateManager {
     return getBytes(toBeHex(await this.value(name, slot), WORD_BYTES));
   }
 
-  /** Returns everything that a call can see of these accounts and slots, as one text. */
+  /**
+   * Serializes everything that a call can observe about the given accounts and slots into one string, for comparison.
+   */
   async valuesOf(read: Slots): Promise<string> {
     const ofAccounts = [...read].map(async ([name, slots]) => {
       const { nonce, balance, codeHash } = await this.account(name);
@@ -80,7 +88,10 @@ class ProvenState extends SimpleStateManager {
     return (await Promise.all(ofAccounts)).join("\n");
   }
 
-  /** Counts an account as read. @returns Its slots that were read so far. */
+  /**
+   * Marks an account as read.
+   * @returns The account's slots that have been read so far.
+   */
   private slotsOf(name: string): Set<string> {
     const slots = this.read.get(name) ?? new Set();
     this.read.set(name, slots);
@@ -101,7 +112,7 @@ class ProvenState extends SimpleStateManager {
     if (!this.accounts.has(name)) this.accounts.set(name, proven);
     for (const [index, slot] of slots.entries()) {
       const value = proven.then(({ values }) => values[index] as bigint);
-      // A call that does not read the slot does not wait for it.
+      // Avoid an unhandled rejection if the call never reads this slot.
       value.catch(() => undefined);
       this.storage.set(name + slot, value);
     }
@@ -111,8 +122,9 @@ class ProvenState extends SimpleStateManager {
 }
 
 /**
- * Block context of a view function, without coinbase, earlier hashes and base fee (0 on BSC).
- * @param onSeen Called when the EVM reads a field in which blocks differ.
+ * Builds the block context for executing a view function. The coinbase and base fee (0 on BSC) are set to zero, and
+ * earlier block hashes are unavailable.
+ * @param onSeen Called when the EVM reads the block number or timestamp.
  */
 function blockOf({ number, timestamp }: VerifiedBlock, onSeen: () => void): Block {
   const header = {

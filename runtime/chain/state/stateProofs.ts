@@ -13,14 +13,17 @@ import { verifyAccount } from "./storageProof";
 /** Contracts whose code is cached. */
 const CACHED_CODES = 64;
 
-/** State reads that are proven (EIP-1186), so any endpoint may answer them. */
+/** Reads account state and verifies it with Merkle proofs (EIP-1186), so the data can come from any RPC endpoint. */
 export class StateProofs {
   private readonly codes = new LRUCache<string, Uint8Array>({ max: CACHED_CODES });
 
   constructor(
     private readonly chainId: bigint,
     private readonly pool: EndpointPool,
-    /** Block tag for nodes that keep few states and may still prove the requested block by it. */
+    /**
+     * Fallback block tag for nodes that keep few historical states. Such a node may still be able to prove the
+     * requested block when it is requested by this tag.
+     */
     private readonly tag: string | undefined,
   ) {}
 

@@ -3,7 +3,10 @@ import { InvalidProof } from "../../../protocol/proofs/merkleTrie";
 import { RelayerError } from "../../errors";
 import { bytes, fields, list } from "../endpoints/quantity";
 
-/** Verifies an endpoint's answer to `eth_getProof` by {@link proveAccount}. Throws PROOF_INVALID if it is invalid. */
+/**
+ * Verifies an `eth_getProof` response with {@link proveAccount}.
+ * @throws `PROOF_INVALID` if the proof is invalid.
+ */
 export function verifyAccount(
   stateRoot: string,
   account: string,

@@ -15,7 +15,7 @@ interface ChainPrices extends MarketPrices {
   readonly takesBlobs: boolean;
 }
 
-/** Caches an answer for a second; concurrent callers share one request. */
+/** Caches a value for one second. Concurrent callers share one request. */
 class Quote<Value> {
   private asked: Promise<Value> | undefined;
   private latest: { readonly value: Value; readonly at: number } | undefined;
@@ -27,7 +27,7 @@ class Quote<Value> {
 
   async get(signal: AbortSignal): Promise<Value> {
     if (this.latest !== undefined && this.clock.monotonic() - this.latest.at < QUOTE_MS) return this.latest.value;
-    // Not aborted with the first caller: others may wait for it.
+    // The request is not aborted with the first caller, because other callers may be waiting for it.
     this.asked ??= this.ask()
       .then((value) => {
         this.latest = { value, at: this.clock.monotonic() };
@@ -38,7 +38,7 @@ class Quote<Value> {
   }
 }
 
-/** Current gas prices according to most endpoints. */
+/** Provides current gas prices, taking the median across RPC endpoints. */
 export class FeeMarket implements GasMarket {
   private readonly gas: Quote<ChainPrices>;
   private readonly blobGas: Quote<bigint>;

@@ -1,6 +1,9 @@
 import { MAX_TRANSACTION_GAS } from "../../../protocol/chains";
 
-/** Adds a quarter to an estimate, up to the largest gas limit of a transaction. */
+/**
+ * Returns a gas limit 25% above the estimate, capped at `MAX_TRANSACTION_GAS` unless the estimate itself exceeds that
+ * cap.
+ */
 export function gasLimitFor(estimated: bigint): bigint {
   const wanted = estimated + estimated / 4n;
   return wanted > MAX_TRANSACTION_GAS && estimated <= MAX_TRANSACTION_GAS ? MAX_TRANSACTION_GAS : wanted;

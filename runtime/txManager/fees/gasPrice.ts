@@ -1,6 +1,8 @@
 /** Price limits of an account, in wei per gas or per blob gas. */
 export interface FeePolicy {
-  /** Highest gas price. A no-op may reach it; a call stays two bumps below. */
+  /**
+   * Maximum gas price. A no-op that cancels a transaction may use the full price. A call stays two fee bumps below it.
+   */
   readonly maxGasPrice: bigint;
   /** Lowest gas price offered, as a tip on chains with a base fee. Default 0. */
   readonly minGasPrice?: bigint;
@@ -8,12 +10,12 @@ export interface FeePolicy {
   readonly maxBlobGasPrice?: bigint;
 }
 
-/** Fees of a transaction; `legacy` on chains without a base fee (BSC: it is 0). */
+/** The fees of a transaction. `legacy` is true on chains without a base fee, including BSC, where the base fee is 0. */
 export interface Fees {
   readonly legacy: boolean;
   readonly maxFeePerGas: bigint;
   readonly maxPriorityFeePerGas: bigint;
-  /** Present exactly for blob transactions. */
+  /** Present only for blob transactions, which always have it. */
   readonly maxFeePerBlobGas?: bigint;
 }
 
@@ -29,7 +31,10 @@ export interface MarketPrices {
 const MIN_BUMP_BPS = 1_250n;
 /** Minimum increase with blobs: all three fees must double (geth, BSC, Erigon). */
 const MIN_BLOB_BUMP_BPS = 10_000n;
-/** Factor above the blob base fee, which is all that a block charges: enough for two dozen full blocks. */
+/**
+ * Multiple of the blob base fee offered as `maxFeePerBlobGas`, enough to cover two dozen full blocks. The headroom is
+ * free, because a block charges only the base fee.
+ */
 const BLOB_HEADROOM = 16n;
 
 const BPS = 10_000n;
@@ -103,8 +108,9 @@ export function bumpedFees(
 }
 
 /**
- * Fees after pools rejected `previous` as underpriced: the tip that they named, otherwise twice the previous one, at
- * least the current price, up to the limit. Undefined if the limit was offered already.
+ * Returns new fees after transaction pools rejected `previous` as underpriced. The tip is the minimum that the pools
+ * requested (`minPrice`) if that is higher than the previous tip, and otherwise twice the previous tip. It is at least
+ * the market price and at most the policy's limit. Returns undefined if the limit has already been offered.
  */
 export function raisedFees(
   previous: Omit<Fees, "legacy">,

@@ -3,7 +3,7 @@ import type { EndpointPool } from "../../chain/endpoints/endpointPool";
 import { median } from "../../chain/endpoints/median";
 import { quantity } from "../../chain/endpoints/quantity";
 
-/** Nonces of an account according to most endpoints; a single one can neither raise nor lower them. */
+/** Reads an account's nonce as the median across RPC endpoints, so that a single outlier cannot raise or lower it. */
 export class AccountNonces {
   private asked: Promise<bigint> | undefined;
 
@@ -14,7 +14,7 @@ export class AccountNonces {
 
   /** First nonce not used in a block. Concurrent callers share the request. */
   next(signal: AbortSignal): Promise<bigint> {
-    // Not aborted with the first caller: others may wait for it.
+    // The request is not aborted with the first caller, because other callers may be waiting for it.
     this.asked ??= this.count("latest", new AbortController().signal).finally(() => (this.asked = undefined));
     return orAborted(this.asked, signal);
   }

@@ -9,26 +9,32 @@ export const gapKey = (nonce: bigint): string => `gap:${nonce}`;
 
 /** Multiple of `stuckMs` after which a missing nonce is reported to the operator. */
 const TIMEOUT_MULTIPLIER = 4;
-/** Most missing nonces that are filled. */
+/** Maximum number of consecutive missing nonces that are filled. */
 const MAX_GAP = 16n;
 
 /** Closes gaps in an account's nonces: no transaction is mined while a lower nonce is missing. */
 export class NonceGaps {
   private gap: { readonly nonce: bigint; readonly since: number; isTold: boolean } | undefined;
-  /** Time since which each transaction has been far above the others, by key. */
+  /**
+   * For each transaction key, the time since which its nonce has been separated from the lower ones by more than
+   * `MAX_GAP`.
+   */
   private far = new Map<string, number>();
 
   constructor(
     private readonly account: TransactionAccount,
     private readonly nonces: AccountNonces,
     private readonly deps: SendingDeps,
-    /** Continues an open row. */
+    /** Starts or resumes sending an open transaction. */
     private readonly open: (row: TransactionRow) => void,
   ) {}
 
   /**
-   * Closes gaps starting at `next`, the account's next nonce; `waiting` is ascending. Returns the transactions worth
-   * pushing: those without a wide gap below them.
+   * Closes nonce gaps, starting at the account's next nonce.
+   * @param next The account's next nonce.
+   * @param waiting The open transactions, in ascending nonce order.
+   * @returns The transactions that are worth rebroadcasting or repricing, which are those without a gap wider than
+   * `MAX_GAP` below them.
    */
   async close(
     next: bigint,
@@ -61,7 +67,7 @@ export class NonceGaps {
         "Check whether the RPC endpoints are behind, and whether this database belongs to this chain.";
       observe({ kind: "gap_stays", alert: true, nonce, reason });
     }
-    // A foreign transaction may be pending there; after a while it is outbid.
+    // A transaction from another source may be pending at this nonce. Wait for `stuckMs` before outbidding it.
     if (age < limits.stuckMs && (await this.nonces.afterPools(signal)) > nonce) return;
     const rows = (await store.findByNonce(this.account, nonce)).filter((row) => row.nonce === nonce);
     const stored = rows.flatMap((row) =>
@@ -92,8 +98,9 @@ export class NonceGaps {
   }
 
   /**
-   * Moves transactions far above all others to the missing nonces: a wrong answer put them there, and they would wait
-   * forever. Skipped if the store knows a use of the next nonce: then the endpoints are behind.
+   * Moves transactions whose nonces are far above all others down to the missing nonces. An incorrect RPC response
+   * caused those nonces, and the transactions would otherwise wait forever. This is skipped if the store shows that the
+   * next nonce has been used, which means that the endpoints are lagging.
    */
   private async bringDown(next: bigint, far: readonly OpenTransaction[]): Promise<void> {
     const { store, clock, limits, observe } = this.deps;

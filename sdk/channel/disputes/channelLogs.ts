@@ -8,10 +8,10 @@ import type { ChannelStatus } from "../channelStatus";
 const CHALLENGED = STATE_CHANNELS.getEvent("Challenged").topicHash;
 const CLOSED = STATE_CHANNELS.getEvent("ChannelClosed").topicHash;
 
-/** Reads what others did in a channel from the contract's events. */
+/** Reconstructs a channel's disputed state and final payouts from the events of the `StateChannels` contract. */
 export class ChannelLogs {
   constructor(
-    /** Id of the channel. */
+    /** The channel's ID. */
     private readonly id: string,
     private readonly contract: ContractClient<StateChannelsAbi>,
     private readonly fromBlock: number,
@@ -19,8 +19,10 @@ export class ChannelLogs {
   ) {}
 
   /**
-   * Finds the disputed state by its hash in the contract: among `known` ones, in the logs, or in the receipts of the
-   * second in which the dispute changed last. Throws STATE_UNKNOWN.
+   * Finds the disputed state, of which the contract stores only the hash. It first tries the `known` states, and then
+   * the contract's logs. As a last resort, it reads the transaction receipts from the second in which the dispute last
+   * changed.
+   * @throws `STATE_UNKNOWN` if no state with that hash is found.
    */
   async disputedState(status: ChannelStatus, known: readonly ChannelState[]): Promise<ChannelState> {
     const found = known.find((each) => stateHash(each) === status.stateHash);
@@ -38,7 +40,7 @@ export class ChannelLogs {
     throw new SdkError("STATE_UNKNOWN", { cause, context: { channelId: this.id, version: status.version } });
   }
 
-  /** Payouts by participant; undefined while the channel is open, or if its log is not found. */
+  /** Returns the final payouts in player order, or `undefined` if the channel is not closed or its log is not found. */
   async payouts(): Promise<readonly bigint[] | undefined> {
     const [log] = await this.contract.logsBackwards([CLOSED, this.id], this.fromBlock, (all) => all.length > 0);
     return log === undefined ? undefined : STATE_CHANNELS.decodeEventLog("ChannelClosed", log).payouts;
@@ -49,12 +51,18 @@ export class ChannelLogs {
     return this.contract.logsBackwards([null, this.id], this.fromBlock, (all) => all.some(isBegin));
   }
 
-  /** The deadline is a challenge time after the last call that moved it. */
+  /**
+   * Returns the channel's logs from the last call that changed the deadline. That call was mined exactly one challenge
+   * period before the deadline.
+   */
   private ofLastCall({ deadline }: ChannelStatus): Promise<readonly Log[]> {
     return this.contract.logsOfSecond([null, this.id], deadline - this.challengeSeconds);
   }
 
-  /** Returns the state after the logged calls; `base` is the disputed state, if the first logs are missing. */
+  /**
+   * Applies the dispute events in `logs` in order, and returns the resulting state. `base` is the starting state if the
+   * logs do not include the event that submitted the disputed state.
+   */
   private replay(logs: readonly Log[], base: ChannelState | undefined): ChannelState | undefined {
     let state = base;
     for (const log of logs) {

@@ -10,7 +10,10 @@ import { ANYONE, type Rules } from "../../rules/rules";
 import type { ChannelContract } from "./channelContract";
 import type { ChannelPhase, ChannelStatus } from "../channelStatus";
 
-/** Longest time for a step of the guard, as a part of the challenge time and in total. */
+/**
+ * Each attempt of the guard times out after the challenge period divided by this number, or after `MAX_STEP_MS` if that
+ * is shorter.
+ */
 const STEPS_PER_CHALLENGE = 10;
 const MAX_STEP_MS = 60_000;
 
@@ -59,22 +62,26 @@ export interface DisputeView {
   readonly challengeSeconds: bigint;
 }
 
-/** Decides a participant's next step in a dispute, from its arguments alone. */
+/**
+ * Determines a participant's next step in a dispute. The result depends only on the arguments, and the chain is not
+ * read.
+ */
 export async function disputeStep(rules: Rules, view: DisputeView): Promise<DisputeStep> {
   const { status, time, state, agreed, me } = view;
   if (status.phase === "closed") return { kind: "closed" };
   if (status.phase !== "disputed" && status.phase !== "playing") return { kind: "none" };
   const isWindowOpen = status.phase === "disputed" && time <= status.deadline;
   if (isWindowOpen && agreed.state.version > status.version) return { kind: "respond", deadline: status.deadline };
-  // `deadline` is the last second of the window.
+  // `deadline` is the last second of the challenge period, so wait until the second after it.
   if (isWindowOpen) return { kind: "wait", until: status.deadline + 1n };
   if (time > status.end || state.gameState === "0x") return { kind: "conclude", state };
   const game = getBytes(state.gameState);
   const outcome = await rules.outcome(game, BigInt(state.balances.length));
-  // A signed state that cannot be decided ends the round. After a move on chain, the contract has paid already.
+  // A signed state with no valid outcome ends the round. Had an on-chain move led to one, the contract would have paid
+  // out.
   const isOver = outcome === undefined ? status.phase === "disputed" : outcome.over;
   if (isOver) return { kind: "conclude", state };
-  // The first move has as much time as every other, counted from the end of the window.
+  // The first move has the same time limit as later moves, counted from the end of the challenge period.
   const deadline = status.phase === "disputed" ? status.deadline + view.challengeSeconds : status.deadline;
   if (time > deadline) return { kind: "expire", state };
   const turn = await rules.turn(game);
@@ -99,9 +106,9 @@ export async function disputeStep(rules: Rules, view: DisputeView): Promise<Disp
  * ```
  */
 export class Dispute {
-  /** States after moves on chain, as far as they are known without logs. */
+  /** The states that resulted from on-chain moves, cached so that they do not have to be recovered from logs. */
   private seen: readonly ChannelState[] = [];
-  /** True once the contract has refused an answer because the window is over. */
+  /** True once a response has reverted because the challenge period is over. */
   private isTooLate = false;
 
   /**
@@ -134,7 +141,7 @@ export class Dispute {
       return { kind: status.phase === "closed" ? "closed" : "none" };
     }
     const { agreed, known, me, signedClose: close } = this.client;
-    // An answer needs the versions alone: nothing that an endpoint may withhold can delay it.
+    // Responding needs only the version numbers, so an RPC endpoint cannot delay it by withholding other data.
     const isStale = status.phase === "disputed" && agreed.state.version > status.version;
     if (isStale && !this.isTooLate) return { kind: "respond", deadline: status.deadline };
     if (close !== undefined && close.version >= status.version) return { kind: "close", close };
@@ -209,7 +216,7 @@ export class Dispute {
     }
   }
 
-  /** Submits the newest state; false if the window is over. */
+  /** Submits the latest fully signed state. Returns false if the challenge period is already over. */
   private async respond(): Promise<boolean> {
     try {
       await this.contract.respond(this.sender, this.client.agreed);
@@ -221,7 +228,10 @@ export class Dispute {
     return !this.isTooLate;
   }
 
-  /** Submits a closing. Each participant's guard does, so it is no failure if another one was faster. */
+  /**
+   * Submits the cooperative close. Every participant's guard does this, so a failure is ignored if the channel has been
+   * closed in the meantime.
+   */
   private async close(close: SignedClose): Promise<void> {
     try {
       await this.contract.close(this.sender, close);
@@ -235,7 +245,7 @@ export class Dispute {
     this.follow(state, await this.rules.expire(getBytes(state.gameState)));
   }
 
-  /** Remembers the state after a move on chain. */
+  /** Caches the state that results from an on-chain move or timeout. */
   private follow(state: ChannelState, next: Uint8Array | undefined): void {
     if (next !== undefined) this.seen = [{ ...state, gameState: bytesToHex(next) }, ...this.seen];
   }

@@ -36,7 +36,10 @@ export interface GuardOptions {
   readonly onError: (error: unknown) => void;
 }
 
-/** Guards a channel over each endpoint on its own, until all say that it is closed, or the signal is aborted. */
+/**
+ * Runs an independent dispute-handling loop for each RPC endpoint. Resolves when all endpoints report that the channel
+ * is closed, or when `signal` is aborted.
+ */
 export async function guardChannel(
   client: DisputedClient & { readonly needsGuard: boolean },
   rules: Rules,

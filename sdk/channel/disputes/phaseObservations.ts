@@ -1,24 +1,25 @@
 import type { ChannelPhase } from "../channelStatus";
 
-/** Phases in which no signed state leads to a newer one any more. */
+/** The on-chain phases in which participants no longer sign new states. */
 const ENDING: ReadonlySet<ChannelPhase> = new Set(["cancelled", "disputed", "playing", "closed"]);
 
 interface Observation {
   readonly phase: ChannelPhase;
-  /** Time of the reading, by a monotonic clock. */
+  /** When the phase was observed, in milliseconds on a monotonic clock. */
   readonly at: number;
 }
 
-/** The channel's phase on chain, as each endpoint said last. */
+/** Tracks the channel's on-chain phase as most recently reported by each RPC endpoint. */
 export class PhaseObservations {
   private readonly observations = new Map<object, Observation>();
 
   constructor(
-    /** Endpoints that all have to say that the channel is open; none without a guard. */
+    /** The RPC endpoints that must all report the channel as open. The list is empty if the client has no guard. */
     private readonly endpoints: readonly object[],
     /**
-     * Time for which a reading counts. A peer that challenges right after it must leave enough time for an answer with
-     * the states that were signed meanwhile.
+     * How long an observation stays valid, in milliseconds. If a peer starts a dispute right after an observation, this
+     * participant may keep signing for this long. Enough of the challenge period must then remain to respond with those
+     * newer states.
      */
     private readonly validMs: number,
   ) {}
@@ -27,7 +28,7 @@ export class PhaseObservations {
     this.observations.set(endpoint, { phase, at: performance.now() });
   }
 
-  /** True if every endpoint has said lately that the channel is open. */
+  /** True if every RPC endpoint has reported the channel as open within the last `validMs`. */
   get isOpen(): boolean {
     const now = performance.now();
     return this.endpoints.every((endpoint) => {
@@ -36,7 +37,10 @@ export class PhaseObservations {
     });
   }
 
-  /** True while there is a guard, and one of its endpoints has not said that the channel is closed or cancelled. */
+  /**
+   * True while at least one of the guard's RPC endpoints has not reported the channel as closed or cancelled. It is
+   * always false without a guard.
+   */
   get needsGuard(): boolean {
     return this.endpoints.some((endpoint) => {
       const phase = this.observations.get(endpoint)?.phase;
@@ -44,7 +48,7 @@ export class PhaseObservations {
     });
   }
 
-  /** True if an endpoint says that the channel is in dispute or over. */
+  /** True if any RPC endpoint reports that the channel is in dispute, closed or cancelled. */
   get isEnding(): boolean {
     return [...this.observations.values()].some(({ phase }) => ENDING.has(phase));
   }

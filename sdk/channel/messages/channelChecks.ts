@@ -13,13 +13,19 @@ import { balancesFault, stateFault } from "../../../protocol/game/channelFault";
 import type { Signatures } from "../../keys/channelKey";
 import { messageDigest, type SignedMessage, type UnsignedMessage } from "./channelMessages";
 
-/** Digests of one channel, and checks of the participants' signatures, exactly as the contract makes them. */
+/**
+ * Computes the digests of one channel and verifies the participants' signatures, in exactly the same way as the
+ * `StateChannels` contract.
+ */
 export class ChannelChecks {
   readonly id: string;
   private readonly domain: string;
-  /** Signer addresses by participant, in lower case. */
+  /** The participants' signer addresses in player order, in lowercase. */
   private readonly signers: readonly string[];
-  /** Caches digests: each is needed when its state is signed and again for every signature received. */
+  /**
+   * A cache of state digests. Each digest is needed once to sign its state, and again for every signature that is
+   * received.
+   */
   private readonly digests = new WeakMap<ChannelState, string>();
 
   constructor(
@@ -63,7 +69,7 @@ export class ChannelChecks {
     return this.isSignature(participant, this.closeDigest(close), given);
   }
 
-  /** True if the contract would accept this state with all signatures. */
+  /** True if the state is well formed, so that the contract would accept it once all participants have signed it. */
   isState(state: ChannelState): boolean {
     return stateFault(this.channel, this.venue, state) === undefined;
   }

@@ -70,7 +70,7 @@ export const requestSchema = z.strictObject({ version, step });
 export const termsSchema = z.strictObject(terms);
 
 const message = z.discriminatedUnion("type", [
-  // The sender's record: sent when a connection opens and whenever versions differ.
+  // Carries the sender's stored channel state. It is sent when a connection opens and whenever versions differ.
   z.strictObject({
     type: z.literal("hello"),
     agreed: signedStateSchema,
@@ -80,7 +80,7 @@ const message = z.discriminatedUnion("type", [
   }),
   z.strictObject({ type: z.literal("propose"), proposer: player, step, state, signature }),
   z.strictObject({ type: z.literal("signed"), version, signature }),
-  // Asks the first participant to propose a step: it sets the order where anyone may move.
+  // Requests that the first participant propose a step. That participant orders the moves when any player may move.
   z.strictObject({ type: z.literal("request"), version, step, signature }),
   z.strictObject({ type: z.literal("invite"), version, ...terms, signature }),
   z.strictObject({ type: z.literal("accept"), version, ...terms, signature }),
@@ -99,18 +99,24 @@ const message = z.discriminatedUnion("type", [
 export type Message = z.infer<typeof message>;
 export type MessageType = Message["type"];
 export type MessageOf<Type extends MessageType> = Extract<Message, { readonly type: Type }>;
-/** Types of messages that their sender signs as a whole; messages with a state carry the state's signatures. */
+/**
+ * The message types whose entire content is signed by the sender. Messages that contain a state carry that state's
+ * signatures instead.
+ */
 export type SignedMessageType = "request" | "invite" | "accept" | "decline" | "refuse";
 export type SignedMessage = MessageOf<SignedMessageType>;
 type WithoutSignature<Each> = Each extends SignedMessage ? Omit<Each, "signature"> : never;
 export type UnsignedMessage = WithoutSignature<SignedMessage>;
 
-/** Parses a peer's JSON value; undefined if it is not a message of this protocol. */
+/** Parses a JSON value received from a peer. Returns `undefined` if it is not a valid channel message. */
 export function parseMessage(body: unknown): Message | undefined {
   return message.safeParse(body).data;
 }
 
-/** Canonical value for JSON: bigints as decimal digits, keys sorted, so that equal values give equal texts. */
+/**
+ * Converts a value to a canonical form for JSON, so that equal values serialize to the same text. Bigints become
+ * decimal strings, and object keys are sorted.
+ */
 export function toWire(value: unknown): unknown {
   if (typeof value === "bigint") return value.toString();
   if (Array.isArray(value)) return value.map(toWire);
@@ -119,7 +125,10 @@ export function toWire(value: unknown): unknown {
   return Object.fromEntries(names.map((name) => [name, toWire(value[name as keyof typeof value])]));
 }
 
-/** Digest that the sender of a message signs, over message and channel. Contracts do not use it. */
+/**
+ * Computes the digest that the sender of a peer message signs. It covers the message and the channel ID, and is only
+ * verified off chain.
+ */
 export function messageDigest(channelId: string, message: UnsignedMessage): string {
   const content = JSON.stringify(toWire({ ...message, signature: null }));
   return keccak256(toUtf8Bytes(`COS GameNet channel message\n${channelId}\n${content}`));

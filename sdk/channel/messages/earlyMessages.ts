@@ -2,7 +2,9 @@ import type { Message } from "./channelMessages";
 
 const MAX_PER_PEER = 8;
 
-/** Keeps messages that arrived before the state they refer to: with several peers, messages overtake each other. */
+/**
+ * Buffers messages that arrive before the state they refer to. With several peers, messages can arrive out of order.
+ */
 export class EarlyMessages {
   private readonly messages = new Map<number, Message[]>();
 
@@ -14,7 +16,7 @@ export class EarlyMessages {
     return undefined;
   }
 
-  /** Reads the kept messages again after a change of state. */
+  /** Processes the buffered messages again. Call this after the channel's state has changed. */
   release(): void {
     if (this.messages.size === 0) return;
     const kept = [...this.messages];

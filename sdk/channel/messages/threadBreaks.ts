@@ -1,14 +1,15 @@
-/** Time that messages may take together before timers and sockets get a turn. */
+/** The total time, in milliseconds, that message processing may take before it yields to the event loop. */
 const LONGEST_MS = 20;
 
 /**
- * Interrupts a series of messages for timers and sockets. Strangers can make each message cost the thread most of a
- * second, and promises alone would let nothing else run before the last one.
+ * Yields to the event loop periodically while a series of messages is processed, so that timers and sockets can run. A
+ * malicious peer can make each message take almost a second of CPU time, and a chain of promises alone would block
+ * everything else until the last message was done.
  */
 export class ThreadBreaks {
   private busyMs = 0;
 
-  /** Does the work, and then takes a break if one is due. */
+  /** Runs `work`, and then yields to the event loop if the time budget is used up. */
   async after(work: () => Promise<void>): Promise<void> {
     const began = performance.now();
     try {

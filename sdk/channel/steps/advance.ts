@@ -14,12 +14,18 @@ function rejected(code: SdkErrorCode): Advance {
   return { ok: false, code };
 }
 
-/** Returns the version after a step. A `void` step skips that of the state whose place it takes. */
+/**
+ * Returns the version of the state after a step. A `void` step adds 2, so that it skips the version of the proposed
+ * state that it supersedes.
+ */
 export function nextVersion(state: ChannelState, step: Step): bigint {
   return state.version + (step.kind === "void" ? 2n : 1n);
 }
 
-/** Computes the state after a step, or the code for its refusal. Each participant does this for itself. */
+/**
+ * Computes the state that results from a step, or returns an error code if the step is invalid. Every participant runs
+ * this computation independently.
+ */
 export async function advance(rules: Rules, state: ChannelState, step: Step): Promise<Advance> {
   const version = nextVersion(state, step);
   const players = BigInt(state.balances.length);
@@ -36,13 +42,13 @@ export async function advance(rules: Rules, state: ChannelState, step: Step): Pr
   if (step.kind === "move") {
     const next = await rules.play(current, BigInt(step.player), hexToBytes(step.move));
     if (next === undefined) return rejected("ILLEGAL_MOVE");
-    // As on chain, a state without a lawful outcome has ended the round.
+    // As in the contract, a state without a valid outcome means that the round has ended.
     const before = await rules.outcome(current, players);
     if (before === undefined || before.over) return rejected("ROUND_OVER");
     return { ok: true, state: { ...state, version, gameState: bytesToHex(next) } };
   }
   const outcome = await rules.outcome(current, players);
-  // Without a valid outcome each player keeps its stake, as on chain.
+  // As in the contract, every player keeps their wager if there is no valid outcome.
   if (outcome !== undefined && !outcome.over) return rejected("NOT_OVER");
   const balances = outcome === undefined ? state.balances : roundResult(state.balances, state.stake, outcome.shareBps);
   return { ok: true, state: { ...state, version, stake: 0n, balances, gameState: NO_ROUND } };

@@ -6,7 +6,7 @@ import type { Closing } from "../record";
 import { NO_ROUND, type Participant, type Verdict } from "../participant";
 import type { MessageOf } from "../messages/channelMessages";
 
-/** Closes a channel by agreement: a participant that has signed to close signs nothing else. */
+/** Handles the cooperative close of a channel. Once a participant has signed to close, it signs nothing else. */
 export class Closings {
   constructor(
     private readonly participant: Participant,
@@ -14,7 +14,7 @@ export class Closings {
     private readonly early: EarlyMessages,
   ) {}
 
-  /** The final balances with all signatures; undefined while one is missing. */
+  /** The final balances with every participant's signature, or `undefined` while a signature is missing. */
   get signed(): SignedClose | undefined {
     const { closing } = this.participant.record;
     const signatures = closing?.signatures.filter((each) => each !== null) ?? [];
@@ -22,7 +22,8 @@ export class Closings {
   }
 
   /**
-   * Signs to close with the agreed balances. Returns false while a state waits for signatures, which may change them.
+   * Signs a cooperative close with the agreed balances. Returns false without signing if the client is not ready, or if
+   * a proposed state is still collecting signatures, because that state may change the balances.
    */
   async sign(): Promise<boolean> {
     const { agreed, closing, pending } = this.participant.record;
@@ -43,7 +44,7 @@ export class Closings {
     if (record.closing === null) {
       if (endingVerdict !== undefined) return endingVerdict;
       if (close.version > agreed.state.version) this.messenger.hello(peer, true);
-      // A pending state is not waited for: a peer that closes with the agreed one signs no newer one.
+      // Do not wait for a pending state, because a peer that closes with the agreed state will not sign a newer one.
       if (!isReady || close.version > agreed.state.version) return this.early.hold(peer, close);
       if (agreed.state.gameState !== NO_ROUND) return "NOT_CLOSABLE";
     }
@@ -59,12 +60,12 @@ export class Closings {
     return undefined;
   }
 
-  /** Handles a peer's record of the closing, received in its hello after a lost connection. */
+  /** Handles the cooperative close that a peer includes in its `hello` message after a reconnection. */
   async onClosing(peer: number, closing: Closing): Promise<Verdict> {
     const { checks, me, record } = this.participant;
     const { version, balances, signatures } = closing;
     if (record.closing === null && checks.isCloseSignature(me, closing, signatures[me])) {
-      // This participant signed it before its record was restored from a backup.
+      // This participant signed the close before its channel state was restored from a backup.
       const own = signatures.map((each, index) => (index === me ? each : null));
       await this.keep({ version, balances, signatures: own });
     }
@@ -74,7 +75,7 @@ export class Closings {
       : undefined;
   }
 
-  /** The closing that this participant would sign now. */
+  /** Returns a cooperative close with the current version and balances, and no signatures yet. */
   private unsigned(): Closing {
     const { version, balances } = this.participant.state;
     return { version, balances, signatures: this.participant.noSignatures() };

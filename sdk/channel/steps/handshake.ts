@@ -6,7 +6,10 @@ import { FIRST, type Participant, type Verdict } from "../participant";
 import type { Signing } from "./signing";
 import type { MessageOf } from "../messages/channelMessages";
 
-/** Exchanges records with peers at each connection, so that a participant never continues from an old backup. */
+/**
+ * Exchanges stored channel states with a peer whenever a connection opens, so that a participant never continues from
+ * an outdated backup.
+ */
 export class Handshake {
   constructor(
     private readonly participant: Participant,
@@ -15,16 +18,22 @@ export class Handshake {
     private readonly proposals: Proposals,
     private readonly closings: Closings,
     private readonly invitations: Invitations,
-    /** Resumes work that waited for the peers' records. */
+    /** Resumes work that was waiting for the peers to send their stored channel states. */
     private readonly goOn: () => Promise<void>,
   ) {}
 
-  /** Sends the own record and asks for the peer's. Runs in the queue, so that only stored signatures are sent. */
+  /**
+   * Sends this participant's stored channel state to a peer, and requests the peer's in return. It runs in the
+   * participant's queue, so that no signature is sent before it has been persisted.
+   */
   greet(peer: number): void {
     void this.participant.enqueue(async () => this.messenger.hello(peer, true)).catch(() => undefined);
   }
 
-  /** Adopts a peer's newer state, which carries all signatures, this participant's included. */
+  /**
+   * Handles a peer's `hello` message. If the peer has a newer state that all participants have signed, including this
+   * one, that state is adopted.
+   */
   async onHello(peer: number, hello: MessageOf<"hello">): Promise<Verdict> {
     const { isReady: wasReady, state: before } = this.participant;
     const verdict = await this.learn(peer, hello);
@@ -40,7 +49,7 @@ export class Handshake {
     if (agreed.state.version > this.participant.state.version) {
       if (!this.participant.checks.isSignedByAll(agreed)) return "BAD_SIGNATURE";
       const { pending } = this.participant.record;
-      // A participant signs one state of a version, so this is the one that it has signed.
+      // A participant signs only one state per version, so a pending state with this version is the same state.
       await this.signing.agree(agreed, pending?.state.version === agreed.state.version ? pending.step : undefined);
     }
     const verdict = closing === null ? undefined : await this.closings.onClosing(peer, closing);
@@ -49,13 +58,13 @@ export class Handshake {
     return this.proposals.onPending(peer, pending);
   }
 
-  /** Repeats requests and invitations, which may have been lost with the previous connection. */
+  /** Resends requests and invitations, which may have been lost when the previous connection dropped. */
   private async repeat(peer: number): Promise<void> {
     const { isEnding, record, state } = this.participant;
     const { request, pending } = record;
     if (pending !== null || isEnding) return;
     if (request !== null && peer === FIRST) {
-      // With the newest version: a first participant that was restored from a backup takes older requests for void.
+      // Use the latest version, because a first participant restored from a backup ignores older requests.
       await this.messenger.sendSigned(FIRST, { type: "request", version: state.version, step: request.step });
     }
     await this.invitations.repeat(peer);

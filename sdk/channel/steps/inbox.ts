@@ -8,7 +8,7 @@ import type { Participant, Verdict } from "../participant";
 import { ThreadBreaks } from "../messages/threadBreaks";
 import { parseMessage, type SignedMessage, type Message, type MessageOf } from "../messages/channelMessages";
 
-/** Limit of unread messages per peer; further ones are dropped. */
+/** The maximum number of unprocessed messages per peer. Further messages are dropped. */
 const MAX_WAITING = 256;
 
 /** The handlers of each type of message. */
@@ -20,7 +20,7 @@ export interface Handlers {
   readonly closings: Closings;
 }
 
-/** Reads the peers' messages one at a time; each is carried out or refused with a code. */
+/** Processes messages from peers one at a time. Each message is either applied or rejected with an error code. */
 export class Inbox {
   private readonly waiting = new Map<number, number>();
   private readonly breaks = new ThreadBreaks();
@@ -31,7 +31,7 @@ export class Inbox {
     private readonly handlers: Handlers,
   ) {}
 
-  /** Takes an unchecked JSON value from a peer. */
+  /** Queues an unvalidated JSON value that was received from a peer. */
   receive(peer: number, body: unknown): void {
     const waiting = this.waiting.get(peer) ?? 0;
     if (waiting >= MAX_WAITING) return;
@@ -40,7 +40,7 @@ export class Inbox {
     read.catch(() => undefined).finally(() => this.waiting.set(peer, (this.waiting.get(peer) as number) - 1));
   }
 
-  /** Handles a message again that arrived too early. */
+  /** Queues a message again that could not be processed earlier because it arrived out of order. */
   readAgain(peer: number, message: Message): void {
     const read = this.participant.enqueue(() => this.breaks.after(() => this.respond(peer, message)));
     read.catch(() => undefined);
@@ -101,7 +101,7 @@ export class Inbox {
     const { of, version, code } = rejected;
     const { proposals, requests, invitations } = this.handlers;
     this.participant.emit({ kind: "rejected", by: peer, code, of });
-    // Only a refusal signed by the peer has a consequence.
+    // A rejection takes effect only if the peer has signed it.
     if (rejected.signature === null || !this.participant.checks.isSender(peer, rejected)) return;
     if (of === "propose") proposals.onRejection(version, code);
     if (of === "invite") await invitations.onRejection(version, code);

@@ -7,11 +7,11 @@ import type { Signing } from "./signing";
 import { isSameTerms, type RoundTerms, type Step } from "../step";
 import type { MessageOf } from "../messages/channelMessages";
 
-/** Agrees on the terms of a round by invitation and acceptance, before a state with them is signed. */
+/** Negotiates the terms of a round through invitations and acceptances, before the round's first state is signed. */
 export class Invitations {
-  /** Kept by the first participant: the terms that each peer has accepted. */
+  /** The terms that each peer has accepted. Only the first participant uses this map. */
   private readonly acceptances = new Map<number, MessageOf<"accept">>();
-  /** Invitations on which the program has not decided yet, one per peer. */
+  /** The invitations for which the application's `acceptTerms` callback has not returned yet, at most one per peer. */
   private readonly considered = new Map<number, MessageOf<"invite">>();
 
   constructor(
@@ -21,16 +21,16 @@ export class Invitations {
     private readonly signing: Signing,
   ) {}
 
-  /** Invites all to a round. */
+  /** Invites all other participants to a round. */
   async invite(step: Extract<Step, { kind: "begin" }>): Promise<PendingStep> {
     const { consent, rejections, state } = this.participant;
     const { version } = state;
     const { stake, setup } = step;
-    // Refuses here a round that the rules or the balances do not allow.
+    // Fail early if the rules or the balances do not allow this round.
     const next = await this.signing.advance(step);
     if (!next.ok) throw new SdkError(next.code);
     const { terms } = consent;
-    // A round on terms that were accepted may begin at any moment.
+    // Other terms were already accepted, and a round on those terms may start at any moment.
     if (terms !== null && !isSameTerms(terms, step)) throw new SdkError("SUPERSEDED", { context: { accepted: terms } });
     rejections.delete("invite");
     await consent.accept(step, true);
@@ -50,14 +50,14 @@ export class Invitations {
     if (version > state.version) return this.early.hold(peer, invitation);
     if (version < state.version) return "OLD_VERSION";
     if (endingVerdict !== undefined) return endingVerdict;
-    // It is repeated if it still stands once that state is decided.
+    // Ignore the invitation for now. If it is still open once the pending state is resolved, the peer resends it.
     if (record.pending !== null) return undefined;
     const accepted = consent.terms;
     const terms = { stake, setup };
     if (accepted !== null && !isSameTerms(accepted, terms)) return "SUPERSEDED";
     const next = await this.signing.advance({ kind: "begin", ...terms });
     if (!next.ok) return next.code;
-    // The inviter accepts its own terms.
+    // An invitation counts as the inviter's acceptance of its terms.
     if (me === FIRST) this.acceptances.set(peer, { ...invitation, type: "accept" });
     if (accepted !== null) {
       await this.confirm();
@@ -66,7 +66,7 @@ export class Invitations {
     if (this.isConsidered(peer, invitation)) return undefined;
     this.considered.set(peer, invitation);
     this.participant.emit({ kind: "invited", by: peer, terms });
-    // Outside the queue: a person may take long to decide, and other messages must go on.
+    // Wait outside the queue, because a user may take a long time to decide and other messages must not be blocked.
     void this.consider(peer, terms)
       .then((isAccepted) => this.participant.enqueue(() => this.decide(peer, invitation, isAccepted)))
       .catch(() => undefined);
@@ -88,13 +88,16 @@ export class Invitations {
     await this.drop({ stake, setup }, "TERMS_DECLINED");
   }
 
-  /** Handles a peer's refusal of an invitation at this version. */
+  /** Handles a peer's rejection of the invitation that was sent at this version. */
   async onRejection(version: bigint, code: SdkErrorCode): Promise<void> {
     const { terms } = this.participant.consent;
     if (version === this.participant.state.version && terms !== null) await this.drop(terms, code);
   }
 
-  /** On the first participant: begins the round once all have accepted the same terms. */
+  /**
+   * Starts the round once all participants have accepted the same terms. It does nothing unless this is the first
+   * participant.
+   */
   async beginIfAccepted(): Promise<Verdict> {
     const { consent, isEnding, isReady, me, options, record } = this.participant;
     const { pending, agreed } = record;
@@ -107,13 +110,13 @@ export class Invitations {
     return this.signing.propose({ kind: "begin", ...terms });
   }
 
-  /** Repeats the own invitation or acceptance, which may have been lost. */
+  /** Resends this participant's invitation or acceptance to a peer, in case it was lost. */
   async repeat(peer: number): Promise<void> {
     const { consent, state } = this.participant;
     const { terms } = consent;
     const { version } = state;
     if (terms === null) return;
-    // An invitation implies the sender's acceptance and asks for the receiver's.
+    // An invitation implies the sender's acceptance and requests the receiver's.
     if (consent.isInviting) await this.messenger.sendSigned(peer, { type: "invite", version, ...terms });
     else if (peer === FIRST) await this.messenger.sendSigned(FIRST, { type: "accept", version, ...terms });
   }
@@ -131,7 +134,10 @@ export class Invitations {
     }
   }
 
-  /** Carries out the program's decision, unless the invitation was withdrawn or is out of date. */
+  /**
+   * Applies the application's decision to accept or decline an invitation, unless the invitation has been withdrawn or
+   * is out of date.
+   */
   private async decide(peer: number, invitation: MessageOf<"invite">, isAccepted: boolean): Promise<void> {
     if (this.considered.get(peer) !== invitation) return;
     this.considered.delete(peer);
@@ -146,7 +152,10 @@ export class Invitations {
     await this.confirm();
   }
 
-  /** Tells the first participant of the accepted terms, or begins the round as the first. */
+  /**
+   * Sends this participant's acceptance to the first participant. If this is the first participant, it starts the round
+   * instead, provided that everyone has accepted.
+   */
   private async confirm(): Promise<void> {
     const { consent, me, state } = this.participant;
     if (me === FIRST) await this.beginIfAccepted();
@@ -160,7 +169,10 @@ export class Invitations {
     return true;
   }
 
-  /** Ends the acceptance. Of an own invitation it tells the others, who may accept it at any moment. */
+  /**
+   * Withdraws this participant's consent to the terms. If it sent the invitation, it also notifies the other
+   * participants, because they could otherwise still accept it.
+   */
   private async withdraw({ stake, setup }: RoundTerms): Promise<void> {
     const { consent, state } = this.participant;
     const { isInviting } = consent;
@@ -169,7 +181,7 @@ export class Invitations {
     if (isInviting) await this.messenger.sendSignedToAll({ type: "decline", version: state.version, stake, setup });
   }
 
-  /** Drops accepted terms after another participant has declined them. */
+  /** Discards the accepted terms after another participant has declined or rejected them. */
   private async drop(terms: RoundTerms, code: SdkErrorCode): Promise<void> {
     const { consent, record, rejections } = this.participant;
     if (consent.terms === null || !isSameTerms(consent.terms, terms) || record.pending !== null) return;

@@ -9,12 +9,16 @@ import type { Requests } from "./requests";
 import type { Signing } from "./signing";
 import type { Step } from "../step";
 
-/** End of a step: all have signed it, it became void and is to be taken again, or the code with which it was refused. */
+/**
+ * The result of a step: `signed` if all participants signed it, `void` if it was superseded and must be tried again, or
+ * the error code with which it was rejected.
+ */
 type Outcome = "signed" | "void" | SdkErrorCode;
 
 /**
- * Takes the local participant's steps: proposes each, requests it from the first participant, or invites to it, and
- * waits for all signatures.
+ * Executes the steps that the local participant initiates, and waits until all participants have signed them. Depending
+ * on the step, it proposes the new state directly, requests that the first participant propose it, or sends an
+ * invitation to a round.
  */
 export class LocalSteps {
   constructor(
@@ -24,9 +28,13 @@ export class LocalSteps {
     private readonly invitations: Invitations,
   ) {}
 
-  /** Resolves when all have signed the step. With PEER_TIMEOUT it is called off, unless `isSigned` in the context. */
+  /**
+   * Executes a step, and resolves when all participants have signed it.
+   * @throws `PEER_TIMEOUT` if `signal` is aborted. The step is then cancelled, unless this participant has already
+   * signed it, in which case the error's `context.isSigned` is true.
+   */
   async take(step: Step, signal: AbortSignal | undefined): Promise<void> {
-    // A step may be stored before anyone checks it, and a record with a malformed step could not be read again.
+    // A step may be stored before it is validated, and a malformed step would make the stored state unreadable.
     if (step.kind === "move" && !isEncodableMove(step.move)) throw new SdkError("ILLEGAL_MOVE");
     if (step.kind === "begin" && (!isEncodableMove(step.setup) || step.stake < 0n)) throw new SdkError("BAD_SETUP");
     let isTaken = false;
@@ -42,7 +50,10 @@ export class LocalSteps {
     return isReady && record.pending === null && record.request === null;
   }
 
-  /** Proposes or requests a step; undefined if another step came first. */
+  /**
+   * Starts a step by proposing it, requesting it or sending an invitation. Returns `undefined` if another step started
+   * first.
+   */
   private async begin(step: Step): Promise<PendingStep | undefined> {
     this.participant.requireSigning();
     if (!this.isIdle) return undefined;
@@ -61,7 +72,7 @@ export class LocalSteps {
     };
   }
 
-  /** Waits for the end of a step; false if it has to be taken again. */
+  /** Waits for the result of a step. Returns true if all participants signed it, or false if it must be tried again. */
   private async finish(begun: PendingStep, signal: AbortSignal | undefined): Promise<boolean> {
     let outcome: Outcome | undefined;
     const isDecided = (): boolean => (outcome ??= this.outcomeOf(begun)) !== undefined;
@@ -83,7 +94,11 @@ export class LocalSteps {
     return rejection() ?? (isSigned() ? "signed" : this.participant.endingVerdict);
   }
 
-  /** True if this participant may propose the step itself. Throws NOT_YOUR_TURN. */
+  /**
+   * Returns true if this participant may propose the step itself, or false if it must request the step from the first
+   * participant.
+   * @throws `NOT_YOUR_TURN` if the step is a move and it is another player's turn.
+   */
   private async isMine(step: Step, gameState: string): Promise<boolean> {
     const { me, options } = this.participant;
     if (me === FIRST) return true;

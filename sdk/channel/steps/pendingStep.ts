@@ -1,12 +1,15 @@
 import type { Verdict } from "../participant";
 
-/** A local participant's step that not all have signed yet. */
+/** A step that the local participant has started, and that not all participants have signed yet. */
 export interface PendingStep {
-  /** Version of the state that it follows. */
+  /** The version of the state that the step is based on. */
   readonly version: bigint;
   readonly isSigned: () => boolean;
-  /** The code with which a peer refused it. */
+  /** Returns the error code with which a peer rejected the step, if any. */
   readonly rejection: () => Verdict;
-  /** Calls it off. Resolves to false if this participant has signed it: then it may still come to be. */
+  /**
+   * Cancels the step. Resolves to false if this participant has already signed it, in which case the step can still
+   * take effect.
+   */
   readonly callOff: () => Promise<boolean>;
 }

@@ -46,7 +46,7 @@ export class Proposals {
     const verdict = this.mayPropose(proposer, step) ?? (await this.check(step, state));
     if (verdict !== undefined) return verdict;
     if (!checks.isSignature(proposer, digest, signature)) return "BAD_SIGNATURE";
-    // The consent may have ended on the way, and the proposer cannot sign another state of this version.
+    // Consent may have ended meanwhile. The proposer cannot sign another state with this version, so void it.
     if (!this.consentsTo(step)) return this.signing.propose({ kind: "void" });
     const signatures: (string | null)[] = this.participant.noSignatures();
     signatures[proposer] = signature;
@@ -69,7 +69,7 @@ export class Proposals {
     return this.signing.complete({ ...pending, signatures });
   }
 
-  /** Handles a peer's pending state, received in its hello after a lost connection. */
+  /** Handles the pending state that a peer includes in its `hello` message after a reconnection. */
   async onPending(peer: number, theirs: Proposal): Promise<Verdict> {
     const { checks, count, me, record } = this.participant;
     if (theirs.signatures.length !== count) return "GARBAGE";
@@ -81,7 +81,7 @@ export class Proposals {
       return this.signing.complete({ ...pending, signatures });
     }
     if (valid[me] !== null && theirs.state.version > (pending?.state.version ?? 0n)) {
-      // This participant signed it before its record was restored from a backup: that signature stands.
+      // This participant signed the state before it was restored from a backup, and that signature remains valid.
       if (!checks.isState(theirs.state)) return "GARBAGE";
       return this.signing.complete({ ...theirs, signatures: valid });
     }
@@ -91,7 +91,7 @@ export class Proposals {
     return this.onPropose(peer, { type: "propose", proposer, step, state, signature });
   }
 
-  /** Handles a peer's refusal to sign the state proposed at this version. */
+  /** Handles a peer's rejection of the state that was proposed with this version. */
   onRejection(version: bigint, code: SdkErrorCode): void {
     if (version === this.participant.record.pending?.state.version) this.participant.rejections.set("propose", code);
   }
@@ -105,7 +105,10 @@ export class Proposals {
     return isOwnStep || proposer === FIRST ? undefined : "NOT_THE_PROPOSER";
   }
 
-  /** False for a round on terms that this participant does not accept now, and an own move that it does not request. */
+  /**
+   * Returns false if the step needs this participant's consent and does not have it. That is the case for a round whose
+   * terms it does not currently accept, and for a move in its name that it is not currently requesting.
+   */
   private consentsTo(step: Step): boolean {
     const { consent, me, record } = this.participant;
     const { terms } = consent;
@@ -130,7 +133,8 @@ export class Proposals {
 }
 
 /**
- * True if a `void` step may take the place of a pending one: a round that begins, or the request of its own proposer.
+ * Returns true if the new step is a `void` step that may supersede the pending proposal. This is allowed if the pending
+ * proposal starts a round, or if it is a move of `proposer` that another participant proposed on its behalf.
  */
 function isVoidable({ proposer: first, step }: Proposal, proposer: number, { kind }: Step): boolean {
   if (kind !== "void") return false;

@@ -10,15 +10,19 @@ import { isSameStep, type Step } from "../step";
 import type { MessageOf } from "../messages/channelMessages";
 
 /**
- * Requests to the first participant to propose a step, from participants that may not propose it; this gives moves an
- * order.
+ * Handles requests for the first participant to propose a step on behalf of a participant that may not propose it
+ * directly. Routing these steps through one participant gives concurrent moves a single order.
  */
 export class Requests {
-  /** Kept by the first participant: steps waiting to be proposed, one per peer. */
+  /**
+   * The requested steps that are waiting to be proposed, at most one per peer. Only the first participant uses this
+   * map.
+   */
   private readonly waiting = new Map<number, MessageOf<"request">>();
   /**
-   * Kept by the first participant: the version after which each peer's last request was proposed. Its requests up to
-   * that version are repetitions, or end with that proposal.
+   * For each peer, the agreed version at the time its last request was proposed. Only the first participant uses this
+   * map. Requests from that peer with this version or an older one are ignored, because they are duplicates or are
+   * resolved by that proposal.
    */
   private readonly proposed = new Map<number, bigint>();
 
@@ -29,7 +33,7 @@ export class Requests {
     private readonly signing: Signing,
   ) {}
 
-  /** Sends a request to the first participant. */
+  /** Requests that the first participant propose a step. */
   async ask(step: Step): Promise<PendingStep> {
     const { rejections, state } = this.participant;
     const { version } = state;
@@ -56,16 +60,19 @@ export class Requests {
     return undefined;
   }
 
-  /** Handles the first participant's refusal to propose the step requested at this version. */
+  /** Handles the first participant's rejection of the step that was requested at this version. */
   async onRejection(peer: number, version: bigint, code: SdkErrorCode): Promise<void> {
     const { request } = this.participant.record;
-    // The refusal of an earlier request may arrive after this one was signed.
+    // The rejection of an earlier request may arrive after the current one has been signed.
     if (peer !== FIRST || request === null || version < request.version || this.hasSigned(request.step)) return;
     this.participant.rejections.set("request", code);
     await this.participant.update({ request: null });
   }
 
-  /** Ends the open request once a player has the turn, and so proposes alone. Its caller takes the step anew. */
+  /**
+   * Cancels the outstanding move request once it is a specific player's turn, because only that player proposes the
+   * next move. The code that made the request then tries the step again.
+   */
   async endIfTurnIsSet(): Promise<void> {
     const { record, state } = this.participant;
     const { request } = record;
@@ -74,7 +81,7 @@ export class Requests {
     await this.participant.update({ request: null });
   }
 
-  /** On the first participant: proposes the waiting steps one after the other. */
+  /** Proposes the requested steps one at a time. Only the first participant has any. */
   async proposeWaiting(): Promise<void> {
     for (const [peer, request] of this.waiting) {
       if (this.participant.record.pending !== null || this.participant.isEnding || !this.participant.isReady) return;
@@ -91,7 +98,10 @@ export class Requests {
     return version < this.participant.voidBefore;
   }
 
-  /** True if the first participant is the proposer of this step after the agreed state. */
+  /**
+   * Returns true if, in the current agreed state, it is the first participant's job to propose this step. That applies
+   * to every step other than a move, and to moves when any player may move.
+   */
   private async isProposedByFirst({ kind }: Step): Promise<boolean> {
     const { options, state } = this.participant;
     if (kind !== "move") return true;

@@ -5,18 +5,20 @@ import type { Participant, Verdict } from "../participant";
 import { isSameStep, type Proposal, type Step } from "../step";
 import type { Message } from "../messages/channelMessages";
 
-/** Signs states and collects the peers' signatures. Each own signature is stored before it is sent. */
+/**
+ * Signs states and collects the peers' signatures. Each of this participant's signatures is stored before it is sent.
+ */
 export class Signing {
   private last: { readonly from: ChannelState; readonly step: Step; readonly to: Advance } | undefined;
 
   constructor(
     private readonly participant: Participant,
     private readonly messenger: Messenger,
-    /** Resumes work that waited for a fully signed state. */
+    /** Resumes work that was waiting for a fully signed state. */
     private readonly goOn: () => Promise<void>,
   ) {}
 
-  /** Computes the state after a step from the agreed one; remembers the last result. */
+  /** Computes the state that results from applying a step to the agreed state. The most recent result is cached. */
   async advance(step: Step): Promise<Advance> {
     const { state } = this.participant;
     const { last } = this;
@@ -36,16 +38,19 @@ export class Signing {
 
   async sign(proposal: Proposal): Promise<Verdict> {
     const { checks, endingVerdict, me, options, record } = this.participant;
-    // A dispute may have been seen while the rules were run.
+    // A dispute may have been detected while the game's rules were running.
     if (endingVerdict !== undefined) return endingVerdict;
-    // Whatever else is decided: one state of a version.
+    // As a final safeguard, never sign two states with the same version.
     if (record.pending !== null && proposal.state.version <= record.pending.state.version) return "CONFLICT";
     const signatures = [...proposal.signatures];
     signatures[me] = await options.key.sign(checks.stateDigest(proposal.state));
     return this.complete({ ...proposal, signatures });
   }
 
-  /** Stores a proposal that this participant has signed; with the last signature it becomes the agreed state. */
+  /**
+   * Stores a proposal that this participant has signed, and sends the signature to the peers if it is new. Once the
+   * proposal has all signatures, it becomes the agreed state.
+   */
   async complete(proposal: Proposal): Promise<Verdict> {
     const { proposer, step, state } = proposal;
     const { count, me, record } = this.participant;
@@ -66,7 +71,10 @@ export class Signing {
     return undefined;
   }
 
-  /** Takes over a state that all have signed; `step` is undefined if it is not known what led to it. */
+  /**
+   * Adopts a state that all participants have signed as the agreed state. `step` is `undefined` if the step that led to
+   * the state is unknown.
+   */
   async agree(agreed: SignedState, step: Step | undefined, mustPersist = true): Promise<void> {
     const { pending, request } = this.participant.record;
     const { version } = agreed.state;
@@ -74,15 +82,15 @@ export class Signing {
     const isRequested = request !== null && step !== undefined && isSameStep(request.step, step);
     const changes = {
       agreed,
-      // A signature for a newer version stays given.
+      // A signature that was given for a newer version remains binding.
       pending: pending !== null && pending.state.version > version ? pending : null,
       request: isFresh || isRequested ? null : request,
       accepted: null,
     };
     if (isFresh) this.participant.voidBefore = version;
     this.participant.rejections.clear();
-    // The own signature is already stored, so this write need not be awaited: if a crash loses the peers' signatures,
-    // the same move can be played again. The next signature is stored after this write.
+    // If this participant's signature is already stored, there is no need to await this write. If a crash loses the
+    // peers' signatures, the same move can be played again. The next signature is stored after this write.
     const saved = this.participant.update(changes);
     if (mustPersist) await saved;
     else saved.catch(() => undefined);

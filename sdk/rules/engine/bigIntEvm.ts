@@ -4,8 +4,9 @@ import { inspectCode } from "../../../protocol/game/purity";
 import type { CallResult, RulesEvm } from "./rulesEvm";
 
 /**
- * Runs rules without WebAssembly, about ten times slower than `WasmEvm`: in browsers that forbid WebAssembly, and as its
- * twin in tests. Checks gas and the stack for every instruction.
+ * An EVM for game rules, written in plain JavaScript. It is about ten times slower than `WasmEvm`, and is used in
+ * browsers that forbid WebAssembly and as a second implementation to compare against in tests. It checks gas and stack
+ * bounds for every instruction.
  */
 export class BigIntEvm implements RulesEvm {
   private readonly analyses = new WeakMap<Uint8Array, Analysis>();
@@ -26,13 +27,13 @@ export class BigIntEvm implements RulesEvm {
   }
 }
 
-/** Thrown by an instruction that fails, which fails the call. */
+/** Thrown when an instruction causes an exceptional halt, which fails the whole call. */
 class Failure extends Error {}
 
 interface Analysis {
-  /** Offsets of JUMPDEST. */
+  /** The code offsets of all `JUMPDEST` instructions. */
   readonly targets: ReadonlySet<number>;
-  /** Words that are pushed, by the offset of their instruction. */
+  /** The immediate value of each `PUSH` instruction, keyed by the instruction's code offset. */
   readonly pushed: ReadonlyMap<number, bigint>;
 }
 
@@ -41,7 +42,7 @@ const WORD = 32;
 const MAX_CODE_BYTES = 24_576;
 const MAX_HEIGHT = 1_024;
 const FIRST_MEMORY_BYTES = 1_024;
-/** No call can pay for memory up to here. */
+/** An upper bound on memory offsets. No call has enough gas to expand memory this far. */
 const TOO_MUCH_MEMORY = 2n ** 32n;
 const PUSH0 = 0x5f;
 const PUSH32 = 0x7f;
@@ -69,7 +70,7 @@ const flag = (is: boolean): bigint => (is ? 1n : 0n);
 const wordsOf = (bytes: number): number => Math.ceil(bytes / WORD);
 const memoryGas = (words: number): number => 3 * words + Math.floor((words * words) / 512);
 
-/** Returns `length` bytes from `offset`, with zeros after the end. */
+/** Returns `length` bytes starting at `offset`, padded with zeros past the end of `bytes`. */
 function padded(bytes: Uint8Array, offset: bigint, length: number): Uint8Array {
   const part = new Uint8Array(length);
   if (offset < BigInt(bytes.length)) part.set(bytes.subarray(Number(offset), Number(offset) + length));
@@ -120,13 +121,13 @@ class Call {
     return word;
   }
 
-  /** Pushes the lowest 256 bits. */
+  /** Pushes a value onto the stack, truncated to its lowest 256 bits. */
   push(word: bigint): void {
     if (this.stack.length === MAX_HEIGHT) throw new Failure();
     this.stack.push(BigInt.asUintN(256, word));
   }
 
-  /** Pushes the word that follows the instruction. */
+  /** Executes a `PUSH` instruction by pushing its immediate value and skipping over those `length` bytes. */
   pushData(length: number): void {
     this.push(this.analysis.pushed.get(this.at) as bigint);
     this.at += length;
@@ -139,7 +140,7 @@ class Call {
     this.push(word);
   }
 
-  /** Exchanges the top and the word `depth` below it. */
+  /** Swaps the top of the stack with the word `depth` positions below it. */
   swap(depth: number): void {
     const { stack } = this;
     const top = stack.length - 1;
@@ -149,11 +150,11 @@ class Call {
 
   jump(target: bigint): void {
     if (!this.analysis.targets.has(Number(target))) throw new Failure();
-    // The JUMPDEST itself is executed next.
+    // Subtract 1 because the main loop increments the counter, and the JUMPDEST itself must be executed next.
     this.at = Number(target) - 1;
   }
 
-  /** Pays for a part of memory, and returns it. */
+  /** Charges the memory expansion gas for a range of memory, and returns a view of that range. */
   memoryPart(offset: bigint, size: bigint): Uint8Array {
     if (size === 0n) return NOTHING;
     if (offset + size > TOO_MUCH_MEMORY) throw new Failure();
@@ -179,7 +180,7 @@ class Call {
 
   copyWithinMemory(): void {
     const [to, from, size] = [this.pop(), this.pop(), this.pop()];
-    // Pays for both parts first: a part refers to the memory of its time.
+    // Expand memory for both ranges first, because an expansion can reallocate it and invalidate earlier views.
     this.memoryPart(to > from ? to : from, size);
     this.pay(3 * wordsOf(Number(size)));
     this.memoryPart(to, size).set(this.memoryPart(from, size).slice());
@@ -191,12 +192,15 @@ class Call {
 }
 
 interface Instruction {
-  /** Static gas. */
+  /** The instruction's static gas cost. */
   readonly gas: number;
   execute(call: Call): void;
 }
 
-/** Instructions that only compute a word, with their gas. The parameters are taken from the stack, the top first. */
+/**
+ * The instructions that only compute a word from their operands, with their gas costs. The function's parameters are
+ * popped from the stack, starting with the top.
+ */
 const FUNCTIONS: Readonly<Record<string, readonly [gas: number, compute: (...words: bigint[]) => bigint]>> = {
   ADD: [3, (a, b) => a + b],
   MUL: [5, (a, b) => a * b],
@@ -226,7 +230,10 @@ const FUNCTIONS: Readonly<Record<string, readonly [gas: number, compute: (...wor
   PUSH0: [2, () => 0n],
 };
 
-/** Instructions that use more than the stack, with their static gas. */
+/**
+ * The remaining instructions, which need access to the call's memory, data, gas or control flow, with their static gas
+ * costs.
+ */
 const ACTIONS: Readonly<Record<string, readonly [gas: number, execute: (call: Call) => void]>> = {
   STOP: [0, (call) => call.finish("returned", NOTHING)],
   EXP: [
@@ -275,14 +282,17 @@ function toBytes(word: bigint): Uint8Array {
   return bytes;
 }
 
-/** Takes a function's parameters from the stack, and pushes its result. */
+/** Pops one operand for each parameter of `run`, calls it, and pushes the result. */
 function compute(call: Call, run: (...words: bigint[]) => bigint): void {
   const words: bigint[] = [];
   while (words.length < run.length) words.push(call.pop());
   call.push(run(...words));
 }
 
-/** Returns the instruction of an opcode; INVALID for all that are not admitted, which `analyse` has excluded. */
+/**
+ * Returns the implementation of an opcode. Forbidden opcodes behave like `INVALID`, although `analyse` has already
+ * rejected any code that contains them.
+ */
 function instructionOf(opcode: number): Instruction {
   const name = opcodeName(opcode) ?? "";
   const [, family, number] = /^(PUSH|DUP|SWAP)([1-9]\d?)$/.exec(name) ?? [];

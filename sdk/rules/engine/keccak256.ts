@@ -1,21 +1,30 @@
 import { instantiate } from "./wasmEvm";
 
-/** Exports of `assembly/evm.ts` for hashes. Addresses are offsets in `memory`. */
+/**
+ * The hashing functions that the WebAssembly module exports (see `assembly/evm.ts`). Addresses are offsets into
+ * `memory`.
+ */
 interface Exports {
   readonly memory: { readonly buffer: ArrayBuffer };
   readonly DATA: { readonly value: number };
   begin(): void;
-  /** Takes in the whole blocks of some input. */
+  /** Absorbs the complete 136-byte blocks of an input range into the Keccak state. */
   absorb(from: number, size: number): void;
-  /** Takes in the rest, and returns the digest's address. */
+  /** Absorbs the remaining input, finishes the hash, and returns the address of the digest. */
   digest(from: number, size: number): number;
 }
 
-/** Whole blocks of 136 bytes that fit into the module's input. */
+/**
+ * The size of the chunks in which long inputs are hashed. It is a whole number of 136-byte Keccak blocks that fits in
+ * the module's input buffer.
+ */
 const PART_BYTES = 480 * 136;
 const DIGEST_BYTES = 32;
 
-/** Creates a keccak256 in WebAssembly, the one that games' rules use. Inputs may have any length. */
+/**
+ * Creates a Keccak-256 function backed by the WebAssembly implementation that the rules EVM also uses. It accepts
+ * inputs of any length.
+ */
 export async function createKeccak256(): Promise<(bytes: Uint8Array) => Uint8Array> {
   const wasm = (await instantiate()) as Exports;
   const memory = new Uint8Array(wasm.memory.buffer);

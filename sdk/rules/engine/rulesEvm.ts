@@ -1,14 +1,20 @@
 /** Result of a call. */
 export interface CallResult {
   readonly kind: "returned" | "reverted" | "failed";
-  /** Returned bytes, or those of a revert. */
+  /** The return data, or the revert data if the call reverted. */
   readonly output: Uint8Array;
   /** Gas that the call has used; all of it if the call failed. */
   readonly gasUsed: number;
 }
 
-/** An EVM for the instructions that `inspectCode` admits, with the results, outputs and gas of the chain's EVM. */
+/**
+ * An EVM that supports only the opcodes that `inspectCode` allows in game rules. Its results, output and gas usage are
+ * identical to those on chain.
+ */
 export interface RulesEvm {
-  /** Runs code that must not change afterwards: analyses are cached by array. Throws if the code is not pure. */
+  /**
+   * Executes bytecode with the given calldata and gas limit. Do not modify the `code` array afterwards, because its
+   * analysis is cached by array identity. Throws if the code contains a forbidden opcode.
+   */
   run(code: Uint8Array, data: Uint8Array, gas: number): CallResult;
 }

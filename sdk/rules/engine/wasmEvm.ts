@@ -22,12 +22,15 @@ interface Global<Value> {
   readonly value: Value;
 }
 
-/** The part of `WebAssembly` that is used here; the project compiles without the types of browsers. */
+/**
+ * The subset of the `WebAssembly` API that is used here. It is declared locally because the project compiles without
+ * the DOM types.
+ */
 export interface WebAssemblyApi {
   instantiate(module: Uint8Array, imports: object): Promise<{ readonly instance: { readonly exports: unknown } }>;
 }
 
-/** Starts an instance of the module, and returns its exports. */
+/** Instantiates the EVM's WebAssembly module, and returns its exports. */
 export async function instantiate(
   api = (globalThis as { readonly WebAssembly?: WebAssemblyApi }).WebAssembly,
 ): Promise<unknown> {
@@ -36,14 +39,17 @@ export async function instantiate(
   return instance.exports;
 }
 
-/** Meaning of the numbers that `run` returns. */
+/** The result kinds, indexed by the number that the module's `run` function returns. */
 const KINDS = ["failed", "returned", "reverted"] as const;
 const NOTHING = new Uint8Array(0);
 
-/** Runs rules in WebAssembly. An instance takes 1.6 MB, and keeps the 32 codes that it loaded last ready to run. */
+/**
+ * An EVM for game rules that runs in WebAssembly. An instance uses 1.6 MB of memory, and keeps the 32 most recently
+ * loaded contracts ready to run.
+ */
 export class WasmEvm implements RulesEvm {
   private readonly slots = new Map<Uint8Array, number>();
-  /** Codes by slot. */
+  /** The bytecode that is loaded in each slot. */
   private readonly codes: Uint8Array[] = [];
   private nextSlot = 0;
   private readonly memory: Uint8Array;
@@ -53,7 +59,10 @@ export class WasmEvm implements RulesEvm {
     this.memory = new Uint8Array(wasm.memory.buffer);
   }
 
-  /** Throws if there is no WebAssembly, or if a content security policy without 'wasm-unsafe-eval' forbids it. */
+  /**
+   * Creates an instance. Throws if WebAssembly is unavailable, or is blocked by a content security policy without
+   * `'wasm-unsafe-eval'`.
+   */
   static async create(api?: WebAssemblyApi): Promise<WasmEvm> {
     return new WasmEvm((await instantiate(api)) as Exports);
   }
@@ -71,7 +80,7 @@ export class WasmEvm implements RulesEvm {
     return { kind, output, gasUsed: gas - Number(wasm.gasLeft.value) };
   }
 
-  /** Puts a code into the place of the one that was loaded longest ago. */
+  /** Loads bytecode into the next slot, evicting the contract that was loaded longest ago, and returns the slot. */
   private load(code: Uint8Array): number {
     const { wasm, codes } = this;
     if (code.length > wasm.MAX_CODE_BYTES.value) throw new RangeError(`a contract cannot have ${code.length} bytes`);

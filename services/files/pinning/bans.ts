@@ -4,7 +4,10 @@ import { HttpError } from "../../../runtime/http/httpError";
 
 export const placeOf = ({ x, y }: Pick<GridParcel, "x" | "y">): string => `${x},${y}`;
 
-/** The files, parcels and works that a host withholds: those of its operator's denylist, and those that are blocked. */
+/**
+ * Tracks the files, parcels and creations that a file server must not serve. They are either on the operator's denylist
+ * or blocked by a moderation ruling.
+ */
 export class Bans {
   private readonly denied: ReadonlySet<string>;
   private blocked: ReadonlySet<string> = new Set();
@@ -14,13 +17,20 @@ export class Bans {
     this.denied = new Set(denylist);
   }
 
-  /** Replaces the blocked subjects. The chain does not say if one is an item's id, or the digest of a leaf or a root. */
+  /**
+   * Replaces the set of subjects that are blocked on chain. A subject is a 32-byte value that can be an item ID, the
+   * digest of a leaf block or the digest of a root block. The chain does not record which, so all three interpretations
+   * are blocked.
+   */
   block(subjects: readonly string[]): void {
     const namesOf = (subject: string) => [1, MAX_FILE_BYTES].map((size) => fileAt(subject, size).cid);
     this.blocked = new Set(subjects.flatMap((subject) => [`${BigInt(subject)}`, ...namesOf(subject)]));
   }
 
-  /** Replaces the owner's files that only banned parcels and works name. Their bytes stay, but are not served. */
+  /**
+   * Replaces the set of the server owner's files that only banned parcels and creations reference. These files stay in
+   * storage but are not served.
+   */
   withhold(cids: readonly string[]): void {
     this.withheld = new Set(cids);
   }
@@ -29,7 +39,7 @@ export class Bans {
     return !this.has(cid) && !this.withheld.has(cid);
   }
 
-  /** True for a banned CID, id or place. */
+  /** Returns true if a CID, an item ID or a parcel position (`x,y`) is banned. */
   has(name: string): boolean {
     return this.denied.has(name) || this.blocked.has(name);
   }
@@ -46,12 +56,12 @@ export class Bans {
     return [...this.denied, ...this.blocked].filter((name) => CID.test(name));
   }
 
-  /** Throws BLOCKED for a file that is not served. */
+  /** Throws BLOCKED if the file is banned or withheld. */
   require(cid: string): void {
     if (!this.isServed(cid)) throw blocked(cid);
   }
 
-  /** Returns a parcel as visitors may see it. */
+  /** Returns the public view of a parcel, which omits the scene and the name if the parcel is banned. */
   shown(parcel: GridParcel): GridParcel {
     return this.hasParcel(parcel) ? { ...parcel, scene: undefined, name: undefined, isBlocked: true } : parcel;
   }

@@ -7,29 +7,37 @@ import { placeOf, type Bans } from "./bans";
 import type { ChainPort, IndexerPort, Lists, CreationRow } from "./sources";
 
 const STATE = "state/catalog";
-/** Time by which the index may lag behind what an upload has read from the chain. */
+/**
+ * Time by which the indexer may lag behind the chain. Data that an upload read directly from the chain overrides the
+ * indexer's data for this long.
+ */
 const LAG_MS = 60_000;
-/** Time for which a pledge is believed. An upload reads it anew. */
+/** Time for which an account's COS stake is cached. An upload always reads the stake again. */
 const PLEDGE_MS = 3_600_000;
 
 interface State extends Lists {
   readonly blocked: readonly string[];
-  /** Wei in decimal, by account. */
+  /** COS stake of each account, in wei as a decimal string. */
   readonly pledges: readonly (readonly [string, string])[];
 }
 
 /**
- * The parcels, works and listed files that the chain names, by the index's last word. It is kept in the bucket, so a
- * host outlives its index. Uploads correct it from the chain. Accounts are in lower case.
+ * A local copy of the parcels, creations and file listings that exist on chain, as last reported by the indexer.
+ *
+ * The catalog is saved in the bucket, so the file server keeps working when its indexer is gone. Each upload updates
+ * the affected entry directly from the chain. Account addresses are in lower case.
  */
 export class Catalog {
-  /** By place. One that the index does not know yet has no id; a blocked one keeps its last scene, to delete that. */
+  /**
+   * Parcels by position (`x,y`). A parcel that the indexer does not know yet has an empty ID. A blocked parcel keeps
+   * its last scene, so that the scene's files can be found and deleted.
+   */
   parcels = new Map<string, GridParcel>();
   creations = new Map<string, CreationRow>();
-  /** Sizes by account and CID, in the order of their listing. */
+  /** Sizes of listed files by account and CID, in the order in which the files were listed. */
   listings = new Map<string, Map<string, number>>();
   readonly pledges = new Map<string, { readonly wei: bigint; readonly at: number }>();
-  /** False until the index has answered once, in this process or an earlier one. */
+  /** False until the indexer has responded at least once, either to this process or to an earlier one. */
   isKnown = false;
   private blocked: readonly string[] = [];
   private saved = "";
@@ -42,7 +50,7 @@ export class Catalog {
     private readonly changed: () => void,
   ) {}
 
-  /** Loads the last state. A damaged one counts as none. */
+  /** Loads the saved catalog from the bucket. A corrupt catalog is treated as missing. */
   async open(): Promise<void> {
     const text = (await this.ports.bucket.get(STATE))?.toString();
     try {
@@ -62,7 +70,7 @@ export class Catalog {
     this.changed();
   }
 
-  /** Reads all lists from the index, and the pledges that are due from the chain. */
+  /** Reads all lists from the indexer, and then refreshes expired cached stakes from the chain. */
   async read(signal: AbortSignal): Promise<void> {
     const began = this.clock.monotonic();
     const pledges = new Map([...this.pledges].map(([account, { wei }]) => [account, wei]));
@@ -74,7 +82,7 @@ export class Catalog {
     if (!wasKnown || this.text() !== before) this.changed();
     for (const account of this.pledges.keys()) if (!this.listings.has(account)) this.pledges.delete(account);
     const isDue = (account: string): boolean => began - (this.pledges.get(account)?.at ?? -Infinity) >= PLEDGE_MS;
-    // A silent chain leaves the last pledges, and the next reading goes on from there.
+    // If the chain is unavailable, the cached stakes remain and the next call continues from here.
     for (const account of [...this.listings.keys()].filter(isDue))
       if (signal.aborted || (await this.confirmPledge(account).catch(() => undefined)) === undefined) return;
   }
@@ -86,7 +94,10 @@ export class Catalog {
     this.saved = text;
   }
 
-  /** Reads a parcel's scene from the chain. Undefined if it has none, or was burned. */
+  /**
+   * Reads a parcel's scene from the chain and updates the catalog. Returns undefined if the parcel has no scene or was
+   * burned.
+   */
   async confirmParcel(x: number, y: number): Promise<GridParcel | undefined> {
     const [scene, place] = [await this.ports.chain.sceneAt(x, y), placeOf({ x, y })];
     const known = this.parcels.get(place);
@@ -94,7 +105,7 @@ export class Catalog {
     if (scene === undefined || (known?.id && known.holder === undefined)) return undefined;
     if (known?.scene?.cid !== scene.cid || known.scene.size !== scene.size) {
       const fresh = { x, y, id: "", isBlocked: false, isForSale: false };
-      // A buyer's files must not count as the seller's, who may be the host's owner.
+      // The seller may be this server's owner, so a buyer's files must not be attributed to the seller.
       const isSold = known?.holder !== undefined && !(await this.ports.chain.holds(known.holder, known.id));
       const updates = { scene, ...(isSold && { holder: ZeroAddress }) };
       this.patch(place, () => this.parcels.set(place, { ...(this.parcels.get(place) ?? fresh), ...updates }));
@@ -108,7 +119,10 @@ export class Catalog {
     return this.creations.get(id);
   }
 
-  /** Reads from the chain with which size an account lists a file, and its pledge. Undefined if it does not list it. */
+  /**
+   * Reads from the chain the size with which an account lists a file, and refreshes the account's stake. Returns
+   * undefined if the account does not list the file.
+   */
   async confirmListing(account: string, cid: string): Promise<FileId | undefined> {
     const file = await this.ports.chain.listingOf(account, cid);
     if (file?.cid !== cid) return undefined;

@@ -10,14 +10,17 @@ import type { FileStore } from "../store/fileStore";
 import type { Space } from "./space";
 import { PRIORITY, keyOf, type Want } from "./want";
 
-/** First and longest pause before a file is tried again; it doubles with each failure. */
+/** Initial and maximum delay before a file is retried. The delay doubles with each failure. */
 const PAUSE_MS = { first: 5_000, max: 3_600_000 } as const;
-/** Time for which a peer's word that it has a file is believed: for a page, and for the owner's files. */
+/**
+ * Time for which a peer's report that it has a file is cached. `page` applies to availability lookups from the web app,
+ * and `own` to the replication of the server owner's files.
+ */
 const BELIEVED_MS = { page: 5_000, own: 6 * 3_600_000 } as const;
 
 export interface PeerSettings {
   readonly peers: readonly string[];
-  /** Time that a peer has for a block. */
+  /** Timeout for fetching one block from a peer. */
   readonly blockMs: number;
 }
 
@@ -26,9 +29,12 @@ interface Attempt {
   readonly dueAt: number;
 }
 
-/** Copies missing files from the configured hosts, and uploads the owner's files to those that lack them. */
+/**
+ * Replicates files between this server and its peers, which are the other file servers in the configuration. It
+ * downloads missing files, and uploads the server owner's files to peers that lack them.
+ */
 export class Peers {
-  /** The peer that gave the last file comes first. */
+  /** Order in which peers are tried. The peer that supplied the most recent file comes first. */
   private order: readonly string[];
   private attempts = new Map<string, Attempt>();
   private readonly served = new LRUCache<string, readonly string[]>({
@@ -51,15 +57,18 @@ export class Peers {
     this.order = settings.peers;
   }
 
-  /** Returns the peers that say that they serve a file. */
+  /** Returns the peers that report that they serve a file. */
   serving(cid: string): Promise<readonly string[]> {
     return this.served.forceFetch(cid);
   }
 
-  /** Tries each file that is due. Returns how many stay missing, and the time until the next attempt. */
+  /**
+   * Runs one replication round, which attempts every transfer that is due. Returns the number of files that are still
+   * missing and the time until the next attempt.
+   */
   async exchange(signal: AbortSignal): Promise<{ readonly missing: number; readonly waitMs: number }> {
     const [began, before, attempts] = [this.clock.monotonic(), this.attempts, new Map<string, Attempt>()];
-    /** Runs a step unless it has run in this exchange, or its pause lasts. */
+    /** Runs a step, unless it already ran in this round or its retry delay has not elapsed. */
     const attempt = async (key: string, step: () => Promise<boolean>): Promise<boolean> => {
       signal.throwIfAborted();
       if (attempts.has(key)) return false;
@@ -71,9 +80,9 @@ export class Peers {
       attempts.set(key, { failures: isDone ? 0 : failures + 1, dueAt: this.clock.monotonic() + pause });
       return isDone;
     };
-    // A peer that lets its time run out costs that once in an exchange.
+    // A peer that times out is skipped for the rest of the round.
     const unavailable = new Set<string>();
-    // A scene that has arrived names further files.
+    // Repeat, because a downloaded scene references more files.
     for (let hasNew = true; hasNew;) {
       hasNew = false;
       for (const want of (await this.space.plan()).missing) {
@@ -85,7 +94,7 @@ export class Peers {
     for (const want of present.filter(({ priority }) => priority === PRIORITY.own))
       for (const peer of this.order)
         await attempt(`${want.cid} ${peer}`, () => this.offer(want, peer, unavailable, signal));
-    // A copied file that goes missing is fetched at once.
+    // Clear the delay, so that a copied file is fetched again immediately if it goes missing.
     for (const want of present) attempts.delete(keyOf(want));
     this.attempts = attempts;
     const next = [...attempts.values()].reduce((first, { dueAt }) => Math.min(first, dueAt), began + PAUSE_MS.max);
@@ -129,7 +138,9 @@ export class Peers {
     return (await this.ask(peer, unavailable, upload)) ?? false;
   }
 
-  /** Resolves to undefined if the request fails, or the peer has been silent. */
+  /**
+   * Sends a request to a peer. Resolves to undefined if the request fails or the peer already timed out in this round.
+   */
   private async ask<Value>(
     peer: string,
     unavailable: Set<string>,

@@ -19,9 +19,9 @@ import type { Log } from "../../../runtime/log/log";
 const READ_MS = 8_000;
 const GRID_MS = 3_000;
 const MAX_RESPONSE_BYTES = 1_000_000;
-/** Rows of a page, and pages of a list: enough for all land. */
+/** Rows per page, and maximum number of pages per list. Together they are enough to list every parcel. */
 export const [PAGE_ROWS, MAX_PAGES] = [100, 1_000];
-/** Seconds that a page waits for the index's rate limit. */
+/** Maximum number of seconds for which a page request is retried while the indexer rate-limits it. */
 const LIMITED_SECONDS = 10;
 
 export interface Square {
@@ -33,7 +33,7 @@ export interface Square {
 export interface CreationRow {
   readonly id: string;
   readonly creator: string;
-  /** CID of its metadata; absent if its URI names none. */
+  /** CID of the creation's metadata. Absent if the creation's URI contains no CID. */
   readonly cid?: string | undefined;
 }
 
@@ -43,24 +43,31 @@ export interface Lists {
   readonly listings: readonly (FileId & { readonly account: string })[];
 }
 
-/** The index, as far as a host reads it. Each function rejects unless it gets a whole, well-formed answer. */
+/**
+ * The indexer queries that a file server needs. Each function rejects unless it receives a complete, well-formed
+ * response.
+ */
 export interface IndexerPort {
-  /** @param pledges Wei by account, of those whose files the host knows. Strangers' files do not push theirs out. */
+  /**
+   * Reads all parcels, creations and file listings.
+   * @param pledges COS stake in wei of each account whose listings the server already knows. These accounts get their
+   * own share of pages, so that listings from other accounts cannot crowd theirs out.
+   */
   lists(signal: AbortSignal, pledges: ReadonlyMap<string, bigint>): Promise<Lists>;
-  /** Subjects that are blocked now, as 32 bytes in hex. */
+  /** Returns the currently blocked subjects (item IDs and file digests), each as 32 bytes in hex. */
   blocked(signal: AbortSignal): Promise<readonly string[]>;
   grid(square: Square): Promise<readonly GridParcel[]>;
 }
 
-/** The chain, as far as a host reads it. Each function throws RPC_UNAVAILABLE if no endpoint answers. */
+/** The chain queries that a file server needs. Each function throws RPC_UNAVAILABLE if no RPC endpoint responds. */
 export interface ChainPort {
-  /** Empty for an unknown game. */
+  /** Returns a game's metadata URI, or an empty string for an unknown game. */
   uriOf(gameId: number): Promise<string>;
   rulesOf(gameId: number): Promise<Pick<GameWithRules, "code" | "callGas">>;
   sceneAt(x: number, y: number): Promise<FileId | undefined>;
   holds(account: string, item: string): Promise<boolean>;
   creationOf(id: string): Promise<CreationRow | undefined>;
-  /** The file that an account lists under the digest of a CID. */
+  /** Returns the file that an account lists under the digest of a CID, or undefined if there is none. */
   listingOf(account: string, cid: string): Promise<FileId | undefined>;
   pledgeOf(account: string): Promise<bigint>;
 }
@@ -91,14 +98,17 @@ async function jsonAt(url: string, milliseconds: number, signal: AbortSignal, re
   return jsonAt(url, milliseconds, signal, retries - 1);
 }
 
-/** Reads a square of parcels from an index's or a host's route. */
+/** Fetches a square area of parcels from the grid route of an indexer or of another file server. */
 export const gridAt = async (route: string, { x, y, radius }: Square): Promise<readonly GridParcel[]> =>
   grid.parse(await jsonAt(`${route}?x=${x}&y=${y}&radius=${radius}`, GRID_MS, new AbortController().signal));
 
-/** An account, and the pages of its own list that are read. */
+/** An account and the maximum number of pages to read from that account's own list. */
 type Share = readonly [account: string, pages: number];
 
-/** Shares pages among the largest pledges, in proportion; each gets at least one. */
+/**
+ * Divides a budget of pages among the accounts with the largest stakes, in proportion to their stake. Each of these
+ * accounts gets at least one page.
+ */
 function sharesOf(pledges: ReadonlyMap<string, bigint>, pages: number): Share[] {
   const largest = [...pledges].filter(([, wei]) => wei > 0n).sort(([, one], [, other]) => Number(other - one));
   const sum = largest.reduce((all, [, wei]) => all + wei, 0n);
@@ -106,8 +116,8 @@ function sharesOf(pledges: ReadonlyMap<string, bigint>, pages: number): Share[] 
 }
 
 /**
- * Reads an untrusted index, at most `maxPages` of a list.
- * @param owner If a list is longer, this account's part is read by itself.
+ * Creates a client for an untrusted indexer. It reads at most `maxPages` pages of each list.
+ * @param owner The server owner's account. If a list reaches the page limit, this account's rows are read separately.
  */
 export function indexerAt(origin: string, owner: string | undefined, maxPages = MAX_PAGES): IndexerPort {
   const own: readonly Share[] = owner === undefined ? [] : [[owner, maxPages]];
@@ -148,7 +158,7 @@ export const WITHOUT_WORLD: IndexerPort = {
   grid: async () => [],
 };
 
-/** An endpoint of the home chain, and the addresses of its contracts by their names in a deployment's record. */
+/** An RPC client for the home chain, which also looks up contract addresses by their names in the deployment file. */
 export interface Endpoint {
   request(method: string, params: readonly unknown[], signal: AbortSignal): Promise<unknown>;
   addressOf(name: string): Promise<string | undefined>;

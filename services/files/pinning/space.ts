@@ -8,34 +8,40 @@ import type { FileStore } from "../store/fileStore";
 import type { Bans } from "./bans";
 import { PRIORITY, hasSize, keyOf, wrongBytes, type Want } from "./want";
 
-/** Time for which a file stays after nothing names it. */
+/** Time for which a file stays in storage after nothing references it any more. */
 export const GRACE_MS = 7 * 86_400_000;
 const UNWANTED = "state/unwanted";
 const NO_ROOM = "Stake more COS and list the file, or ask the operator to list your game.";
 
-/** All that the chain names. @property banned CIDs that banned parcels and works name. */
+/**
+ * All files that are referenced on chain. `wants` lists the files to store, and `banned` lists the CIDs that banned
+ * parcels and creations reference.
+ */
 export interface Named {
   readonly wants: readonly Want[];
   readonly banned: readonly string[];
 }
 
 export interface Plan {
-  /** Files that are here, and files that are not; by priority. */
+  /** Wanted files that are stored (`present`) and not stored (`missing`). Both lists are sorted by priority. */
   readonly present: readonly Want[];
   readonly missing: readonly Want[];
-  /** Priority of each block: that of the best file which has it. */
+  /** Priority of each block, which is that of the most important file that contains the block. */
   readonly priorities: ReadonlyMap<string, number>;
-  /** All blocks, in the order in which they give way. */
+  /** All stored blocks in eviction order, least important first. */
   readonly victims: readonly string[];
-  /** Blocks of banned files that no lawful file has. */
+  /** Blocks to delete because they belong to a banned file and to no permitted file. */
   readonly condemned: readonly string[];
 }
 
-/** Decides which blocks stay within `maxBytes`. The bucket's folder `own` names the owner's files, which stay for good. */
+/**
+ * Decides which blocks to store and which to evict, so that storage stays within `maxBytes`. The bucket's `own` folder
+ * lists the server owner's files, which are never evicted.
+ */
 export class Space {
   private readonly own = new Set<string>();
   private planned: Promise<Plan> | undefined;
-  /** Writes at once would all count on the same room. */
+  /** Serializes writes, because concurrent writes would all count on the same free space. */
   private readonly mutex = new Mutex();
 
   constructor(
@@ -46,7 +52,7 @@ export class Space {
     private readonly clock: Pick<Clock, "now">,
   ) {}
 
-  /** Forgets the plan, after a change of what is named. */
+  /** Discards the cached storage plan. Call this when the set of referenced files has changed. */
   replan(): void {
     this.planned = undefined;
   }
@@ -55,7 +61,7 @@ export class Space {
     return this.mutex.runExclusive(() => this.current());
   }
 
-  /** Throws FULL unless a file fits, if need be in the place of worse ones. */
+  /** Throws FULL unless the file fits, either in free space or after evicting less important files. */
   async requireRoom({ cid, priority }: Want, size: number): Promise<void> {
     await this.mutex.runExclusive(async () => {
       const excess = (await this.store.used()) + spaceOf(size) - this.maxBytes;
@@ -64,7 +70,11 @@ export class Space {
     });
   }
 
-  /** Stores a file, and evicts worse ones for it. Throws WRONG_BYTES and FULL. */
+  /**
+   * Stores a file, evicting less important files if necessary.
+   * @throws WRONG_BYTES if the content does not match the CID.
+   * @throws FULL if not enough space can be freed.
+   */
   async pin(want: Want, bytes: Uint8Array): Promise<void> {
     const blocks = blocksOf(bytes);
     if (blocks.at(-1)?.cid !== want.cid) throw wrongBytes("The uploaded content does not match the CID.");
@@ -79,7 +89,7 @@ export class Space {
     };
     const write = async (): Promise<void> => {
       if (want.priority === PRIORITY.own) await this.markOwn(want.cid);
-      // Anybody can upload a public file again, and a plan walks through all files.
+      // Anyone can upload a public file again, so avoid a needless replan, which scans all files.
       if (lacking() === 0 && ((await this.current()).priorities.get(want.cid) ?? Infinity) <= want.priority) return;
       await this.store.put(blocks.filter(({ cid }) => !this.store.sizes.has(cid))).finally(() => this.replan());
     };
@@ -96,8 +106,8 @@ export class Space {
   }
 
   /**
-   * Deletes what is banned, what exceeds `maxBytes`, and what has not been named for `GRACE_MS`.
-   * @param isKnown False if the index has never answered: nothing ages then.
+   * Deletes banned blocks, blocks in excess of `maxBytes`, and blocks that have been unreferenced for `GRACE_MS`.
+   * @param isKnown False if the indexer has never responded. In that case, unreferenced blocks do not expire.
    */
   sweep(isKnown: boolean): Promise<void> {
     return this.mutex.runExclusive(async () => {
@@ -113,7 +123,10 @@ export class Space {
     });
   }
 
-  /** Notes since when each block is unwanted, and deletes those whose grace has ended. Returns their number. */
+  /**
+   * Records since when each block has been unreferenced, and deletes the blocks whose grace period has ended. Returns
+   * the number of deleted blocks.
+   */
   private async age(unwanted: readonly string[]): Promise<number> {
     const [now, text] = [this.clock.now(), (await this.store.bucket.get(UNWANTED))?.toString() ?? ""];
     const before = new Map(text.split("\n").map((line) => line.split(" ") as [string, string]));
@@ -130,7 +143,10 @@ export class Space {
     this.own.add(cid);
   }
 
-  /** Picks the worst blocks that take `bytes` together, among those with a worse priority than the given one. */
+  /**
+   * Selects blocks to evict, least important first, until they add up to `bytes`. Only blocks that are less important
+   * than `priority` are considered.
+   */
   private async worse(priority: number, bytes: number, spared: { has(cid: string): boolean } = new Set()) {
     const [plan, victims] = [await this.current(), [] as string[]];
     let left = bytes;
@@ -160,7 +176,7 @@ export class Space {
     const hold = (blocks: readonly string[], priority: number): void => {
       for (const cid of blocks) if (!priorities.has(cid)) priorities.set(cid, priority);
     };
-    // A block is the index's word, so only the operator's own list deletes these.
+    // Bans from the indexer are unverified, so only the operator's denylist deletes the owner's files.
     for (const cid of this.own) if (!bans.isDenied(cid)) hold((await store.find(cid)).blocks, PRIORITY.own);
     const seen = new Set<string>();
     for (const want of wants.toSorted((a, b) => a.priority - b.priority)) {

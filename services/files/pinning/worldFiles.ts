@@ -18,7 +18,7 @@ import type { Catalog } from "./catalog";
 import type { CreationRow } from "./sources";
 import { PRIORITY, wantOf, type Want } from "./want";
 
-/** Bytes of the scenes and metadata that stay parsed. */
+/** Maximum total size of the scenes and metadata files that are cached in parsed form. */
 const CACHED_BYTES = 32_000_000;
 
 const REMEDY = {
@@ -31,7 +31,7 @@ const REMEDY = {
   account: "This account does not list the file. Call Files.pin first.",
 } as const;
 
-/** The files that parcels, works and accounts name, each with its priority. */
+/** Tracks the files that parcels, creations and accounts reference, and assigns each a storage priority. */
 export class WorldFiles {
   private readonly parsed = new LRUCache<string, { readonly value: unknown }>({ maxSize: CACHED_BYTES });
 
@@ -42,7 +42,10 @@ export class WorldFiles {
     private readonly owner: string | undefined,
   ) {}
 
-  /** Returns the files of all that is lawful, and the CIDs that banned parcels and works name. */
+  /**
+   * Returns the files to store for everything that is not banned, and the CIDs that banned parcels and creations
+   * reference.
+   */
   async all(): Promise<{ readonly wants: readonly Want[]; readonly banned: readonly string[] }> {
     const [wants, banned]: [(readonly Want[])[], (readonly Want[])[]] = [[], []];
     const { parcels, creations, listings } = this.catalog;
@@ -51,16 +54,19 @@ export class WorldFiles {
     for (const creation of creations.values())
       (this.isBanned(creation) ? banned : wants).push(await this.ofCreation(creation));
     for (const account of listings.keys()) wants.push(this.ofAccount(account));
-    // A scene comes after its models: an interrupted deletion needs it to find them.
+    // Delete a scene after its models, because an interrupted deletion needs the scene to find them again.
     return { wants: wants.flat(), banned: banned.flatMap((each) => each.map(({ cid }) => cid).reverse()) };
   }
 
-  /** Decides on an upload by the chain. Throws NOT_NAMED, WRONG_BYTES, BLOCKED and OVER_PLEDGE. */
+  /**
+   * Authorizes an upload by checking the reference to the file on chain. Throws NOT_NAMED, WRONG_BYTES, BLOCKED or
+   * OVER_PLEDGE.
+   */
   async admit(namedBy: Exclude<NamedBy, { game: number }>, file: FileId): Promise<Want> {
     if ("parcel" in namedBy) {
       const parcel = await this.catalog.confirmParcel(...namedBy.parcel);
       if (parcel && this.bans.hasParcel(parcel)) throw blocked(`parcel ${placeOf(parcel)}`);
-      // On a shared bucket another site may have taken the scene.
+      // If the bucket is shared, another site may already have stored the scene.
       if (parcel?.scene) await this.store.sizeOf(parcel.scene.cid);
       return wantOf(parcel ? await this.ofParcel(parcel) : [], file, REMEDY.parcel);
     }
@@ -81,7 +87,7 @@ export class WorldFiles {
     return wantOf(wants, file, REMEDY.account);
   }
 
-  /** Returns a scene if it is here, with that size, and well formed. */
+  /** Returns the parsed scene if it is stored, has the given size and is well formed. */
   async scene(file: FileId | undefined): Promise<Scene | undefined> {
     return file && this.store.sizes.get(file.cid) === file.size
       ? this.parse("scene", sceneSchema, file.cid)
@@ -118,7 +124,10 @@ export class WorldFiles {
     return [{ cid, size: MAX_BYTES.json, isLimit: true, ...reason }, ...files];
   }
 
-  /** A file's rank is the part of its account's space that is used up to and including it. */
+  /**
+   * Returns the listed files of an account that fit into its quota. The server owner has no quota. Files are ranked by
+   * the fraction of the quota that is used up to and including each file.
+   */
   private ofAccount(account: string): readonly Want[] {
     const [space, isOwn] = [spaceFor(this.catalog.pledges.get(account)?.wei ?? 0n), this.isOwner(account)];
     let bytes = 0;

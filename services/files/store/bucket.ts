@@ -1,20 +1,20 @@
 import { HttpError } from "../../../runtime/http/httpError";
 
-/** An object in a list. @property name Without its folder. */
+/** An entry in the listing of a bucket's folder. `name` does not include the folder. */
 export interface StoredObject {
   readonly name: string;
   readonly size: number;
-  /** Unix milliseconds of its last writing. */
+  /** Time of the last write, in Unix milliseconds. */
   readonly writtenAt: number;
 }
 
-/** Objects by paths of the form `folder/name`. Each is written whole or not at all. */
+/** An object store with paths of the form `folder/name`. Writes are atomic. */
 export interface Bucket {
   list(folder: string): Promise<readonly StoredObject[]>;
-  /** Undefined if there is no such object, here and in `get`. */
+  /** Returns an object's size. Like `get`, it returns undefined if the object does not exist. */
   sizeOf(path: string): Promise<number | undefined>;
   get(path: string): Promise<Buffer | undefined>;
-  /** Throws FULL if the medium is. */
+  /** Writes an object. Throws FULL if the underlying storage is full. */
   put(path: string, bytes: Uint8Array): Promise<void>;
   delete(path: string): Promise<void>;
 }

@@ -8,7 +8,10 @@ function absent(error: NodeJS.ErrnoException): undefined {
   if (error.code !== "ENOENT") throw error;
 }
 
-/** Opens a folder of one process as a bucket, and deletes what a crash has left half written. */
+/**
+ * Opens a local directory as a bucket, and deletes any partial files left by a crash. Only one process may use the
+ * directory.
+ */
 export function diskBucket(root: string): Bucket {
   const partials = join(root, "partial");
   rmSync(partials, { recursive: true, force: true });

@@ -5,12 +5,15 @@ import { notFound, type HttpError } from "../../../runtime/http/httpError";
 import type { Clock } from "../../../runtime/ports";
 import type { Bucket } from "./bucket";
 
-/** Time for which a list of the bucket is believed: other sites may write to it. */
+/**
+ * Time for which a listing of the bucket is cached. It has to be refreshed because other sites may write to the same
+ * bucket.
+ */
 const LIST_MS = 60_000;
 
 export const missing = (cid: string): HttpError => notFound("UNKNOWN", `This file server does not have ${cid}.`);
 
-/** Files as their blocks in a bucket. A file exists once all its blocks do. */
+/** Stores files in a bucket as content-addressed blocks. A file exists once all of its blocks do. */
 export class FileStore {
   private known = new Map<string, number>();
   private readonly roots = new Map<string, readonly string[]>();
@@ -27,7 +30,7 @@ export class FileStore {
     return this.known;
   }
 
-  /** Returns the bytes that all blocks take. */
+  /** Returns the number of bytes of storage that all blocks use. */
   async used(): Promise<number> {
     if (this.clock.monotonic() - this.listedAt >= LIST_MS) {
       const found = (await this.bucket.list("blocks")).toSorted((a, b) => a.writtenAt - b.writtenAt);
@@ -37,16 +40,20 @@ export class FileStore {
     return this.bytes;
   }
 
-  /** Returns a block's size; undefined if it is not here. */
+  /** Returns a block's size, or undefined if the block is not stored. */
   async sizeOf(cid: string): Promise<number | undefined> {
     const size = this.known.has(cid) ? undefined : await this.bucket.sizeOf(`blocks/${cid}`);
     if (size !== undefined) this.note(cid, size);
     return this.known.get(cid);
   }
 
-  /** Reads a block. One that is not its CID's is deleted: a browser cannot check a board, and others may write to the bucket. */
+  /**
+   * Reads a block and verifies it against its CID. A block that does not match is deleted. The server has to verify
+   * blocks because others may write to the bucket, and a browser cannot verify a game's board (its user interface) when
+   * loading it.
+   */
   async block(cid: string): Promise<Buffer | undefined> {
-    // An upload may store the block meanwhile.
+    // Check `known` before reading, because an upload may store the block during the read.
     const [wasKnown, bytes] = [this.known.has(cid), await this.bucket.get(`blocks/${cid}`)];
     if (wasKnown && bytes === undefined) this.note(cid, undefined);
     if (bytes === undefined || `0x${createHash("sha256").update(bytes).digest("hex")}` === digestOf(cid)) return bytes;
@@ -54,7 +61,7 @@ export class FileStore {
     return undefined;
   }
 
-  /** Returns the leaves of a file, in their order; undefined unless all are here. */
+  /** Returns the leaf blocks of a file in order, or undefined if any of them is missing. */
   async leavesOf(cid: string): Promise<readonly FileId[] | undefined> {
     const root = isRoot(cid) ? await this.block(cid) : undefined;
     if (isRoot(cid) && root === undefined) return undefined;
@@ -63,7 +70,10 @@ export class FileStore {
     return leaves.every((leaf): leaf is FileId => leaf.size !== undefined) ? leaves : undefined;
   }
 
-  /** Returns a file's blocks, its root last, and its size if all are known. It reads each root once, and nothing else. */
+  /**
+   * Returns the CIDs of a file's blocks, with the root block last. The size is undefined unless all blocks are known to
+   * be stored. Only root blocks are read from the bucket, and each only once.
+   */
   async find(cid: string): Promise<{ readonly blocks: readonly string[]; readonly size: number | undefined }> {
     if (!isRoot(cid) || !this.known.has(cid)) return { blocks: [cid], size: this.known.get(cid) };
     const root = this.roots.has(cid) ? undefined : await this.block(cid);
@@ -73,7 +83,10 @@ export class FileStore {
     return { blocks: [...leaves, cid], size: size || undefined };
   }
 
-  /** Reads a file by its leaves, from a byte up to another. Throws UNKNOWN if a leaf has gone. */
+  /**
+   * Streams the bytes of a file from offset `from` (inclusive) to `to` (exclusive). Throws UNKNOWN if a leaf block is
+   * no longer stored.
+   */
   async *read(leaves: readonly FileId[], from = 0, to = Infinity): AsyncGenerator<Buffer> {
     let at = 0;
     for (const { cid, size } of leaves) {

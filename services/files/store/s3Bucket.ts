@@ -5,7 +5,7 @@ import type { Bucket, StoredObject } from "./bucket";
 
 const REQUEST_MS = 20_000;
 const RETRIES = 3;
-/** Pages of a list, of a thousand objects each. */
+/** Maximum number of pages in a listing. Each page has up to 1,000 objects. */
 const MAX_PAGES = 10_000;
 
 export interface S3Settings {
@@ -16,17 +16,20 @@ export interface S3Settings {
   readonly secretAccessKey: string;
 }
 
-/** Returns the text of an XML element. Our names have no markup; a continuation token may have an ampersand. */
+/**
+ * Returns the text of an XML element. Only `&amp;` is unescaped, because our object names contain no markup, while a
+ * continuation token may contain an ampersand.
+ */
 const element = (xml: string, name: string): string | undefined =>
   new RegExp(`<${name}>([^<]*)</${name}>`).exec(xml)?.[1]?.replaceAll("&amp;", "&");
 
 /** Opens a bucket of an S3-compatible store, which several processes may share. Its functions throw STORE_UNAVAILABLE. */
 export function s3Bucket({ url, ...credentials }: S3Settings, log: ErrorLog): Bucket {
   const [client, base] = [new AwsClient({ ...credentials, service: "s3", retries: RETRIES }), url.replace(/\/+$/, "")];
-  /** Resolves to undefined for an object that does not exist. */
+  /** Sends a signed request to the object store. Resolves to undefined if the object does not exist. */
   async function ask(method: string, path: string, body: Uint8Array | null = null) {
     try {
-      // Signed, so that the store refuses bytes that were changed on the way.
+      // The hash is signed, so the store rejects content that was changed in transit.
       const hash = createHash("sha256").update(body ?? "");
       const headers = { "x-amz-content-sha256": hash.digest("hex"), "accept-encoding": "identity" };
       const signal = AbortSignal.timeout(REQUEST_MS);

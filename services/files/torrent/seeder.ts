@@ -9,13 +9,13 @@ import { PIECE_BYTES, bencode, type Torrent, type Torrents } from "./torrents";
 
 const CONNECTIONS = { all: 200, perIp: 4 } as const;
 const IDLE_TIMEOUT_MS = 60_000;
-/** Longest request for data, and longest message that is read. */
+/** Maximum number of bytes that a peer may request at once, and maximum size of an incoming message. */
 const [PART_BYTES, MESSAGE_BYTES] = [2 ** 14, 4_096];
 const PROTOCOL = Buffer.from("\x13BitTorrent protocol");
-/** The reserved bytes, with the bit of BEP 10. */
+/** The reserved bytes of the handshake, with the bit for the extension protocol (BEP 10) set. */
 const EXTENSIONS = Buffer.from([0, 0, 0, 0, 0, 16, 0, 0]);
 const MESSAGE = { unchoke: 1, bitfield: 5, request: 6, piece: 7, extended: 20 } as const;
-/** Numbers of BEP 10's handshake, and of BEP 9's messages to this host. */
+/** Extension message IDs of the BEP 10 handshake and of BEP 9 metadata messages sent to this server. */
 const [HANDSHAKE, METADATA] = [0, 1];
 
 interface Seeding {
@@ -24,7 +24,10 @@ interface Seeding {
   readonly allowance: Allowance;
 }
 
-/** Creates a BitTorrent peer (BEP 3, 9, 10) that only answers: it never connects, downloads, or names another peer. */
+/**
+ * Creates a seed-only BitTorrent peer (BEP 3, 9 and 10). It responds to incoming connections, but never opens a
+ * connection, downloads data or shares the addresses of other peers.
+ */
 export function createSeeder(seeding: Seeding): { readonly server: Server; close(): Promise<void> } {
   const [id, clients] = [Buffer.from(`-CG0001-${randomBytes(6).toString("hex")}`), new Map<Socket, string>()];
   const server = createServer((socket) => {
@@ -32,7 +35,7 @@ export function createSeeder(seeding: Seeding): { readonly server: Server; close
     socket.on("error", () => undefined).setTimeout(IDLE_TIMEOUT_MS, () => socket.destroy());
     if ([...clients.values()].filter((each) => each === client).length >= CONNECTIONS.perIp) return socket.destroy();
     clients.set(socket, client);
-    // Each connection ends by an error: its end, or a malformed message.
+    // Errors are expected here, because a disconnect or a malformed message ends `serve` by throwing.
     return serve(socket, client, id, seeding)
       .catch(() => undefined)
       .finally(() => clients.delete(socket.destroy()));
@@ -47,7 +50,7 @@ export function createSeeder(seeding: Seeding): { readonly server: Server; close
   };
 }
 
-/** Returns a function that reads so many bytes, and throws at the end of the connection. */
+/** Returns a function that reads an exact number of bytes from the socket, and throws if the connection ends first. */
 function readerOf(socket: Socket): (length: number) => Promise<Buffer> {
   const chunks = socket[Symbol.asyncIterator]();
   let held = Buffer.alloc(0);
@@ -110,7 +113,7 @@ async function serve(
     } else if (message[0] === MESSAGE.extended) {
       const text = message.toString("latin1");
       if (message[1] === HANDSHAKE) metadata = Number(/11:ut_metadatai(\d{1,3})e/.exec(text)?.[1] ?? metadata);
-      // The largest file's info fits into BEP 9's first piece.
+      // Even the largest file's info dictionary fits into the first BEP 9 metadata piece.
       if (message[1] !== METADATA || metadata === 0 || !text.includes("8:msg_typei0e5:piecei0e")) continue;
       await send(
         MESSAGE.extended,

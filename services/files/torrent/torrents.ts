@@ -4,13 +4,13 @@ import type { FileId } from "../../../protocol/files/cid";
 import type { Bans } from "../pinning/bans";
 import type { FileStore } from "../store/fileStore";
 
-/** A quarter of a leaf. */
+/** Size of a torrent piece, which is a quarter of a leaf block. */
 export const PIECE_BYTES = 2 ** 18;
 const CACHED = 5_000;
 
 type Bencoded = number | string | Uint8Array | readonly Bencoded[] | { readonly [key: string]: Bencoded };
 
-/** Encodes a value as BEP 3 has it. */
+/** Bencodes a value as specified in BEP 3. */
 export function bencode(value: Bencoded): Buffer {
   const joined = (first: string, parts: readonly Bencoded[]) =>
     Buffer.concat([Buffer.from(first), ...parts.map(bencode), Buffer.from("e")]);
@@ -22,7 +22,7 @@ export function bencode(value: Bencoded): Buffer {
   return joined("d", entries.flat());
 }
 
-/** A file as a torrent. It depends on the bytes alone, so all hosts compute one info hash. */
+/** The torrent of a file. It depends only on the file's content, so all file servers compute the same info hash. */
 export interface Torrent extends FileId {
   readonly leaves: readonly FileId[];
   readonly info: Bencoded;
@@ -34,7 +34,7 @@ const sha1 = (bytes: Uint8Array): Buffer => createHash("sha1").update(bytes).dig
 
 /** Computes the torrents of a store's files. */
 export class Torrents {
-  /** CID of each torrent that is seeded. */
+  /** CID of each seeded torrent, by info hash. */
   private seeded = new Map<string, string>();
   private readonly computed = new LRUCache<string, Torrent, readonly FileId[]>({
     max: CACHED,
@@ -51,7 +51,7 @@ export class Torrents {
     return this.computed.has(cid);
   }
 
-  /** Returns undefined unless the file is here and lawful. */
+  /** Returns the torrent of a file, or undefined if the file is not stored or is banned. */
   async of(cid: string): Promise<Torrent | undefined> {
     const leaves = this.bans.isServed(cid) ? await this.store.leavesOf(cid) : undefined;
     return leaves && this.computed.forceFetch(cid, { context: leaves });
@@ -62,7 +62,10 @@ export class Torrents {
     return cid === undefined ? undefined : this.of(cid);
   }
 
-  /** Makes these files, and no others, known by their info hashes. It reads each new one. */
+  /**
+   * Replaces the set of seeded files, which `byHash` can look up. Each newly added file is read to compute its info
+   * hash.
+   */
   async seed(cids: readonly string[], signal: AbortSignal): Promise<void> {
     const wanted = new Set(cids);
     this.seeded = new Map([...this.seeded].filter(([, cid]) => wanted.delete(cid)));
@@ -83,11 +86,11 @@ export class Torrents {
   }
 }
 
-/** Returns the `.torrent` file, with a host as its tracker and its web seed (BEP 19). */
+/** Returns the `.torrent` file, with the file server at `origin` as both tracker and web seed (BEP 19). */
 export const torrentFile = ({ cid, info }: Torrent, origin: string): Buffer =>
   bencode({ announce: `${origin}/announce`, info, "url-list": [`${origin}/files/${cid}`] });
 
-/** Returns the magnet link, with each host as a tracker and a web seed. */
+/** Returns the magnet link, with each file server in `origins` as both tracker and web seed. */
 export function magnetLink({ cid, size, hash }: Torrent, origins: readonly string[]): string {
   const sources = origins.flatMap((at) => [
     `tr=${encodeURIComponent(`${at}/announce`)}`,
@@ -97,7 +100,10 @@ export function magnetLink({ cid, size, hash }: Torrent, origins: readonly strin
   return [`magnet:?xt=urn:btih:${hash}`, `dn=${cid}`, `xl=${size}`, ...sources].join("&");
 }
 
-/** Returns a tracker's answer (BEP 23). It names this host alone, if that seeds, and never a visitor. */
+/**
+ * Returns a compact tracker response (BEP 23). The peer list contains only this server, or is empty if seeding is off.
+ * It never reveals a visitor's address.
+ */
 export function announcement(seeding: { readonly address: string; readonly port: number } | undefined): Buffer {
   const peer = seeding ? [...seeding.address.split(".").map(Number), seeding.port >> 8, seeding.port & 255] : [];
   return bencode({ interval: 1_800, peers: Buffer.from(peer) });

@@ -1,4 +1,7 @@
-/** Formats rows as CSV (RFC 4180). A nested object gives columns such as `sent.time`; an event's `args` stay JSON. */
+/**
+ * Formats rows as CSV (RFC 4180). Nested objects are flattened into columns such as `sent.time`, except for an event's
+ * `args`, which stay JSON.
+ */
 export function csvOf(rows: readonly object[]): string {
   const flat = rows.map((row) => new Map(Object.entries(row).flatMap(([name, value]) => cellsOf(name, value))));
   const columns = [...new Set(flat.flatMap((row) => [...row.keys()]))];
@@ -15,7 +18,7 @@ function cellsOf(name: string, value: unknown): [string, string][] {
 }
 
 function quoted(cell: string): string {
-  // Spreadsheets run a cell that begins as a formula.
+  // Prevent CSV injection: spreadsheets evaluate a cell that starts like a formula.
   const text = /^[=+\-@\t\r]/.test(cell) ? `'${cell}` : cell;
   return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -12,12 +12,15 @@ import type { Indexer } from "../route";
 
 const MAX_STREAMS = { all: 500, perIp: 4 } as const;
 const EVENTS_AT_ONCE = 200;
-/** Pause before the next events of a listener that is behind. */
+/** Delay before the next events are sent while a listener is still catching up. */
 const BEHIND_MS = 50;
-/** Proxies close a connection that is silent for long. */
+/** Interval of keep-alive comments. They are needed because proxies close idle connections. */
 const HEARTBEAT_MS = 5_000;
 
-/** The limits of clients. A stream pays for its bytes, and waits while its client is in debt. */
+/**
+ * Per-client rate limit. A stream is charged for the bytes that it sends, and pauses while its client is over the
+ * limit.
+ */
 interface Allowance {
   allows(client: string): boolean;
   charge(client: string, text: string): void;
@@ -26,12 +29,15 @@ interface Allowance {
 interface Listener {
   readonly client: string;
   readonly response: ServerResponse;
-  /** Key of the last event that was sent, for each chain. Together they are the id of an event. */
+  /** Key of the last event sent from each chain. Joined with dots, the keys form the server-sent event ID. */
   readonly keys: string[];
   wroteAt: number;
 }
 
-/** Adds `GET /api/stream`. Events come from the store, so a listener may go on at any process, after any time. */
+/**
+ * Registers `GET /api/stream`, which streams events as server-sent events. Events are read from the database, so a
+ * client can resume on any indexer process, however long it was disconnected.
+ */
 export function addEventStream(app: FastifyInstance, indexer: Indexer, allowance: Allowance, log: Log): void {
   const { store, config, clock } = indexer;
   const chains = [...config.chains.map(({ chainId }) => chainId), LAYER2];
@@ -73,7 +79,10 @@ export function addEventStream(app: FastifyInstance, indexer: Indexer, allowance
   app.addHook("onClose", () => sending);
 }
 
-/** Sends each listener its next events; true if one has more to get. A listener that does not read gets nothing more. */
+/**
+ * Sends each listener its next events, and returns true if any listener has more to catch up on. A listener whose
+ * socket buffer is full is skipped until the buffer drains.
+ */
 async function send(
   { store, clock }: Indexer,
   chains: readonly number[],

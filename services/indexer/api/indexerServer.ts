@@ -24,16 +24,16 @@ import { PARAMETER, chainOf, type Indexer, type Route } from "../route";
 import { ROUTES } from "./routes/routes";
 
 const BURST_SECONDS = 10;
-/** Time by which the index may be behind a final block. */
+/** Time by which the indexer may lag behind a chain's finalized block and still report that it is ready. */
 const LAG_SECONDS = 60;
-/** Requests that may wait for endpoints and relayers at once. */
+/** Maximum number of concurrent requests that wait for RPC endpoints or relayers. */
 const MAX_REMOTE = { all: 64, perIp: 16 } as const;
-/** Pages of 100 rows in a CSV file. */
+/** Maximum number of pages, of 100 rows each, in one CSV file. */
 const CSV_PAGES = 10;
-/** Length of an answer that counts as one more request. */
+/** Number of response characters that count as one additional request in the rate limit. */
 const CHARACTERS_PER_REQUEST = 50_000;
 
-/** Builds the index's HTTP server; it does not listen yet. */
+/** Builds the indexer's HTTP server without starting to listen. */
 export function buildIndexerApi(indexer: Indexer, log: Log): FastifyInstance {
   const { config, clock } = indexer;
   const app = fastify({
@@ -86,7 +86,7 @@ export function buildIndexerApi(indexer: Indexer, log: Log): FastifyInstance {
   return app;
 }
 
-/** Names each chain that is not read up to a recent block. */
+/** Returns a message for each chain that is not indexed up to a recent block. */
 async function lagsOf({ config, store, clock }: Indexer): Promise<readonly string[]> {
   const cursors = await store.entitiesUnder("cursor");
   return config.chains.flatMap(({ name, chainId, finalWithinSeconds = Infinity }) => {
@@ -99,10 +99,10 @@ async function lagsOf({ config, store, clock }: Indexer): Promise<readonly strin
   });
 }
 
-/** Answers routes, each within the limits of its cost. */
+/** Runs route handlers, and applies the caching or concurrency limit that each route's `cost` class requires. */
 class RouteDispatcher {
   private readonly shared = new Map<string, Promise<unknown>>();
-  /** Client of each request that waits for others' servers. */
+  /** Client IP address of each request that is waiting for an external server. */
   private readonly waiting: string[] = [];
 
   constructor(
@@ -136,7 +136,7 @@ class RouteDispatcher {
       return await ask(this.closing);
     } catch (error) {
       if (!isRetriable(error) && !this.closing.aborted) throw error;
-      // The error names the operator's endpoints.
+      // Do not return the error itself, because it contains the operator's RPC URLs.
       this.log.debug({ error }, "request to a chain failed");
       throw new HttpError(
         503,

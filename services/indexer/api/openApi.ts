@@ -15,7 +15,7 @@ const responses = (content: object): object => ({
   },
 });
 
-/** True for a route that answers in pages, which it offers as CSV too. */
+/** Returns true for a paginated route. Such routes are also available as CSV. */
 export const isList = ({ input }: Route): boolean => "limit" in input;
 
 function operationOf(route: Route): object {
@@ -36,7 +36,7 @@ function operationOf(route: Route): object {
   return { summary, parameters, responses: responses({ ...json(output), ...(isList(route) && { "text/csv": {} }) }) };
 }
 
-/** Describes the API by the schemas of its routes. */
+/** Generates the API's OpenAPI document from the schemas of its routes. */
 export function openApiOf(routes: readonly Route[]): object {
   const text = { type: "string" };
   return {

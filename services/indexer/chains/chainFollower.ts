@@ -18,7 +18,7 @@ import { chunksOf, type IndexerStore } from "../indexerStore";
 import { messageOf } from "../handlers/laneHandlers";
 import { EAS_TOPICS } from "../apps/eas/easHandlers";
 
-/** Contracts in one request for logs; nodes refuse more than 1,000. */
+/** Maximum number of contract addresses in one `eth_getLogs` request. Nodes reject more than 1,000. */
 const ADDRESSES_AT_ONCE = 500;
 const HEADERS_AT_ONCE = 16;
 const MAX_SEEN = 100;
@@ -26,9 +26,12 @@ const NAME_CHARACTERS = 64;
 const TOKENS = ["COSToken", "QSC", "Lockbox"];
 const MESSAGE_SENT = GATEWAY.getEvent("MessageSent").topicHash;
 
-/** Reads one chain's final blocks into the store. */
+/** Indexes the finalized blocks of one chain into the database. */
 export class ChainFollower {
-  /** Messages of blocks that are not final, by one endpoint's word, newest first. They are never stored. */
+  /**
+   * Cross-chain messages in blocks that are not final yet, newest first. They come from a single RPC endpoint, are not
+   * verified and are never stored.
+   */
   seen: readonly WholeMessage[] = [];
   private isCurrent = false;
   private swaps: Swaps | undefined;
@@ -42,7 +45,7 @@ export class ChainFollower {
     },
   ) {}
 
-  /** Stores the next blocks, all or nothing; true if more of them are final. */
+  /** Indexes the next range of blocks atomically. Returns true if more finalized blocks are waiting. */
   async step(signal: AbortSignal): Promise<boolean> {
     const { store } = this.deps;
     const { chainId, contracts } = this.chain.config;
@@ -63,7 +66,7 @@ export class ChainFollower {
     return !this.isCurrent;
   }
 
-  /** Replaces the seen messages, so that a reorg removes them. */
+  /** Refreshes `seen`. The whole list is replaced, so messages that a reorg removed disappear from it. */
   async pollSeen(signal: AbortSignal): Promise<void> {
     const cursor = await this.deps.store.entity("cursor", this.chain.config.chainId);
     if (cursor === undefined || !this.isCurrent || (await this.chain.reader.isQuiet(signal)))
@@ -114,7 +117,7 @@ export class ChainFollower {
     const ours = await this.addLogs(known, created, from, signal);
     for (const address of created) names.set(address, "QSC");
     this.chain.watched = [...names.keys()];
-    // Not watched: other applications' attestations would be news in most blocks.
+    // EAS is not watched, because other applications' attestations would appear in most blocks.
     if (eas) names.set(eas, "EAS");
     const { logs, to } = await this.addSwaps(ours, names, from, final, signal);
     for (const address of new Set(logs.map((log) => log.address))) {
@@ -170,7 +173,7 @@ export class ChainFollower {
     shared.changes.add(event, subjects);
   }
 
-  /** Adds the logs of more contracts to a page, which ends where the shortest answer does. */
+  /** Adds the logs of more contracts to a page. The resulting page ends at the last block that all responses cover. */
   private async addLogs(
     page: LogPage,
     addresses: readonly string[],
@@ -184,7 +187,7 @@ export class ChainFollower {
     return page;
   }
 
-  /** Adds the swaps to a page, and their router to `names`. */
+  /** Adds `Swapped` events to a page, and registers the swap router in `names`. */
   private async addSwaps(
     page: LogPage,
     names: Map<string, string>,
@@ -215,11 +218,11 @@ export class ChainFollower {
   }
 
   private async describe(contract: string, address: string, block: VerifiedBlock, signal: AbortSignal) {
-    // The locked token may be any contract; its counterparts give the name.
+    // The locked token can be any contract, so the name comes from the lockbox's counterparts instead.
     if (contract === "Lockbox") return { symbol: "units", name: "Lockbox", decimals: 0 };
     const call = (name: FunctionTaking<QSCAbi, []>): Promise<string> =>
       this.chain.reader.callAt(address, QSC.encodeFunctionData(name), block, signal);
-    // An issuer's bytes need not be UTF-8.
+    // Decode leniently, because the issuer chooses these bytes and they may not be valid UTF-8.
     const text = (response: string): string =>
       Buffer.from(response.slice(130), "hex").toString("utf8").replaceAll("\0", "").slice(0, NAME_CHARACTERS);
     const [symbol, name, decimals] = await Promise.all([call("symbol"), call("name"), call("decimals")]);

@@ -96,7 +96,10 @@ export const handlersOf = (contract: string): readonly AnyHandlers[] =>
     (each) => each !== undefined,
   );
 
-/** Lists the addresses and things that an event names. */
+/**
+ * Lists the subjects under which an event is indexed. These are the addresses in its arguments, and IDs such as
+ * `game:7`.
+ */
 export function subjectsOf(contract: string, { args, addresses }: DecodedLog): string[] {
   const things = Object.entries(CONTRACTS[contract]?.naming ?? {}).flatMap(([name, kind]) =>
     [args[name] ?? []].flat().map((id) => `${kind}:${id}`),

@@ -3,7 +3,10 @@ import type { IndexedFields } from "../../../protocol/api/indexedEvents";
 import type { AbiTypes, AnyAbi, ContractAbi, EventName } from "../../../protocol/contractAbi";
 import type { ChainLog } from "../../../runtime/ports";
 
-/** A log as JSON: integers are decimal texts, addresses and bytes lowercase hex. */
+/**
+ * A decoded log that can be serialized as JSON. Integers are decimal strings, and addresses and bytes are lowercase
+ * hex.
+ */
 export interface DecodedLog {
   readonly name: string;
   readonly args: Record<string, unknown>;
@@ -28,8 +31,9 @@ export function decodeLog<Abi extends AbiTypes>(
 }
 
 /**
- * Decodes a log of a known contract; undefined for an unknown event. ethers would hash each signature and address again
- * for each log, and throw on a text that is not UTF-8.
+ * Decodes a log of a known contract, or returns undefined for an unknown event. It does not use the decoder of ethers,
+ * which would hash every event signature and address again for each log, and would throw on a string that is not valid
+ * UTF-8.
  */
 export function decodeAnyLog(abi: AnyAbi, { topics, data }: Pick<ChainLog, "topics" | "data">): DecodedLog | undefined {
   const event = eventsOf(abi).get(topics[0] ?? "");
@@ -61,7 +65,7 @@ function eventsOf(abi: AnyAbi): ReadonlyMap<string, EventFragment> {
 const named = (types: readonly ParamType[], values: readonly unknown[]): Record<string, unknown> =>
   Object.fromEntries(types.map(({ name }, index) => [name, values[index]]));
 
-/** Words of a static type; Infinity for a dynamic one. */
+/** Returns the number of 32-byte words in a static ABI type, or Infinity for a dynamic type. */
 function wordsOf(type: ParamType): number {
   if (type.isArray()) return type.arrayLength < 0 ? Infinity : type.arrayLength * wordsOf(type.arrayChildren);
   if (type.isTuple()) return type.components.reduce((sum, each) => sum + wordsOf(each), 0);

@@ -12,16 +12,22 @@ import { Changes } from "../changes";
 import { MIN_SIGNERS, ONLY, countActive, type RollupState } from "../entities";
 import type { IndexerStore } from "../indexerStore";
 
-/** Gas that a sequencer should be able to pay for: about fifty full batches. `site init` funds twice that or more. */
+/**
+ * Amount of gas that a sequencer's balance should cover, enough for about 50 full batches. `site init` funds at least
+ * twice as much.
+ */
 const SEQUENCER_RESERVE_GAS = 250_000_000n;
-/** Chain time after which validators and rewards are read again without an event: each validator takes five calls. */
+/**
+ * Chain time after which validators and rewards are read again even if there was no event. The interval is long because
+ * each validator takes five calls.
+ */
 const STAKES_SECONDS = 300n;
-/** Contracts whose events are frequent, and change nothing of a validator but its attendance. */
+/** Contracts whose events are frequent and change nothing about a validator except its uptime. */
 const ROUTINE: ReadonlySet<string> = new Set(["Liveness", "Gateway", "Rollup"]);
 const MAX_EVENTS = 100;
 const NEW_EVENTS = `select key, body from indexer_events where chain = ? and key > ? order by key desc limit ${MAX_EVENTS}`;
 
-/** The part of the home chain's source that is used here. */
+/** The subset of the home chain's `ChainSource` that this module uses. */
 export interface HomeChain extends Pick<ChainSource, "ask" | "views"> {
   readonly config: {
     readonly chainId: number;
@@ -37,9 +43,15 @@ interface ReadContext {
   readonly signal: AbortSignal;
 }
 
-/** Stores the figures that the home chain's contracts compute: validators, funded rewards, the rollup's queue. */
+/**
+ * Reads and stores state that the home chain's contracts compute and that events do not contain. It covers validators,
+ * how long rewards are funded, and the rollup's L1 queue.
+ */
 export class HomeState {
-  /** The last reading of validators and rewards: the key of the newest event before it, and its block's time. */
+  /**
+   * Progress of the last read of validators and rewards. `event` is the key of the newest event already taken into
+   * account, and `time` is the timestamp of the block that was read.
+   */
   private stakes: { readonly event: string; readonly time: bigint; readonly active: number } | undefined;
 
   constructor(
@@ -56,7 +68,7 @@ export class HomeState {
     const cursor = await store.entity("cursor", chainId);
     if (cursor === undefined) return;
     const block = await chain.reader.finalized(signal);
-    // Another process of this store has read further.
+    // Another process that shares this database has already indexed later blocks.
     if (block.number < cursor.block) return;
     const context = { chain, store, block, signal };
     const changes = new Changes();
@@ -77,7 +89,7 @@ export class HomeState {
   }
 }
 
-/** Reads validators and rewards into `changes`; returns the number of active validators. */
+/** Reads validators and rewards into `changes`, and returns the number of active validators. */
 async function readStakes(context: ReadContext, changes: Changes): Promise<number> {
   const { chain, store, block, signal } = context;
   const validators = await validatorsOf(context);
@@ -96,7 +108,7 @@ async function readStakes(context: ReadContext, changes: Changes): Promise<numbe
   return countActive(validators);
 }
 
-/** Renews the attendance of the stored validators. */
+/** Refreshes the uptime of the stored validators. */
 async function readUptime(context: ReadContext, changes: Changes): Promise<void> {
   const known = await context.store.entity("validators", ONLY);
   if (known === undefined) return;
@@ -178,7 +190,10 @@ async function spreadsOf(store: IndexerStore, validators: readonly IndexedValida
   ];
 }
 
-/** Measures how few parties have how much of something. */
+/**
+ * Measures how concentrated a set of weights is. It reports the largest party's share, and how few parties together
+ * hold more than a third and at least two thirds.
+ */
 function spreadOf(subject: string, weights: readonly bigint[]): Spread {
   const sorted = weights.filter((weight) => weight > 0n).sort((a, b) => Number(b - a));
   let total = 0n;

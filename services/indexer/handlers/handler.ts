@@ -5,22 +5,23 @@ import type { IndexedCreation } from "../../../protocol/apps/world/worldApi";
 import type { Changes } from "../changes";
 
 /**
- * An event of a final block, with all that its handler may change. A function that several handlers share lists the
- * fields that it reads in `Field`, so the compiler accepts it only for events that have them.
+ * An event from a finalized block, together with the context that its handler can read and update. A function that
+ * several handlers share lists the event fields that it reads in `Field`, so the compiler accepts it only for events
+ * that have those fields.
  */
 export interface Occurrence<Field = never> extends Omit<IndexedEvent, "args"> {
   readonly place: Place;
-  /** The log's data, for a text that may be no UTF-8. */
+  /** The log's raw data, for reading a string argument that may not be valid UTF-8. */
   readonly data: string;
   readonly changes: Changes;
-  /** Subjects by which the event is found; a handler may add some. */
+  /** Subjects under which the event is indexed. A handler may add more. */
   readonly subjects: string[];
   /** Returns an argument as text. */
   readonly text: (name: Field) => string;
   readonly number: (name: Field) => number;
-  /** Tokens that the messages of the same blocks move, by message id. */
+  /** Token transfers carried by the cross-chain messages in the current range of blocks, by message ID. */
   readonly transfers: Map<string, NonNullable<IndexedMessage["transfer"]>>;
-  /** Items that the same blocks have defined, by their ids. */
+  /** Items that were defined in the current range of blocks, by item ID. */
   readonly definitions: Map<string, Pick<IndexedCreation, "uri" | "cap" | "bound">>;
   /** Gateways of the indexed chains, by chain id. */
   readonly gateways: ReadonlyMap<number, string>;

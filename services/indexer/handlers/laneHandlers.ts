@@ -12,9 +12,9 @@ import { opposite } from "../../../relayer/cassini/lane";
 import { laneId, plus, type LaneEnd } from "../entities";
 import type { Handlers, Occurrence } from "./handler";
 
-/** Wei in a unit of a lane's prices. */
+/** Number of wei in one unit of a lane's fee parameters. */
 const FEE_UNIT = 1_000_000n;
-/** Age up to which a block that is read has just become final. */
+/** Maximum age of a block, at the time it is indexed, for the indexer to assume that it has just become final. */
 const LIVE_SECONDS = 60;
 const [GAS_LIMIT, DEADLINE, RECLAIMABLE] = (["gasLimit", "deadline", "reclaimable"] as const).map(
   (name) => ATTRIBUTES.getFunction(name).selector,
@@ -113,7 +113,7 @@ export const LANE_HANDLERS: Handlers<GatewayAbi> = {
     const { id, seq, source, target, sender, recipient } = message;
     const leaf = keccak256(hexToBytes(packMessage(whole)));
     changes.update("hour", `${laneId(source, target)}:${Math.floor(time / 3_600)}`, (count = 0) => count + 1);
-    // Runs after all handlers, so the token's event that follows this one is known.
+    // This runs after all handlers, so the token event that follows `MessageSent` has already been handled.
     changeLane(event, target, ({ sent, acc }) => {
       if (seq !== sent + 1) throw missing(event, `message ${sent + 1}`);
       const transfer = event.transfers.get(id);

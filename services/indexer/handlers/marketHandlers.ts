@@ -1,7 +1,10 @@
 import type { MarketplaceAbi } from "../../../protocol/abi/marketplace";
 import type { Handlers } from "./handler";
 
-/** Handlers of `Marketplace`. They end orders without a simulation, for which a map of parcels has no time. */
+/**
+ * Event handlers for `Marketplace`. They record order cancellations directly, because the parcel map shows many orders
+ * at once and simulating each would be too slow.
+ */
 export const MARKET_HANDLERS: Handlers<MarketplaceAbi> = {
   OrderCancelled({ changes, text }) {
     changes.update("made", `${text("maker")}:${text("orderHash")}`, (id) => {

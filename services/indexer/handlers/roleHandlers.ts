@@ -3,7 +3,7 @@ import type { Role } from "../entities";
 import type { Handlers, Occurrence } from "./handler";
 
 const BUILT_IN: Readonly<Record<string, string>> = { 0: "ADMIN", [`${2n ** 64n - 1n}`]: "PUBLIC" };
-/** Digits that are kept of a scheduled call. */
+/** Maximum length of a scheduled call's stored calldata, in hex characters. */
 const CALL_DIGITS = 2_050;
 
 function change({ changes, chainId, text }: Occurrence<"roleId">, part: (role: Role) => Partial<Role>): void {

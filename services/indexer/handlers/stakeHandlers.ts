@@ -44,7 +44,7 @@ function delegate({ changes, text }: Occurrence<"validator" | "delegator" | "sha
   });
 }
 
-/** Handlers of nodes, pledges, delegations and the validator registry. */
+/** Event handlers for node stakes, COS staking, delegations, revenue and the validator registry. */
 export const STAKE_HANDLERS: Handlers<
   COSStakingAbi | NodeStakingAbi | DelegationAbi | ValidatorRegistryAbi | RevenueSplitterAbi
 > = {

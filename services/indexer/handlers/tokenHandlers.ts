@@ -23,7 +23,10 @@ const movementOf = (event: Occurrence<"amount">): Movement => ({
   time: event.time,
 });
 
-/** Ends an exchange by its arrival or its reclaim. One without a departure of the same amount is kept. */
+/**
+ * Completes a bridge transfer when it arrives or is reclaimed. If no departure with the same amount has been indexed,
+ * the arrival is stored as unmatched.
+ */
 function arrive(event: Occurrence<"amount">, id: string): void {
   const { changes } = event;
   const arrival = movementOf(event);
@@ -38,7 +41,7 @@ function arrive(event: Occurrence<"amount">, id: string): void {
   });
 }
 
-/** Handlers of COS, of the factory's tokens and of lockboxes. */
+/** Event handlers for COS, for tokens created by `QSCFactory`, and for lockboxes. */
 export const TOKEN_HANDLERS: Handlers<COSTokenAbi | QSCAbi | LockboxAbi> = {
   Transfer(event) {
     const { changes, chainId, emitter: token, text } = event;
@@ -50,7 +53,7 @@ export const TOKEN_HANDLERS: Handlers<COSTokenAbi | QSCAbi | LockboxAbi> = {
     ] as const) {
       if (holder === ZeroAddress) {
         add(changes, idOf(event), "supply", -gain);
-        // COS crosses by a lockbox, so all that it mints is issued.
+        // COS is bridged through a lockbox, so every mint of this contract is new issuance.
         if (event.contract === "COSToken") add(changes, idOf(event), "backing", -gain);
         continue;
       }
@@ -67,7 +70,7 @@ export const TOKEN_HANDLERS: Handlers<COSTokenAbi | QSCAbi | LockboxAbi> = {
   Unpaused: (event) => change(event, () => ({ pausedSince: undefined })),
   LinkRegistered(event) {
     const { chainId, account } = parseInteroperableAddress(event.text("counterpart"));
-    // An issuer may link to any number of chains.
+    // An issuer can link to any number of chains, so all chains that are not indexed share one entry.
     const link = event.gateways.has(Number(chainId)) ? `${chainId}:${account.toLowerCase()}` : "elsewhere";
     change(event, ({ links }) => ({ links: [...new Set([...links, link])] }));
   },
@@ -79,7 +82,7 @@ export const TOKEN_HANDLERS: Handlers<COSTokenAbi | QSCAbi | LockboxAbi> = {
     if (event.contract === "Lockbox") add(changes, token, "backing", BigInt(amount));
     add(changes, token, "onTheWay", BigInt(amount));
     changes.set("departure", id, departure);
-    // The target's blocks may have been read first.
+    // The target chain may have been indexed first, in which case the arrival is already stored.
     changes.update("arrival", id, (arrival) => {
       if (arrival?.amount !== amount) return arrival;
       changes.update("departure", id, (open) => void (open && add(changes, token, "onTheWay", -BigInt(amount))));

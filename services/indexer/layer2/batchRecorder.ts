@@ -22,9 +22,12 @@ import type { IndexerStore } from "../indexerStore";
 import { describeStep, fieldsOf, ownerOf, resultOf } from "./layer2Events";
 import { recordResults, type Ending } from "./results";
 
-/** Expired events that a batch deletes beyond the number of its own, so that no write takes long. */
+/** Each batch deletes at most as many expired events as it adds, plus this number. The cap keeps every write short. */
 const MORE_DELETED = 10_000;
-/** Owners that are kept for a session, whose seats can be taken and left any number of times. */
+/**
+ * Maximum number of addresses that are remembered per session. A cap is needed because seats can be taken and left any
+ * number of times.
+ */
 const MAX_SITTERS = 32;
 
 interface RecorderDeps {
@@ -36,8 +39,10 @@ interface RecorderDeps {
 }
 
 /**
- * Executes the batch that follows a replica's state, and stores its transactions, its leaves and what a browser needs
- * to execute it again. A false batch leaves no transactions and no leaves, so a fraud proof undoes nothing here.
+ * Re-executes the next batch on top of a replica's state. It stores the batch's transactions, the leaves that it
+ * changed, and the data that a browser needs to replay it.
+ *
+ * No transactions or leaves are stored for an invalid batch, so nothing has to be rolled back after a fraud proof.
  */
 export async function recordBatch(
   deps: RecorderDeps,
@@ -76,7 +81,7 @@ export async function recordBatch(
   await store.write(async (inner) => {
     if ((await inner.entity("execution", hash)) !== undefined) return;
     if ((await inner.entity("head", ONLY)) !== (at.batch.number === 0n ? undefined : at.hash)) {
-      // Another process has passed a false batch that layer 1 dropped.
+      // Another process has already moved past this invalid batch, which layer 1 dropped.
       if (invalidSegment !== undefined) return;
       const message =
         `Batch ${batch.number} does not follow the last indexed batch. ` +
@@ -94,7 +99,10 @@ export async function recordBatch(
   });
 }
 
-/** Returns a batch's segments, or its blobs. Blobs are kept whole: their commitments also cover bytes of no segment. */
+/**
+ * Returns the data that was posted with a batch, as either segments or blobs. Blobs are stored whole, because their
+ * commitments also cover bytes that belong to no segment.
+ */
 async function postedData({ blobProver }: RecorderDeps, { posted: { segments, blobs } }: ReadyBatch) {
   if (blobs === undefined) return { segments, blobs: [] };
   const sidecars = await Promise.all(blobs.map((blob) => blobProver.prove(blob)));
@@ -129,12 +137,12 @@ async function execute(
   const entries = inputs.entries.map((bytes) => decodeL1QueueEntry(bytes) as L1QueueEntry);
   const changes = new Changes();
   const [block, time] = [Number(batch.number), Number(batch.postedAt)];
-  /** The shares that the rules have answered last. */
+  /** Payout shares, in basis points, from the latest result of a game's rules. */
   let shares: readonly bigint[] = [];
   const observe = (step: ExecutedStep): void => {
     const { name, args, subjects } = describeStep(replay, step);
     const position = changes.rows.events.length;
-    // A transaction has the hash of its receipt; an entry has none, and is named by its place.
+    // A signed transaction uses its receipt's hash. An L1 queue entry has none, so its position identifies it.
     const parts =
       "signed" in step
         ? [encodeTransaction(step.signed.transaction), step.signed.signature ?? "0x"]

@@ -16,8 +16,9 @@ import type { IndexerStore } from "../indexerStore";
 const CACHE_BYTES = 256_000_000;
 
 /**
- * Follows a chain's rollup from its first batch on, and records each batch. Returns no work without a rollup.
- * @param closables Receives what is open, in the order of closing.
+ * Sets up the task that follows a chain's rollup from its first batch and indexes each batch. Returns an empty list if
+ * the chain has no rollup.
+ * @param closables Receives the opened resources, in the order in which they must be closed.
  */
 export async function followLayer2(
   { config: { chainId, contracts }, reader, gateway }: ChainSource,
@@ -42,7 +43,7 @@ export async function followLayer2(
     ...{ rollup, gateway, reader, crypto, blobProver, clock, pollMs: 2 * pollMs, store: queue },
     startBlock: BigInt(contracts.Rollup.block),
     storage: await notAheadOf(store, file),
-    // A snapshot would skip transactions.
+    // No peers, because syncing from a peer's snapshot would skip transactions.
     peers: () => [],
     emit: (event) =>
       event.kind === "failed" && log.warn({ part: event.part, error: event.error }, "failed to read layer 2"),
@@ -51,7 +52,10 @@ export async function followLayer2(
   return [(signal) => runner.run(signal)];
 }
 
-/** Hides a saved state whose batches the store has lost, so that they are executed again. */
+/**
+ * Wraps the replica's storage to ignore a saved state that is ahead of the indexer's database, so that the missing
+ * batches are executed again.
+ */
 async function notAheadOf(store: IndexerStore, file: ReplicaFile): Promise<ReplicaStorage> {
   let isAhead = (await store.entity("execution", file.open()?.journal.last.hash ?? "")) === undefined;
   return {

@@ -12,7 +12,7 @@ import type { Ending } from "./results";
 
 const RESULT_NAMES = new Map<number, string>(Object.entries(RESULT).map(([name, value]) => [value, name]));
 
-/** Address that a leaf belongs to; undefined for games, markets and sessions. */
+/** Returns the address that owns a leaf, or undefined for game, market and session leaves. */
 export function ownerOf(replay: BatchReplay, leaf: Leaf | undefined): string | undefined {
   if (leaf === undefined) return undefined;
   if ("owner" in leaf) return bytesToHex(leaf.owner);
@@ -22,7 +22,10 @@ export function ownerOf(replay: BatchReplay, leaf: Leaf | undefined): string | u
 export const fieldsOf = (value: object): Record<string, unknown> =>
   jsonOf({ ...value, kind: undefined }) as Record<string, unknown>;
 
-/** Describes the step that a replay has just executed: its fields, its result, its signer, and what it did to balances and sessions. */
+/**
+ * Converts the step that a replay has just executed into an event. The event contains the step's fields, result and
+ * signer, and its effects on balances and sessions.
+ */
 export function describeStep(replay: BatchReplay, step: ExecutedStep) {
   const given = "entry" in step ? step.entry : step.signed.transaction;
   const action = given.kind === "Forced" ? (given.transaction ?? given) : given;
@@ -44,7 +47,7 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
   for (const [index, before] of touched) {
     const after = replay.peek(index);
     const leaf = after ?? before;
-    // Anybody can name anybody's leaves in a transaction that is refused.
+    // Skip rejected transactions, because anyone can refer to anyone else's leaves in one.
     if (leaf === undefined || step.result !== RESULT.Applied) continue;
     const owner = ownerOf(replay, leaf);
     subjects.push(`leaf:${index}`, ...(owner === undefined ? [] : [owner]));
@@ -76,7 +79,11 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
   return { name: action.kind, args: gains.length > 0 ? { ...args, gains } : args, subjects };
 }
 
-/** Returns the game that a described step has just paid by its outcome, if any. @param shares The rules' last ones. */
+/**
+ * Returns the result of the game that a step has just paid out according to its outcome, or undefined if there is none.
+ * `name` and `args` come from `describeStep`.
+ * @param shares The payout shares from the latest result of the game's rules.
+ */
 export function resultOf(
   replay: BatchReplay,
   name: string,

@@ -5,9 +5,9 @@ import { sortable, type Entities } from "../entities";
 import type { IndexerStore } from "../indexerStore";
 
 export const DAY_SECONDS = 86_400;
-/** Rated games of two owners in a day. */
+/** Maximum number of rated games between the same two players per day. */
 const DAILY_GAMES = 3;
-/** Different opponents that the leaderboard asks for. */
+/** Number of distinct opponents that a player needs to appear on the leaderboard. */
 export const MIN_OPPONENTS = 10;
 
 /** A game that has ended. */
@@ -21,11 +21,16 @@ type Standing = Entities["rating"];
 const rankId = ({ gameId, rating, owner }: Standing): string =>
   `${gameId}:${sortable(Math.max(0, rating), 4)}:${owner}`;
 
-/** Two points for the largest share, one if others have it too. */
+/**
+ * Returns a seat's tournament points: two for having the largest share alone, one for tying for it, and zero otherwise.
+ */
 const pointsOf = (shares: readonly number[], seat: number): number =>
   1 + Math.sign((shares[seat] ?? 0) - Math.max(...shares.filter((_, at) => at !== seat)));
 
-/** Stores a batch's results, and rates them in their order. It depends on the batches alone. */
+/**
+ * Stores a batch's game results and updates the ratings in the order of those results. The outcome depends only on the
+ * posted batches.
+ */
 export async function recordResults(store: IndexerStore, endings: readonly Ending[]): Promise<void> {
   const [first] = endings;
   if (first === undefined) return;
@@ -45,7 +50,7 @@ export async function recordResults(store: IndexerStore, endings: readonly Endin
     const { gameId, seats, table } = result;
     changes.set("result", table, result);
     changes.set("sitters", result.sessionId, undefined);
-    // Anybody can hand an account, with its lost game, to a stranger.
+    // Skip games with an owner who never sat down, as anyone can give away an account with a losing game.
     if (seats.some((owner) => sitters.get(result.sessionId)?.includes(owner) === false)) continue;
     for (const owner of seats) changes.set("played", `${owner}:${key}`, table);
     if (new Set(seats).size < seats.length) continue;
@@ -55,7 +60,9 @@ export async function recordResults(store: IndexerStore, endings: readonly Endin
   await store.query("delete from indexer_entities where kind = 'pair' and id < ?", [day]);
 }
 
-/** Changes the standings of a game's players, and counts their pairs. */
+/**
+ * Updates the ratings and tournament points of a game's players, and counts the game towards each pair's daily limit.
+ */
 function rate(
   changes: Changes,
   standings: Map<string, Standing>,

@@ -11,13 +11,21 @@ import { countKeys, type EventFilter, type EventStore, type Stored } from "./eve
 
 const { profile, wrap, relays, blocked, set } = CHAT_KINDS;
 export const STORED_KINDS: readonly number[] = [profile, wrap, relays, blocked, set];
-/** Bytes of the stored events in one answer: half of what a connection may leave unread. */
+/**
+ * Maximum total size of the stored events in one response. It is half of the amount that a connection may leave unread.
+ */
 const MAX_RESPONSE_BYTES = 131_072;
-/** Least bytes that a read or a write counts as, and most kinds in the filters of a subscription. */
+/**
+ * Minimum number of bytes that a read or a write counts as in the rate limits, and maximum number of stored kinds in
+ * the filters of one subscription.
+ */
 const [MIN_BYTES, MAX_LOOKUPS] = [2_048, 8];
 /** Bytes that each id, author or account in a filter counts as, because the database looks up every one. */
 const KEY_BYTES = 256;
-/** Seconds by which a profile may be ahead of the relay's clock. A later one could never be replaced. */
+/**
+ * Maximum number of seconds by which a profile's timestamp may be ahead of the relay's clock. A profile dated far in
+ * the future could never be replaced.
+ */
 const AHEAD_SECONDS = 86_400;
 const LIMITED = "rate-limited: too many stored events, try again later";
 const FAILED = "error: the relay's database or the sequencer is unavailable, try again later";
@@ -26,7 +34,7 @@ const REJECTIONS = {
   full: "blocked: the recipient cannot receive more messages from unknown senders, ask them to add you as a friend",
 } as const;
 
-/** A connection that has proved a key. */
+/** An authenticated connection. */
 export interface Reader {
   readonly key: string;
   readonly source: string;
@@ -45,18 +53,21 @@ export interface EventStorageDeps {
   onError(error: unknown): void;
 }
 
-/** The stored part of a relay: it checks writes, hands events to their readers, and tells friends who is online. */
+/**
+ * The part of a Nostr relay that handles stored events. It validates writes, delivers events to subscribers, and
+ * notifies users when their friends go online or offline.
+ */
 export class EventStorage {
   private readonly readersOf = new Map<string, Set<Reader>>();
-  /** The keys that each connection watches, with the state that it was last told. */
+  /** The keys that each connection watches, with the friend state that was last sent for each. */
   private readonly watched = new Map<Reader, Map<string, FriendState | undefined>>();
   private readonly limits: Readonly<Record<"pairs" | "senders" | "written" | "read", RateLimit>>;
-  /** News go out in their order. */
+  /** Promise chain that serializes notifications, so that they are sent in order. */
   private turn: Promise<void> = Promise.resolve();
   private isPolling = false;
   private isClosed = false;
 
-  /** @param last Number of the last event that was stored before this process started. */
+  /** @param last Sequence number of the last event that was stored before this process started. */
   constructor(
     private readonly deps: EventStorageDeps,
     private last: number,
@@ -83,7 +94,7 @@ export class EventStorage {
     this.announce(reader.key);
   }
 
-  /** Stores an event. Returns the reason for a refusal, if any. */
+  /** Validates and stores an event. Returns the reason if the event is rejected. */
   async write(writer: Reader, event: NostrEvent): Promise<string | undefined> {
     const [{ store, notifier }, { pairs, senders, written }] = [this.deps, this.limits];
     const bytes = Buffer.byteLength(JSON.stringify(event));
@@ -107,7 +118,10 @@ export class EventStorage {
     return undefined;
   }
 
-  /** Sends the stored events of a new subscription, of the kinds that it names. Returns the reason for a refusal, if any. */
+  /**
+   * Sends a new subscription the matching stored events. Only kinds that its filters list explicitly are looked up.
+   * Returns the reason if the subscription is rejected.
+   */
   async read(reader: Reader, subscription: string, filters: readonly EventFilter[]): Promise<string | undefined> {
     const lookups = filters.flatMap((filter) =>
       STORED_KINDS.filter((kind) => filter.limit !== 0 && filter.kinds?.includes(kind)).map((kind) => ({
@@ -135,14 +149,17 @@ export class EventStorage {
     }
   }
 
-  /** Tells a connection the state of these keys, whenever one changes, and now if its read limit allows. */
+  /**
+   * Subscribes a connection to the friend state of the given keys. It receives every later change, and also the current
+   * states if its read limit allows.
+   */
   async watch(reader: Reader, keys: readonly string[]): Promise<void> {
     this.watched.set(reader, new Map(keys.map((key) => [key, undefined])));
     if (!this.limits.read.allows(reader.source, keys.length * MIN_BYTES)) return;
     await this.runExclusive(() => this.tellStates([reader], keys));
   }
 
-  /** Ends the news, and resolves once none of them needs the database. */
+  /** Stops sending notifications, and resolves once no pending notification needs the database. */
   close(): Promise<void> {
     this.isClosed = true;
     return this.turn;
@@ -163,7 +180,7 @@ export class EventStorage {
     return "mute: the recipient has no profile here";
   }
 
-  /** Hands out what any process has stored since the last poll. */
+  /** Delivers the events that any process has stored since the last poll. */
   private poll(): Promise<void> {
     if (this.isPolling) return this.turn;
     this.isPolling = true;
@@ -195,7 +212,10 @@ export class EventStorage {
     if (watchers.length > 0) void this.runExclusive(() => this.tellStates(watchers, [key]));
   }
 
-  /** Sends only changes, so that a stranger learns nothing from the time of a frame. */
+  /**
+   * Sends friend states to watchers. Only changed states are sent, so that a watcher who is not a friend learns nothing
+   * from the timing of frames.
+   */
   private async tellStates(watchers: readonly Reader[], keys: readonly string[]): Promise<void> {
     const marks = await this.deps.store.marksOf(keys);
     for (const watcher of watchers) {
@@ -220,7 +240,10 @@ function hand(reader: Reader, subscription: string, { before }: EventFilter, { e
   reader.send(JSON.stringify(["EVENT", subscription, event, ...(before === undefined ? [] : [number])]));
 }
 
-/** Returns what is wrong with the form of an event that `key` writes, if anything. */
+/**
+ * Checks the format of an event that a connection authenticated as `key` wants to store. Returns the reason if the
+ * event is invalid.
+ */
 function faultOf(key: string, event: NostrEvent, bytes: number): string | undefined {
   const named = valuesOf(event.tags, "p");
   const areKeys = named.every((each) => hex32.safeParse(each).success);

@@ -9,23 +9,23 @@ import { createMissing } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 
 const DAY_MS = 86_400_000;
-/** Most events of a filter. */
+/** Maximum number of events returned for one filter. */
 const MAX_ROWS = 100;
 
 interface Row {
-  /** Order of arrival. */
+  /** Sequence number, in order of arrival. */
   number: bigint;
   id: string;
   kind: bigint;
-  /** A gift wrap's recipient; the author of any other event. */
+  /** The recipient of a gift wrap (an encrypted message, NIP-59), or the author of any other event. */
   owner: string;
-  /** Key of the connection that has written it. */
+  /** Authenticated key of the connection that wrote the event. */
   sender: string;
-  /** Keyed hash of that connection's network address. Accounts are free, so shares go by this too. */
+  /** Keyed hash of that connection's IP address. Accounts are free, so storage quotas also apply per network. */
   network: string;
   /** A set's `d` tag, a profile's `i` tag, or empty. */
   slot: string;
-  /** The `friend` tags of a set of friends, and the members of a team. */
+  /** The `friend` tags of a friend list, or the members of a team, as JSON. */
   marks: string;
   created_at: bigint;
   /** Unix milliseconds. */
@@ -36,7 +36,9 @@ interface Row {
 
 export interface EventTables {
   nostr_events: Row;
-  /** The last number. A write locks this row, so numbers are committed in their order. */
+  /**
+   * Holds the last sequence number. Every write locks this row, so events are committed in the order of their numbers.
+   */
   nostr_count: { id: bigint; number: bigint };
 }
 
@@ -55,7 +57,10 @@ const SCHEMA = [
 ];
 
 type Db = Kysely<EventTables>;
-/** A filter of NIP-01; with `before` it goes by the order of arrival. */
+/**
+ * A NIP-01 filter with an optional `before` cursor. If `before` is set, events are paged by order of arrival instead of
+ * by timestamp.
+ */
 export type EventFilter = Filter & { readonly before?: number };
 
 export interface Stored {
@@ -68,9 +73,12 @@ const [PROFILE, WRAP, SET] = [BigInt(CHAT_KINDS.profile), BigInt(CHAT_KINDS.wrap
 /** Matches profiles. The kind is a literal, because a database may not use a partial index for a parameter. */
 const IS_PROFILE = sql<boolean>`kind = ${sql.lit(CHAT_KINDS.profile)}`;
 
-/** The relay's stored events. It decides what is kept, and who may read it. */
+/**
+ * Database access for the relay's stored events. It enforces the rules on which events are retained and who may read
+ * them.
+ */
 export class EventStore {
-  /** Key of the networks' hashes. It is never stored, so the database tells no address. */
+  /** Secret key for hashing IP addresses. It is never stored, so the database does not reveal any address. */
   private readonly salt = randomBytes(32);
 
   private constructor(
@@ -87,7 +95,7 @@ export class EventStore {
     return Number((await this.db.selectFrom("nostr_count").select("number").executeTakeFirstOrThrow()).number);
   }
 
-  /** Returns the next events after a number, whoever may read them. */
+  /** Returns the next events after a sequence number, without checking read permissions. */
   async after(number: number): Promise<readonly Stored[]> {
     const rows = this.db.selectFrom("nostr_events").select(["number", "json"]).where("number", ">", BigInt(number));
     return (await rows.orderBy("number").limit(MAX_ROWS).execute()).map(storedOf);
@@ -98,7 +106,7 @@ export class EventStore {
     return (await rows.executeTakeFirst()) !== undefined;
   }
 
-  /** Returns the marks of each key's friends, as one text. */
+  /** Returns the `friend` tags of each key's friend list, as one JSON string per key. */
   marksOf(keys: readonly string[]): Promise<ReadonlyMap<string, string>> {
     return marksOf(this.db, keys);
   }
@@ -166,7 +174,13 @@ export class EventStore {
     return page.orderBy(orderOf(filter), "desc").limit(Math.min(limit, MAX_ROWS));
   }
 
-  /** Stores an event that is checked. `old`: a newer one has its place. `full`: strangers have filled their share. */
+  /**
+   * Stores an event that has already been validated, and returns the outcome:
+   * - `stored`: the event was added.
+   * - `known`: the event was already stored.
+   * - `old`: the stored version of this profile or list is at least as new.
+   * - `full`: the recipient's quota for messages from unknown senders is used up.
+   */
   write(
     { key: sender, source }: Record<"key" | "source", string>,
     event: NostrEvent,
@@ -196,7 +210,10 @@ export class EventStore {
     });
   }
 
-  /** Deletes what has expired; then, until the rest fits into `maxBytes`, that of the networks that have stored most. */
+  /**
+   * Deletes expired events. If the remaining events that can expire exceed `maxBytes`, it then deletes those of the
+   * networks that stored the most, until the rest fits.
+   */
   async sweep(maxBytes: number): Promise<void> {
     const expiring = this.db.deleteFrom("nostr_events").where(canExpire);
     await expiring.where("received_at", "<=", this.expiry()).execute();
@@ -219,7 +236,11 @@ export class EventStore {
     return BigInt(this.clock.now() - CHAT_LIMITS.days * DAY_MS);
   }
 
-  /** Returns the message that makes room for another: in the sender's share, the oldest of the sender, or the strangers' network, that has most. */
+  /**
+   * Chooses the message to evict when a recipient's quota is full. Friends and unknown senders have separate quotas. It
+   * evicts the oldest message of the sender that has the most messages in the quota, and unknown senders are also
+   * counted by network. Returns `full` if no message can be evicted.
+   */
   private async crowdedOut(tx: Db, { owner, sender, network }: Omit<Row, "number">): Promise<bigint[] | "full"> {
     const marks = (await marksOf(tx, [owner])).get(owner) ?? "";
     const isFriend = (key: string): boolean => key === owner || marks.includes(friendMark(owner, key));
@@ -233,7 +254,7 @@ export class EventStore {
     const peers = [...new Set(existing.map((each) => each.sender))].filter((key) => isFriend(key) === isKnown);
     const share = existing.filter((each) => peers.includes(each.sender));
     if (share.length < (isKnown ? CHAT_LIMITS.ofFriends : CHAT_LIMITS.ofStrangers)) return [];
-    // The new message counts, and a tie goes against its sender.
+    // Start at 1.5, so that the new message counts and a tie goes against its sender.
     const counts = new Map([sender, network].map((name) => [name, 1.5]));
     const namesOf = (each: (typeof share)[number]) => (isKnown ? [each.sender] : [each.sender, each.network]);
     for (const name of share.flatMap(namesOf)) counts.set(name, (counts.get(name) ?? 0) + 1);
@@ -260,7 +281,7 @@ const storedOf = ({ number, json }: Pick<Row, "number" | "json">): Stored => ({
   event: JSON.parse(json) as NostrEvent,
 });
 
-/** Matches the rows that expire: messages, and the lists of a key that has lost its profile. */
+/** Matches the rows that expire, which are messages and the lists of a key that no longer has a profile. */
 const canExpire = (is: ExpressionBuilder<EventTables, "nostr_events">) =>
   is("kind", "=", WRAP).or(
     sql<boolean>`not exists (select 1 from nostr_events as profile
@@ -274,7 +295,10 @@ async function marksOf(db: Db, keys: readonly string[]): Promise<ReadonlyMap<str
   return new Map(found.map(({ owner, marks }) => [owner, marks]));
 }
 
-/** Returns the events in the place of a list or profile. A key has one profile, and so has an account. */
+/**
+ * Returns the numbers of the events that a new list or profile replaces, or `old` if one of them is at least as new.
+ * Each key has one profile, and so does each account.
+ */
 async function replacedBy(tx: Db, row: Omit<Row, "number">): Promise<bigint[] | "old"> {
   const { kind, owner, slot, created_at, received_at } = row;
   const earlier = await tx
@@ -287,7 +311,7 @@ async function replacedBy(tx: Db, row: Omit<Row, "number">): Promise<bigint[] | 
     )
     .execute();
   if (earlier.some((each) => each.created_at >= created_at)) return "old";
-  // The lists of a replaced key wait as long as a message, in case it comes back.
+  // A replaced key's lists are retained for as long as a message, in case the key is used again.
   for (const other of earlier.filter((each) => each.owner !== owner)) {
     const lists = tx.updateTable("nostr_events").where("owner", "=", other.owner).where("kind", "!=", WRAP);
     await lists.set({ received_at }).execute();

@@ -7,7 +7,7 @@ import { EventStore, type EventTables } from "./eventStore";
 
 const SWEEP_MS = 3_600_000;
 
-/** Opens the database of stored events, and sweeps it every hour until it is closed. */
+/** Opens the database of stored events, and deletes expired and excess events every hour until it is closed. */
 export async function openEventStorage(
   config: StorageConfig,
   log: Log,

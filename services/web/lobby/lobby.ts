@@ -11,17 +11,20 @@ import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import { waitsOn } from "../../../sdk/site/tableSettings";
 
-/** Widest gap between two ratings: at once, and more for each second waited. */
+/**
+ * Maximum rating difference between matched players. It starts at `first` and grows by `perSecond` for each second of
+ * waiting.
+ */
 const RANGE = { first: 100, perSecond: 50 } as const;
-/** Max difference between the times that the lobby and a guest read from layer 1 at the same moment. */
+/** Maximum difference between the layer 1 times that the lobby and a player read at the same moment. */
 const CLOCK_SKEW_SECONDS = 10n;
 
-/** A wish whose signature and funds were checked. */
+/** A player in the matchmaking queue, whose ticket signature and funds have been verified. */
 export interface QueuedPlayer {
   readonly ticket: MatchmakingTicket;
-  /** In lower case. */
+  /** The player's address, in lower case. */
   readonly owner: string;
-  /** Name under which its network address is limited (`clientIp`). */
+  /** The key under which the player's IP address is rate-limited (see `clientIp`). */
   readonly source: string;
   readonly rating: number;
 }
@@ -29,41 +32,47 @@ export interface QueuedPlayer {
 interface LobbyPorts {
   readonly clock: Pick<Clock, "monotonic">;
   send(client: number, message: FromLobby): void;
-  /** Reads a session, at the expense of a network address. */
+  /** Reads a session. The request counts against the rate limit of the IP address `source`. */
   session(index: number, source: string): Promise<L2Session | undefined>;
-  /** Reads layer 1's time in Unix seconds, at the expense of a network address. */
+  /** Reads layer 1's time in Unix seconds. The request counts against the rate limit of the IP address `source`. */
   chainTime(source: string): Promise<bigint>;
-  /** Returns a whole number below `bound`. */
+  /** Returns a random non-negative integer below `bound`. */
   draw(bound: number): number;
 }
 
 interface Entry extends QueuedPlayer {
   readonly client: number;
   readonly since: number;
-  /** Wishes meet only if this is the same. */
+  /** Identifies the matchmaking pool. Only tickets in the same pool are matched. */
   readonly pool: string;
   match: Match | undefined;
 }
 
 interface Match {
-  /** The opener comes first. */
+  /** The matched players. The first is the one who opens the table. */
   readonly entries: readonly [Entry, ...Entry[]];
   readonly seated: Set<Entry>;
-  /** The table to which the guests were sent. */
+  /** The table that the other players were asked to join. */
   session: SessionId | undefined;
   until: number;
 }
 
-/** Pairs the wishes of players who are present, and sees them to their seats. */
+/**
+ * Matches the tickets of connected players, and coordinates the matched players until all of them are seated at a
+ * table.
+ */
 export class Lobby {
-  /** By client, the longest waiting first. */
+  /** Queue entries by client ID, longest waiting first. */
   private readonly entries = new Map<number, Entry>();
   private readonly owners = new Map<string, Entry>();
   private readonly matches = new Set<Match>();
 
   constructor(private readonly ports: LobbyPorts) {}
 
-  /** Keeps a wish in place of the owner's earlier one. */
+  /**
+   * Adds a matchmaking ticket to the queue. It replaces the same player's earlier ticket, unless that one is already
+   * matched.
+   */
   add(client: number, queuedPlayer: QueuedPlayer): void {
     const { ticket, owner } = queuedPlayer;
     const earlier = this.owners.get(owner);
@@ -80,13 +89,19 @@ export class Lobby {
     return this.entries.has(client);
   }
 
-  /** Ends a client's wish. A match that waits for it goes on until its time is over: it may have sat down. */
+  /**
+   * Removes a client's ticket. A match that is waiting for this client continues until it times out, because the player
+   * may already have taken a seat.
+   */
   remove(client: number): void {
     const entry = this.entries.get(client);
     if (this.entries.delete(client)) this.owners.delete(entry?.owner ?? "");
   }
 
-  /** Takes a client's word that it sits at a table. */
+  /**
+   * Handles a client's report that it has taken a seat at a table. If the client opened the table, the lobby verifies
+   * the table and asks the other players to join.
+   */
   async seated(client: number, index: number): Promise<void> {
     const entry = this.entries.get(client);
     const match = entry?.match;
@@ -97,7 +112,7 @@ export class Lobby {
     const session = await this.ports.session(index, entry.source).catch(() => undefined);
     if (session?.players[0]?.owner !== entry.owner || `${session.guests}` !== `${guests.map(({ owner }) => owner)}`)
       return;
-    // The guests apply the same rule a little later, so it must hold for all the time that they have to sit down.
+    // The other players run the same check a little later, so it must hold for their whole time to join.
     const now = await this.ports.chainTime(entry.source);
     const times = [now - CLOCK_SKEW_SECONDS, now + BigInt(SIT_MS / 1_000) + CLOCK_SKEW_SECONDS];
     if (!times.every((time) => waitsOn(session, entry.ticket, time)) || !this.matches.has(match)) return;
@@ -105,7 +120,7 @@ export class Lobby {
     for (const guest of guests) this.ports.send(guest.client, { type: "join", session: index });
   }
 
-  /** Pairs those who fit, and ends the matches whose time is over. */
+  /** Matches compatible players, and ends the matches that have timed out. */
   async step(): Promise<void> {
     const now = this.ports.clock.monotonic();
     const pools = new Map<string, Set<Entry>>();
@@ -115,7 +130,10 @@ export class Lobby {
     await Promise.all([...this.matches].filter(({ until }) => until <= now).map((match) => this.conclude(match, true)));
   }
 
-  /** Counts the players who wait in a room, or for anybody, by their terms. */
+  /**
+   * Counts the waiting players, grouped by table settings. It counts those in `room` if one is given, and otherwise
+   * those who accept any opponent.
+   */
   waiting(room?: string): readonly WaitingPlayers[] {
     const [found, now] = [
       new Map<string, TableSettings & { count: number; seconds: number }>(),
@@ -153,7 +171,10 @@ export class Lobby {
     }
   }
 
-  /** Lets the game begin if it runs. Otherwise, once it is late, drops those without a seat; the others keep their places. */
+  /**
+   * Completes a match if its game is running. Otherwise, if the match has timed out, it rejects the players who failed
+   * to take their seat, and the others keep their place in the queue.
+   */
   private async conclude(match: Match, isLate: boolean): Promise<void> {
     const [opener] = match.entries;
     if (isLate) match.until = Infinity;
@@ -164,7 +185,7 @@ export class Lobby {
     const sits = ({ owner }: Entry): boolean => session?.players.some((seat) => seat.owner === owner) === true;
     const hasBegun = session?.phase === "running" && match.entries.every(sits);
     if (!(hasBegun || isLate) || !this.matches.delete(match)) return;
-    // Nobody could join an opener who has left, or who has replaced the table with another one at the same leaf.
+    // Nobody could join if the opener left, or replaced the table with another one at the same leaf.
     const wasOpen = sits(opener) && session?.opening === match.session?.opening;
     for (const entry of match.entries) {
       entry.match = undefined;

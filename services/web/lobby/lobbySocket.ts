@@ -21,12 +21,15 @@ import { Lobby, type QueuedPlayer } from "./lobby";
 
 const SIGNATURES = nodeSignatures();
 const STEP_MS = 200;
-/** Time for which a socket may take a place without a wish. */
+/** Time for which a socket may stay connected without a matchmaking ticket. */
 const IDLE_MS = 15_000;
 const MAX_BYTES = 2_048;
-/** Messages of one network address: a second, and at once. */
+/** Rate limit per IP address, as messages per second and burst size. */
 const RATE = [10, 300] as const;
-/** Rows of a game's list. Strangers choose terms, so the fullest ones are shown. */
+/**
+ * Maximum number of rows in the list of waiting players. Anyone can add rows by choosing new table settings, so only
+ * the rows with the most players are returned.
+ */
 const MAX_SHOWN = 30;
 
 const whole = z
@@ -52,7 +55,9 @@ const query = z.strictObject({ game: z.coerce.number().optional(), room: z.strin
 type Upstreams = Pick<WebConfig, "sequencer" | "indexer">;
 type MatchmakingError = Extract<FromLobby, { type: "rejected" }>["error"];
 
-/** Serves `LOBBY_PATH`. */
+/**
+ * Serves the matchmaking lobby at `LOBBY_PATH`, as a WebSocket for players and a GET route that lists who is waiting.
+ */
 export function addLobby(
   app: FastifyInstance,
   config: Upstreams & Pick<WebConfig, "proxies">,
@@ -69,7 +74,7 @@ export function addLobby(
     const given = message.parse(JSON.parse(text));
     if (given.type === "seated") return lobby.seated(client, given.session);
     const challenge = challenges.get(client);
-    // A socket has one wish.
+    // Each socket gets one challenge, so it can submit only one ticket.
     if (given.type === "hello" && !challenges.has(client)) {
       challenges.set(client, randomUUID());
       return send(client, { type: "challenge", challenge: challenges.get(client) as string });
@@ -122,7 +127,10 @@ async function readChainTime(app: FastifyInstance, source: string, clock: Pick<C
   return after({ origin: "", fetcher }, 0).catch(() => BigInt(Math.floor(clock.now() / 1_000)));
 }
 
-/** Checks that a key of the account has signed a wish, may play its game, and can pay its stake. Throws if the sequencer is silent. */
+/**
+ * Checks that a matchmaking ticket is signed by one of the account's keys, and that this key may play the game and can
+ * pay the wager. Throws if the sequencer is unavailable.
+ */
 async function check(
   { sequencer, indexer }: Upstreams,
   source: string,

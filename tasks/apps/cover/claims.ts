@@ -6,7 +6,7 @@ import { TaskError } from "../../taskError";
 import { submit, eventIn } from "../../transactions/submit";
 import { clubTask, openClub, type ClubArgs } from "./openClub";
 
-/** Reads a claim, which must be of the named club. */
+/** Reads the claim in `--claim`, and throws unless it belongs to the club in `--club`. */
 async function openClaim(session: Session, args: ClubArgs<"claim">) {
   const [opened, claimId] = [await openClub(session, args.club), parseWhole("claim", args.claim)];
   const claim = claimId < 2n ** 64n ? await opened.mutual.claimOf(claimId) : undefined;

@@ -14,11 +14,11 @@ import type { Call } from "../../transactions/submit";
 
 export type ClubArgs<Names extends string = never> = CommonArgs & Readonly<Record<"club" | Names, string>>;
 
-/** Defines a task that acts in the club `--club`. */
+/** Defines a task that acts on the club given by `--club`. */
 export const clubTask = (name: string, description: string) =>
   withCommonParams(task(name, description)).addParam("club", "Club ID");
 
-/** Opens `Mutual`; `call` encodes a call of it. */
+/** Connects to the `Mutual` contract. The returned `call` function encodes a call to it. */
 export async function openMutual(session: Session) {
   const mutual: ContractTypes["Mutual"] | undefined = (await openDeployment(session)).mutual;
   if (mutual === undefined) throw missingApplication(session, "cover");
@@ -30,7 +30,7 @@ export async function openMutual(session: Session) {
   return { mutual, call };
 }
 
-/** Reads a club by its number. `risk` says the most that a member can lose. */
+/** Reads a club by its ID. The returned `risk` is a message that states the maximum amount a member can lose. */
 export async function openClub(session: Session, given: string) {
   const [{ mutual, call }, id] = [await openMutual(session), parseWhole("club", given)];
   if (id === 0n || id > (await mutual.clubCount())) throw new TaskError(`--club ${given}: there is no such club`);
@@ -42,5 +42,7 @@ export async function openClub(session: Session, given: string) {
   return { mutual, call, id, club, members, unit, risk };
 }
 
-/** Returns the last event of a call that touches no token. */
+/**
+ * Returns the last event in a receipt, parsed as a `Mutual` event. Use it only for calls that do not transfer tokens.
+ */
 export const outcomeOf = ({ logs }: TransactionReceipt) => logs.map((log) => MUTUAL.parseLog(log)).at(-1);

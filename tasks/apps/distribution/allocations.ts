@@ -19,7 +19,7 @@ export async function openDistributions(session: Session): Promise<ContractTypes
   throw missingApplication(session, "distribution");
 }
 
-/** Reads a file of allocations, and resolves its beneficiaries. */
+/** Reads a YAML file of token allocations and resolves each beneficiary to an address. */
 export async function readDistribution(session: Session, file: string, decimals: bigint): Promise<Distribution> {
   const now = Number(await session.time());
   const rules = new AccountRules(ZeroAddress, session.live);
@@ -39,7 +39,10 @@ export async function readDistribution(session: Session, file: string, decimals:
   }
 }
 
-/** Declares a distribution, which creates its empty wallets; returns the holdings that fill it. */
+/**
+ * Declares a token distribution on chain, which creates its wallets without funding them. Returns the initial balances
+ * that the token must be issued with to fund those wallets.
+ */
 export async function declareDistribution(
   session: Session,
   { symbol, decimals }: { readonly symbol: string; readonly decimals: bigint },

@@ -23,7 +23,10 @@ const FAULTS: Readonly<Record<string, string>> = {
   text: `--text: the text must be 1 to ${ATTESTATION_LIMITS.textBytes} bytes of visible characters.`,
 };
 
-/** Opens the records of a chain. @param site URL of a site, whose index lists them. */
+/**
+ * Creates a reader for the chain's Ethereum Attestation Service (EAS) attestations.
+ * @param site URL of a site whose indexer is used to list attestations.
+ */
 export async function openEas(session: Session, site?: string): Promise<EasReader> {
   const { external, contracts } = await loadDeployed(session);
   if (!external?.EAS || !contracts.QSCFactory) throw missingApplication(session, "eas");
@@ -37,7 +40,10 @@ export async function openEas(session: Session, site?: string): Promise<EasReade
   });
 }
 
-/** Reads the record whose id the parameter `key` gives. */
+/**
+ * Reads the attestation with the given UID, and throws if there is none. `key` is the name of the CLI parameter to show
+ * in the error.
+ */
 export async function requireAttestation(reader: EasReader, key: string, uid: string): Promise<EasAttestation> {
   const attestation = isHexString(uid, 32) ? await reader.attestation(uid) : undefined;
   if (attestation === undefined)
@@ -48,7 +54,7 @@ export async function requireAttestation(reader: EasReader, key: string, uid: st
 export const register = (session: Session, reader: EasReader, kind: AttestationKind): Promise<void> =>
   reader.register(kind, (call) => submit(session, `Register the schema "${kind}" (needed only once per chain)`, call));
 
-/** Writes a record, and returns its id. */
+/** Creates an EAS attestation, registering its schema first if necessary, and returns its UID. */
 export async function write(
   session: Session,
   reader: EasReader,

@@ -15,7 +15,10 @@ type Args<Name extends string> = CommonArgs & Record<Name, string> & { readonly 
 const UNTIL = "Expiry, as Unix seconds or a time such as 2027-01-31T12:00:00Z (default: valid until revoked)";
 const expiryOf = ({ until }: Args<never>) => (until === undefined ? undefined : Number(parseTime("until", until)));
 
-/** Returns the path of a file's salted copy, which is saved before its hash is sent: a lost salt cannot be found again. */
+/**
+ * Saves a salted copy of a file and returns its path. A file that is already salted is used as it is. The copy must be
+ * saved before its hash is sent on chain, because a lost salt cannot be recovered.
+ */
 async function saltedCopy(path: string): Promise<string> {
   const [content, copy] = [await fileAt("file", path), path + SALTED_ENDING];
   if (unsalted(content) !== undefined) return path;

@@ -35,7 +35,8 @@ withSafeParam(
     }
     if (open.length === 0) session.say(`${handover}: the governor holds this role`);
     else await requireReady(governed);
-    // A revocation without its grant would leave the role to nobody: none is executed until all can be, in their order.
+    // A revocation without its grant would leave the role with no member, so wait until all calls are ready and execute
+    // them in order.
     const unscheduled = open.filter(({ readyAt }) => readyAt === 0n);
     const last = open.reduce((latest, { readyAt }) => (readyAt > latest ? readyAt : latest), 0n);
     if (unscheduled.length === 0 && last > (await session.time())) {
@@ -53,7 +54,9 @@ withSafeParam(
     return outcomes;
   });
 
-/** Finds the account that still holds the role besides the governor; the first multisig if none does. */
+/**
+ * Finds the account other than the governor that still has the role. If there is none, returns the original multisig.
+ */
 async function currentMember(
   session: Session,
   { accessManager, governor, deploymentFile }: Governed,
@@ -81,7 +84,10 @@ async function requireReady(governed: Governed): Promise<void> {
   );
 }
 
-/** Enters the transaction in which a Safe has executed a call, where the record lacks it. */
+/**
+ * Imports the transaction in which a Safe executed an access manager operation, if the deployment file does not list it
+ * yet.
+ */
 async function enter(
   session: Session,
   { accessManager: manager, deploymentFile }: Governed,

@@ -7,14 +7,17 @@ import { PARAMETERS_ROLE, roleName } from "../../../deploy/roles/roles";
 export const HANDOVERS = { parameters: PARAMETERS_ROLE, arbitration: ARBITER_ROLE } as const;
 export type Handover = keyof typeof HANDOVERS;
 
-/** Quorums that must be locked before a hand-over, so that a vote can pass although most holders stay away. */
+/**
+ * How much COS must be staked or delegated before a handover, as a multiple of the quorum. The margin lets proposals
+ * pass even if most holders do not vote.
+ */
 export const LOCKED_QUORUMS = 3n;
 
-/** A call of the access manager. */
+/** A call to the access manager that is one step of a role handover. */
 export interface HandoverCall {
   readonly what: string;
   readonly data: string;
-  /** True if the chain is already as the call would make it. */
+  /** True if the call's effect is already in place on chain. */
   readonly isDone: boolean;
 }
 
@@ -42,7 +45,10 @@ export async function handoverCalls(
   ];
 }
 
-/** Returns the wei of COS that could vote now: pledges that earn, and the bonds of all operators. */
+/**
+ * Returns the amount of COS, in wei, that could vote now: all stake that is earning rewards, plus the COS delegated to
+ * all validators.
+ */
 export async function lockedVotes({ cosStaking, delegation, validatorRegistry }: DeployedContracts): Promise<bigint> {
   if (!cosStaking || !delegation || !validatorRegistry) return 0n;
   const bonds = await Promise.all((await validatorRegistry.operators()).map((operator) => delegation.bondOf(operator)));

@@ -19,7 +19,10 @@ export interface Proposal {
   readonly id: bigint;
   readonly block: number;
   readonly calls: readonly ProposalCall[];
-  /** Without control characters: a stranger wrote it. */
+  /**
+   * The proposal's description. It is untrusted input, so control characters other than line breaks are replaced with
+   * spaces.
+   */
   readonly text: string;
   readonly descriptionHash: string;
 }
@@ -68,7 +71,10 @@ export async function findProposal(session: Session, governed: Governed, name: s
   return found;
 }
 
-/** Finds a function of a contract of the deployment, by its name or its selector. */
+/**
+ * Looks up a function of a deployed contract by name or selector. Returns undefined if the contract or function is
+ * unknown.
+ */
 export async function functionOf(session: Session, deploymentFile: DeploymentFile, contract: string, key: string) {
   const address = Object.entries(deploymentFile.contracts).find(([name]) => name === contract)?.[1].address;
   if (address === undefined) return undefined;
@@ -78,7 +84,7 @@ export async function functionOf(session: Session, deploymentFile: DeploymentFil
   return fragment && { contract: contract as ContractName, address, fragment };
 }
 
-/** Tells what a proposal's calls do, a line for each. */
+/** Formats a proposal's calls for display, one per line. A call that cannot be decoded is shown with a warning. */
 export function formatCalls(session: Session, deploymentFile: DeploymentFile, calls: readonly ProposalCall[]) {
   const lines = calls.map(async (call) => {
     const [contract = ""] =

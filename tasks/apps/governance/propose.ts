@@ -74,7 +74,8 @@ withCommonParams(task("govern:grant", "Proposes a grant from the governor's budg
     const vestingSeconds = parseWhole("vesting-days", args.vestingDays) * DAY_SECONDS;
     const call = governed.governance.grantCall({ receiver, amount, vestingSeconds, purpose: args.purpose });
     await rehearse(session, call.to, { to: call.to, data: call.data });
-    // Equal calls with an equal description would be one proposal, which is executed once.
+    // The timestamp makes the description unique. Identical calls and descriptions give the same proposal ID, which can
+    // be executed only once.
     const description = `Grant: ${args.purpose}\n${formatTime(await session.time())}`;
     return propose(session, governed, [call], description);
   });

@@ -5,7 +5,10 @@ import { openSession } from "../../session";
 import { withSessionParams, type CommonArgs } from "../../taskParams";
 import { formatCalls, findProposal, openGovernor, proposalsOf } from "./proposals";
 
-/** Digits of an ID that the list shows. They are too many for an attacker to find another ID with the same prefix. */
+/**
+ * Number of leading digits of a proposal ID that the list shows. It is large enough that an attacker cannot find
+ * another ID with the same prefix.
+ */
 const SHOWN_DIGITS = 32;
 
 withSessionParams(task("govern:show", "Lists the proposals, or shows one with its calls and its tally"))

@@ -46,7 +46,8 @@ withRoleParams(task("asset:link", "Permanently links the home chain's item bridg
           `${values}, or pass its file as --other-deployment.`,
       );
     }
-    // The same code from another constructor could hold pieces or links already. The address vouches for both.
+    // The same code deployed by another constructor could already have balances or links. The CREATE2 address verifies
+    // both code and constructor.
     const { abi, bytecode } = await session.artifacts("BridgedItems");
     const wanted = [manager.address, (await gateway.laneState(chainId)).remoteGateway, session.chainId, address];
     const initCode = joinHex(bytecode, interfaceOf(abi).encodeDeploy(wanted));

@@ -13,7 +13,10 @@ import { TaskError } from "../../taskError";
 export const TARGET_HELP =
   "The other chain, which is checked before sending: a network name from hardhat.config.ts or an RPC URL";
 
-/** Opens this chain's end of the bridge for items. Both ends have the lockbox's functions of `IItemBridge`. */
+/**
+ * Connects to this chain's item bridge contract: `ItemLockbox` on the home chain, or `BridgedItems` on a remote chain.
+ * Both implement `IItemBridge`, so the lockbox's ABI is used for either.
+ */
 export async function openBridge(session: Session, only?: "at home") {
   const deploymentFile = await loadDeployed(session);
   const { ItemLockbox, BridgedItems } = deploymentFile.contracts;
@@ -26,7 +29,10 @@ export async function openBridge(session: Session, only?: "at home") {
   return { deploymentFile, address, end: await connect("ItemLockbox", address, session.provider, session.artifacts) };
 }
 
-/** Runs `action` on the chain that `--target` names, or else on the configured network with this id. */
+/**
+ * Runs `action` with a provider for the chain given by `--target`, which defaults to the configured network with ID
+ * `chainId`.
+ */
 export function onTarget<Result>(
   session: Session,
   chainId: bigint,
@@ -45,7 +51,9 @@ export function parseItemAmount(key: string, value: string): bigint {
   return amount;
 }
 
-/** Returns the transfers that a transaction has sent by this end. */
+/**
+ * Returns the bridge transfers that a transaction sent through the given bridge contract, from its `ItemSent` events.
+ */
 export function sentIn({ logs }: TransactionReceipt, end: ItemLockbox) {
   return logs
     .map((log) => (log.address === end.target ? ITEM_LOCKBOX.parseLog(log) : null))

@@ -18,7 +18,10 @@ interface SendArgs extends CommonArgs, Readonly<Record<"item" | "chain" | "amoun
   readonly unchecked?: boolean;
 }
 
-/** An account that delegates its code (EIP-7702) has a key, on every chain. */
+/**
+ * Returns true if the account is a contract. An EOA with an EIP-7702 delegation does not count, because its key works
+ * on every chain.
+ */
 const isContract = async (provider: Provider, account: string): Promise<boolean> =>
   !/^0x($|ef0100)/.test(await provider.getCode(account));
 

@@ -37,7 +37,7 @@ export async function openCampaign(hre: HardhatRuntimeEnvironment, args: Campaig
       const [account, blockTag] = [holder ?? (await session.signer()).address, session.live ? "latest" : "pending"];
       return withExplainedErrors(session, () => mining.settle.staticCall(token, account, { blockTag }));
     },
-    /** Submits a call, after an approval of the tokens that it takes. */
+    /** Submits a call to the rewards contract, first approving it to spend `amount` of the campaign's token. */
     async send(what: string, data: string, amount = 0n): Promise<void> {
       await allowPayment(session, { token, amount, show: unit.show, payee: to, name: "the campaign" }, { to, data });
       await submit(session, what, { to, data });

@@ -3,7 +3,7 @@ import { openDeployment } from "../../openDeployment";
 import type { Session } from "../../session";
 import { missingApplication } from "../../missingApplication";
 
-/** Opens `Names`; `to` is its address. */
+/** Connects to the `Names` contract, and returns it with its address as `to`. */
 export async function openNames(
   session: Session,
 ): Promise<{ readonly names: ContractTypes["Names"]; readonly to: string }> {

@@ -13,7 +13,7 @@ withCommonParams(task("world:collect", "Forwards the world's income to stakers a
     const session = await openSession(hre, args);
     const [{ world, cos }, { splitter }] = [await openWorld(session), await openRevenue(session)];
     const [to, token] = [await world.getAddress(), await openCurrency(session, args.token)];
-    // The contract keeps one wei.
+    // The World contract always retains one wei of COS.
     const income = token.address === cos ? (await (await openCOS(session)).cos.balanceOf(to)) - 1n : 0n;
     if (income > 0n) {
       const data = world.interface.encodeFunctionData("creditRevenue");

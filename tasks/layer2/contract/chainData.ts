@@ -14,10 +14,13 @@ import type * as ledgerCryptoModule from "../../../relayer/layer2/signatures/led
 import type * as kzgThreadsModule from "../../../relayer/layer2/kzg/kzgThreads";
 import type * as systemClockModule from "../../../runtime/systemClock";
 
-/** Loads a module when the task runs. In a task, `import()` cannot load TypeScript. */
+/**
+ * Loads a module lazily, when the task runs. It uses `require` because `import()` cannot load TypeScript inside a
+ * Hardhat task.
+ */
 const load = createRequire(__filename);
 
-/** Parameters that say where a task reads the chain. */
+/** CLI parameters that select the RPC URLs and the rollup node from which a task reads chain data. */
 export interface ChainDataArgs {
   readonly rpcUrls?: string;
   readonly node?: string;
@@ -30,14 +33,14 @@ export const NODE_HELP =
 
 const POLL_MS = 500;
 
-/** Runs `use` with all that re-executing layer 2 needs; the store is open while it runs. */
+/** Runs `use` with the dependencies needed to re-execute layer 2 from layer 1 data, and closes the store afterwards. */
 export async function withChainData<Result>(
   session: Session,
   contracts: RollupContracts,
   args: ChainDataArgs,
   use: (deps: Omit<RollupDeps, "emit" | "challenger"> & { readonly store: Store }) => Promise<Result>,
 ): Promise<Result> {
-  // Hardhat loads every task at every start: what only these need waits until then.
+  // Hardhat loads task modules at startup, so these dependencies are loaded only when they are needed.
   const { Store: Stores } = load("../../../relayer/store/store") as typeof storeModule;
   const { EndpointQuorum } = load("../../../runtime/chain/endpointQuorum") as typeof endpointQuorumModule;
   const { NodePeer } = load("../../../relayer/layer2/peers/nodePeer") as typeof nodePeerModule;
@@ -50,7 +53,7 @@ export async function withChainData<Result>(
   const peers = args.node === undefined ? [] : [new NodePeer(parseUrl("node", args.node))];
   const { gateway } = await openDeployment(session);
   const deploymentFile = await loadDeploymentFile(session);
-  // The salt of a commitment outlives a crash; a local chain does not.
+  // On a live chain, use a file so that the salt of a proof commitment survives a crash. A local chain is temporary.
   const folder = join(session.hre.config.paths.root, ".data", "challenges");
   const store = await Stores.open({ sqlite: live ? join(folder, `${chainId}-${rollup}.sqlite`) : ":memory:" });
   const blobProver = new KzgThreads(1);
@@ -80,7 +83,7 @@ export async function withChainData<Result>(
 
 function endpointsOf({ hre, network }: Session, given: string | undefined): readonly string[] {
   if (given !== undefined) {
-    // One that is named twice is still one.
+    // Remove duplicates, so that a URL counts only once toward the majority.
     return [...new Set(given.split(",").map((url) => parseUrl("rpc-urls", url.trim())))];
   }
   const { config } = hre.network;

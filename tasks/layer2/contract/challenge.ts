@@ -14,7 +14,10 @@ import type { Reexecuted } from "./reexecution";
 import type * as reexecutionModule from "./reexecution";
 import type * as signerTxManagerModule from "./signerTxManager";
 
-/** Loads a module when the task runs. In a task, `import()` cannot load TypeScript. */
+/**
+ * Loads a module lazily, when the task runs. It uses `require` because `import()` cannot load TypeScript inside a
+ * Hardhat task.
+ */
 const load = createRequire(__filename);
 
 interface ChallengeArgs extends CommonArgs, ChainDataArgs {
@@ -25,17 +28,17 @@ interface ChallengeArgs extends CommonArgs, ChainDataArgs {
 
 /** Result of checking the batches that can be challenged. */
 export interface Challenged {
-  /** The last one that was found true; undefined: none was looked at. */
+  /** Number of the last batch that was found valid, or undefined if no batch was checked. */
   readonly validUpTo: bigint | undefined;
-  /** The first false one, and its first false segment. */
+  /** The first invalid batch and its first invalid segment, or undefined if none was found. */
   readonly found: { readonly number: bigint; readonly hash: string; readonly segment: number } | undefined;
-  /** True if this run has proven that batch false. */
+  /** True if this run proved the batch invalid on chain. */
   readonly isProven: boolean;
-  /** Wei that this run has earned and withdrawn. */
+  /** The fraud proof reward that this run earned and withdrew, in wei. */
   readonly reward: bigint;
 }
 
-/** The batches that a run is about. */
+/** The range of batches that a run checks. */
 interface Range {
   readonly latest: bigint;
   readonly upTo: bigint | undefined;
@@ -72,7 +75,10 @@ withCommonParams(
     };
   });
 
-/** Undefined where nothing can be challenged. Refuses a batch that is none, or that no proof helps against. */
+/**
+ * Determines the range of batches to check, or returns undefined if no batch can be challenged.
+ * @throws If layer 2 is frozen, or if the requested batch does not exist or is known to be final.
+ */
 async function openRange(
   session: Session,
   { rollup }: RollupContracts,
@@ -95,7 +101,7 @@ async function openRange(
   return undefined;
 }
 
-/** Withdraws the rewards of earlier runs that ended before they were paid. */
+/** Withdraws any rewards that earlier runs earned but did not withdraw before they stopped. */
 async function withdrawEarlier(
   session: Session,
   { rollup }: RollupContracts,
@@ -117,7 +123,7 @@ async function reexecute(
   prover: string | undefined,
   payout: string,
 ): Promise<{ readonly reexecuted: Reexecuted; readonly reward: bigint }> {
-  // Hardhat loads every task at every start: what only this one needs waits until then.
+  // Hardhat loads task modules at startup, so these dependencies are loaded only when they are needed.
   const { Reexecution } = load("./reexecution") as typeof reexecutionModule;
   const { SignerTxManager } = load("./signerTxManager") as typeof signerTxManagerModule;
   return withChainData(session, contracts, args, async (deps) => {

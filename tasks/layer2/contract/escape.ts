@@ -11,7 +11,10 @@ import { RPC_URLS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./c
 import type * as reexecutionModule from "./reexecution";
 import type * as escapePaymentsModule from "./escapePayments";
 
-/** Loads a module when the task runs. In a task, `import()` cannot load TypeScript. */
+/**
+ * Loads a module lazily, when the task runs. It uses `require` because `import()` cannot load TypeScript inside a
+ * Hardhat task.
+ */
 const load = createRequire(__filename);
 
 interface EscapeArgs extends CommonArgs, ChainDataArgs {
@@ -20,11 +23,11 @@ interface EscapeArgs extends CommonArgs, ChainDataArgs {
   readonly dryRun?: boolean;
 }
 
-/** Leaves and entries that one run pays. */
+/** The result of `layer2:escape`: the state leaves and L1 queue entries that one run paid out. */
 export interface Escaped {
-  /** Leaves of the last final state. */
+  /** Indexes of the paid leaves in the last final state. */
   readonly leaves: readonly number[];
-  /** Entries of the queue that layer 2 never took. */
+  /** Numbers of the refunded L1 queue entries, which layer 2 never processed. */
   readonly entries: readonly bigint[];
 }
 
@@ -82,7 +85,7 @@ withCommonParams(
     });
   });
 
-/** Refuses while layer 2 is served, or may be served again. */
+/** Throws unless layer 2 is frozen, or has gone without a batch for long enough that it can be frozen. */
 async function requireEnd(session: Session, { rollup }: RollupContracts): Promise<void> {
   const head = await rollup.head();
   if (head.frozen) return;

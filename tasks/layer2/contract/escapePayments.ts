@@ -10,7 +10,7 @@ import { TaskError } from "../../taskError";
 import type { Session } from "../../session";
 import { submit } from "../../transactions/submit";
 
-/** Payment of a leaf or of an entry: its description, and the data of its call. */
+/** A vault call that pays out a state leaf or an L1 queue entry: its description and its calldata. */
 interface Payment {
   readonly what: string;
   readonly data: string;
@@ -20,11 +20,14 @@ interface Scene {
   readonly session: Session;
   readonly contracts: RollupContracts;
   readonly replica: Replica;
-  /** Account to pay; undefined: everybody. */
+  /** The owner whose funds are paid out, or undefined to pay out everyone's. */
   readonly owner: string | undefined;
 }
 
-/** Ends it at its last final batch, where nobody has yet. */
+/**
+ * Freezes the rollup at its last final batch, unless it is already frozen. Throws if the frozen batch differs from the
+ * replica's last final batch.
+ */
 export async function end(session: Session, { rollup }: RollupContracts, replica: Replica): Promise<void> {
   const [last, next] = replica.batches;
   if (last === undefined) throw new TypeError("a replica has a first batch");
@@ -44,7 +47,10 @@ export async function end(session: Session, { rollup }: RollupContracts, replica
   }
 }
 
-/** Pays every leaf that is not paid; returns which. */
+/**
+ * Pays out every unclaimed leaf of the final state that belongs to the selected owner, or to anyone if no owner is
+ * selected. Returns the leaf indexes. If `sends` is false, it only prints the payments.
+ */
 export async function payLeaves(scene: Scene, sends: boolean): Promise<readonly number[]> {
   const { session, contracts, replica } = scene;
   const { vault } = contracts;
@@ -66,14 +72,17 @@ function read({ replica }: Scene, index: number): (ProvenLeaf & { readonly conte
   return proven === undefined || content === undefined ? undefined : { ...proven, content };
 }
 
-/** A leaf that another one names. */
+/** Reads a leaf that another leaf refers to, and throws if it is not of the expected kind. */
 function named<Kind extends Leaf["kind"]>(scene: Scene, index: number, kind: Kind) {
   const found = read(scene, index);
   if (found?.content.kind !== kind) throw new TypeError(`Expected leaf ${index} to be of kind ${kind}`);
   return found as ProvenLeaf & { readonly content: Extract<Leaf, { readonly kind: Kind }> };
 }
 
-/** Undefined where a leaf holds nothing, or somebody else's. */
+/**
+ * Builds the vault call that pays out a leaf. Returns undefined if the leaf has no funds, or does not belong to the
+ * selected owner.
+ */
 async function paymentOf(scene: Scene, index: number): Promise<Payment | undefined> {
   const { contracts, replica } = scene;
   const found = read(scene, index);
@@ -140,7 +149,10 @@ function proofOf({ index, leaf, siblings }: ProvenLeaf): object {
   return { index, leaf: hexlify(leaf), siblings: siblings.map((sibling) => hexlify(sibling)) };
 }
 
-/** Gives back what entries have brought that are not part of the last state; returns which. */
+/**
+ * Refunds the deposits of L1 queue entries that the last final state does not include, and returns their entry numbers.
+ * If `sends` is false, it only prints the refunds.
+ */
 export async function refund(
   { session, contracts: { vault }, ...scene }: Scene,
   waiting: ReadonlyMap<bigint, Uint8Array>,

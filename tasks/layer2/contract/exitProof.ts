@@ -13,7 +13,10 @@ interface ExitProofArgs extends SequencerArgs {
   readonly out?: string;
 }
 
-/** First bytes of leaves that the vault pays: an exit of money, one of items. */
+/**
+ * The leading type bytes of withdrawal leaves, which the vault pays out: `0x07` for BNB or tokens, and `0x08` for
+ * items.
+ */
 const EXITS: ReadonlySet<string> = new Set(["0x07", "0x08"]);
 
 withSequencer(

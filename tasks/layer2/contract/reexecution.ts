@@ -7,36 +7,44 @@ import { formatTime } from "../../explain";
 import { TaskError } from "../../taskError";
 import type { SignerTxManager } from "./signerTxManager";
 
-/** Result of a re-execution: the last true batch, the first false segment, and whether that was proven. */
+/**
+ * The result of re-executing layer 2: the last valid batch, the first invalid segment, and whether a fraud proof
+ * succeeded.
+ */
 export interface Reexecuted {
-  /** The last batch that is true. */
+  /** Number of the last valid batch. */
   readonly validUpTo: bigint;
-  /** The first one that is not. */
+  /** The first invalid segment and its batch, or undefined if all checked batches are valid. */
   readonly found: InvalidSegment | undefined;
-  /** Number of transactions that were re-executed and found true. */
+  /** Number of transactions in the batches that were re-executed and found valid. */
   readonly transactions: number;
   readonly end: "checked" | "proven" | "overtaken";
 }
 
-/** Range of batches to re-execute, and the sender and payout of proofs. */
+/**
+ * Options for a re-execution: which batches to check, which account sends fraud proofs, and who receives the reward.
+ */
 export interface ReexecutionPlan {
-  /** The batch behind which nothing is looked at; undefined: up to the latest. */
+  /** Number of the last batch to check, or undefined to check up to the latest batch. */
   readonly upTo: bigint | undefined;
-  /** The latest one when this began. */
+  /** Number of the latest batch when the run started. */
   readonly latest: bigint;
   /** True if a batch that was posted at that time is final. */
   readonly isFinal: (postedAt: bigint) => boolean;
-  /** Absent: nothing is proven. */
+  /** Sends the fraud proof transactions. If undefined, an invalid batch is only reported. */
   readonly txManager: SignerTxManager | undefined;
   readonly payout: string;
   readonly say: (line: string) => void;
 }
 
-/** Failures in a row that are tried again. */
+/** Maximum number of consecutive failures that are retried. */
 const MAX_RETRIES = 6;
 const SAY_EVERY_MS = 5_000;
 
-/** A relayer's node and challenger, run once: until all is found true, or what is false is proven and paid. */
+/**
+ * Runs the relayer's rollup node and challenger once. The run ends when all batches are found valid, or when an invalid
+ * batch is found and, if proofs are enabled, has been proven invalid and the reward withdrawn.
+ */
 export class Reexecution {
   private readonly ended = new AbortController();
   private readonly runner: RollupRunner;
@@ -61,7 +69,7 @@ export class Reexecution {
     });
   }
 
-  /** The state at which it has ended. */
+  /** The node's copy of the layer 2 state, as of the end of the run. */
   get replica(): Replica | undefined {
     return this.runner.node?.replica;
   }
@@ -82,7 +90,7 @@ export class Reexecution {
         return this.onInvalidBatch(event.proof);
       case "fraud_proven":
         this.isProven = true;
-        // Another one of the same poster has taken the bond.
+        // There is no reward to withdraw if an earlier proof against the same poster already took its bond.
         if (plan.txManager?.reward === 0n) this.finish("proven");
         return;
       case "reward_withdrawn":
@@ -140,7 +148,7 @@ export class Reexecution {
     const { code } = error;
     const advice =
       code === "DATA_UNAVAILABLE" ? ". Use --node to specify a rollup node that has this data or a later state." : "";
-    // What never answered is the wrong endpoint, rather than one with a bad moment.
+    // If the node never started, the RPC URL is more likely wrong than temporarily down, so do not retry.
     const maxRetries = this.runner.node === undefined ? 0 : MAX_RETRIES;
     if (!error.retriable || this.failures > maxRetries)
       return this.fail(new TaskError(`${description}${advice}`, error));

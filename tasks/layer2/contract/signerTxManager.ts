@@ -8,11 +8,14 @@ import { TaskError } from "../../taskError";
 import type { Session } from "../../session";
 import { submit } from "../../transactions/submit";
 
-/** As long as a block takes on any chain that makes them by itself. */
+/** How long to wait for a new block before concluding that the chain does not produce blocks on its own. */
 const BLOCK_MS = 1_000;
 const COMMIT = ROLLUP.getFunction("commitProof").selector;
 
-/** Sends what a challenger wants sent, with the task's account: in words, asked about and rehearsed like every task's. */
+/**
+ * A transaction manager that sends the challenger's transactions from the task's account. As in every other task, each
+ * transaction is described, simulated and confirmed before it is sent.
+ */
 export class SignerTxManager implements TxManager {
   private earned = 0n;
 
@@ -23,12 +26,15 @@ export class SignerTxManager implements TxManager {
     private readonly store: Pick<Store, "transactions">,
   ) {}
 
-  /** Wei that proofs of this run have earned. */
+  /** The total reward that this run's fraud proofs have earned, in wei. */
   get reward(): bigint {
     return this.earned;
   }
 
-  /** Abandons the transactions of an earlier run as never sent: the need for each is estimated again. */
+  /**
+   * Marks the open transactions of an earlier run as abandoned, as if they were never sent. The challenger then checks
+   * again whether each one is needed.
+   */
   async recover(signal: AbortSignal): Promise<AbortSignal> {
     const { chainId } = this.session;
     const left = await this.store.transactions.open({ chainId, sender: this.address });
@@ -66,7 +72,10 @@ export class SignerTxManager implements TxManager {
     if (reward > 0n) say("  the reward is withdrawn next. If that fails, run this command again to withdraw it");
   }
 
-  /** A local node without traffic makes no block by itself, and a commitment ages in blocks. */
+  /**
+   * Mines two blocks if a local node is idle. A proof can be submitted only two blocks after its commitment, and a
+   * local node mines no blocks without transactions.
+   */
   private async age(last: number): Promise<void> {
     const { provider, hre } = this.session;
     await delay(BLOCK_MS);

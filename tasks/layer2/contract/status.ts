@@ -13,17 +13,20 @@ interface StatusArgs extends SequencerArgs {
   readonly poster?: string;
 }
 
-/** State of layer 2 on layer 1. */
+/** The status of layer 2, as the rollup contract on layer 1 reports it. */
 export interface RollupStatus {
   readonly number: bigint;
   readonly postedAt: bigint;
-  /** Entries of the queue that no batch has consumed. */
+  /** Number of L1 queue entries that no batch has processed yet. */
   readonly waiting: bigint;
-  /** Unix seconds from which any account with a bond may post, where no batch comes; undefined before the launch. */
+  /**
+   * The time, in Unix seconds, from which any bonded account can post if no further batch arrives. Undefined before
+   * layer 2 has launched.
+   */
   readonly opensAt: bigint | undefined;
-  /** Seconds by which the queue's clock is ahead. */
+  /** The L1 queue's backlog: how many seconds its rate limit clock (`queueUntil`) is ahead of the current time. */
   readonly backlog: bigint;
-  /** Wei that a deposit costs now. */
+  /** The current L1 queue fee for a deposit, in wei. */
   readonly price: bigint;
   readonly frozen: boolean;
 }

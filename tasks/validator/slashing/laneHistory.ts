@@ -13,25 +13,28 @@ import { messageLeaf } from "../../../protocol/crosschain/message";
 import { LANE_TOPICS, laneEvent } from "../../../relayer/cassini/gatewayLogs";
 import { TaskError } from "../../taskError";
 
-/** Messages between two accumulators that a gateway stores. */
+/** The gateway stores a checkpoint of a lane's hash chain once per this many messages. */
 const CHECKPOINT_INTERVAL = 256n;
 
 /**
- * The messages and results of one lane of the home gateway, read from its logs. They are the evidence against an
- * invalid lane header.
+ * The messages and acknowledgments of one lane of the home chain's gateway, read from its logs. They are the evidence
+ * needed to prove a lane header invalid.
  */
 export class LaneHistory {
   private readonly leaves: string[] = [];
   private readonly records: ResultRecord[] = [];
 
-  /** @param nextBlock The block of the gateway's deployment. */
+  /** @param nextBlock The first block to read logs from, which is the block in which the gateway was deployed. */
   constructor(
     private readonly provider: Provider,
     private readonly lane: LaneEnds,
     private nextBlock: number,
   ) {}
 
-  /** Reads the new logs. Evidence after the last checkpoint must reach the lane's present end. */
+  /**
+   * Reads the logs that were emitted since the last call. Evidence about a message after the last checkpoint must
+   * include all later messages, so the history must be up to date.
+   */
   async catchUp(): Promise<void> {
     const { provider, lane } = this;
     const filter = { address: lane.sourceGateway, topics: [[...LANE_TOPICS[0]]] };
@@ -51,14 +54,20 @@ export class LaneHistory {
       );
   }
 
-  /** Returns `HeadEvidence` of `ISlashing`. */
+  /**
+   * Builds the `ISlashing.HeadEvidence` for a sequence number: the hash chain head at `toSeq`, and the message leaves
+   * from there to the next checkpoint or the end of the lane.
+   */
   head(toSeq: bigint) {
     const [at, end] = [Number(toSeq), Number((toSeq / CHECKPOINT_INTERVAL + 1n) * CHECKPOINT_INTERVAL)];
     const acc = extendAll(messageSeed(this.lane), this.leaves.slice(0, at));
     return { acc, leavesAfter: concat(this.leaves.slice(at, end)) };
   }
 
-  /** Returns `ResultEvidence` of `ISlashing`; undefined if the inbox has not passed `ackSeq`. */
+  /**
+   * Builds the `ISlashing.ResultEvidence` for `ackSeq`. Returns undefined if the inbox has not received any message
+   * after `ackSeq`.
+   */
   result(ackSeq: bigint) {
     const { lane, records } = this;
     const at = records.findIndex(({ last }) => last > ackSeq);

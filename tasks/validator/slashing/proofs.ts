@@ -20,10 +20,13 @@ const EQUIVOCATIONS = {
   to_seq: "proveMessages",
   ack_seq: "proveResults",
 } as const;
-/** Suffices for a header beyond the lane's end. */
+/** Empty evidence. It is enough to disprove a lane header whose sequence number is beyond the end of the lane. */
 const NO_EVIDENCE = { acc: ZeroHash, resAcc: ZeroHash, next: "0x", leavesAfter: "0x", checkpoint: 0n };
 
-/** Yields the proofs that one key's statements may give; the contracts judge them. Those that need logs come last. */
+/**
+ * Yields every candidate slashing proof for the statements that one key signed. The contracts decide which proofs are
+ * valid. Proofs that require reading logs come last.
+ */
 export async function* proofsOf(
   statements: readonly Statement[],
   homeChainId: bigint,

@@ -12,10 +12,12 @@ import { fileAt, parseChainId } from "../../parseValues";
 import type { Session } from "../../session";
 import { TaskError } from "../../taskError";
 
-/** Length of the first argument of `certify`, whose hash is the batch's. */
+/** Size of the ABI-encoded batch that is the first argument of `certify`. The batch hash is the hash of these bytes. */
 const BATCH_BYTES = 14 * 32;
 
-/** A header, rotation or certificate with one signature, and the key that it recovers to. */
+/**
+ * A lane header, signer rotation or batch certificate, together with one signature and the signer recovered from it.
+ */
 export type Statement =
   | Attestation
   | RotationAttestation
@@ -28,7 +30,7 @@ export interface EvidenceArgs {
   readonly rpc?: string;
 }
 
-/** Reads the signed statements of a transaction, and of each line of a file. */
+/** Extracts the signed statements from the calldata of `--transaction` and from each line of `--file`. */
 export async function readStatements(
   session: Session,
   deployment: DeployedContracts,
@@ -43,7 +45,7 @@ export async function readStatements(
   const inputs = args.transaction === undefined ? [] : [await inputOf(session, chainId, args.transaction, args.rpc)];
   return [...inputs, ...lines].flatMap((line) => {
     try {
-      // A contract accepts a call without its last padding, and ethers does not.
+      // Append zeros, because a contract accepts calldata without its trailing padding, but ethers does not.
       return isHexString(line) ? ofCall(concat([line, ZeroHash]), target) : ofJson(line);
     } catch (error) {
       throw new TaskError(
@@ -72,7 +74,9 @@ async function inputOf(session: Session, chainId: bigint, hash: string, rpc: str
   return onOtherChain(session, { key: "rpc", named, chainId }, read);
 }
 
-/** Splits a quorum's 64-byte signatures. */
+/**
+ * Splits a quorum's concatenated 64-byte signatures into one statement per signature, each with its recovered signer.
+ */
 const signed = <Content>(content: Content, digest: string, signatures: string) =>
   (signatures.slice(2).match(/.{128}/g) ?? []).map((hex) => ({
     ...content,

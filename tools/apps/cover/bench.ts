@@ -3,7 +3,10 @@ import { CAP, DAY, DOCUMENT, accountAt, coveredClub } from "../../../test/suppor
 import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
-/** Measures whole transactions of a small club and of a full one. The votes ascend, which makes their sorting slow. */
+/**
+ * Measures the transaction gas of a small cover club and of a full one. The votes are cast in ascending order, which is
+ * slow for the contract to sort.
+ */
 async function coverGas(): Promise<GasReport> {
   const gas: Record<string, number> = {};
   for (const size of [5, 64]) {

@@ -4,13 +4,15 @@ import { paramsOf } from "../../../test/support/contracts/qsc";
 import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
-/** Measures the two transactions that make a token with so many locked allocations. */
+/**
+ * Measures the gas of the two transactions that create a token with locked allocations, for 1 and for 16 allocations.
+ */
 async function distributionGas(): Promise<GasReport> {
   const { of, factory, code, distributions, locked } = await deployDistributions();
   const gas: Record<string, number> = {};
   for (const count of [1, 16]) {
     const symbol = `APP${count}`;
-    // A fixed start, since the wallets' addresses, and so the cost of calldata, depend on it.
+    // The start time is fixed because it determines the wallets' addresses, which affect the calldata cost.
     const declared = await distributions.declare(
       symbol,
       Array.from({ length: count }, () => ({ ...locked, start: 4e9 })),

@@ -7,7 +7,10 @@ import { gasOf, type GasReport } from "../../bench/receipts";
 
 const DESCRIPTION = "x".repeat(300);
 
-/** Measures whole transactions. Each vote is its proposal's first, and reaches the quorum: the dearest case. */
+/**
+ * Measures the transaction gas of proposing and voting. Each vote is the first on its proposal and reaches the quorum,
+ * which is the most expensive case.
+ */
 async function governanceGas(): Promise<GasReport> {
   const { governor, delegation, pledges, validators, delegators } = await deployGovernor();
   const [[validator], [voter], three] = [validators as [Account], delegators as [Account], validators.slice(1)];

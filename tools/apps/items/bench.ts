@@ -3,7 +3,7 @@ import { deployPaidItemLockbox } from "../../../test/support/contracts/items";
 import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
-/** Measures whole transactions that lock and send an item, over a lane with fees. */
+/** Measures the gas of transactions that lock an item and bridge it over a lane that charges fees. */
 async function itemBridgeGas(): Promise<GasReport> {
   const { lockbox, bob, potion, hero, sword } = await deployPaidItemLockbox();
   const value = await lockbox.fee(REMOTE_CHAIN, 0);
@@ -12,7 +12,7 @@ async function itemBridgeGas(): Promise<GasReport> {
     itemSendFirstOfLane: await send(hero + 1n),
     itemSendUnique: await send(hero + 2n),
     itemSendStackable: await send(potion),
-    // The gateway keeps four fees in a word.
+    // The gateway packs four message fees into one storage slot, so this transfer writes to a new slot.
     itemSendNewFeeWord: await send(hero + 3n),
     itemSendEquipment: await send(sword),
     itemSendAgain: await send(potion),

@@ -7,7 +7,7 @@ import { gasOf, type GasReport } from "../../bench/receipts";
 
 const AMOUNT = parseEther("100");
 
-/** Measures whole transactions of consumption mining. Each payment has a new bill. */
+/** Measures the transaction gas of payment rewards (`ConsumptionMining`). Each payment uses a new bill ID. */
 async function miningGas(): Promise<GasReport> {
   const { mining, cos, token, operator, payer, shop, permitOf } = await deployMining();
   await mining.create(token, operator, AMOUNT, parseEther("2"));

@@ -4,7 +4,10 @@ import * as people from "../../../test/support/contracts/people";
 import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
-/** Measures whole transactions for an account's first name, of 12 characters, after an approval of its exact price. */
+/**
+ * Measures the transaction gas of registering and giving an account its first name. The name has 12 characters, and its
+ * exact price is approved beforehand.
+ */
 async function nameGas(): Promise<GasReport> {
   const { names, cos, alice, bob, carol } = await people.deployNames();
   await people.buyName(names, alice, "dice");
@@ -19,7 +22,7 @@ async function nameGas(): Promise<GasReport> {
   return { nameCommit, nameRegister, nameGive };
 }
 
-/** Measures whole transactions of a Safe's key, to a receiver who has BNB and COS. */
+/** Measures the gas of the savings transactions that a Safe's key sends. The recipient already holds BNB and COS. */
 async function savingsGas(): Promise<GasReport> {
   const { key, safe, cos, asSafe, admin } = await people.deploySavings();
   await cos.connect(asSafe).transfer(admin, 1);

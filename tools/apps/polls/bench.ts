@@ -2,7 +2,10 @@ import { createPoll, deployPolls } from "../../../test/support/contracts/polls";
 import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
-/** Measures whole transactions of polls of several sizes: the creation, the last registration, and the first vote. */
+/**
+ * Measures the transaction gas of polls of several sizes: creating the poll, registering the last voter, and casting
+ * the first vote.
+ */
 async function pollGas(): Promise<GasReport> {
   const [polls, gas] = [await deployPolls(), {} as Record<string, number>];
   for (const size of [5, 64, 128]) {

@@ -4,8 +4,9 @@ import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
 
 /**
- * Measures whole transactions in the world, each with an approval of its exact amount before it. `worldClaim` finds its
- * neighbour last of the four; `worldClaimFirst` pays the world's first COS ever.
+ * Measures the transaction gas of the `World` contract. Each payment follows an approval of its exact amount. In
+ * `worldClaim`, the claimed neighbour is the last of the four adjacent parcels that the contract checks.
+ * `worldClaimFirst` makes the first COS payment that the contract ever receives.
  */
 async function worldGas(): Promise<GasReport> {
   const fixture = await deployWorld();

@@ -7,16 +7,16 @@ import { deploy } from "../../../test/support/contracts/crosschain";
 import { DAY, actions, cos, deployDelegation, type Account } from "../../../test/support/contracts/delegation";
 import { CURVE, gasOf, type GasReport } from "../receipts";
 
-/** Positions opened per transaction by the crowd contract. */
+/** Number of delegations that the mock contract creates per transaction, to fill a pool with delegators. */
 const CROWD = 80;
 const MAX_ACTIVE_VALIDATORS = 21;
-/** Most validators without a seat that a settlement pays. */
+/** Maximum number of validators that a settlement pays after they have left the active set. */
 const DEPARTED = 42;
 
 /**
- * Measures gas of delegations in COS. `delegate` is a new delegator's first delegation to a validator that has other
- * delegators, was slashed and has earned, so that every storage slot of the position is new. The variants are an exact
- * approval, and a second delegation.
+ * Measures the gas of delegating COS. `delegate` is an account's first delegation to a validator that has other
+ * delegators, has been slashed and has earned rewards, so every storage slot of the position is written for the first
+ * time. `delegateExactApproval` uses an approval of the exact amount, and `delegateAgain` is a second delegation.
  */
 export async function delegationGas(): Promise<GasReport> {
   const fixture = await deployDelegation(MAX_YEARLY_BPS);
@@ -79,7 +79,7 @@ export async function delegationGas(): Promise<GasReport> {
   gas.slashByDelegators = slashByDelegators;
   gas.settleByDelegators = settleByDelegators;
 
-  // 21 validators, each with a commission to book and delegators.
+  // Settle a full active set of 21 validators, each of which has delegators and earns a commission.
   const wallets = Array.from(
     { length: MAX_ACTIVE_VALIDATORS + DEPARTED },
     (_, index) => new Wallet(id(`seat ${index}`), ethers.provider),
@@ -94,7 +94,7 @@ export async function delegationGas(): Promise<GasReport> {
   const activeSet = all.slice(0, MAX_ACTIVE_VALIDATORS);
   gas.settle21First = await settle(activeSet, activeSet[0]!);
   gas.settle21 = await settle(activeSet, activeSet[0]!);
-  // As many more validators as can have lost their seat, each for the first time.
+  // Add the maximum number of validators that have left the active set. Each is settled for the first time.
   for (const wallet of wallets.slice(MAX_ACTIVE_VALIDATORS))
     await updateActiveSet({ signer: wallet, address: wallet.address }, undefined);
   gas.settle21AndDeparted = await settle(all, activeSet[0]!);

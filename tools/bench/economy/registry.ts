@@ -3,8 +3,8 @@ import { INTERVAL, RENEW_AFTER, admit, deployFull, setBond } from "../../../test
 import { gasOf, type GasReport } from "../receipts";
 
 /**
- * Measures gas of a rotation of 21 seats, including the gateway: with one changed seat, and with an unchanged set. Also
- * measures taking the weakest of 21 seats.
+ * Measures the gas of publishing an epoch for 21 validators, including the gateway update, both with one validator
+ * replaced and with an unchanged set. Also measures entering a full active set by displacing its weakest validator.
  */
 export async function registryGas(): Promise<GasReport> {
   const fixture = await deployFull();

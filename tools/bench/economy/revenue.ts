@@ -15,9 +15,9 @@ import { CURVE, gasOf, type GasReport } from "../receipts";
 const STREAM = parseEther("1000");
 
 /**
- * Measures gas of revenue for the pool of pledges: a claim with all epochs closed, the usual case, and one that closes
- * an epoch as the first of a week. The curves show a claim by the number of pledges, and by the weeks of revenue since
- * the last claim.
+ * Measures the gas of revenue sharing for the COS staking pool. It covers the usual claim, when all revenue periods are
+ * closed, and the first claim of a week, which also closes a period. It also measures how a claim's gas varies with the
+ * number of staking positions, and with the weeks of revenue since the last claim.
  */
 export async function revenueGas(): Promise<GasReport> {
   const fixture = await deploySplitterOverPools();

@@ -20,7 +20,7 @@ import {
 import { MAX_YEARLY_BPS } from "../../../deploy/parameters/staking";
 import { CURVE, gasOf, type GasReport } from "../receipts";
 
-/** Nodes opened per transaction by the crowd contract. */
+/** Number of node stakes that the mock contract creates per transaction, to fill a pool with stakers. */
 const CROWD = 120;
 
 /** Advances the clock to the start of a new week. */
@@ -35,9 +35,9 @@ async function streaming<Fixture extends NodeFixture | COSFixture>(fixture: Fixt
 }
 
 /**
- * Measures gas of nodes in a pool that has others, for the first call of a week, which records the week's start, and
- * for later ones. Claims pay an account without COS; the position's span was ended by an earlier call, or is ended by
- * the claim.
+ * Measures the gas of node staking in a pool that already has stakers. The first call of a week is measured separately,
+ * because it also records the start of the week. Claims pay an account that holds no COS, and are measured both for a
+ * position whose expiry was already settled and for one whose expiry the claim settles.
  */
 async function nodeGas(): Promise<GasReport> {
   const { pool, alice, bob } = await streaming(await deployNodes({ cellularCap: 10, minTakenBps: 1_000 }));
@@ -67,7 +67,10 @@ async function nodeGas(): Promise<GasReport> {
   };
 }
 
-/** Measures a claim among 10, 1,000 and 10,000 stakers: with an ended span, and with one that the claim ends. */
+/**
+ * Measures a claim in pools with 10, 1,000 and 10,000 stakers, both for a position whose expiry was already settled and
+ * for one whose expiry the claim settles.
+ */
 async function nodeCurves(): Promise<GasReport> {
   const nodeClaimByStakers: Record<string, number> = {};
   const nodeClaimThatEndsItByStakers: Record<string, number> = {};
@@ -92,7 +95,7 @@ async function crowd(pool: NodeStaking, size: number): Promise<void> {
   const mock = await deploy<NodeCrowdMock>("NodeCrowdMock");
   const [payer] = await ethers.getSigners();
   await setBalance(payer!.address, parseEther("100000"));
-  // The crowd pledges a day after the two claimants.
+  // The other stakers join a day later, so that their positions expire after the measured ones.
   await time.increase(DAY);
   for (let left = size; left > 0; left -= CROWD) {
     const count = Math.min(CROWD, left);
@@ -100,7 +103,7 @@ async function crowd(pool: NodeStaking, size: number): Promise<void> {
   }
 }
 
-/** Measures a call that processes a hundred positions, which ended a quarter of a week apart. */
+/** Measures a call that settles 100 expired positions, whose end times are a quarter of a week apart. */
 async function walkGas(): Promise<GasReport> {
   const { pool, alice } = await streaming(await deployNodes({ cellularCap: 100 }));
   for (let index = 0; index < 100; ++index) {
@@ -111,7 +114,7 @@ async function walkGas(): Promise<GasReport> {
   return { hundredExpiries: await gasOf(pool.sync()) };
 }
 
-/** Measures pledges in a pool that has others, by an account that has some. */
+/** Measures the gas of COS staking, for an account that already has positions in a pool with other stakers. */
 async function cosGas(): Promise<GasReport> {
   const { pool, alice, bob } = await streaming(await deployCOSPool(TERMS, undefined, MAX_YEARLY_BPS));
   const pledge = (): Promise<number> => gasOf(pool.connect(alice).pledge(1, MINIMUM, 0));
@@ -129,7 +132,7 @@ async function cosGas(): Promise<GasReport> {
 
 let receivers = 0;
 
-/** Returns a new account. */
+/** Returns an address that has not been used before. */
 function receiver(): string {
   return new Wallet(id(`receiver ${toBeHex(++receivers)}`)).address;
 }

@@ -8,9 +8,9 @@ import { CURVE, gasOf, type GasReport } from "../receipts";
 const AMOUNT = parseEther("123.456");
 
 /**
- * Measures an airdrop claim by an account without COS, for lists of several sizes; only the proof grows, with the
- * logarithm. In 255 of 256 claims an earlier one has written the same word of the bitmap; the first one is measured
- * separately.
+ * Measures an airdrop claim by an account that holds no COS, for recipient lists of several sizes. Only the Merkle
+ * proof grows with the list, logarithmically. In 255 of 256 claims, an earlier claim has already written the same word
+ * of the claim bitmap, so the first claim in a word is measured separately.
  */
 export async function tokenGas(): Promise<GasReport> {
   const { manager, vault, cos, treasurer } = await deployVault();
@@ -24,14 +24,14 @@ export async function tokenGas(): Promise<GasReport> {
   for (const [round, size] of CURVE.entries()) {
     const [first, second, third] = claimants.slice(3 * round, 3 * round + 3);
     if (!first || !second || !third) throw new Error("too few accounts");
-    // The last even index with a full path, and two neighbours in the same word of the bitmap.
+    // Use an index that has a full-length proof, and the next two, which are in the same word of the claim bitmap.
     const at = Math.floor(size / 2) - 2;
     const entries = Array.from({ length: size }, (_, index) => ({ account: toBeHex(index + 1, 20), amount: AMOUNT }));
     for (const [offset, { address }] of [first, second, third].entries()) {
       entries[at + offset] = { account: address, amount: AMOUNT };
     }
     const { root, proofs, total } = airdropTree(entries);
-    // The next block also has the seconds in which the tree was built.
+    // Start an hour ahead, because the next block's timestamp includes the time spent building the tree.
     const start = BigInt(await time.latest()) + 3_600n;
     await airdrop.connect(treasurer).openRound(root, total, start, start + 30n * DAY);
     await time.increaseTo(start);

@@ -45,7 +45,8 @@ async function costs(fixture: ChannelFixture, token: string, players: number): P
 }
 
 /**
- * Measures whole transactions of a channel by number of players: opening with all deposits, cooperative close, dispute.
+ * Measures the transaction gas of a state channel with two and with four players: opening it with all deposits, closing
+ * it cooperatively, and disputing it.
  */
 export async function channelGas(): Promise<GasReport> {
   const fixture = await deployChannels();

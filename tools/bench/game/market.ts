@@ -5,9 +5,9 @@ import { deployCOS } from "../../../test/support/contracts/token";
 import { gasOf, type GasReport } from "../receipts";
 
 /**
- * Measures whole transactions of sales with royalty and fee, each for a new order and a buyer without the item.
- * `marketFill` is an ask in BNB by a seller that has sold before; a first sale also writes the seller's storage slot.
- * In COS the seller is paid at once.
+ * Measures the transaction gas of marketplace sales with a royalty and a fee. Each sale fills a new order, for a buyer
+ * who does not own the item yet. `marketFill` is a sell order in BNB from a seller who has sold before, because a first
+ * sale also initializes the seller's storage slot. Sales in COS pay the seller immediately.
  */
 export async function marketGas(): Promise<GasReport> {
   const fixture = await deployMarket();

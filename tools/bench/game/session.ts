@@ -7,7 +7,10 @@ import { gasOf, type GasReport } from "../receipts";
 /** Moves of a game that X wins with its fourth mark. */
 const MOVES = ["0x00", "0x01", "0x04", "0x08", "0x03", "0x05", "0x06"] as const;
 
-/** Measures tic-tac-toe on chain for a stake in BNB; the typical move is the fourth. */
+/**
+ * Measures the gas of playing tic-tac-toe on layer 1 with a wager in BNB. The fourth move is reported as the typical
+ * one.
+ */
 export async function sessionGas(): Promise<GasReport> {
   const fixture = await deployGames();
   const { engine, registry, developer, alice, bob, gold, players } = fixture;

@@ -8,7 +8,9 @@ import { useFastKeccak } from "../../../runtime/fastKeccak";
 
 export const [SOURCE, TARGET] = [31_337, 31_338];
 export const GATEWAY_ADDRESS = `0x${"6a".repeat(20)}`;
-/** Messages in a block; each block also has their delivery and their result. */
+/**
+ * Number of messages per block. Each block also has one delivery event and one acknowledgment event for those messages.
+ */
 export const PER_BLOCK = 50;
 const SENDERS = 10_000;
 const SOMEBODY = "5e".repeat(20);
@@ -80,7 +82,7 @@ function headerOf(block: number): object {
   return { ...header, hash: headerHash(header) };
 }
 
-/** Serves both chains at `/<chain id>`; their blocks are computed when they are asked for. */
+/** Serves both generated chains over JSON-RPC at `/<chain id>`. Blocks are computed on demand. */
 export async function serveChains(blocks: number): Promise<{ readonly url: string; stop(): Promise<void> }> {
   await useFastKeccak();
   const app = fastify({ forceCloseConnections: true });

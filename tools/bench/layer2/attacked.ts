@@ -11,7 +11,7 @@ import { TRANSFERS, transferTimes, type Payer } from "./payer";
 import { percentile } from "../../../devnet/traffic/observer";
 
 const OPERATORS = 4;
-/** Time until the attackers have used what a quota allows at once. */
+/** How long the attackers need to use up the burst allowance of their quotas. */
 const WARM_UP_MS = 5_000;
 const STAKE = parseEther("100000");
 const FUNDS = parseEther("1");
@@ -20,9 +20,10 @@ const p95 = (times: readonly number[]): number => Math.round(percentile(times, 9
 const progress = (line: string): void => console.log(`  ${line}`);
 
 /**
- * Measures how long a staker's transfer takes while twelve free accounts, each with a deposit and a network address of
- * its own, make moves that burn a million gas. Sequencer, chains, attackers and payer share this machine. The
- * four certifiers are stopped: no receipt waits for them, and each would burn the same gas again on the same cores.
+ * Measures the latency of a staker's transfer while twelve attacker accounts make moves that each burn one million gas.
+ * The attackers use the free quota, and each has its own deposit and IP address. The sequencer, chains, attackers and
+ * payer all run on this machine. The four certifiers are stopped, because receipts do not wait for them and each would
+ * re-execute the same moves on the same cores.
  */
 export async function attackedTransfers(): Promise<Record<string, unknown>> {
   const directory = mkdtempSync(join(tmpdir(), "attacked-"));
@@ -51,7 +52,7 @@ export async function attackedTransfers(): Promise<Record<string, unknown>> {
   }
 }
 
-/** Gives an account a stake and a balance on layer 2. */
+/** Sets up an account with staked COS and a BNB balance on layer 2. */
 async function staker({ home, sequencer }: LocalNetwork): Promise<Payer> {
   const { rollup: contracts, token, cosStaking } = home.deployment;
   if (contracts === undefined || token === undefined || cosStaking === undefined || sequencer === undefined) {
@@ -60,7 +61,7 @@ async function staker({ home, sequencer }: LocalNetwork): Promise<Payer> {
   const payer = home.account(ACCOUNTS.bob);
   const owner = payer.signer as Wallet;
   const ecosystem = await token.ecosystemVault.getAddress();
-  // COS leave the vault by a vote only: this node lets anybody send for it.
+  // Only a governance vote can move COS out of the ecosystem vault, so impersonate the vault.
   await home.node.rpc("anvil_impersonateAccount", [ecosystem]);
   await home.node.rpc("anvil_setBalance", [ecosystem, toQuantity(FUNDS)]);
   const vault = new JsonRpcSigner(home.provider, ecosystem);

@@ -36,13 +36,16 @@ import { accountsOn, providerAt } from "../../../test/support/localAccounts";
 const LEAVES = 1_000_000;
 const PER_SEGMENT = 16;
 const SEGMENTS = 64;
-/** Index of the false segment, in the middle of a batch of 64. */
+/** Index of the invalid segment, in the middle of a batch of 64 segments. */
 const AT = 32;
 const GAS_LIMIT = 16_000_000;
 
 type Curve = Readonly<Record<string, number>>;
 
-/** Measures gas of posting and of fraud proofs from receipts, on prague rules with their price floor for calldata. */
+/**
+ * Measures the gas of posting batches and of fraud proofs from transaction receipts. It uses Prague rules, including
+ * their calldata price floor.
+ */
 export async function contractGas(): Promise<Record<string, Curve | Record<string, Curve>>> {
   const world = await millionLeaves();
   const blob = await blobGas(createKzg(), world);
@@ -52,8 +55,9 @@ export async function contractGas(): Promise<Record<string, Curve | Record<strin
 }
 
 /**
- * Prices of the queue in BNB, with the live rates and without gas. To hold the peak, a flood must add an hour to the
- * queue's clock in each hour: it takes the type that does so most cheaply.
+ * Computes L1 queue fees in BNB at the rates of live networks, excluding gas. `hourAtPeak` is the cost of keeping the
+ * fee at its peak for an hour. To do so, an attacker must add an hour of backlog every hour, using the transaction type
+ * that adds backlog most cheaply.
  */
 async function queuePrices(): Promise<Curve> {
   const layer2 = new Layer2(await deployRollupFrom(await ethers.getSigners(), { ...PARAMS, rates: LIVE_RATES }));
@@ -61,7 +65,7 @@ async function queuePrices(): Promise<Curve> {
   const [floor, peak] = [localRollup(ZeroAddress, undefined).l1QueueGasPrice, await rollup.PEAK_L1_QUEUE_GAS_PRICE()];
   await rollup.setL1QueueGasPrice(floor);
   const hours: bigint[] = [];
-  // Type 0 stands for bytes that are no transaction.
+  // Type 0 represents bytes that do not decode as a transaction.
   for (const type of [0, ...Object.values(TRANSACTIONS).map((definition) => definition.type)]) {
     await layer2.force(stranger, Uint8Array.of(type));
     const micros = (await rollup.queueUntil()) - (await layer2.now()) * MICROS;
@@ -77,7 +81,8 @@ async function queuePrices(): Promise<Curve> {
 }
 
 /**
- * Returns segments of signed transfers with random leaves among a million and random amounts, for realistic calldata.
+ * Builds segments of transfers with realistic calldata: random leaf indexes up to one million, random amounts, and
+ * random bytes as signatures.
  */
 function segmentsOf(transactions: number, random: Random): PostedSegment[] {
   const leaf = () => 1 + random.below(LEAVES);
@@ -117,11 +122,14 @@ const claimedState = ({ latest }: Layer2) => ({
 
 interface World {
   readonly ledger: Ledger;
-  /** Leaves of the players' balances, by player. */
+  /** Leaf index of each player's balance. */
   readonly balances: readonly number[];
 }
 
-/** Creates half a million accounts with a balance each; the players own some that are far apart in the tree. */
+/**
+ * Creates half a million accounts with one balance each. The players own accounts that are far apart in the Merkle
+ * tree.
+ */
 async function millionLeaves(): Promise<World> {
   const ledger = new Ledger(await createLedgerCrypto());
   const step = LEAVES / 2 / PER_SEGMENT;
@@ -144,7 +152,10 @@ async function millionLeaves(): Promise<World> {
   return { ledger, balances };
 }
 
-/** Returns a batch whose segment `AT` is false and has the given number of transfers; the others are empty. */
+/**
+ * Builds a batch whose segment `AT` contains the given number of transfers and claims an incorrect state. All other
+ * segments are empty.
+ */
 async function invalidDraft(layer2: Layer2, balances: readonly number[], transfers: number): Promise<Draft> {
   const random = new Random(transfers);
   const parts = balances.slice(0, transfers).map((from, number) => {
@@ -168,7 +179,7 @@ async function invalidDraft(layer2: Layer2, balances: readonly number[], transfe
   return Layer2.lie(draft, AT);
 }
 
-/** Posts a batch that claims a ledger with a million leaves, which layer 1 accepts unchecked. */
+/** Posts a batch that claims a state with one million leaves. Layer 1 accepts the claim without verifying it. */
 async function claimLedger(layer2: Layer2): Promise<void> {
   const { body, claimed, ...rest } = (await layer2.draft([Uint8Array.of(0)])).segments[0]!;
   const state = layer2.ledger.state();
@@ -207,8 +218,8 @@ async function prove(
 }
 
 /**
- * Measures the most expensive proof: seven moves that use all gas allowed to rules, over a full tree, in a batch of 64
- * segments.
+ * Measures the most expensive fraud proof: seven moves that each use all the gas allowed for a rules call, over a full
+ * Merkle tree, in a batch of 64 segments.
  */
 async function heaviestProof(): Promise<number> {
   await time.increaseTo(TIME - DAY);
@@ -236,7 +247,7 @@ interface BlobGas {
 
 /** Measures posting with blobs on anvil, because Hardhat's network has none. */
 async function blobGas(kzg: BlobKzg, { ledger, balances }: World): Promise<BlobGas> {
-  // Mines on a timer: without new blocks, ethers may wait for ever for a receipt that it just missed.
+  // Mine on a timer, because without new blocks, ethers can wait forever for a receipt that it just missed.
   const node = await startAnvil({ chainId: 31_337, blockTime: 0.2 });
   const provider = providerAt(node.url);
   try {

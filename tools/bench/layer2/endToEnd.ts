@@ -17,7 +17,7 @@ import { nativeSigner } from "./transfers";
 import { writeRollupDeployment } from "../../../test/support/deploymentFile";
 
 const PLAYERS = 32;
-/** Enough for several of the blocks that take blobs. */
+/** Transfers per player. There are enough to span several of the blocks that accept blobs. */
 const EACH = 2_560;
 /** Seconds between two blocks of BSC. */
 const BLOCK_SECONDS = 0.45;
@@ -26,18 +26,18 @@ const CLIENTS = 8;
 const IN_REQUEST = 128;
 const CHAIN_ID = 31_337;
 const POLL_MS = 100;
-/** Longest wait for a batch. */
+/** Maximum time to wait for a batch to be posted. */
 const TIMEOUT_MS = 120_000;
 
 type Mode = "calldata" | "blobs";
 
 /**
- * Measures transfers per second from the first HTTP request to the last batch mined: submitted, executed, logged,
- * acknowledged and posted by a relayer's process, which also re-executes its batches. Clients and chain run on the same
- * machine. The chain has BSC's pace and rules: blobs come into every fifth block only.
+ * Measures transfers per second, from the first HTTP request until the last batch is mined. A relayer process receives,
+ * executes, logs, acknowledges and posts the transfers, and also re-executes its own batches. The clients and the chain
+ * run on the same machine. The chain has BSC's block time and rules, so only every fifth block accepts blobs.
  */
 export async function endToEnd(): Promise<Record<string, number>> {
-  // The endpoint that behaves like BSC's runs here, and hashes each batch.
+  // The RPC endpoint that simulates BSC runs in this process and hashes every batch, so it needs the fast Keccak.
   await useFastKeccak();
   return { endToEndTps: await transfersPerSecond("calldata"), endToEndBlobTps: await transfersPerSecond("blobs") };
 }
@@ -71,7 +71,7 @@ async function transfersPerSecond(mode: Mode): Promise<number> {
   }
 }
 
-/** A sequencer's configuration, without quotas that would limit these clients. */
+/** Builds a sequencer configuration whose quotas are high enough not to limit the benchmark's clients. */
 async function configOf(fixture: RollupFixture, endpoint: string, port: number, mode: Mode): Promise<string> {
   const deployment = await writeRollupDeployment(fixture);
   const prices = { maxGasPriceGwei: 100, maxBlobGasPriceGwei: 100 };
@@ -106,7 +106,10 @@ async function untilStatus(url: string, holds: (status: Status) => boolean): Pro
   throw new Error("the sequencer does not post its batches");
 }
 
-/** Returns the request bodies per client: transfers of its players in the order of their nonces. */
+/**
+ * Returns the request bodies for each client. They contain the signed transfers of that client's players, in nonce
+ * order.
+ */
 async function signedRequests(separator: Uint8Array): Promise<readonly (readonly Uint8Array[])[]> {
   const digests = new TransactionDigests(await createLedgerCrypto(), separator);
   const { sign } = nativeSigner();
@@ -136,7 +139,10 @@ interface ApiResponse {
   readonly results: readonly { readonly batch?: string; readonly error?: string }[];
 }
 
-/** Submits all requests. @returns The number of the last batch with one of them. */
+/**
+ * Submits all requests, one after the other.
+ * @returns The number of the last batch that contains one of the transfers.
+ */
 async function submitAll(url: string, bodies: readonly Uint8Array[]): Promise<number> {
   let last = 0;
   for (const body of bodies) {

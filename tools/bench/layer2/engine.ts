@@ -11,22 +11,29 @@ import { MOVES_IN_SEGMENT, makeMoves } from "./moves";
 import { IN_SEGMENT, contextOf, makeAccounts, makeLoad, openAccounts, commit, execute, type Load } from "./transfers";
 
 /**
- * Measures transfers per second of the ledger's engine: it recovers signatures, executes transactions, and computes a
- * root for every segment of 16. Each figure is measured in a process of its own.
+ * Measures the throughput of the layer 2 execution engine, in transfers per second. The engine recovers signatures,
+ * executes transactions, and computes a state root for every segment of 16 transfers. Each measurement runs in its own
+ * process.
  */
 const ACCOUNTS = 100_000;
 const SENDERS = 2_000;
-/** Transfers per window. The best window counts, since other load on the machine can only slow it down. */
+/**
+ * Transfers per measurement window. The fastest window is reported, because other load on the machine can only slow a
+ * window down.
+ */
 const WINDOW = 16_000;
-/** Number of windows. The first (warm-up) and the last (no signatures left to recover ahead) do not count. */
+/**
+ * Number of measurement windows. The first is discarded as a warm-up, and the last because it has no later signatures
+ * to recover in parallel.
+ */
 const WINDOWS = 8;
 const MANY_ACCOUNTS = 1_000_000;
-/** Segments of a batch: 1,024 transactions. */
+/** Segments per batch, which makes 1,024 transactions. */
 const IN_BATCH = 64;
-/** Batches whose signatures are recovered ahead of execution. */
+/** Number of batches whose signatures are recovered ahead of execution. */
 const AHEAD = 4;
 
-/** Sessions that make all moves of a run. */
+/** Number of game sessions needed to supply all the moves of a run, at nine moves per game. */
 const SESSIONS = Math.ceil((WINDOWS * WINDOW) / 9);
 
 const MEASURES = {
@@ -39,7 +46,7 @@ const MEASURES = {
 } as const;
 type Measure = keyof typeof MEASURES;
 
-/** Executes all bodies, of `inSegment` transactions each, without a pause, and calls `executed` after each. */
+/** A workload that executes all segment bodies without pausing, and calls `executed` after each one. */
 type Work = (bodies: readonly Uint8Array[], executed: () => void) => Promise<void>;
 
 /** Returns transactions per second for each window of one run. */
@@ -55,7 +62,10 @@ async function rates(bodies: readonly Uint8Array[], work: Work, inSegment = IN_S
   return ends.slice(1, -1).map((end, i) => Math.round(transactions / (Number(end - (ends[i] as bigint)) / 1e9)));
 }
 
-/** Measures libsecp256k1 and nothing else: no thread executes more signed transactions than this. */
+/**
+ * Measures signature recovery with libsecp256k1 alone. This is the upper bound for the signed transactions that one
+ * thread can execute.
+ */
 async function recoveriesPerSecond(): Promise<readonly number[]> {
   const { crypto, secrets, sign } = await makeAccounts(0, 1);
   const digests = Array.from({ length: IN_SEGMENT }, (_, i) => crypto.keccak256(Uint8Array.of(i)));
@@ -150,7 +160,7 @@ async function memoryBytesPerAccount(): Promise<readonly number[]> {
   return ledger.nextLeaf > 2 * MANY_ACCOUNTS ? [Math.round(used / MANY_ACCOUNTS)] : fail("leaves are missing");
 }
 
-/** Measures all figures of the engine, each in a process of its own. */
+/** Runs all measurements of the engine, each in its own process. */
 export async function engineRates(): Promise<Record<string, unknown>> {
   const results: Record<string, number> = {};
   const windows: Record<string, readonly number[]> = {};

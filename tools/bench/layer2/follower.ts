@@ -17,14 +17,14 @@ import { SignatureWorkers } from "../../../relayer/layer2/signatures/signatureWo
 import { IN_SEGMENT, contextOf, makeAccounts, openAccounts, transferSegments, execute } from "./transfers";
 
 /**
- * Measures a follower with its state in a file, over ten challenge windows that are as full of transfers as layer 1's
- * clock admits on a live network. One process writes the batches, and another one follows them.
+ * Measures a follower that stores its state in a file, over ten challenge periods. Each period has as many transfers as
+ * the batch rate limit allows on a live network. One process writes the batches, and another one re-executes them.
  */
 const ACCOUNTS = 1_000_000;
 const SENDERS = 2_000;
 const WINDOWS = 10;
 const WINDOW_SECONDS = 60;
-/** Segments of six blobs. */
+/** Number of segments that fit in six blobs. */
 const SEGMENTS = 384;
 const BATCH_MICROS = LIVE_RATES.batchMicros + 6n * LIVE_RATES.blobMicros + BigInt(SEGMENTS) * LIVE_RATES.segmentMicros;
 const BATCHES_IN_WINDOW = Math.ceil((WINDOW_SECONDS * 1e6) / Number(BATCH_MICROS));
@@ -78,7 +78,8 @@ async function follow(directory: string): Promise<Record<string, unknown>> {
   const { ledger } = file.clear();
   openAccounts(ledger, owners, ACCOUNTS);
   const workers = SignatureWorkers.start(1);
-  // A hostile poster makes every predicted nonce wrong: the thread works in vain, and the execution recovers again.
+  // A hostile poster makes every predicted nonce wrong, so the worker's recoveries are wasted and execution must repeat
+  // them.
   let poster: "honest" | "hostile" = "honest";
   const recovery: SignatureRecovery = {
     recover: (items) => workers.recover(items).then((found) => (poster === "honest" ? found : fail("in vain"))),
@@ -114,7 +115,10 @@ async function follow(directory: string): Promise<Record<string, unknown>> {
   };
 }
 
-/** Measures a follower's memory, its rate behind an honest poster, and its time for a segment of a hostile one. */
+/**
+ * Measures a follower's memory use, its throughput with an honest poster, and its time per segment with a hostile
+ * poster.
+ */
 export async function followers(): Promise<Record<string, unknown>> {
   const folder = mkdtempSync(join(tmpdir(), "follower-"));
   try {

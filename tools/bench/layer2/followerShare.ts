@@ -17,12 +17,15 @@ const CHAIN_ID = 31_337;
 const BATCHES = 100;
 const BLOBS = 20;
 
-/** Measures what a batch and a blob take a follower besides their segments. */
+/** Measures a follower's fixed processing time per batch and per blob, excluding the time for their segments. */
 export async function followerParts(): Promise<Record<string, number>> {
   return { followerBatchMs: await batchMs(), followerBlobMs: blobMs() };
 }
 
-/** Reads and executes batches with one empty segment each, from a chain as a process. */
+/**
+ * Measures the milliseconds per batch to read and execute batches with one empty segment each, from a chain that runs
+ * in a separate process.
+ */
 async function batchMs(): Promise<number> {
   const node = await startAnvil({ chainId: CHAIN_ID });
   const provider = providerAt(node.url);
@@ -60,7 +63,10 @@ async function batchMs(): Promise<number> {
   }
 }
 
-/** Checks a blob by the proof that comes with it; the fastest time, as other load can only slow it down. */
+/**
+ * Measures the milliseconds to verify a blob against its KZG proof. Returns the fastest time, because other load can
+ * only slow it down.
+ */
 function blobMs(): number {
   const kzg = createKzg();
   const [blob] = encodeBlobs([{ body: new Uint8Array(1_500).fill(7), claimed: new Uint8Array(32) }]) as [Uint8Array];
@@ -74,7 +80,10 @@ function blobMs(): number {
   return Number(Math.min(...times).toPrecision(3));
 }
 
-/** Rounded shares of a follower's time at the rates of live networks; undefined before all parts are measured. */
+/**
+ * Returns the rounded fraction of a follower's time that each kind of work takes at the rate limits of live networks.
+ * Returns undefined until all parts have been measured.
+ */
 export function sharesOf(results: unknown): Readonly<Record<string, number>> | undefined {
   const shares = followerShares(LIVE_RATES, results);
   return (

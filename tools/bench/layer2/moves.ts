@@ -8,13 +8,16 @@ import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
 import { contextOf, makeAccounts, type Load } from "./transfers";
 
-/** Fields in the order in which both players take them; nobody wins. */
+/** The tic-tac-toe cells in the order in which the players mark them. The game ends in a draw. */
 const FIELDS = [0, 1, 2, 4, 3, 5, 7, 6, 8];
 const MOVE_SECONDS = 7_200;
-/** Moves that a segment has room for. */
+/** Maximum number of moves in one segment. */
 export const MOVES_IN_SEGMENT = Math.floor(SEGMENT_METER / METER.SessionMove);
 
-/** A ledger with running sessions of tic-tac-toe, and all their moves: one of each session by turns. */
+/**
+ * A layer 2 state with running tic-tac-toe sessions, and all of their moves. The moves are interleaved, with one from
+ * each session in turn.
+ */
 export interface Moves extends Load {
   readonly rules: RulesBookExecutor;
 }

@@ -11,7 +11,7 @@ export const TRANSFERS = 400;
 const PAUSE_MS = 50;
 const MAX_MS = 600_000;
 
-/** An owner with BNB on layer 2, as JSON. */
+/** An account owner who has BNB on layer 2. It is serializable as JSON, so that it can be passed to a child process. */
 export interface Payer {
   readonly sequencer: string;
   readonly chainId: number;
@@ -20,8 +20,9 @@ export interface Payer {
 }
 
 /**
- * Returns the milliseconds of each transfer, from the call to its receipt. The payer gets a process of its own: in
- * this one it would wait for the attackers' signatures and for the chain's endpoint, which a user does not.
+ * Returns the latency of each transfer in milliseconds, from the call until its receipt. The payer runs in its own
+ * process. In this process, it would be delayed by the attackers' signing and by the chain's RPC endpoint, which a real
+ * user would not be.
  */
 export async function transferTimes(payer: Payer): Promise<readonly number[]> {
   const args = ["--require", require.resolve("tsx/cjs"), __filename, JSON.stringify(payer)];
@@ -42,7 +43,10 @@ async function pay({ sequencer, chainId, rollup, privateKey }: Payer): Promise<r
   return times;
 }
 
-/** Waits for the payer's deposit, and opens an account for somebody else. @returns Makes a transfer to that one. */
+/**
+ * Waits for the payer's deposit to arrive, and creates an account for a random recipient.
+ * @returns A function that makes one transfer to that recipient.
+ */
 async function firstTransfer(api: SequencerApi, signer: L2Signer): Promise<() => Promise<unknown>> {
   for (;;) {
     const [account] = await L2Account.of(api, signer);

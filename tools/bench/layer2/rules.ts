@@ -11,7 +11,7 @@ import { assemble } from "../../../test/support/assemble";
 const MAX_CODE_BYTES = 24_576;
 const GAS_PER_HASHED_WORD = 6;
 const CALLS = 40;
-/** Moves of a window; the best window counts. */
+/** Moves per measurement window. The fastest window is reported. */
 const MOVES = 1_000;
 const WINDOWS = 50;
 
@@ -20,19 +20,22 @@ const ODD = `0x${"ff".repeat(31)}01`;
 const HALF = `0x80${"00".repeat(14)}01`;
 const LONG = `0x${"ff".repeat(19)}f1`;
 
-/** The words that a loop begins with, and the instructions that it repeats. */
+/** An EVM loop in assembly: the words that are pushed onto the stack first, and the instructions that are repeated. */
 type Loop = readonly [words: string, body: string];
 
 const ADMITTED = Array.from({ length: 256 }, (_, opcode) => opcode)
   .filter(isAdmitted)
   .map((opcode) => opcodeName(opcode) as string);
-/** A call executes at most one of these. */
+/** Instructions that end a call. They need no loop, because a call executes at most one of them. */
 const ENDINGS = ["STOP", "RETURN", "REVERT", "INVALID"];
 
 const each = (names: RegExp, loop: (name: string) => Loop): Record<string, Loop> =>
   Object.fromEntries(ADMITTED.filter((name) => names.test(name)).map((name) => [name, loop(name)]));
 
-/** A loop for every admitted instruction, with operands that make it slow for its gas. */
+/**
+ * A loop for every instruction that game rules may use, with operands that make the instruction slow relative to its
+ * gas cost.
+ */
 const LOOPS: Readonly<Record<string, Loop>> = {
   ...each(/^PUSH[1-9]/, (name) => ["", `0x${"ff".repeat(Number(name.slice(4)))} POP`]),
   ...each(/^(PUSH0|DUP\d+|CALLVALUE|CALLDATASIZE|CODESIZE)$/, (name) => [`${MAX} `.repeat(16), `${name} POP`]),
@@ -61,7 +64,10 @@ const LOOPS: Readonly<Record<string, Loop>> = {
   JUMP: ["", "JUMPDEST PUSH0 JUMP"],
 };
 
-/** Repeats instructions until the code has the greatest length, and then from the beginning until the gas is used. */
+/**
+ * Assembles a loop that repeats `body` up to the maximum code size, and then jumps back to its start until the gas runs
+ * out.
+ */
 function loopOf(words: string, body: string): Uint8Array {
   const start = assemble(`${words} JUMPDEST`);
   const repeated = assemble(body);
@@ -77,8 +83,8 @@ function timeMs(work: () => void): number {
 }
 
 /**
- * Returns the time of the fastest call of each work: other load on the machine can only slow it down. The works take
- * turns, so that a busy second does not hit all calls of one.
+ * Returns the fastest time of each workload, because other load on the machine can only slow it down. The workloads are
+ * interleaved, so that a brief spike in load cannot affect all runs of one workload.
  */
 function fastestMs(works: readonly (() => void)[]): readonly number[] {
   const rounds = Array.from({ length: CALLS }, () => works.map(timeMs));
@@ -86,8 +92,9 @@ function fastestMs(works: readonly (() => void)[]): readonly number[] {
 }
 
 /**
- * Finds the instruction with the lowest rate of gas: it bounds how long a call of a hostile game can take. Beside it,
- * the rate of KECCAK256 if it were OpenSSL's native SHA3-256, which has the same permutation: the machine's ceiling.
+ * Finds the instruction that executes the least gas per second, which bounds how long a call to malicious rules can
+ * take. For comparison, it also reports the rate that KECCAK256 would reach with OpenSSL's native SHA3-256. That hash
+ * uses the same permutation, so it shows the best that this machine can do.
  */
 function worstLoop(evm: RulesEvm): Record<string, unknown> {
   const names = Object.keys(LOOPS);
@@ -104,14 +111,17 @@ function worstLoop(evm: RulesEvm): Record<string, unknown> {
   return { rulesWorst: names[rates.indexOf(worst)], rulesWorstGasPerSecond: worst, nativeHashGasPerSecond };
 }
 
-/** Measures the first call to the longest code, without gas: a poster with many games makes every call a first one. */
+/**
+ * Measures the time to load rules of the maximum code size, by making a first call with no gas. A poster with many
+ * games can force this cost on every call.
+ */
 function loadMs(evm: RulesEvm): number {
   const code = loopOf("", "JUMPDEST");
   const [ms] = fastestMs([() => evm.run(code.slice(), new Uint8Array(0), 0)]) as [number];
   return Number(ms.toPrecision(2));
 }
 
-/** Measures a legal move of TicTacToe, with its encoding. */
+/** Measures the time of a legal TicTacToe move, including its encoding. */
 async function moveMs(evm: RulesEvm): Promise<number> {
   const rules = new EvmRules(evm, getBytes((await artifacts.readArtifact("TicTacToe")).deployedBytecode));
   const state = (await rules.start(new Uint8Array(0), 2n)) as Uint8Array;
@@ -124,7 +134,10 @@ async function moveMs(evm: RulesEvm): Promise<number> {
   return Number(Math.min(...times).toPrecision(2));
 }
 
-/** Measures the rules of games: how much gas a second they use at worst, and the time of a small move. */
+/**
+ * Measures the execution of game rules: the worst-case gas per second, the time to load their code, and the time of a
+ * small move.
+ */
 export async function rulesRates(): Promise<Record<string, unknown>> {
   const evm = await createRulesEvm();
   return { ...worstLoop(evm), rulesLoadMs: loadMs(evm), rulesMoveMs: await moveMs(evm) };

@@ -28,7 +28,7 @@ const AMOUNT = 10n ** 18n;
 const DOMAIN = { name: "COS GameNet", version: "1", chainId: 56, verifyingContract: `0x${"c0".repeat(20)}` };
 const TIME = 1_800_000_000n;
 
-/** A ledger with many accounts, and transfers from some of them to all. */
+/** A benchmark workload: a layer 2 state with many accounts, and transfers between random accounts. */
 export interface Load {
   readonly ledger: Ledger;
   readonly crypto: LedgerCrypto;
@@ -37,21 +37,24 @@ export interface Load {
   readonly bodies: readonly Uint8Array[];
 }
 
-/** Opens accounts with a balance each, segment by segment as deposits would. */
+/** Creates accounts with one balance each, and commits them segment by segment, as deposits would. */
 export function openAccounts(ledger: Ledger, owners: readonly Uint8Array[], accounts: number): void {
   for (let i = 0; i < accounts; i++) {
     const owner = owners[i % owners.length] as Uint8Array;
     const account = ledger.append({ kind: "Account", owner, nonce: 0n, keys: [] });
     ledger.append({ kind: "Balance", account, asset: 0, amount: AMOUNT });
     if (i % IN_SEGMENT === 0) ledger.commit(0n);
-    // The tree remembers every change until its next root.
+    // Compute the root periodically, because the tree buffers every change until then.
     if (i % 4_096 === 0) ledger.state();
   }
   ledger.commit(0n);
   ledger.state();
 }
 
-/** Returns the native signer if it is installed; noble's would take half a minute. */
+/**
+ * Returns a signer that uses the native `secp256k1` package, and throws if that is not installed. Signing with noble
+ * would take half a minute.
+ */
 export function nativeSigner(): { readonly sign: SignDigest; readonly publicKey: (secret: Uint8Array) => Uint8Array } {
   try {
     const native = createRequire(__filename)("secp256k1/bindings.js") as Secp256k1;
@@ -68,7 +71,7 @@ export function nativeSigner(): { readonly sign: SignDigest; readonly publicKey:
   }
 }
 
-/** A ledger whose accounts belong to `senders` keys by turns. */
+/** Creates a layer 2 state whose accounts are assigned round-robin to `senders` keys. */
 export async function makeAccounts(accounts: number, senders: number) {
   const crypto = await createLedgerCrypto();
   const digests = new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(DOMAIN)));
@@ -85,7 +88,10 @@ export async function makeLoad(accounts: number, senders: number, transfers: num
   return { ...made, bodies: Array.from({ length: Math.ceil(transfers / IN_SEGMENT) }, transferSegments(made)) };
 }
 
-/** Returns a function that signs the next segment of transfers between random accounts; `signers` learns who signed. */
+/**
+ * Returns a function that builds and signs the next segment of transfers between random accounts. If `signers` is
+ * given, each signature's signer is added to that cache.
+ */
 export function transferSegments(
   { ledger, digests, secrets, owners, sign }: Awaited<ReturnType<typeof makeAccounts>>,
   signers?: KnownSigners,
@@ -121,7 +127,7 @@ export function contextOf(crypto: LedgerCrypto, digests: TransactionDigests): Ba
   return { time: TIME, queueTime: TIME, queueTo: 0n, movesHalt: NO_HALT, digests, crypto };
 }
 
-/** Executes a segment of transfers and commits it; all have to be valid. */
+/** Executes a segment of transfers and commits it. Throws if any transfer is invalid. */
 export function execute(ledger: Ledger, body: Uint8Array, context: BatchContext): void {
   const step = executeSegment(ledger, body, 0n, () => fail("no entry was queued"), context).next();
   if (step.done !== true) return fail("a transfer asked for rules");

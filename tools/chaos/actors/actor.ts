@@ -10,23 +10,26 @@ export interface Call {
   readonly gasLimit?: bigint;
 }
 
-/** More wei than an entry of layer 2's queue costs at any backlog; the rest returns. */
+/** An amount of wei that exceeds the L1 queue fee at any backlog. The excess is refunded. */
 export const AMPLE_PRICE = 10n ** 18n;
 
 const POLL_MS = 250;
 const TIMEOUT_MS = 15_000;
 const GAS_LIMIT = 900_000n;
-/** Tip above every price spike, so that the traffic is always mined. */
+/** A maximum fee per gas that is above every simulated fee spike, so that the test traffic is always mined. */
 const FEE = 1_000_000_000_000n;
 const TIP = 1_000_000_000n;
 
-/** Returns a `fetch` from another network address, for servers that trust a proxy on this machine. */
+/**
+ * Returns a `fetch` whose requests appear to come from another IP address. It sets `x-forwarded-for`, so the server
+ * must trust a proxy on this machine.
+ */
 export const fetchFrom =
   (address: string): Fetch =>
   (url, init) =>
     fetch(url, { ...init, headers: { ...init?.headers, "x-forwarded-for": address } });
 
-/** Thrown if a transaction reverted or is in no block. */
+/** Thrown if a transaction reverted or was not mined in time. */
 class NotDone extends Error {
   constructor(what: string) {
     super(what);
@@ -47,7 +50,10 @@ export class Actor {
     this.address = wallet.address;
   }
 
-  /** Sends a call; resolves when a block contains it. A later reorg may undo that block. Throws NotDone. */
+  /**
+   * Sends a call and resolves when it is mined. A later reorg may still undo it.
+   * @throws NotDone if the transaction reverts or is not mined in time.
+   */
   async send(call: Call, signal: AbortSignal): Promise<TransactionReceipt> {
     return (await this.sendAll([call], signal))[0] as TransactionReceipt;
   }

@@ -14,7 +14,7 @@ import type { SessionId } from "../../../sdk/layer2/terms";
 import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
 
 interface Burner {
-  /** Asks from the burner's own network address. */
+  /** A sequencer client that sends requests from this account's own IP address. */
   readonly api: SequencerApi;
   readonly signer: L2Signer;
   account: L2Account;
@@ -24,33 +24,39 @@ interface Burner {
 
 const TABLES = 6;
 const FUNDS = parseEther("1");
-/** Hashes of a move; about half of the moves need more gas than a call gets. */
+/**
+ * Upper bound for the number of hashes that a move computes. About half of the moves then exceed the gas limit of a
+ * rules call.
+ */
 const MAX_HASHES = 8_000;
 const TERMS = { stake: 0n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
 const START_SECONDS = 3_600n;
 const START_MS = 120_000;
 const POLL_MS = 250;
-/** Least time between two moves of a player, so that refusals do not become a flood of requests. */
+/** Minimum time between two moves of a player, so that rejected moves do not turn into a flood of requests. */
 const PACE_MS = 50;
 
 /**
- * Free accounts that play a game of their own, whose moves burn all gas that a call may have, as fast as the sequencer
- * takes them. Each account comes from a network address of its own.
+ * Attacker accounts that use the free quota to overload the sequencer. They play their own game, whose moves burn up to
+ * the full gas limit of a rules call, as fast as the sequencer accepts them. Each account uses its own IP address.
  */
 export class Burners {
-  /** Moves by their result: `taken`, or the code of the refusal. */
+  /**
+   * Move counts by result: `taken` if the sequencer accepted the move, and otherwise the error code of the rejection.
+   */
   readonly moves = new Map<string, number>();
 
   private constructor(
     private readonly burners: readonly Burner[],
     private readonly seed: number,
-    /** Number of their game, whose developer is `ACCOUNTS.issuer`. */
+    /** ID of the attackers' game, whose developer is `ACCOUNTS.issuer`. */
     readonly gameId: number,
   ) {}
 
   /**
-   * Registers the game, and opens the accounts and their sessions.
-   * @param deposits One: a single deposit pays for all accounts. Each: every account has its own, and so its own quota.
+   * Registers the game, and creates the accounts and their sessions.
+   * @param deposits With `"one"`, a single deposit funds all accounts. With `"each"`, every account makes its own
+   * deposit and so gets its own quota.
    */
   static start(network: LocalNetwork, deposits: "one" | "each", seed: number, signal: AbortSignal): Promise<Burners> {
     return within(START_MS, signal, (limited) => Burners.open(network, deposits, seed, limited));
@@ -86,7 +92,7 @@ export class Burners {
     const gameId = await registry.gameCount();
     await client.listGame(stranger, gameId, ASSET.BNB);
     type Opened = Pick<Burner, "api" | "signer" | "account"> & { readonly balance: number };
-    /** Deposits for a new owner. @returns Waits until layer 2 has the deposit. */
+    /** Makes a deposit for a new owner, and returns a function that waits until layer 2 has processed it. */
     const deposit = async (own: SequencerApi): Promise<() => Promise<Opened>> => {
       const wallet = Wallet.createRandom();
       await client.deposit(stranger, ASSET.BNB, FUNDS, wallet.address);
@@ -125,7 +131,7 @@ export class Burners {
     return new Burners(burners, seed, Number(gameId));
   }
 
-  /** Leaf of one of their sessions, which never ends. */
+  /** Leaf index of one of the attackers' sessions, which never ends. */
   get session(): number {
     return (this.burners[0] as Burner).session.index;
   }
@@ -143,7 +149,7 @@ export class Burners {
         () => "taken",
         (error: unknown) => {
           if (!(error instanceof SdkError)) throw error;
-          // After a rollback the account starts again: its lost moves do not matter.
+          // After a sequencer rollback, recreate the account client. Its lost moves do not matter.
           if (error.code === "NONCE_WENT_BACK") {
             burner.account = new L2Account(burner.api, burner.account.index, burner.signer);
           }

@@ -27,14 +27,17 @@ const BLOCK_SECONDS = 1;
 const READY_MS = 2_000;
 const UPLOAD_MS = 45_000;
 const POLL_MS = 200;
-/** Number of silent validators, half of the home chain's: without them no block becomes final. */
+/**
+ * Number of the home chain's validators to take offline. It is half of them, which stops blocks from becoming final.
+ */
 const OFFLINE_VALIDATORS = 2;
 /**
- * Blocks with votes after a reorg, enough also for late ones. Without them, several reorgs could keep an epoch's header
- * unproven until the next set votes, and no relayer could follow the chain any more.
+ * Number of blocks with validator votes to mine after a reorg, with a margin for late votes. Without them, consecutive
+ * reorgs could leave a BSC epoch's header unproven until the next validator set starts voting, and no relayer could
+ * follow the chain after that.
  */
 const VOTED_BLOCKS = 7;
-/** Attempts to end the validators' silence: more than the longest halt of a node takes. */
+/** Maximum attempts to bring the validators back online. Together they outlast the longest simulated halt of a node. */
 const ATTEMPTS = 100;
 
 interface ReplacedBlock {
@@ -42,13 +45,16 @@ interface ReplacedBlock {
   readonly transactions: readonly { readonly from: string; readonly hash: string }[];
 }
 
-/** True if a process says that it works. Services without that route work as soon as they answer. */
+/**
+ * Returns true if a process reports that it is ready. A service without a `/ready` route counts as ready as soon as it
+ * responds.
+ */
 async function isReady({ url }: RelayerProcess): Promise<boolean> {
   const { ok, status } = await fetch(`${url}/ready`, { signal: AbortSignal.timeout(READY_MS) });
   return ok || status === 404;
 }
 
-/** Resolves when the host of files has stored a block of a large file; throws if none comes. */
+/** Resolves when the file server has stored one block of a large file, and throws on timeout. */
 async function blockStored({ directory }: RelayerProcess): Promise<void> {
   const blocks = join(directory, "blocks");
   mkdirSync(blocks, { recursive: true });
@@ -62,11 +68,11 @@ async function blockStored({ directory }: RelayerProcess): Promise<void> {
   }
 }
 
-/** Carries out a schedule of disturbances. */
+/** Injects faults (disturbances) into the running network according to a schedule. */
 export class Disturber {
   /** Number of disturbances by kind. */
   readonly done = new Map<Disturbance["kind"], number>();
-  /** Kinds of disturbances by process, including those of its endpoints. */
+  /** The kinds of disturbance that each process has experienced, including those of its RPC endpoints. */
   readonly suffered = new Map<string, Set<Disturbance["kind"]>>();
   /** Number of disturbances skipped as impossible, such as killing a stopped process. */
   passedOver = 0;
@@ -150,7 +156,7 @@ export class Disturber {
         await this.alone("blocks of home", () => this.reorg(disturbance.depth, new Random(disturbance.dice), signal));
         return count();
       case "noBlocks":
-        // Never during a reorg: the timer would start while the validators are silent.
+        // This must not overlap a reorg, because it would restart interval mining while validators are offline.
         return this.alone(`blocks of ${disturbance.chain}`, async () => {
           const chain = this.chain(disturbance.chain);
           count();
@@ -214,7 +220,10 @@ export class Disturber {
     if (!alone) throw new Error(`${disturbance.victim} is being killed or started`);
   }
 
-  /** Waits for the end of other disturbances of the process: these kinds are too rare to be skipped. */
+  /**
+   * Kills a process and restarts it after a delay. These disturbances are too rare to skip, so this first waits for any
+   * other disturbance of the process to end.
+   */
   private async keepDown(
     { kind, victim, downMs }: Extract<Disturbance, { readonly kind: "outage" | "cutUpload" }>,
     wait: (ms: number) => Promise<void>,
@@ -243,13 +252,16 @@ export class Disturber {
       count();
       writeFileSync(order, "");
       while (existsSync(order) && process.isRunning() && !signal.aborted) await wait(POLL_MS);
-      // Otherwise the next start would fail by it.
+      // Remove the crash trigger file, or it would also crash the next start.
       rmSync(order, { force: true });
     });
     if (!alone) throw new Error(`${victim} is being killed or started`);
   }
 
-  /** Disturbs a process's endpoints, one disturbance at a time: two liars of three would be a quorum. */
+  /**
+   * Injects faults into a process's RPC endpoints. Only one such disturbance runs at a time, because two faulty
+   * endpoints out of three would form a quorum.
+   */
   private async misbehave(
     { victim, chains, faults, forMs }: Extract<Disturbance, { readonly faults: unknown }>,
     wait: (ms: number) => Promise<void>,
@@ -265,7 +277,10 @@ export class Disturber {
     });
   }
 
-  /** Turns planned faults into faults; an invented history is built on the chain's current state. */
+  /**
+   * Converts planned faults into concrete ones. An `invention` fault becomes a fabricated history that builds on the
+   * chain's current state.
+   */
   private async present(faults: readonly (readonly PlannedFault[])[]): Promise<readonly (readonly Fault[])[]> {
     if (!faults.flat().some(({ kind }) => kind === "invention")) return faults as readonly (readonly Fault[])[];
     const { home, remote } = this.network;
@@ -276,7 +291,7 @@ export class Disturber {
 
   private readonly taken = new Set<string>();
 
-  /** Runs an action on things that no other disturbance uses; throws if one does. */
+  /** Runs an action with exclusive use of the named resources. Throws if another disturbance is using one of them. */
   private async alone(things: string | readonly string[], action: () => Promise<void>): Promise<void> {
     const all = [things].flat();
     const taken = all.find((thing) => this.taken.has(thing));
@@ -289,7 +304,10 @@ export class Disturber {
     }
   }
 
-  /** Causes a reorg of the home chain. Validators are silent meanwhile, because final blocks are never undone. */
+  /**
+   * Causes a reorg of the home chain. Validators are taken offline first, because blocks that they have finalized must
+   * never be undone.
+   */
   private async reorg(depth: number, random: Random, signal: AbortSignal): Promise<void> {
     const { node } = this.network.home;
     const head = async (): Promise<number> => Number(await node.rpc<string>("eth_blockNumber"));
@@ -298,8 +316,8 @@ export class Disturber {
       while ((await head()) < wanted) await delay(POLL_MS, undefined, { signal });
     };
     try {
-      // Silent blocks are mined one by one. By its timer the node would go on while this process is held up, and a
-      // silence over a whole change of the validators needs a new trusted block from each operator.
+      // Mine the blocks without votes manually. Interval mining would continue if this process stalled, and missing
+      // votes across a whole validator set change would force every operator to configure a new trusted block.
       await betweenBlocks(node, BLOCK_SECONDS, async () => {
         await commandValidators(node, { offline: OFFLINE_VALIDATORS });
         for (let mined = 0; mined <= depth; mined++) {
@@ -316,7 +334,10 @@ export class Disturber {
     }
   }
 
-  /** Repeated if the node is halted just then: validators that stay silent would end finality for good. */
+  /**
+   * Brings the validators back online. It retries in case the node is halted, because validators that stay offline
+   * would stop finality permanently.
+   */
   private async letVote(): Promise<void> {
     for (let attempt = 1; ; attempt++) {
       try {
@@ -328,7 +349,10 @@ export class Disturber {
     }
   }
 
-  /** Replaces blocks: the transactions of some senders are lost, the others move to other blocks in another order. */
+  /**
+   * Replaces the last `depth` blocks. The transactions of some senders are dropped, and the rest are reordered into
+   * other blocks.
+   */
   private async replaceBlocks(depth: number, random: Random): Promise<void> {
     const { node } = this.network.home;
     const head = Number(await node.rpc<string>("eth_blockNumber"));
@@ -354,11 +378,12 @@ export class Disturber {
       else kept.unshift(...pairs);
     }
     await node.rpc("anvil_reorg", [depth, kept]).catch(async () => {
-      // A reorg that failed halfway has shortened the chain: a second one of the same depth would undo final blocks.
+      // A reorg that failed halfway has already shortened the chain, so repeating it at full depth would undo final
+      // blocks.
       const left = Number(await node.rpc<string>("eth_blockNumber")) - (head - depth);
       if (left > 0) await node.rpc("anvil_reorg", [left, []]);
     });
-    // A reorg sets anvil's clock back, which no real chain does, so set it right.
+    // A reorg sets anvil's clock back, which no real chain does, so restore the current time.
     await node.rpc("anvil_setTime", [Math.floor(Date.now() / 1_000)]);
   }
 

@@ -20,19 +20,22 @@ interface Duelist {
 }
 
 interface Pair {
-  /** Asks from the pair's own network address. */
+  /** A sequencer client that sends requests from this pair's own IP address. */
   readonly api: SequencerApi;
   readonly players: readonly [Duelist, Duelist];
-  /** True: a player forces a move that the sequencer has not taken. False: it only tries again. */
+  /**
+   * If true, a player forces a move through layer 1 when the sequencer does not accept it. If false, the player only
+   * retries.
+   */
   readonly forces: boolean;
-  /** Their table as it was last seen. */
+  /** The pair's table as it was last fetched. */
   table: L2Session | undefined;
-  /** Unix second from which they force again. */
+  /** The earliest time at which the pair can force another transaction, in Unix seconds. */
   forceAt: number;
 }
 
 const PAIRS = 4;
-/** Cells in the order in which both players take them; nobody wins. */
+/** The tic-tac-toe cells in the order in which the players mark them. The game ends in a draw. */
 const DRAW = [0, 1, 2, 4, 3, 5, 7, 6, 8];
 const TERMS = {
   ...{ stake: parseEther("0.001"), players: 2, setup: new Uint8Array() },
@@ -40,23 +43,24 @@ const TERMS = {
 };
 const FUNDS = parseEther("1");
 const START_SECONDS = 3_600;
-/** Time that a player takes for a move, so that an outage finds running tables. */
+/** How long a player waits before each move, so that tables are still running when an outage starts. */
 const THINK_SECONDS = 5;
 const FORCE_SECONDS = 10;
 const PACE_MS = 1_000;
-/** Time limit for the last tables after the end. */
+/** Time limit for finishing the remaining tables after the run ends. */
 const FINISH_MS = 300_000;
 
 const now = (): number => Math.floor(Date.now() / 1_000);
 
 /**
- * Pairs that play for a draw at the fastest tables. Each player moves within seconds if it can, and claims a time-out,
- * from the sequencer and by force, as soon as its opponent's deadline has passed. So any lost game is a fault.
+ * Pairs of players who play tic-tac-toe to a draw at tables with the shortest move time. Each player moves within
+ * seconds if it can. As soon as its opponent's deadline passes, it claims a timeout, through the sequencer or by force
+ * inclusion. Because all players move promptly, any lost game indicates a fault in the system.
  */
 export class Duelists {
-  /** Leaves of their tables. */
+  /** Leaf indexes of the tables that the pairs have played at. */
   readonly tables = new Set<number>();
-  /** Deadlines that passed before a move was seen, by table. */
+  /** Deadlines that passed before a move was seen, each identified by its session ID and time. */
   private readonly missed = new Set<string>();
   private readonly forced = { moves: 0, timeOuts: 0 };
 
@@ -67,7 +71,10 @@ export class Duelists {
     private readonly rollup: string,
   ) {}
 
-  /** Deposits for all players. @param game Tic-tac-toe in BNB. */
+  /**
+   * Creates the pairs, and deposits funds for every player.
+   * @param game The tic-tac-toe game, listed in BNB.
+   */
   static async start({ home, sequencer }: LocalNetwork, game: GameTerms, forcer: Actor): Promise<Duelists> {
     const { rollup: contracts } = home.deployment;
     if (contracts === undefined || sequencer === undefined) throw new Error("the local network has no layer 2");
@@ -110,7 +117,10 @@ export class Duelists {
     }
   }
 
-  /** Takes the next step from the sequencer's state, which a rollback may have changed. Returns true if none is left. */
+  /**
+   * Takes the pair's next step, based on the sequencer's current state, which a rollback may have changed. Returns true
+   * if there is nothing left to do.
+   */
   private async act(pair: Pair, opens: boolean): Promise<boolean> {
     const { api, players } = pair;
     const [index] = await api.sessionsOf(players[0].account);
@@ -128,7 +138,7 @@ export class Duelists {
     const next = nextMove(table);
     if (next === undefined) await accountOf(pair, 0).settle(table);
     else if (now() >= Number(table.deadline) - TERMS.moveSeconds + THINK_SECONDS) {
-      // The opponent is faster.
+      // If the deadline has passed, the opponent claims the timeout before the late move is sent.
       if (this.isOverdue(table))
         await accountOf(pair, 1 - next.player)
           .timeOut(table)
@@ -138,13 +148,13 @@ export class Duelists {
     return false;
   }
 
-  /** Goes around a sequencer that is silent or refuses. */
+  /** Forces a move or a timeout claim through layer 1, when the sequencer is unavailable or rejects it. */
   private async force(pair: Pair, signal: AbortSignal): Promise<void> {
     const { table } = pair;
     const next = table?.phase === "running" ? nextMove(table) : undefined;
     if (table === undefined || next === undefined || now() < pair.forceAt) return;
     pair.forceAt = now() + FORCE_SECONDS;
-    // Not awaited: a player goes on trying the sequencer meanwhile.
+    // This is not awaited, so that the player keeps retrying the sequencer in the meantime.
     const send = (what: keyof typeof this.forced, transaction: Uint8Array): void => {
       this.forcer.send(forcing(this.rollup, transaction), signal).then(
         () => (this.forced[what] += 1),
@@ -161,13 +171,16 @@ export class Duelists {
   }
 }
 
-/** A new client each time: it does not matter here what became of earlier signatures. */
+/**
+ * Returns a new account client for a player. No client is reused, because the outcome of earlier signed transactions
+ * does not matter here.
+ */
 function accountOf({ api, players }: Pair, player: number): L2Account {
   const { account, signer } = players[player] as Duelist;
   return new L2Account(api, account, signer);
 }
 
-/** Returns the next move of the draw; undefined if the game is over. */
+/** Returns the next move of the drawn game, or undefined if the game is over. */
 function nextMove({ state }: L2Session): { readonly player: number; readonly move: Uint8Array } | undefined {
   const { cells, late } = ticTacToe.read(getBytes(state));
   const made = cells.filter((cell) => cell !== undefined).length;

@@ -8,30 +8,34 @@ import { METER, SEGMENT_METER } from "../../../protocol/layer2/batches/meter";
 import { MICROS, MILLIS, charged } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { crypto, segmentOf } from "../../../test/support/layer2/ledger";
 
-/** Time for attempts: the sequencer may be faster, and other disturbances keep transactions out of blocks. */
+/**
+ * How long to keep trying to post. An attempt can fail because the sequencer posts first, or because another
+ * disturbance prevents it from being mined.
+ */
 const TIMEOUT_MS = 90_000;
-/** Segments of a false batch, each full of calls to rules. */
+/** Number of segments in an invalid batch. Each is filled with calls to game rules. */
 const SEGMENTS = 16;
 const CALLS = Math.floor(SEGMENT_METER / METER.SessionSettle);
 const POLL_MS = 1_000;
-/** Usual time until a transaction is in a block. */
+/** Typical time for a transaction to be mined. */
 const MINED_MS = 2_500;
 const GAS_LIMIT = 300_000;
 
 /**
- * A hostile poster, admitted and bonded. Its batches have true segments that burn gas, then a false one, which claims
- * all the work and all the leaves that layer 1's clocks admit.
+ * A malicious poster that is authorized as a sequencer and has paid the bond. Each of its batches has valid segments
+ * that burn gas, followed by an invalid one. The invalid segment claims as much gas and as many new leaves as the rate
+ * limits on layer 1 allow.
  */
 export class Forger {
-  /** Number of its batches that no reorg undid. */
+  /** Number of invalid batches that were posted and not undone by a reorg. */
   posted = 0;
-  /** Seconds of the work clock that they used up. */
+  /** How much of the batch rate limit those batches consumed, in seconds. */
   drainedSeconds = 0;
 
   constructor(
     private readonly network: LocalNetwork,
     private readonly actor: Actor,
-    /** Leaf of a running session whose calls get the most gas. */
+    /** Leaf index of a running session whose rules calls have the maximum gas limit. */
     private readonly session: number,
   ) {}
 
@@ -39,7 +43,10 @@ export class Forger {
     return this.actor.address;
   }
 
-  /** Lets the multisig admit the forger, which takes the role's delay; repeats it after a reorg. */
+  /**
+   * Has the multisig authorize the forger as a sequencer, which takes as long as the role's delay. Repeats the steps if
+   * a reorg undoes them.
+   */
   async admit(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       if (await this.isAdmitted().catch(() => false)) return;
@@ -53,7 +60,7 @@ export class Forger {
     return (await rollup.posterOf(this.actor.address, { blockTag: "finalized" })).sequencer;
   }
 
-  /** Schedules the admission, or executes it if it is due. */
+  /** Schedules the call that authorizes the forger, or executes it once its delay has passed. */
   private async bringOn(): Promise<void> {
     const { deployment, provider, account } = this.network.home;
     const { rollup } = this.contracts();
@@ -72,7 +79,7 @@ export class Forger {
     await delay(MINED_MS);
   }
 
-  /** Posts a false batch on the latest one. Throws if no attempt succeeds in time. */
+  /** Posts an invalid batch on top of the latest batch. Throws if no attempt succeeds in time. */
   async post(signal: AbortSignal): Promise<void> {
     const { rollup } = this.contracts();
     const target = await rollup.getAddress();
@@ -104,7 +111,10 @@ export class Forger {
     }
   }
 
-  /** True if the batch is in a final block or already proven false. */
+  /**
+   * Waits until the batch is in a finalized block or is proven invalid, and then returns true. Returns false if a reorg
+   * removed it.
+   */
   private async stays(number: bigint, hash: string, signal: AbortSignal): Promise<boolean> {
     const { rollup } = this.contracts();
     for (;;) {
@@ -148,7 +158,10 @@ export class Forger {
     return { claim, segments: this.segmentsAfter(before), seconds: Number(micros / MICROS) };
   }
 
-  /** Settling a running game changes only the state's gas, so the true states are known without a ledger. */
+  /**
+   * Builds segments that try to settle a game that is still running. That changes only the state's gas counter, so the
+   * correct state hashes can be computed without the layer 2 state.
+   */
   private segmentsAfter(before: StateHeader): Uint8Array {
     const settle = [{ kind: "SessionSettle", session: this.session }] as const;
     const body = segmentOf(0, ...Array<typeof settle>(CALLS).fill(settle));

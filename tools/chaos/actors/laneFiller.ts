@@ -12,19 +12,22 @@ import { deployMock } from "../mocks";
 import type { ChainName } from "../schedule";
 import type { Stranger } from "./stranger";
 
-/** Time limit; waiting messages are delivered afterwards in any case. */
+/** Time limit for filling the lanes. Deliveries are unblocked afterwards, whether or not the lanes were filled. */
 const TIMEOUT_MS = 240_000;
 const POLL_MS = 500;
-/** Messages per transaction, and its gas. */
+/** Messages per transaction. `BURST_GAS` is that transaction's gas limit. */
 const BURST = 128;
 const BURST_GAS = 8_000_000n;
-/** Number of waiting results, each of one message. */
+/** Number of pending acknowledgments to create, each for a single message. */
 const RESULTS = 256;
-/** Messages per block that are delivered one by one; each such delivery contains the leaves of all later ones. */
+/**
+ * Messages per block that are then delivered one at a time. Each such delivery must include the leaves of all later
+ * messages.
+ */
 const SINGLES = 64;
 const CHEAP_GAS = 20_000n;
 
-/** Waiting messages and results over both lanes. */
+/** The numbers of undelivered messages and of pending acknowledgments, summed over both lanes. */
 export interface Waiting {
   readonly messages: number;
   readonly results: number;
@@ -39,9 +42,9 @@ interface LaneEnd {
   readonly recipient: string;
 }
 
-/** Fills the lanes in both directions while the pools reject the relayers' deliveries. */
+/** Fills the lanes in both directions while the RPC endpoints reject the relayers' delivery transactions. */
 export class LaneFiller {
-  /** Largest number of messages and results waiting at once. */
+  /** The backlog at the moment when the most messages were waiting. */
   peak: Waiting = { messages: 0, results: 0 };
 
   private constructor(
@@ -65,13 +68,15 @@ export class LaneFiller {
     return new LaneFiller(...sides, endpoints, stranger);
   }
 
-  /** Resolves when both lanes were full at the same time, with results waiting. */
+  /**
+   * Blocks deliveries and sends messages until both lanes are full at the same time, with acknowledgments also pending.
+   */
   async fill(signal: AbortSignal): Promise<void> {
     const { home, remote } = this;
     const held = await Promise.all([home, remote].map(({ chain }) => this.hold(chain)));
     try {
       await within(TIMEOUT_MS, signal, async (limited) => {
-        // Fewer results where deliveries one by one are slow: both lanes are to be full in any case.
+        // If single deliveries are slow, settle for fewer acknowledgments, because filling both lanes matters more.
         const results = within(TIMEOUT_MS / 2, limited, (half) => this.leaveResults(half)).catch(() => undefined);
         await Promise.all([this.pack(home, remote, limited), results]);
         while (!(await this.isFull())) {
@@ -95,7 +100,10 @@ export class LaneFiller {
     return this.endpoints.disturbAll(name as ChainName, rejection);
   }
 
-  /** Sends messages and delivers them one by one at home, so that hundreds of results wait there. */
+  /**
+   * Sends messages and delivers them one at a time on the home chain, so that hundreds of acknowledgments are pending
+   * there.
+   */
   private async leaveResults(signal: AbortSignal): Promise<void> {
     const { home, remote } = this;
     for (let sent = 0; sent < RESULTS; sent += SINGLES)
@@ -105,7 +113,8 @@ export class LaneFiller {
   }
 
   /**
-   * Sends until the outbox is full, beginning with the longest payload, whose delivery then contains all later leaves.
+   * Sends messages until the outbox is full. The first has the maximum payload size, and its delivery must also include
+   * the leaves of all later messages.
    */
   private async pack(from: LaneEnd, to: LaneEnd, signal: AbortSignal): Promise<void> {
     const payload = `0x${"ff".repeat(Number(LOCAL_LANE_LIMITS.maxBytes))}`;
@@ -113,12 +122,12 @@ export class LaneFiller {
     for (;;) {
       const free = await this.freePlaces(from, to);
       if (free === 0) return;
-      // Other senders use the lane too, and a transaction that does not fit reverts as a whole.
+      // Other senders also use the lane, and a transaction reverts entirely if its messages do not all fit.
       await this.orPause(this.send(from, to, free, signal), signal);
     }
   }
 
-  /** Waits after a failure; the caller reads the lane's state and tries again. */
+  /** Waits for a send, and pauses briefly if it fails, so that the caller can read the lane's state and retry. */
   private async orPause(sending: Promise<void>, signal: AbortSignal): Promise<void> {
     await sending.catch(() => delay(POLL_MS, undefined, { signal }));
     signal.throwIfAborted();

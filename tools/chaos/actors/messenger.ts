@@ -11,14 +11,17 @@ import { deployMock } from "../mocks";
 const PACE_MS = 900;
 const MAX_CONCURRENT = 5;
 const RECLAIM_LOOK_MS = 4_000;
-/** First byte of a payload, which tells the receiver to accept or revert. */
+/** Values for the first byte of a payload, which determines whether the receiver accepts the message or reverts. */
 const [ACCEPT, REVERT] = [0, 1];
 const PAYLOAD_BYTES = 24;
 
-/** Tokens exchanged between the chains. */
+/** The tokens that are bridged between the chains. */
 export interface Tokens {
   readonly gold: LinkedToken;
-  /** Token with a paused counterpart away: exchanges fail there and are reclaimed at home. */
+  /**
+   * A token whose counterpart on the remote chain is paused. Its bridge transfers fail there and are reclaimed on the
+   * home chain.
+   */
   readonly frost: LinkedToken;
 }
 
@@ -71,7 +74,8 @@ export class Messenger {
   }
 
   /**
-   * Returns a random call: an exchange of gold, an exchange that will fail, or a plain message that is accepted or not.
+   * Returns a random call: a bridge transfer of `gold`, a bridge transfer of `frost` that will fail, or a plain message
+   * that its receiver either accepts or reverts.
    */
   private async message(from: LocalChain, to: LocalChain, random: Random): Promise<Call> {
     const atHome = from === this.network.home;
@@ -103,7 +107,10 @@ export class Messenger {
     }
   }
 
-  /** Reclaims finally failed exchanges; returns the number of remaining ones. */
+  /**
+   * Reclaims the bridge transfers that have failed permanently. Returns how many transfers were still unreclaimed when
+   * the call started.
+   */
   async reclaimAll(signal: AbortSignal): Promise<number> {
     const { frost } = this.tokens;
     const [exchanged, reclaimed] = await Promise.all([
@@ -124,5 +131,5 @@ export class Messenger {
   }
 }
 
-/** Value of `IOutbox.statusOf`. */
+/** The value that `IOutbox.statusOf` returns for a message that has failed permanently. */
 const FAILED_FINAL = 4n;

@@ -11,11 +11,16 @@ import type { Actor, Call } from "./actor";
 import { laneBetween, laneHistory } from "../laneHistory";
 
 const POLL_MS = 500;
-/** Preferred limit of messages under one header, because each delivery contains the leaves of all later ones. */
+/**
+ * Preferred maximum number of messages to deliver under one lane header, because each delivery must include the leaves
+ * of all later messages.
+ */
 const MAX_LEAVES = 64n;
-/** Remaining validity that an epoch needs, so that deliveries under it are mined in time. */
+/** How long an epoch must remain valid, so that deliveries signed in it are mined before it expires. */
 const MIN_SECONDS = 15n;
-/** Gas for signatures, a cheap recipient, and the leaves of the block's other messages. */
+/**
+ * Gas limit of a delivery. It covers the signatures, a cheap recipient, and the leaves of the block's other messages.
+ */
 const GAS_LIMIT = 500_000n;
 
 interface Signed {
@@ -24,8 +29,8 @@ interface Signed {
 }
 
 /**
- * An account without a role that delivers messages one by one, with signatures from the relayers' public API. Each
- * delivery leaves a result of its own for the relayers to return.
+ * An unprivileged account that delivers messages one at a time, using signatures from the relayers' public API. Each
+ * delivery creates a separate acknowledgment that the relayers must deliver back.
  */
 export class Stranger {
   constructor(
@@ -74,8 +79,9 @@ export class Stranger {
   }
 
   /**
-   * Returns a header that covers a message, has a quorum of signatures, and is of an epoch that the target still
-   * accepts: the last one with few leaves after that message, else the first.
+   * Waits for a lane header that covers the message, has a quorum of signatures, and belongs to an epoch that the
+   * target still accepts. It picks the latest header that ends within `MAX_LEAVES` of the message, or the earliest
+   * header if none does.
    */
   private async signed(
     { sourceChainId: source, targetChainId }: LaneEnds,

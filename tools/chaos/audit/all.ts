@@ -17,9 +17,9 @@ export interface AuditInputs {
   readonly tokens: readonly { readonly token: LinkedToken; readonly created: bigint }[];
   readonly receivers: Receivers;
   readonly acknowledged: readonly string[];
-  /** Address of the forger, which posts false batches. */
+  /** Address of the forger, which posts invalid batches. */
   readonly forger: string;
-  /** Leaves of the duelists' tables. */
+  /** Leaf indexes of the tables that the `Duelists` played at. */
   readonly tables: ReadonlySet<number>;
   readonly deaths: readonly string[];
   readonly suffered: ProcessFacts["suffered"];
@@ -32,7 +32,7 @@ export interface Audit {
   readonly summary: Readonly<Record<string, unknown>>;
 }
 
-/** Stops all processes, and audits both chains, the index and all databases. */
+/** Stops all processes, and audits both chains, the indexer and all databases. */
 export async function auditAll(inputs: AuditInputs): Promise<Audit> {
   const { network, tokens, receivers, acknowledged, forger, deaths, suffered, processes } = inputs;
   const { home, remote } = network;

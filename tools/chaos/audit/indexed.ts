@@ -8,14 +8,14 @@ import type { ChaosNetwork } from "../network";
 import { serverFor } from "../site/visit";
 import type { LedgerFacts } from "./ledger";
 
-/** The events of a chain or of layer 2 in their order: the true ones, and the index's. */
+/** The ordered events of one chain or of layer 2, both as they actually occurred and as the indexer reports them. */
 export interface IndexerFacts {
   readonly name: string;
   readonly actual: readonly string[];
   readonly indexed: readonly string[];
 }
 
-/** Returns the first place at which the index differs. */
+/** Reports the first event at which the indexer differs from the actual events, if there is one. */
 export function auditIndexer({ name, actual, indexed }: IndexerFacts): readonly string[] {
   const at = (actual.length > indexed.length ? actual : indexed).findIndex((_, i) => actual[i] !== indexed[i]);
   return at < 0
@@ -51,10 +51,16 @@ export async function readIndexer(network: ChaosNetwork, { batches }: LedgerFact
   return [await ofChain(home), await ofChain(remote), layer2];
 }
 
-/** True for an entry of the queue, of the kinds that a run makes. */
+/**
+ * Returns true if the event comes from an L1 queue entry. It recognizes only the kinds of entry that a chaos run
+ * creates.
+ */
 const isEntry = ({ name, args }: IndexedEvent): boolean => "forcedBy" in args || ["Deposit", "ListGame"].includes(name);
 
-/** Returns a chain's events up to a block, oldest first. The index gets some time to reach that block. */
+/**
+ * Returns a chain's indexed events up to block `last`, oldest first. It first waits a limited time for the indexer to
+ * reach that block.
+ */
 async function eventsUpTo(network: ChaosNetwork, chainId: number, last: number): Promise<readonly IndexedEvent[]> {
   let visitor = 0;
   const page = (query: string) =>

@@ -7,11 +7,14 @@ export interface SentMessage {
   readonly sender: string;
   readonly recipient: string;
   readonly payload: string;
-  /** Its status by `IOutbox.statusOf`. */
+  /** The message's status, as returned by `IOutbox.statusOf`. */
   readonly status: bigint;
 }
 
-/** A gateway's record of consecutive messages. Bit i of `failures` is set if message `first + i` failed. */
+/**
+ * The outcome that a gateway logged for a range of consecutive messages. Bit i of `failures` is set if message `first +
+ * i` failed.
+ */
 export interface Recorded {
   readonly first: bigint;
   readonly last: bigint;
@@ -24,7 +27,7 @@ export interface LaneFacts {
   readonly sent: readonly SentMessage[];
   /** Deliveries on the target, in block order. */
   readonly delivered: readonly (Recorded & { readonly messages: readonly Message[] })[];
-  /** Results on the source, in block order. */
+  /** Acknowledgments on the source chain, in block order. */
   readonly results: readonly Recorded[];
   readonly outSeq: bigint;
   readonly inSeq: bigint;
@@ -37,8 +40,8 @@ export interface LaneFacts {
 const STATUS = { succeeded: 2n, failed: 3n, failedFinal: 4n } as const;
 
 /**
- * Returns a lane's faults: each message must be executed once, in order and unchanged, and its result must be recorded
- * at its source.
+ * Returns the problems found on a lane. Each message must be executed exactly once, in order and unchanged, and must be
+ * acknowledged on its source chain.
  */
 export function auditLane(lane: LaneFacts): readonly string[] {
   const { name, sent, delivered, results, outSeq, inSeq, ackSeq, executions } = lane;
@@ -54,7 +57,7 @@ export function auditLane(lane: LaneFacts): readonly string[] {
   const failed = new Map<bigint, boolean>();
   let next = 1n;
   for (const { first, last, failures, messages: brought } of delivered) {
-    // A delivery may begin with messages that another one brought before: the gateway skips them.
+    // A delivery can start with messages that were already delivered, which the gateway skips.
     const messages = brought.filter(({ seq }) => seq >= first);
     if (first !== next) problem(`messages from ${first} on were delivered when ${next} was next`);
     if (BigInt(messages.length) !== last - first + 1n) {

@@ -12,30 +12,39 @@ export interface LedgerFacts {
       readonly isUnsigned?: boolean;
     }[];
   }[];
-  /** Ends of the tables whose players all moved in time, with the player who lost by a time-out nevertheless. */
+  /**
+   * How each table of the `Duelists` ended. Their players always move in time, so `late`, the player who lost by
+   * timeout, should be undefined.
+   */
   readonly duels: readonly { readonly table: number; readonly batch: bigint; readonly late: number | undefined }[];
   /** Leaves that differ between the sequencer and the re-execution. */
   readonly differentLeaves: readonly number[];
-  /** Length of the queue, and the number of entries consumed by batches. */
+  /** Total number of L1 queue entries. `queue` is the number that batches have processed. */
   readonly queueLength: bigint;
   readonly queue: bigint;
-  /** BNB in the vault, by its accounts and by its balance. */
+  /**
+   * The BNB that the vault holds for layer 2, according to its own accounting. `balance` is its actual balance, and
+   * `owed` is its deferred payouts.
+   */
   readonly held: bigint;
   readonly balance: bigint;
   readonly owed: bigint;
-  /** BNB in all leaves: balances, stakes, fees and unpaid exits. */
+  /** Total BNB in all state leaves: balances, wagers, fees and unclaimed withdrawals. */
   readonly inLeaves: bigint;
-  /** Deposits and payouts by the vault's logs. */
+  /** Total deposits, according to the vault's logs. `paidOut` is the total of its payouts. */
   readonly paidIn: bigint;
   readonly paidOut: bigint;
-  /** Hashes of batches that were proven false, posted false, and certified. */
+  /**
+   * Hashes of the batches that were proven invalid. `forged` lists those that the forger posted, and `certified` those
+   * that validators certified.
+   */
   readonly provenInvalid: readonly string[];
   readonly forged: readonly string[];
   readonly certified: readonly string[];
   readonly canonical: readonly string[];
 }
 
-/** Returns the faults of layer 2. */
+/** Returns the problems found on layer 2. */
 export function auditLedger(facts: LedgerFacts): readonly string[] {
   const { acknowledged, batches, provenInvalid, forged, certified, canonical } = facts;
   const problems: string[] = [];
@@ -43,7 +52,7 @@ export function auditLedger(facts: LedgerFacts): readonly string[] {
   for (const { number, isValid, transactions } of batches) {
     if (!isValid) problems.push(`batch ${number} on layer 1 is false`);
     for (const { hash, applied, isUnsigned } of transactions) {
-      // The same unsigned bytes settle each session that has had a leaf.
+      // Unsigned transactions can repeat, because the same bytes settle every session that reuses a leaf index.
       times.set(hash, isUnsigned === true ? 1 : (times.get(hash) ?? 0) + 1);
       if (!applied) problems.push(`transaction ${hash} in batch ${number} does not apply`);
     }

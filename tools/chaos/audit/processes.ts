@@ -2,28 +2,28 @@ import type { Disturbance } from "../schedule";
 
 type Kind = Disturbance["kind"];
 
-/** Logs and transactions of the processes. */
+/** What the audit knows about the processes: their crashes, logged errors and unsettled transactions. */
 export interface ProcessFacts {
   /** Names of the processes that ended unexpectedly. */
   readonly deaths: readonly string[];
   /** Counts of log lines of level error and fatal, by process, message and error code. */
   readonly errors: ReadonlyMap<string, number>;
-  /** Unsettled transactions of all senders. */
+  /** Unsettled transactions of all transaction managers. */
   readonly open: readonly string[];
-  /** Kinds of disturbances by process, including those of its endpoints. */
+  /** The kinds of disturbance that each process has experienced, including those of its RPC endpoints. */
   readonly suffered: ReadonlyMap<string, ReadonlySet<Kind>>;
   readonly invalidBatches: number;
 }
 
 interface Explanation {
   readonly error: RegExp;
-  /** The process must have suffered one of these disturbances. */
+  /** The error is expected only if the process experienced one of these disturbances. */
   readonly by: readonly Kind[];
-  /** Another process that must have suffered it instead. */
+  /** If set, this process must have experienced the disturbance, instead of the one that logged the error. */
   readonly of?: string;
 }
 
-/** Messages of the relayer's log that the explanations below name. */
+/** The log messages that the patterns below refer to. */
 export const MESSAGES = {
   failed: "part failed, retrying",
   disagrees: "endpoint disagrees with the others",
@@ -35,8 +35,8 @@ export const MESSAGES = {
 } as const;
 
 /**
- * Errors explained by a disturbance, such as a lying endpoint, or a question without an answer while too few endpoints
- * are healthy.
+ * Logged errors that are expected after a disturbance, such as an RPC endpoint that returns wrong data, or a request
+ * that fails because too few endpoints are healthy.
  */
 const EXPLAINED: readonly Explanation[] = [
   { error: new RegExp(`^${MESSAGES.disagrees}$`), by: ["lie", "conspiracy"] },
@@ -49,25 +49,25 @@ const EXPLAINED: readonly Explanation[] = [
   { error: new RegExp(`^${MESSAGES.failed} (LOGS_INCOMPLETE|PROOF_UNAVAILABLE)$`), by: ["reject"] },
   { error: new RegExp(`^${MESSAGES.threadEnded} ThreadEnded$`), by: ["threadCrash"] },
   { error: new RegExp(`^${MESSAGES.requestFailed} ENDPOINT_UNAVAILABLE$`), by: ["reject"] },
-  // Identity asks the host of files for a game's redirects.
+  // The identity service fetches a game's redirect URIs from the file server.
   {
     error: new RegExp(`^${MESSAGES.requestFailed} (SERVER|RPC)_UNAVAILABLE$`),
     by: ["kill", "halt", "cutUpload", "reject"],
     of: "files",
   },
-  // The pools reject every delivery while the lanes are filled. A lane that stays stuck fails the audit of lanes.
+  // All deliveries are rejected while the lanes are being filled. A lane that stays stuck fails the lane audit.
   { error: new RegExp(`^${MESSAGES.laneStuck}$`), by: ["fullLanes"] },
-  // A base fee or a pool above what the configuration allows to offer.
+  // The base fee or the node's minimum tip is higher than the configuration allows the relayer to pay.
   { error: new RegExp(`^${MESSAGES.needsOperator} underpriced$`), by: ["feeSpike", "highMinTip"] },
 ];
 
-/** Errors that a false batch explains, whoever says them. */
+/** Errors that are expected once an invalid batch has been posted, regardless of the process's disturbances. */
 const BY_INVALID_BATCH = [
   new RegExp(`: ${MESSAGES.invalidBatch}$`),
   new RegExp(`^sequencer: ${MESSAGES.failed} POSTING_REJECTED$`),
 ];
 
-/** A library says this at each start on Node 20. */
+/** A warning that oidc-provider prints at every start on Node 20. */
 const OLD_RUNTIME = "identity: oidc-provider WARNING: Unsupported runtime.";
 
 export function auditProcesses({ deaths, errors, open, suffered, invalidBatches }: ProcessFacts): readonly string[] {

@@ -58,7 +58,9 @@ export async function readDatabases(processes: readonly RelayerProcess[]): Promi
   return { rows, headers, open };
 }
 
-/** Transactions begun so shortly before the end may be open, since relayers send liveness transactions all the time. */
+/**
+ * Transactions created this recently may still be unsettled, because relayers send liveness transactions continuously.
+ */
 const RECENT_MS = 60_000n;
 /** The SDK's errors are logged with their code as the message. */
 const CODE = /^[A-Z_]+$/;
@@ -80,7 +82,7 @@ export function readErrors(processes: readonly RelayerProcess[]): ReadonlyMap<st
   for (const { name, directory } of processes) {
     for (const line of readFileSync(join(directory, "relayer.log"), "utf8").split("\n")) {
       if (!line.startsWith("{")) {
-        // Not a log entry: a stack trace, or Node's last words before a crash.
+        // This line is not a JSON log entry. It is a stack trace, or Node's output during a crash.
         if (line.trim() !== "") add(found, `${name}: ${line.trim().slice(0, 160)}`);
         continue;
       }
@@ -99,7 +101,10 @@ function add(counts: Map<string, number>, key: string): void {
   counts.set(key, (counts.get(key) ?? 0) + 1);
 }
 
-/** Parses a line; the last one of a killed process may be incomplete. */
+/**
+ * Parses a log line. Returns an empty object for invalid JSON, because a killed process may leave its last line
+ * incomplete.
+ */
 function parse(line: string): LogLine {
   try {
     return JSON.parse(line) as LogLine;

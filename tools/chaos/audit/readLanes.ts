@@ -14,10 +14,13 @@ import type { Receivers } from "../actors/messenger";
 import type { LaneFacts, SentMessage } from "./lane";
 import type { TokenFacts } from "./token";
 
-/** Value of `IOutbox.statusOf`. */
+/** The value that `IOutbox.statusOf` returns for a message with the status `FailedFinal`. */
 const FAILED_FINAL = 4n;
 
-/** Returns all accumulators of messages and results that a gateway has had for a lane. */
+/**
+ * Returns every hash chain head, for both messages and acknowledgments, that the source gateway has had for a lane.
+ * @throws If the gateway's logs do not reproduce its current state.
+ */
 export async function readAccumulators(source: LocalChain, target: LocalChain): Promise<readonly string[]> {
   const lane = await laneBetween(source, target);
   let [acc, resAcc] = [messageSeed(lane), resultSeed(opposite(lane))];
@@ -32,7 +35,7 @@ export async function readAccumulators(source: LocalChain, target: LocalChain): 
   return found;
 }
 
-/** Reads a lane from both chains. */
+/** Collects a lane's sent messages, deliveries and acknowledgments from its source and target chains. */
 export async function readLane(
   source: LocalChain,
   target: LocalChain,
@@ -70,7 +73,7 @@ export async function readLane(
   const recorded = await from.queryFilter(from.filters.ResultRecorded(ids.target));
   const results = recorded.map(({ args: { first, last, failures } }) => ({ first, last, failures }));
   const [{ outSeq, ackSeq }, { inSeq }] = await Promise.all([from.laneState(ids.target), to.laneState(ids.source)]);
-  // A delivery may contain results only.
+  // A delivery can contain acknowledgments and no messages. Those deliveries are skipped.
   const withMessages = delivered.filter(({ first, last }) => last >= first);
   return {
     name: `${source.name} → ${target.name}`,
@@ -84,7 +87,7 @@ export async function readLane(
   };
 }
 
-/** Reads a token from both chains. */
+/** Collects a bridgeable token's transfers, refunds and total supply from both chains. */
 export async function readToken(
   token: LinkedToken,
   created: bigint,
@@ -114,7 +117,7 @@ export async function readToken(
   return { symbol: token.symbol, created, supplies, exchanged, received, reclaimed };
 }
 
-/** Counts reverted deliveries, for which another operator was faster. */
+/** Counts the `deliver` transactions that reverted on a chain, which happens when another operator delivers first. */
 export async function countReverted(chain: LocalChain): Promise<number> {
   const { gateway } = chain.deployment;
   const target = (await gateway.getAddress()).toLowerCase();

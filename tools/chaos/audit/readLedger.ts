@@ -17,7 +17,10 @@ import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { LocalNetwork } from "../../../devnet/network";
 import type { LedgerFacts } from "./ledger";
 
-/** Re-executes layer 2 from the data on layer 1, and compares the result with sequencer and vault. */
+/**
+ * Re-executes layer 2 from the data posted on layer 1, and collects the data needed to compare the result with the
+ * sequencer's state and the vault's balances.
+ */
 export async function readLedger(
   { home, sequencer }: LocalNetwork,
   acknowledged: readonly string[],
@@ -153,7 +156,7 @@ export function hashesOf(body: Uint8Array) {
   }
 }
 
-/** Sums the BNB in all leaves except paid exits. */
+/** Sums the BNB held in all L2 state leaves, excluding withdrawals that have already been paid. */
 export function bnbIn(leaves: readonly (Leaf | undefined)[], claimed: ReadonlySet<number>): bigint {
   const isBnb = (asset: number): boolean => asset === ASSET.BNB;
   return leaves.reduce((sum, leaf, index) => {
@@ -178,7 +181,7 @@ export function bnbIn(leaves: readonly (Leaf | undefined)[], claimed: ReadonlySe
   }, 0n);
 }
 
-/** Returns the leaves that differ at the sequencer. */
+/** Returns the indices of the leaves for which the sequencer reports a different value than the one in `leaves`. */
 async function compare(api: SequencerApi, leaves: readonly (Leaf | undefined)[]): Promise<readonly number[]> {
   const different: number[] = [];
   for (const [index, leaf] of leaves.entries()) {

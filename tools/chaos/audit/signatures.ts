@@ -1,18 +1,18 @@
 /** A signature in an operator's database. */
 export interface SignedRow {
-  /** Owner of the database. */
+  /** The operator whose database contains the signature. */
   readonly operator: string;
   readonly signer: string;
-  /** Subject of the signature, such as a lane's block or a batch's number. */
+  /** Identifies what was signed, such as a block of a lane or a batch number. */
   readonly subject: string;
   readonly content: string;
 }
 
-/** A signed header in an operator's database. */
+/** A signed lane header in an operator's database. */
 export interface SignedHeader {
   readonly operator: string;
   readonly signer: string;
-  /** Accumulators of sent messages and of results. */
+  /** The hash chain head of the sent messages. `resAcc` is the hash chain head of the acknowledgments. */
   readonly acc: string;
   readonly resAcc: string;
 }
@@ -20,15 +20,15 @@ export interface SignedHeader {
 export interface SigningFacts {
   readonly rows: readonly SignedRow[];
   readonly headers: readonly SignedHeader[];
-  /** All accumulators that a gateway has had. */
+  /** Every hash chain head that any gateway has had. */
   readonly accumulators: ReadonlySet<string>;
-  /** False batches, which must not be certified. */
+  /** Hashes of the invalid batches, which no validator may certify. */
   readonly invalidBatches: readonly string[];
 }
 
 /**
- * Returns faults: equivocation by one signer, disagreement between honest signers, and signatures of false or invented
- * content.
+ * Checks the signatures in the operators' databases and returns the problems found: equivocation by one signer,
+ * disagreement between honest signers, and signatures over invalid batches or fabricated lane headers.
  */
 export function auditSignatures({ rows, headers, accumulators, invalidBatches }: SigningFacts): readonly string[] {
   const problems = new Set<string>();

@@ -1,17 +1,20 @@
-/** A token on both chains, from its logs and supplies. */
+/** The activity of a bridgeable token on both chains, collected from its logs and total supplies. */
 export interface TokenFacts {
   readonly symbol: string;
   readonly created: bigint;
   /** Final supply on each chain. */
   readonly supplies: readonly bigint[];
-  /** Exchanges, with their result at the source's gateway. */
+  /**
+   * The outgoing bridge transfers. `failed` is true if the source gateway reports that the transfer failed permanently.
+   */
   readonly exchanged: readonly { readonly id: string; readonly amount: bigint; readonly failed: boolean }[];
   readonly received: readonly { readonly id: string; readonly amount: bigint }[];
   readonly reclaimed: readonly { readonly id: string; readonly amount: bigint }[];
 }
 
 /**
- * Returns a token's faults: each exchange must arrive once or be reclaimed once, and the total supply must not change.
+ * Checks a bridgeable token and returns the problems found. Each bridge transfer must be either received once or
+ * refunded once, and the total supply across both chains must not change.
  */
 export function auditToken({
   symbol,

@@ -8,7 +8,10 @@ import { serverFor, type Step, type Visit } from "./visit";
 const VISITOR = 100;
 const CONNECT_MS = 60_000;
 
-/** Ann writes to Bob. Each message that the relay took reaches his open page and a new device, once. Its key stays. */
+/**
+ * Chat scenario in which Ann sends messages to Bob. Every message that the Nostr relay accepts must arrive exactly
+ * once, both in Bob's open session and on a new device. The relay's key must not change.
+ */
 export async function friends({ network, promises, signal }: Visit): Promise<Step> {
   const { origin, site } = network;
   const keyServer = async () => (await relayInfo(origin)).keyServer;
@@ -28,7 +31,7 @@ export async function friends({ network, promises, signal }: Visit): Promise<Ste
   let newDevice: ReturnType<typeof open> | undefined;
   let count = 0;
   return async () => {
-    // The relay keeps only so many.
+    // The Nostr relay stores only a limited number of messages, so stay well below that limit.
     if (count >= CHAT_LIMITS.ofFriends / 2) return;
     const text = `number ${++count}`;
     await ann.chat.send(bob.key, text);

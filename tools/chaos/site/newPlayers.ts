@@ -10,18 +10,27 @@ import { Budget } from "../../../services/sponsor/budget";
 import { openTables } from "../../../services/sponsor/sponsorTables";
 import { serverFor, type Step, type Visit } from "./visit";
 
-/** Network addresses of the guests. Each reaches its limit in a run of ten minutes, before the whole budget ends. */
+/**
+ * Number of IP addresses that new players connect from. In a ten-minute run, each address reaches its own limit before
+ * the sponsor's total budget runs out.
+ */
 const IP_COUNT = 3;
-/** Steps after a signature in which the sponsor is asked. The delay lets an outage begin between the two. */
+/**
+ * The range of steps, counted from signing a withdrawal, in which the sponsor is asked to force it. The delay lets a
+ * sequencer outage begin between signing and the request.
+ */
 const FORCE_STEPS = { first: 5, last: 20 };
 
-/** Returns the wei in all balances of an owner. */
+/** Returns the sum of all L2 balances of an owner, in wei. */
 async function nativeBalanceOf({ network }: Visit, owner: string): Promise<bigint> {
   const accounts = await apiOf(serverFor(network, 0)).accountsOf(owner.toLowerCase());
   return accounts.flatMap(({ balances }) => balances).reduce((sum, { amount }) => sum + amount, 0n);
 }
 
-/** New guests ask the sponsor for a gift, twice at once, until it answers. Each gets one, and the budget counts it. */
+/**
+ * Scenario in which new players request a gift from the sponsor. Each player sends two concurrent requests and retries
+ * until one succeeds. Each must receive exactly one gift, and the gift must be counted against the budget.
+ */
 export function guests(visit: Visit): Step {
   const { network, promises } = visit;
   const { sponsor, directory } = network.site;
@@ -30,7 +39,7 @@ export function guests(visit: Visit): Step {
   for (const [visitor, line] of lines.entries()) {
     const client = `192.0.2.${visitor}`;
     promises.add("budget", `of ${client}, wei beyond it`, 0n, async () => {
-      // Budgets begin anew at midnight.
+      // Budgets reset at midnight UTC, so the check is skipped if the date has changed.
       if (new Date().getUTCDate() !== today) return 0n;
       let given = 0n;
       for (const player of line) given += await nativeBalanceOf(visit, player);
@@ -54,7 +63,10 @@ export function guests(visit: Visit): Step {
   };
 }
 
-/** A guest withdraws one wei at a time through the sponsor alone, which must force it if the sequencer is down. */
+/**
+ * Scenario in which a player withdraws one wei at a time, sending each transaction only to the sponsor. If the
+ * sequencer is down, the sponsor must force the transaction's inclusion.
+ */
 export async function leaver({ network, promises }: Visit): Promise<Step> {
   const [wallet, server] = [Wallet.createRandom(), serverFor(network, IP_COUNT)];
   const [api, receiver] = [apiOf(server), getBytes(wallet.address)];

@@ -6,19 +6,24 @@ interface Promised {
   readonly expected: unknown;
 }
 
-/** The promises that services have made to their users, each with a reading that shows if it was kept. */
+/**
+ * Tracks the guarantees ("promises") that services have given to their users. Each one has a query that checks whether
+ * the service honored it.
+ */
 export class Promises {
-  /** Number of promises by kind. */
+  /** Number of recorded guarantees, by kind. */
   readonly made = new Map<string, number>();
   private readonly open = new Set<Promised>();
 
-  /** Records a promise. It is kept if `read` gives `expected` after the disturbances. */
+  /** Records a guarantee. It counts as honored if `read` returns `expected` after fault injection has ended. */
   add<Value>(kind: string, subject: string, expected: Value, read: () => Promise<Value>): void {
     this.made.set(kind, (this.made.get(kind) ?? 0) + 1);
     this.open.add({ what: `${kind} ${subject}`, read, expected });
   }
 
-  /** Reads the promises that were not found kept before, and returns those that still are not. */
+  /**
+   * Checks every guarantee that has not yet been found honored, and returns a description of each one that still fails.
+   */
   async broken(): Promise<readonly string[]> {
     const problems: string[] = [];
     for (const promised of this.open) {
@@ -30,7 +35,10 @@ export class Promises {
     return problems;
   }
 
-  /** Returns a problem for each of these kinds without a promise: a service that serves nobody breaks none. */
+  /**
+   * Returns a problem for each of `kinds` for which no guarantee was recorded. Without this check, a service that never
+   * served a request would pass.
+   */
   missing(kinds: readonly string[]): readonly string[] {
     return kinds.filter((kind) => !this.made.has(kind)).map((kind) => `no ${kind} was acknowledged`);
   }

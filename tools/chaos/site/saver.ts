@@ -6,11 +6,17 @@ import type { Actor } from "../actors/actor";
 import type { Step, Visit } from "./visit";
 
 const FUNDS = parseEther("1000");
-/** Covers a run's gas at any price that the keeper pays. */
+/**
+ * The keeper's tip. It covers the gas for executing a scheduled transaction at any price that the keeper is willing to
+ * pay.
+ */
 const TIP = parseEther("0.05");
 const IDLE_SECONDS = 30 * 86_400;
 
-/** A saver schedules payments of one wei that are due at once. The keeper runs each that no reorg has undone. */
+/**
+ * Scenario in which a user schedules one-wei payments that are due immediately. The keeper must execute each of them,
+ * unless a reorg removed the transaction that scheduled it.
+ */
 export async function saver({ network: { home }, promises, signal }: Visit, key: Actor): Promise<Step> {
   const { provider, deployment } = home;
   const module = `${deployment.deploymentFile.contracts.SavingsModule?.address}`;

@@ -14,11 +14,14 @@ const PICTURE = Buffer.from("\x89PNG\r\n\x1a\n", "latin1");
 const REDIRECT = "https://game.example/back";
 const RESPONSE_TIMEOUT_MS = 30_000;
 
-/** A studio publishes new boards of its game. The host keeps each that it took, and serves a cut one whole or not at all. */
+/**
+ * Scenario in which a game studio repeatedly publishes new boards for its game. The file server must keep every upload
+ * that it accepted. After an interrupted upload, it must serve either the complete file or nothing.
+ */
 export function studio({ network, promises, signal }: Visit, developer: Actor, game: number): Step {
   const { origin, home } = network;
   const registry = `${home.deployment.deploymentFile.contracts.GameRegistry?.address}`;
-  /** Returns the CID of what is served under a CID. */
+  /** Downloads a file by CID and returns the CID of the bytes received, or undefined on a 404. */
   const served = async (cid: string): Promise<string | undefined> => {
     const response = await fetch(`${origin}/files/${cid}`, { signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS) });
     const bytes = new Uint8Array(await response.arrayBuffer());
@@ -40,7 +43,10 @@ export function studio({ network, promises, signal }: Visit, developer: Actor, g
   };
 }
 
-/** New players log in to the studio's game. Identity keeps its keys and each login, and takes no signature twice. */
+/**
+ * Scenario in which new players log in to the studio's game. The identity service must keep its keys, record every
+ * login, and reject a replayed signature.
+ */
 export async function players({ network, promises }: Visit, game: number): Promise<Step> {
   const realm = { origin: network.origin, chainId: network.home.node.chainId };
   const keys = async () => JSON.stringify(await ask(serverFor(network, 0), "/identity/jwks"));

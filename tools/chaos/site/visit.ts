@@ -3,7 +3,7 @@ import { fetchFrom } from "../actors/actor";
 import type { ChaosNetwork } from "../network";
 import type { Promises } from "./promises";
 
-/** The surroundings of a user of the site. */
+/** The context in which a simulated user of the site runs. */
 export interface Visit {
   readonly network: ChaosNetwork;
   readonly promises: Promises;
@@ -11,10 +11,12 @@ export interface Visit {
   readonly signal: AbortSignal;
 }
 
-/** One action of a user, which is repeated. It throws if the site does not serve it. */
+/** One action that a simulated user repeats. It throws if the site fails to serve the request. */
 export type Step = () => Promise<void>;
 
-/** Returns the site as one of 256 network addresses reaches it. */
+/**
+ * Returns a connection to the site whose requests appear to come from one of 256 IP addresses, selected by `visitor`.
+ */
 export const serverFor = ({ origin }: ChaosNetwork, visitor: number): Server => ({
   origin,
   fetcher: fetchFrom(`192.0.2.${visitor % 256}`),

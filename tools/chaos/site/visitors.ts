@@ -6,17 +6,20 @@ import { saver } from "./saver";
 import { players, studio } from "./studio";
 import type { Step, Visit } from "./visit";
 
-/** Kinds of promises that every run must have. */
+/** The kinds of service guarantees that every run must record at least once. */
 export const SERVED = ["gift", "upload", "login", "message", "plan"] as const;
 
-/** Users of the site's services. All their requests go through the web process. */
+/** Simulated users of the site's services. All their requests go through the web server. */
 export class Visitors {
-  /** Number of failed steps, by user and code. */
+  /** Number of failed steps, keyed by user name and error code. */
   readonly rejections = new Map<string, number>();
 
   private constructor(private readonly users: Readonly<Record<string, readonly [step: Step, everyMs: number]>>) {}
 
-  /** @param game Number of a game of `actors.developer`. */
+  /**
+   * Sets up all simulated users.
+   * @param game ID of a game that belongs to `actors.developer`.
+   */
   static async start(visit: Visit, actors: Record<"developer" | "saver", Actor>, game: number): Promise<Visitors> {
     return new Visitors({
       guests: [guests(visit), 8_000],

@@ -7,20 +7,27 @@ import { explain } from "../chain/explain";
 import { TextField } from "../ui/fields";
 import { t } from "../ui/language";
 
-/** Pause in typing after which a name is looked up. */
+/** How long the user must pause typing before a name is looked up. */
 export const TYPING_MS = 400;
 
-/** The state of a field for an address or a name. */
+/** The state of an input field that accepts an address or a name. */
 export interface TypedAccount {
   readonly text: Signal<string>;
-  /** The account of the text, once it is known. */
+  /** The account that the entered text resolves to, or undefined until it has been resolved. */
   readonly account: Account | undefined;
   readonly problem: string | undefined;
-  /** Resolves the text anew. Throws UserFacingError, also if a name has another holder than the field has shown. */
+  /**
+   * Resolves the entered text again.
+   * @throws UserFacingError if it cannot be resolved, or if the name now belongs to a different address than the field
+   * has shown.
+   */
   resolve(): Promise<Account>;
 }
 
-/** @param whenEmpty The address that an empty field stands for. */
+/**
+ * Manages the state of an `AccountField`, and resolves the entered address or name as the user types.
+ * @param whenEmpty The address to use when the field is empty.
+ */
 export function useTypedAccount(site: Site, whenEmpty = ""): TypedAccount {
   const text = useSignal("");
   const found = useSignal<{ readonly of?: string; readonly account?: Account; readonly problem?: string }>({});
@@ -41,7 +48,7 @@ export function useTypedAccount(site: Site, whenEmpty = ""): TypedAccount {
     const [typed, before] = [current(), found.value];
     const shown = before.of === typed ? before.account : undefined;
     const account = await resolveAccount(site, typed, shown).catch(async (error: UserFacingError) => {
-      // The field shows the new holder before the form can be sent again.
+      // Show the name's new address in the field before the form can be submitted again.
       if (error.code === "NAME_MOVED") await lookUp();
       throw error;
     });
@@ -58,10 +65,10 @@ interface FieldProps {
   readonly placeholder?: string;
 }
 
-/** A field for an address or a name, with the name's holder below it. */
+/** An input field for an address or a name. For a name, it shows the resolved address below the field. */
 export function AccountField({ label, of, placeholder = t("Name or 0x…") }: FieldProps) {
   const { text, account, problem } = of;
-  // An address is wrong until its last digit, and its form says so when it is sent.
+  // A partly typed address is always invalid, so address errors are shown only when the form is submitted.
   const note = text.value.trim().startsWith("0x") ? undefined : (problem ?? (account?.name && account.address));
   return (
     <>

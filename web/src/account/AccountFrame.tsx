@@ -19,7 +19,7 @@ interface FrameProps {
   readonly children?: ComponentChildren;
 }
 
-/** The frame of a page that sends transactions. It shows those that are unfinished. */
+/** Layout for a page that sends transactions. It also lists the connected account's pending transactions. */
 export function SiteFrame({ children, title, ...link }: FrameProps) {
   const [site, user] = [currentSite.value, connectedAccount.value];
   return (
@@ -33,7 +33,7 @@ export function SiteFrame({ children, title, ...link }: FrameProps) {
   );
 }
 
-/** The frame of a page that needs an account. Its content starts anew for each one. */
+/** Layout for a page that requires a connected account. Its content is remounted whenever the account changes. */
 export function AccountFrame({ Content, ...frame }: FrameProps & { readonly Content: ComponentType<AccountProps> }) {
   const user = connectedAccount.value;
   return (

@@ -1,7 +1,10 @@
 import { Identity } from "../ui/Identity";
 import { accountText } from "./knownNames";
 
-/** An account: its picture, and its name or else its short address. `accountText` gives the same for a sentence. */
+/**
+ * Shows an account's avatar and its name, or its shortened address if it has no name. Use `accountText` for a plain
+ * text version.
+ */
 export const AccountName = ({ address }: { readonly address: string }) => (
   <Identity address={address} name={accountText(address)} />
 );

@@ -50,7 +50,7 @@ export function Devices({ user }: AccountProps) {
   );
 }
 
-/** A game's name with its number, since two games can have one name. */
+/** Shows a game's name together with its ID, because two games can have the same name. */
 export function GameName({ id }: { readonly id: number }) {
   const game = useGame(id).value;
   return <>{t("{name} (game {id})", { name: game?.id === id ? localize(game.manifest).name : "", id })}</>;

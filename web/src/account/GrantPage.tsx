@@ -21,7 +21,10 @@ const REJECTIONS: Readonly<Record<string, string>> = {
   NO_FREE_SLOT: t("Your account already has the maximum of four keys. Revoke one on the Account page."),
 };
 
-/** The page that `cos-gamenet bridge` links to: it grants a program's key one game, a budget and a day. */
+/**
+ * The page that `cos-gamenet bridge` links to. It grants a local program a session key that is limited to one game, a
+ * budget and one day.
+ */
 export const GrantPage = () => <AccountFrame title={t("Authorize a game client")} back="/account" Content={Grant} />;
 
 function Grant({ user }: AccountProps) {

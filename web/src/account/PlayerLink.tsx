@@ -5,7 +5,10 @@ import { Identity } from "../ui/Identity";
 import { t } from "../ui/language";
 import { isSameAddress } from "../ui/text";
 
-/** Returns a player's name, or else the start of the address. */
+/**
+ * Returns a player's display name: "You" for the connected account, and otherwise the player's name or the start of
+ * their address.
+ */
 export function nameOf(owner: string): string {
   if (isSameAddress(remembered.value?.address, owner)) return t("You");
   const name = knownName(owner) ?? owner.slice(0, 6);

@@ -12,7 +12,7 @@ interface SendProps {
   readonly look?: "primary" | "plain";
 }
 
-/** The button of a transaction. */
+/** A button that sends a transaction. */
 export function Send({ action, look = "primary" }: SendProps) {
   return (
     <ActionForm
@@ -25,7 +25,7 @@ export function Send({ action, look = "primary" }: SendProps) {
 
 interface PositionsProps {
   readonly rows: readonly Position[];
-  /** The chain's Unix seconds, for positions with a lock. */
+  /** The chain's current time in Unix seconds, used to show the progress of locked positions. */
   readonly now?: bigint;
 }
 
@@ -34,7 +34,10 @@ const withName = ({ account, title, ...rest }: Position): Position => ({
   title: account === undefined ? title : title.replace(shortHex(account), accountText(account)),
 });
 
-/** Shows each position as a bar from its start to its end, with the next thing to do. */
+/**
+ * Lists positions with the next action available for each. A locked position also gets a progress bar from the start to
+ * the end of its lock.
+ */
 export function Positions({ rows, now = 0n }: PositionsProps) {
   if (rows.length === 0) return null;
   return (
@@ -73,16 +76,16 @@ export function Positions({ rows, now = 0n }: PositionsProps) {
 }
 
 interface CalendarProps {
-  /** Name of the file, without its ending. */
+  /** File name without the extension. */
   readonly name: string;
-  /** A calendar replaces an entry that has the same id. */
+  /** ID of the calendar event. Calendar apps replace an existing event that has the same ID. */
   readonly id: string;
   readonly text: string;
   readonly times: NonNullable<Position["lock"]>;
   readonly label?: string;
 }
 
-/** The button that saves a calendar's entry for `times.until`, with a link to this page. */
+/** A button that downloads a calendar event for `times.until`, with a link to the current page. */
 export function CalendarButton({ name, id, text, times, label = t("Add to calendar") }: CalendarProps) {
   const save = (): void => {
     const file = calendarFile(text, times, `${id}@${location.host}`, location.origin + location.pathname);

@@ -16,7 +16,10 @@ import { t } from "../ui/language";
 
 type Step = "question" | "known words" | "new words";
 
-/** Returns the account, and asks a visitor to sign in first. Nothing is created unasked. Rejects with `CANCELLED`. */
+/**
+ * Returns the signed-in account, opening the sign-in sheet first if there is none. It never creates an account unless
+ * the user chooses to. Rejects with `CANCELLED` if the user closes the sheet.
+ */
 export async function signIn(): Promise<Remembered> {
   if (remembered.value === undefined) await showSheet(t("Sign in"), (done) => <SignIn done={done} />);
   return remembered.value as Remembered;
@@ -24,7 +27,7 @@ export async function signIn(): Promise<Remembered> {
 
 function SignIn({ done }: { readonly done: () => void }) {
   const step = useSignal<Step>("question");
-  // Also if another tab signs in.
+  // Close the sheet once an account is signed in, even if that happened in another tab.
   useSignalEffect(() => void (remembered.value && done()));
   if (step.value === "question") return <Question go={(next) => (step.value = next)} />;
   return step.value === "known words" ? <KnownWords /> : <NewWords />;
@@ -88,7 +91,10 @@ function KnownWords() {
   );
 }
 
-/** Makes a key without a passkey. It has no address until two of its words were typed back from paper. */
+/**
+ * Creates an account from a new recovery phrase, without a passkey. The address is not derived until the user has
+ * confirmed their paper backup by entering two of the words.
+ */
 function NewWords() {
   const words = useMemo(() => wordsOfEntropy(crypto.getRandomValues(new Uint8Array(16))), []);
   const [first, second] = useMemo(() => [0, 6].map((half) => half + Math.floor(6 * Math.random())), []) as [

@@ -7,11 +7,14 @@ import { Unfinished } from "./wallets/Unfinished";
 
 interface WalletActionProps {
   readonly label: string;
-  /** Makes the transaction for its sender. */
+  /** Builds the transaction for the account that will send it. */
   readonly call: (account: string, site: Site) => Promise<Call>;
 }
 
-/** A button that sends one transaction, for pages without a holder's frame. */
+/**
+ * A button that sends one transaction, for pages that use neither `SiteFrame` nor `AccountFrame`. It also lists the
+ * account's pending transactions.
+ */
 export function WalletAction({ label, call }: WalletActionProps) {
   const action = async (): Promise<void> => {
     const user = await requireAccount();

@@ -3,7 +3,10 @@ import type { Position } from "../chain/position";
 const stamp = (seconds: bigint): string => new Date(1_000 * Number(seconds)).toISOString().replace(/[-:]|\.\d+/g, "");
 const escaped = (text: string): string => text.replace(/[\\;,]/g, "\\$&").replace(/[\r\n]+/g, "\\n");
 
-/** Returns a calendar file (RFC 5545) with a reminder at the end of a lock. @param uid Unique for the position. */
+/**
+ * Returns an iCalendar file (RFC 5545) with a reminder at the end of a lock period.
+ * @param uid An ID that is unique to the position.
+ */
 export function calendarFile(text: string, lock: NonNullable<Position["lock"]>, uid: string, url: string): string {
   const summary = escaped(text);
   const lines = [
@@ -13,6 +16,6 @@ export function calendarFile(text: string, lock: NonNullable<Position["lock"]>, 
     ...["BEGIN:VALARM", "ACTION:DISPLAY", "TRIGGER:PT0S", `DESCRIPTION:${summary}`, "END:VALARM"],
     ...["END:VEVENT", "END:VCALENDAR"],
   ];
-  // A line has at most 75 bytes; a few characters take three.
+  // Lines are limited to 75 bytes. Fold them at 64 characters, because a few characters take three bytes.
   return lines.map((line) => `${line.replace(/.{64}(?=.)/gu, "$&\r\n ")}\r\n`).join("");
 }

@@ -3,13 +3,18 @@ import { remembered } from "./remembered";
 
 /* All that the first page has of chat. */
 
-/** Name under which this browser keeps an account's chat key, and in `localStorage` what it has read. */
+/**
+ * Returns the storage key for an account's chat data in this browser. It is used both for the chat key and for the read
+ * state in `localStorage`.
+ */
 export const chatName = (address: string): string => `chat:${address}`;
 
 const revision = signal(0);
 addEventListener("storage", () => revision.value++);
 
-/** Returns the note about what the account has read; null unless it has turned chat on in this browser. */
+/**
+ * Returns the signed-in account's stored chat read state, or null if the account has not enabled chat in this browser.
+ */
 export const chatNote = (): string | null =>
   revision.value >= 0 && remembered.value ? localStorage.getItem(chatName(remembered.value.address)) : null;
 

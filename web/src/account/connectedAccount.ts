@@ -11,21 +11,27 @@ import { forget, remember, remembered, type Remembered } from "./remembered";
 import { installedWallets, walletChoices } from "./wallets/walletChoices";
 import { t } from "../ui/language";
 
-/** The account that is signed in, with the wallet or the key that signs for it. */
+/** The signed-in account, together with the wallet or key that signs for it. */
 export const connectedAccount = computed(() => {
   const [site, account] = [currentSite.value, remembered.value];
   if (site === undefined || account === undefined) return undefined;
   return connectAccount(site, { address: account.address, wallet: walletOf(site, account) }, localStorage, review);
 });
 
-/** Returns the holder, and asks a visitor to sign in first. Rejects with `CANCELLED`. */
+/**
+ * Returns the connected account, prompting the user to sign in first if necessary. Rejects with `CANCELLED` if the user
+ * cancels.
+ */
 export async function requireAccount(): Promise<ConnectedAccount> {
   if (remembered.value === undefined) await (await import("./SignInSheet")).signIn();
   if (connectedAccount.value === undefined) throw new UserFacingError("NO_SITE", t("This site only offers games."));
   return connectedAccount.value;
 }
 
-/** Returns a wallet that is opened at its first use, so that looking and playing need neither a window nor its code. */
+/**
+ * Returns a wallet that connects on first use, so that browsing and playing neither open a wallet prompt nor load the
+ * wallet code.
+ */
 function walletOf(site: Site, { wallet: id }: Remembered): Wallet {
   let opened: Wallet | undefined;
   const open = async (): Promise<Wallet> => {
@@ -47,7 +53,10 @@ function walletOf(site: Site, { wallet: id }: Remembered): Wallet {
   };
 }
 
-/** Returns the key of a passkey or of twelve words as a wallet, which asks for the passkey at each signature. */
+/**
+ * Returns a wallet backed by the account's passkey or recovery phrase. With a passkey, it prompts the user for each
+ * signature.
+ */
 async function ownKey(site: Site): Promise<Wallet> {
   const [{ keyWallet }, { ownWords }] = await Promise.all([import("../chain/keyWallet"), import("./owner")]);
   const { address, unlock } = ownWords(remembered.value as Remembered);
@@ -57,7 +66,8 @@ async function ownKey(site: Site): Promise<Wallet> {
   return keyWallet(site, { address, unlock: () => unlock().catch(declined) });
 }
 
-// The account follows its wallet to another address. A locked wallet names none, and the account stays.
+// Switch accounts when the user selects another address in their wallet. A locked wallet reports no address, in which
+// case the current account stays signed in.
 effect(() => {
   const { wallet: id, address } = remembered.value ?? {};
   const { provider } = installedWallets().find((each) => each.id === id) ?? {};

@@ -5,7 +5,7 @@ import { ownWords } from "./owner";
 import { keySecret, walletSecret, type OwnerSecret } from "./ownerSecret";
 import { remembered } from "./remembered";
 
-/** Returns the secrets of the holder who is signed in. */
+/** Returns the `OwnerSecret` of the connected account, which signs data and provides material for deriving keys. */
 export function currentSecret(user: ConnectedAccount): OwnerSecret {
   const account = remembered.value;
   if (account?.address !== user.address) throw new UserFacingError("CANCELLED", t("Cancelled."));

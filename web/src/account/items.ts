@@ -14,7 +14,7 @@ async function itemsIn(api: SequencerApi, account: number): Promise<readonly Hel
   return rows.filter(({ amount }) => amount > 0n);
 }
 
-/** Reads an owner's items on layer 2. Default: the player who is signed in. */
+/** Reads an owner's items on layer 2. The owner defaults to the signed-in player. */
 export function useItems(owner = remembered.value?.address.toLowerCase()): QueryResult<readonly HeldItem[]> {
   return useCachedQuery(`items ${owner}`, () => readItems(owner), { topics: [owner] });
 }
@@ -25,7 +25,10 @@ export async function readItems(owner: string | undefined): Promise<readonly Hel
   return (await Promise.all(accounts.map(({ index }) => itemsIn(api, index)))).flat();
 }
 
-/** Finds an item in the account that plays. Throws ServerError `NO_ITEM`. */
+/**
+ * Finds an item in the L2 account that the player plays with.
+ * @throws ServerError `NO_ITEM` if that account does not hold the item.
+ */
 export async function ownItem({ api, account }: PlayerAccount, id: bigint): Promise<ItemId> {
   const item = (await itemsIn(api, account.index)).find((each) => each.id === id);
   if (item === undefined) throw new ServerError("NO_ITEM");

@@ -3,11 +3,11 @@ import { server } from "../chain/networkState";
 import { shortHex } from "../ui/text";
 import { currentNameService, formatName } from "../chain/deployedApps";
 
-/** Most accounts of one request to the index. */
+/** Maximum number of accounts in one request to the indexer. */
 const BATCH = 100;
-/** Time in which the parts of a page ask, so that they share a request. */
+/** How long to collect name lookups from different components, so that they share one request. */
 const GATHER_MS = 30;
-/** Age at which a name is asked for again, when it is next shown. */
+/** How long a cached name stays fresh. After that, it is fetched again the next time it is shown. */
 const FRESH_MS = 120_000;
 
 const known = signal<ReadonlyMap<string, string | undefined>>(new Map());
@@ -17,7 +17,7 @@ const wanted: string[] = [];
 async function askWanted(): Promise<void> {
   while (wanted.length > 0) {
     const accounts = wanted.splice(0, BATCH);
-    // Without an answer the addresses stay.
+    // If the request fails, keep showing what was shown before.
     const names = await currentNameService()
       ?.namesOf(server, accounts)
       .catch(() => undefined);
@@ -28,8 +28,8 @@ async function askWanted(): Promise<void> {
 }
 
 /**
- * Returns the name that an account shows, such as `@ada`, by the index's word. A component that calls this is rendered
- * again when the name arrives.
+ * Returns an account's display name, such as `@ada`, as reported by the indexer and not verified. A component that
+ * calls this re-renders when the name has loaded.
  */
 export function knownName(address: string): string | undefined {
   const [account, now] = [address.toLowerCase(), performance.now()];
@@ -41,10 +41,13 @@ export function knownName(address: string): string | undefined {
   return name && formatName(name);
 }
 
-/** Returns an account's name, or else its short address. */
+/** Returns an account's name, or its shortened address if it has no known name. */
 export const accountText = (address: string): string => knownName(address) ?? shortHex(address);
 
-/** Notes the ENS form of an account's name as the chain has it, which the index learns later; empty for none. */
+/**
+ * Caches an account's name as read from the chain, so that it is shown before the indexer catches up.
+ * @param name The name in ENS form, or an empty string if the account has none.
+ */
 export function noteName(address: string, name: string): void {
   askedAt.set(address.toLowerCase(), performance.now());
   known.value = new Map(known.peek()).set(address.toLowerCase(), name || undefined);

@@ -8,12 +8,12 @@ import { ProtectedStore } from "./protectedStore";
 import { forget, remember, type Remembered } from "./remembered";
 import { t } from "../ui/language";
 
-/** Time after signing in for which the first use of a passkey's key needs no further prompt. */
+/** How long after signing in with a passkey its key can be used once without another prompt. */
 const FRESH_MS = 30_000;
 
 export const store = new ProtectedStore();
 
-/** Words that a passkey has just given, by address. */
+/** Recovery phrases that were just derived from a passkey, keyed by address. */
 const fresh = new Map<string, string>();
 
 const nameOfWords = (address: string): string => `recovery-words:${address}`;
@@ -27,16 +27,18 @@ export async function signInByPasskey({ passkey, prfOutput, rename }: PasskeySec
   remember({ address, passkey });
 }
 
-/** Signs in by words that the player has on paper, and keeps them in this browser. Throws BAD_WORDS. */
+/** Signs in with a recovery phrase and stores it in this browser. Throws `BAD_WORDS` if the phrase is invalid. */
 export async function signInByWords(words: string): Promise<void> {
   const address = await addressOf(words);
-  // Otherwise a browser that is short of space may delete them. Some browsers prompt; no need to wait.
+  // Request persistent storage so that the browser does not evict the phrase. It may prompt, so do not await it.
   void navigator.storage?.persist?.();
   await store.put(nameOfWords(address), words);
   remember({ address });
 }
 
-/** Removes an account from this browser. The coins stay, and the passkey or the words give access again. */
+/**
+ * Removes an account from this browser. Its funds are not affected, and the passkey or recovery phrase restores access.
+ */
 export async function signOut(address: string): Promise<void> {
   forget();
   fresh.delete(address);
@@ -44,7 +46,10 @@ export async function signOut(address: string): Promise<void> {
   await Promise.all([nameOfWords(address), chatName(address)].map((name) => store.remove(name)));
 }
 
-/** Returns the ways to an account's words and private key. Both may prompt for the passkey, and throw `KEY_MISMATCH`. */
+/**
+ * Returns functions that get an account's recovery phrase (`words`) and private key (`unlock`). Both may prompt for the
+ * passkey, and both throw `KEY_MISMATCH` if the phrase is missing or belongs to another address.
+ */
 export function ownWords({ address, passkey }: Remembered) {
   const find = async (): Promise<string | undefined> => {
     if (passkey === undefined) return store.get(nameOfWords(address));

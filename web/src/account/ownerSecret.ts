@@ -5,14 +5,20 @@ import type { ConnectedAccount } from "../chain/transact";
 import { signTyped, type TypedData } from "../chain/wallet";
 import { t } from "../ui/language";
 
-/** The secrets of an account's owner, for one action. Each may prompt. */
+/** Gives access to an account owner's secrets for the duration of one action. Each method may prompt the user. */
 export interface OwnerSecret {
-  /** Returns the bytes that further keys are derived from: the private key, or else a wallet's signature of `data`. */
+  /**
+   * Returns the secret from which other keys are derived. This is the private key if it is available, and otherwise the
+   * wallet's signature of `data`.
+   */
   material(data: TypedData): Promise<string>;
   sign(data: TypedData): Promise<string>;
 }
 
-/** A wallet keeps its key, but gives the same signature for the same data each time (RFC 6979). */
+/**
+ * Returns the `OwnerSecret` for an external wallet. A wallet does not reveal its key, but its signatures are
+ * deterministic (RFC 6979), so they can serve as key material.
+ */
 export function walletSecret(user: ConnectedAccount): OwnerSecret {
   const sign = async (data: TypedData): Promise<Signature> => {
     const signature = await signTyped(user, user.site.home, data);
@@ -28,7 +34,10 @@ export function walletSecret(user: ConnectedAccount): OwnerSecret {
   };
 }
 
-/** Returns the secrets of a key that the page can get. @param unlock Called once. */
+/**
+ * Returns the `OwnerSecret` for an account whose private key is available to the web app.
+ * @param unlock Returns the private key. It is called at most once.
+ */
 export function keySecret({ site, address }: ConnectedAccount, unlock: () => Promise<string>): OwnerSecret {
   let key: Promise<string> | undefined;
   const material = () => (key ??= unlock());

@@ -1,11 +1,11 @@
 import { PASSKEY_INPUT } from "../../../sdk/keys/recoveryWords";
 import type { Passkey } from "./remembered";
 
-/** A passkey with the 32 bytes that its PRF returns (WebAuthn Level 3, `prf`). */
+/** A passkey and the 32-byte output of its pseudo-random function (the `prf` extension of WebAuthn Level 3). */
 export interface PasskeySecret {
   readonly passkey: Passkey;
   readonly prfOutput: Uint8Array;
-  /** Gives it a name in the browser's list of passkeys, where browsers can. */
+  /** Renames the passkey in the browser's list of passkeys, if the browser supports that. */
   rename(name: string): void;
 }
 
@@ -16,16 +16,24 @@ interface Signals {
 
 const EXTENSIONS: AuthenticationExtensionsClientInputs = { prf: { eval: { first: Uint8Array.from(PASSKEY_INPUT) } } };
 const ALGORITHMS = [-7, -257].map((alg) => ({ type: "public-key" as const, alg }));
-/** A new passkey whose first use was declined. The next attempt uses it, and creates no other. */
+/**
+ * ID of a newly created passkey whose first use the user declined. The next attempt reuses it instead of creating
+ * another.
+ */
 let untried: string | undefined;
 
-/** True if this browser can create passkeys for this site: that needs a host name, and TLS or `localhost`. */
+/**
+ * Returns true if this browser can create passkeys for this site. That requires a host name instead of an IP address,
+ * and either TLS or `localhost`.
+ */
 export const hasPasskeys = (): boolean =>
   typeof PublicKeyCredential === "function" && isSecureContext && !/^[\d.]+$|:/.test(location.hostname);
 
 /**
- * Creates a passkey and uses it once: some devices give a secret at the creation, and another or none later. Undefined if
- * it gives none. Rejects with `NotAllowedError` if the player declines.
+ * Creates a passkey and immediately authenticates with it to get its secret. The secret returned at creation is not
+ * used, because some devices later return a different one or none.
+ * @returns Undefined if the passkey provides no secret.
+ * @throws `NotAllowedError` if the user declines.
  */
 export async function createPasskey(rpId: string): Promise<PasskeySecret | undefined> {
   if (untried === undefined) {
@@ -39,7 +47,7 @@ export async function createPasskey(rpId: string): Promise<PasskeySecret | undef
         extensions: EXTENSIONS,
       },
     })) as PublicKeyCredential;
-    // Some devices that have a PRF do not say so.
+    // Some devices support the PRF without setting `enabled`, so a missing flag is not treated as a failure.
     const { prf } = made.getClientExtensionResults();
     if (prf === undefined || prf.enabled === false) return undefined;
     untried = encode(made.rawId);
@@ -50,8 +58,9 @@ export async function createPasskey(rpId: string): Promise<PasskeySecret | undef
 }
 
 /**
- * Prompts for a passkey: the given one, or any that the player has for this site. Undefined if it has no PRF.
- * Rejects with `NotAllowedError` if the player declines or has none.
+ * Prompts the user for the given passkey, or for any of their passkeys for this site.
+ * @returns Undefined if the passkey does not support the PRF extension.
+ * @throws `NotAllowedError` if the user declines or has no passkey.
  */
 export async function askPasskey(rpId: string, credential?: string): Promise<PasskeySecret | undefined> {
   const allowed = credential === undefined ? [] : [{ type: "public-key" as const, id: decode(credential) }];

@@ -45,8 +45,9 @@ function ownerOf(account: Remembered): Owner {
 }
 
 /**
- * Returns the visitor as a player who has confirmed a table's stake, if it has one; asks a stranger to sign in. Rejects
- * with `CANCELLED`, also after `signal`, and with `UNDERFUNDED` before anything is signed.
+ * Prepares the user to play at a table. It prompts them to sign in if necessary, and to confirm the wager if the table
+ * has one. Rejects with `CANCELLED` if the user cancels or `signal` has aborted, and with `UNDERFUNDED`, before
+ * anything is signed, if the balance is too low.
  */
 export async function becomePlayer(settings: TableSettings, signal: AbortSignal): Promise<PlayerAccount> {
   const [ready, api, stake] = [requireNetwork(), apiOf(server), BigInt(settings.stake)];
@@ -80,7 +81,7 @@ export async function becomePlayer(settings: TableSettings, signal: AbortSignal)
   return enter(server, ready, owner, store, stake);
 }
 
-/** Lets this browser play at the player's seat, in the place of another device. */
+/** Moves the player's seat in a game session from another device to this browser. */
 export async function playOnHere(session: SessionId): Promise<void> {
   const owner = player.value;
   const found = await apiOf(server).session(session);
@@ -89,7 +90,7 @@ export async function playOnHere(session: SessionId): Promise<void> {
   await takeOverSeat(server, requireNetwork(), owner, store, found, seat);
 }
 
-/** Returns the player by the session key in this browser, without a prompt. */
+/** Returns the player's account using the session key stored in this browser, without prompting the user. */
 export async function knownPlayer(choosing?: Choosing): Promise<PlayerAccount | undefined> {
   return player.value && returning(server, requireNetwork(), player.value.address, store, choosing);
 }

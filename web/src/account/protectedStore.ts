@@ -9,12 +9,14 @@ interface Sealed {
 }
 
 /**
- * Store of secrets in IndexedDB, encrypted with a key that scripts can use but not export. It does not protect against
- * a copy of the browser's profile, which contains the key. Values that can no longer be decrypted count as absent.
+ * Stores secrets in IndexedDB, encrypted with a key that scripts can use but not export. This does not protect against
+ * someone who copies the browser profile, because the profile contains the key. Values that can no longer be decrypted
+ * are treated as missing.
  */
 export class ProtectedStore implements KeyStore {
   /**
-   * Used if the browser cannot store such a key, as in some private windows: stored values are then lost with the page.
+   * An in-memory encryption key, used if the browser cannot store one, as in some private windows. Stored values then
+   * become unreadable when the page is closed.
    */
   private unsavedKey: CryptoKey | undefined;
   private readonly store = createStore("cos-gamenet", "secrets");
@@ -45,7 +47,7 @@ export class ProtectedStore implements KeyStore {
     const known = this.unsavedKey ?? (await get<CryptoKey>(WRAPPING_KEY, this.store));
     if (known !== undefined) return known;
     const made = await crypto.subtle.generateKey({ name: "AES-GCM", length: 256 }, false, ["encrypt", "decrypt"]);
-    // Another tab may have created a key meanwhile: the first one wins.
+    // Another tab may have created a key in the meantime. The first key stored is kept.
     try {
       await update<CryptoKey>(WRAPPING_KEY, (first) => first ?? made, this.store);
     } catch {

@@ -8,17 +8,23 @@ export interface Passkey {
   readonly rpId: string;
 }
 
-/** The account that is signed in. Without a passkey and a wallet, this browser keeps its words. */
+/**
+ * The signed-in account as stored in this browser. If it has neither a passkey nor a wallet, the browser stores its
+ * recovery phrase.
+ */
 export interface Remembered {
   readonly address: string;
   readonly passkey?: Passkey;
-  /** Id of the wallet that owns it. */
+  /** ID of the wallet that holds the account's key. */
   readonly wallet?: string;
 }
 
 const read = (): Remembered | undefined => (JSON.parse(localStorage.getItem(KEY) ?? "null") as Remembered) ?? undefined;
 
-/** The same in all tabs. It is apart from the code for keys, which the first page does not load. */
+/**
+ * The signed-in account, synchronized across tabs. It is kept separate from the key handling code, which the initial
+ * bundle does not include.
+ */
 export const remembered = signal(read());
 
 addEventListener("storage", ({ key }) => {

@@ -4,13 +4,13 @@ import { SOON_MS, useCachedQuery } from "../chain/queries";
 import { installedApps, type Reminder } from "../chain/webApps";
 import { remembered } from "./remembered";
 
-/** The longest time between two checks. Much longer timers overflow. */
+/** Maximum time between two reminder checks, because much longer timer delays overflow. */
 const MAX_SECONDS = 86_400;
 const NOTHING_DUE = { due: 0 };
 
 type Due = Awaited<ReturnType<Reminder["read"]>>;
 
-/** Returns each reminder that has tasks for the account that is signed in, with their number. */
+/** Returns the reminders that have tasks due for the signed-in account, each with its number of due tasks. */
 export function useReminders(): readonly (Reminder & { readonly count: number })[] {
   // The installed applications never change, so the hooks run in the same order on every render.
   return installedApps().flatMap((app) => {

@@ -3,11 +3,11 @@ import { useCachedQuery, type QueryResult } from "../chain/queries";
 import { ask } from "../../../sdk/site/server";
 import { remembered } from "./remembered";
 
-/** An account on layer 2, as far as every page shows it. */
+/** The summary of a player's L2 accounts that is shown on every page. */
 export interface Standing {
-  /** Wei that are ready to play. */
+  /** The native token balance on layer 2, in wei. */
   readonly nativeBalance: bigint;
-  /** Leaves of the sessions in which it has a seat. */
+  /** Leaf indices of the game sessions in which the player has a seat. */
   readonly tables: readonly number[];
 }
 
@@ -17,7 +17,10 @@ interface Account {
   readonly balances: readonly { readonly asset: number; readonly amount: string }[];
 }
 
-/** Follows the account that is signed in. It does without the SDK's client, which the first page does not load. */
+/**
+ * Returns the signed-in player's account summary and keeps it up to date. It avoids the SDK's client, which the initial
+ * bundle does not include.
+ */
 export function useStanding(): QueryResult<Standing | undefined> {
   const owner = readyNetwork() && remembered.value?.address.toLowerCase();
   return useCachedQuery(`standing ${owner}`, async () => (owner ? standingOf(owner) : undefined), { topics: [owner] });
@@ -25,7 +28,7 @@ export function useStanding(): QueryResult<Standing | undefined> {
 
 async function standingOf(owner: string): Promise<Standing> {
   const { accounts } = await ask<{ readonly accounts: Account[] }>(server, `/rollup/owners/${owner}/accounts`);
-  // Accounts that strangers have opened for the player have no key.
+  // Skip accounts without a session key, such as those that someone else opened for the player.
   const pages = accounts
     .filter(({ keys }) => keys.some(({ expiry }) => expiry !== "0"))
     .map(({ index }) => ask<{ readonly sessions: number[] }>(server, `/rollup/accounts/${index}/sessions`));

@@ -9,7 +9,7 @@ import { t } from "../ui/language";
 import { accountText } from "../account/knownNames";
 import { useReminders } from "../account/reminders";
 
-/** The account in the header, or the way to it. */
+/** Shows the signed-in account in the page header, or a sign-in button if there is none. */
 export function AccountBar() {
   const address = remembered.value?.address;
   const [standing, reminders, hasFailed] = [useStanding().value, useReminders(), useSignal(false)];
@@ -34,11 +34,11 @@ export function AccountBar() {
   }
   const open = (): Promise<unknown> =>
     import("../account/SignInSheet").then(
-      // It rejects only if the sheet is closed.
+      // `signIn` rejects only if the user closes the sheet.
       ({ signIn }) => signIn().catch(() => undefined),
       () => (hasFailed.value = true),
     );
-  // Browsers do not ask again for a module that failed.
+  // Browsers do not retry a failed module import, so after a failure the button reloads the page.
   return (
     <div class="account">
       <button disabled={!readyNetwork()} onClick={() => (hasFailed.value ? location.reload() : void open())}>

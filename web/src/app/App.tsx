@@ -33,7 +33,10 @@ const PAGES = ROUTES.map((route) => {
 });
 
 const notice = async () => (await import("../features/friends/Notice")).Notice;
-/** The shell is not rendered again for each change of what was read. */
+/**
+ * Shows chat notifications if chat is enabled. It is a separate component so that the app shell does not re-render
+ * whenever the chat read state changes.
+ */
 const ChatNotice = () => (chatNote() === null ? null : <Lazy isQuiet load={notice} props={{}} />);
 /** The router matches only whole segments of a path, so a pattern with a prefix, such as `/@:id`, is matched here. */
 function OtherPage() {
@@ -76,7 +79,7 @@ function Shell() {
   const { path, url } = useLocation();
   const [main, shown] = [useRef<HTMLElement>(null), useRef(url)];
   useEffect(() => {
-    // A screen reader goes on at the new page.
+    // Move the focus so that a screen reader continues at the new page's content.
     if (shown.current !== url) main.current?.focus({ preventScroll: true });
     shown.current = url;
   }, [url]);
@@ -136,7 +139,7 @@ function Footer() {
   );
 }
 
-/** Keeps the header working if a page throws, as on an answer that it cannot read. */
+/** An error boundary that keeps the header working if a page throws, for example on a response that it cannot parse. */
 function Boundary({ children }: { readonly children: ComponentChildren }) {
   const [error, reset] = useErrorBoundary() as [unknown, () => void];
   const { url } = useLocation();

@@ -11,7 +11,7 @@ import { ActionForm, Failure } from "../chain/useAction";
 const ADDRESS = `0x${"c05".repeat(13)}0`;
 const UNIT = { symbol: "COS", decimals: 18 };
 
-/** Shows each component once, with invented figures, for those who build pages. It pays nothing. */
+/** A component gallery for developers. It shows each UI component once with sample data, and sends no payments. */
 export function ComponentsPage() {
   const [amount, receiver, token] = [useSignal(""), useSignal(""), useSignal("COS")];
   const rows = ["final", "late", "halted"];

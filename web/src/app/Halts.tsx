@@ -4,7 +4,10 @@ import { t } from "../ui/language";
 import { momentText } from "../ui/text";
 import { useApi } from "../chain/queries";
 
-/** The line above every page while something is halted. No answer of the index can break the page below it. */
+/**
+ * A banner shown above every page while part of the system is halted. It has its own error boundary, so a malformed
+ * indexer response cannot break the page.
+ */
 export function Halts() {
   const [error] = useErrorBoundary() as [unknown, unknown];
   if (error === undefined) return <FirstHalt />;

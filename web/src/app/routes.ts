@@ -68,7 +68,7 @@ export interface PageRoute {
 
 /**
  * All pages except the home page. The first match wins, so an application can add a page below a core path such as
- * `/market/:id`. The build lists the paths for the server, which serves no others.
+ * `/market/:id`. The build writes these paths to a list, and the web server serves the app only at those paths.
  */
 export const ROUTES: readonly PageRoute[] = [
   ...APPS.flatMap((app) => Object.entries(app.pages ?? {}).map(([pattern, load]) => ({ pattern, load, app }))),

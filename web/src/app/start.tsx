@@ -5,7 +5,10 @@ import { followSite } from "../chain/changes";
 import { installApps } from "../chain/webApps";
 import { APPS } from "./apps";
 
-/** Names what this browser lacks, which would otherwise look like a failure of the server. */
+/**
+ * Returns a message if this browser lacks a required feature. Without this check, the problem would look like a server
+ * failure.
+ */
 function obstacle(): string | undefined {
   if (!isSecureContext) return t("Open this site over https://. Browsers need it to store keys.");
   if ("timeout" in AbortSignal && "locks" in navigator) return undefined;

@@ -1,7 +1,7 @@
 import { network } from "./networkState";
 import { t } from "../ui/language";
 
-/** Shows the progress of a network that is starting; empty once it is ready. */
+/** Shows the startup progress of the network. Renders nothing once the network is ready. */
 export function Starting() {
   const now = network.value;
   if (now?.state !== "starting") return null;

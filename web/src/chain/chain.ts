@@ -21,24 +21,27 @@ export interface Chain extends ListedChain {
   readonly rpc: Rpc;
 }
 
-/** A transaction before it has a sender. */
+/** A transaction request without a sender. */
 export interface Call {
   readonly chainId: number;
   readonly to: string;
   readonly data: string;
   readonly value?: bigint;
-  /** Gas of a simulation; absent: as much as the endpoint allows. */
+  /** Gas limit for a simulation. If omitted, the RPC endpoint's own limit applies. */
   readonly gas?: bigint;
-  /** ABIs with the errors that it may revert with. */
+  /** ABIs that define the errors with which the call may revert. */
   readonly errors?: readonly AnyAbi[];
 }
 
-/** Lets the SDK's clients read from a chain. */
+/** Adapts a chain to the `ChainReader` interface that the SDK's clients read through. */
 export const readerOf = (chain: Chain): ChainReader => ({
   call: (request) => chain.rpc("eth_call", request, "latest"),
 });
 
-/** Converts a call that one of the SDK's clients has prepared. `spend` takes care of a token approval. */
+/**
+ * Converts a call prepared by one of the SDK's clients into a `Call`. It does not include a token approval, which
+ * `spend` handles.
+ */
 export const callOn = ({ chainId }: Chain, { to, data, value, errors }: PreparedCall): Call => ({
   chainId,
   to,
@@ -47,7 +50,7 @@ export const callOn = ({ chainId }: Chain, { to, data, value, errors }: Prepared
   errors: errors.abis,
 });
 
-/** Returns the contracts' clock, in Unix seconds. */
+/** Returns the timestamp of the chain's latest block, in Unix seconds. */
 export async function timeOf({ rpc }: Chain): Promise<bigint> {
   return BigInt((await rpc<{ readonly timestamp: string }>("eth_getBlockByNumber", "latest", false)).timestamp);
 }
@@ -56,23 +59,32 @@ export async function getNativeBalance({ rpc }: Chain, account: string): Promise
   return BigInt(await rpc("eth_getBalance", account, "latest"));
 }
 
-/** True for an account without a key. One that delegates its code (EIP-7702) has a key. */
+/**
+ * Returns true if an account is a contract. An EOA that delegates its code (EIP-7702) does not count, because it still
+ * has a private key.
+ */
 export async function isContract({ rpc }: Chain, account: string): Promise<boolean> {
   const code = await rpc("eth_getCode", account, "latest");
   return code !== "0x" && !code.startsWith("0xef0100");
 }
 
-/** Refuses a receiver that is a contract on `origin`, such as a multisig, and nothing on `target`: no key opens it there. */
+/**
+ * Throws `NOT_A_RECEIVER` if the receiver is a contract on `origin`, such as a multisig, but not on `target`. No
+ * private key controls that address on the target chain.
+ */
 export async function requireOnBoth(origin: Chain, target: Chain, receiver: string): Promise<void> {
   if (origin === target || !(await isContract(origin, receiver)) || (await isContract(target, receiver))) return;
   throw new UserFacingError("NOT_A_RECEIVER", receiverMissingText(target));
 }
 
-/** Says that the receiver of a transfer is a contract that does not exist on the target chain. */
+/** Returns the error message for a transfer whose receiver is a contract that does not exist on the target chain. */
 export const receiverMissingText = (target: Chain): string =>
   t("The recipient is a contract that does not exist on {name}.", { name: target.name });
 
-/** Executes a call without sending it, and returns its result or its gas. Throws Reverted. */
+/**
+ * Simulates a call without sending it, and returns its return data or, with `eth_estimateGas`, its gas estimate.
+ * @throws Reverted if the call reverts.
+ */
 export async function simulate(
   { rpc }: Chain,
   { to, data, value = 0n, gas, errors = [] }: Call,
@@ -97,7 +109,7 @@ export async function simulate(
 
 /** A contract on a chain. */
 export class Contract<Abi extends AbiTypes> {
-  /** @param passedOn ABIs of the contracts that it calls, whose errors it passes on. */
+  /** @param passedOn ABIs of the contracts that this contract calls, used to decode errors that bubble up from them. */
   constructor(
     readonly chain: Chain,
     readonly address: string,
@@ -110,7 +122,11 @@ export class Contract<Abi extends AbiTypes> {
     return { chainId: this.chain.chainId, to: this.address, data, value, errors: [this.abi, ...this.passedOn] };
   }
 
-  /** Returns a function's only result, or all of them by name. Throws Reverted. */
+  /**
+   * Calls a function without sending a transaction. Returns its single return value, or all of its return values by
+   * name.
+   * @throws Reverted if the call reverts.
+   */
   read<Name extends FunctionTaking<Abi, []>>(method: Name): Promise<Returned<Abi, Name>>;
   read<Name extends FunctionName<Abi>>(
     method: Name,

@@ -3,23 +3,32 @@ import { CHANGES_PATH, MAX_TOPICS, type Change } from "../../../protocol/api/sit
 import { isUnavailable, readyNetwork, refreshNetwork } from "./networkState";
 
 const STARTING_MS = 700;
-/** A silent server is asked every few seconds, so that the page is back soon after it. */
+/**
+ * Caps the backoff so that an unavailable server is retried every few seconds, and the page recovers soon after the
+ * server does.
+ */
 const MAX_BACKOFF_DOUBLINGS = 3;
 const MAX_PAUSE_MS = 30_000;
-/** The server sends something every 25 seconds. */
+/** The connection is considered dead after this long without a message. The server sends one every 25 seconds. */
 const IDLE_TIMEOUT_MS = 60_000;
 
-/** True while the server tells this page of changes. Otherwise its readers poll. */
+/** True while the server is pushing change notifications to this page. Otherwise, queries fall back to polling. */
 export const isLive = signal(false);
 
-/** @param pushed A table's session, if the change has brought it. */
+/**
+ * Called when the data of a topic may have changed.
+ * @param pushed The table's game session, if the notification included it.
+ */
 type Listener = (pushed?: unknown) => void;
 
 const listeners = new Set<{ readonly topic: string; readonly listener: Listener }>();
 let socket: WebSocket | undefined;
 let subscribed = "";
 
-/** Calls `listener` when a topic of `CHANGES_PATH` may have changed. Returns the function that ends this. */
+/**
+ * Subscribes to a topic of the change stream at `CHANGES_PATH`, and calls `listener` whenever its data may have
+ * changed. Returns a function that unsubscribes.
+ */
 export function onChange(topic: string, listener: Listener): () => void {
   const entry = { topic: topic.toLowerCase(), listener };
   listeners.add(entry);
@@ -35,7 +44,7 @@ function subscribe(): void {
   if (socket?.readyState === WebSocket.OPEN && topics !== subscribed) socket.send((subscribed = topics));
 }
 
-/** Keeps the network's description and the stream of changes, while the page is open. */
+/** Keeps the network configuration up to date and the change stream connected, for as long as the page is open. */
 export async function followSite(): Promise<void> {
   for (let [failures, hasMissed] = [0, false]; ;) {
     isUnavailable.value = await refreshNetwork().then(
@@ -52,7 +61,10 @@ export async function followSite(): Promise<void> {
   }
 }
 
-/** Listens until the connection ends; resolves to true if it has lasted. */
+/**
+ * Listens to the change stream until the connection ends. Resolves to true if the connection lasted longer than
+ * `MAX_PAUSE_MS`.
+ */
 function listen(hasMissed: boolean): Promise<boolean> {
   const [own, began] = [new WebSocket(location.origin.replace("http", "ws") + CHANGES_PATH), performance.now()];
   const tell = (changes?: readonly Change[]): void => {
@@ -61,7 +73,7 @@ function listen(hasMissed: boolean): Promise<boolean> {
   };
   return new Promise((resolve) => {
     let idleTimer = setTimeout(end, IDLE_TIMEOUT_MS);
-    // A dead connection takes minutes to close, so its end is not awaited.
+    // A dead connection can take minutes to close, so do not wait for its close event.
     function end(): void {
       clearTimeout(idleTimer);
       removeEventListener("offline", end);

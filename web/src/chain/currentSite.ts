@@ -2,11 +2,14 @@ import { computed } from "@preact/signals";
 import { Site } from "./site";
 import { readyNetwork, server } from "./networkState";
 
-/** Changes with the network, but not with its clock. */
+/** A key that changes when the network's ID or on-chain configuration changes, but not when only its time does. */
 const identity = computed(() => JSON.stringify([readyNetwork()?.id, readyNetwork()?.onchain]));
 let known: { readonly identity: string; readonly site: Site } | undefined;
 
-/** Undefined until the network is ready, and if its description has no part for holders. */
+/**
+ * The current `Site`. It is undefined until the network is ready, and also if the network's configuration has no
+ * `onchain` section.
+ */
 export const currentSite = computed(() => {
   const network = readyNetwork();
   if (network?.onchain === undefined) return undefined;

@@ -2,7 +2,10 @@ import type { AbiTypes, ContractAbi, EventName } from "../../../protocol/contrac
 import { isSameAddress } from "../ui/text";
 import type { Entry } from "./journal";
 
-/** Decodes one event of some contracts in a transaction. Tokens and receivers can emit anything, so no other log is parsed. */
+/**
+ * Decodes the occurrences of one event that the given contracts emitted in a transaction. No other logs are parsed,
+ * because tokens and receiver contracts can emit arbitrary data.
+ */
 export const emittedIn = <Abi extends AbiTypes, Name extends EventName<Abi>>(
   { logs = [] }: Pick<Entry, "logs">,
   emitters: readonly (string | undefined)[],

@@ -2,7 +2,10 @@ import { SdkError } from "../../../sdk/errors";
 import { ServerError } from "../../../sdk/site/server";
 import { t } from "../ui/language";
 
-/** A sentence for players about each error code of layer 2, the SDK and this site's server: cause and remedy. */
+/**
+ * The message shown to players for each error code from layer 2, the SDK or this site's server. Each one states the
+ * cause and what to do.
+ */
 const SENTENCES: Readonly<Record<string, string>> = {
   SERVER_UNAVAILABLE: t("The server is not responding. Try again in a moment."),
   UPSTREAM_UNAVAILABLE: t("The game server is not responding. Your funds are safe. Try again in a moment."),
@@ -54,7 +57,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   BAD_WORDS: t("Invalid recovery phrase. Check the spelling and order of all 12 words."),
 };
 
-/** Explains an error in a sentence for players. */
+/** Returns a message that explains an error to players. */
 export function formatError(error: unknown): string {
   if (error instanceof DOMException && error.name === "NotAllowedError")
     return t("The passkey prompt was cancelled, or this device has no passkey for this site.");

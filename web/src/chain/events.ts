@@ -6,18 +6,22 @@ import { timeOf } from "./chain";
 import type { Site } from "./site";
 import { DAY_SECONDS } from "../ui/text";
 
-/** Longer than any listed chain takes to make a block final. */
+/**
+ * Maximum time by which the indexer may lag and still count as up to date. It is longer than any listed chain takes to
+ * finalize a block.
+ */
 const MAX_LAG_SECONDS = 1_800n;
 
-/** A list that may lack rows, which the page must then say. */
+/** A list that may be incomplete. If `isComplete` is false, the page must say so to the user. */
 export interface Found<Row> {
   readonly rows: readonly Row[];
   readonly isComplete: boolean;
 }
 
 /**
- * Asks the index for lists whose entries the page then looks up. Each is cut to the path's `limit`, or to the API's
- * highest: a lying index could have every visitor use up the site's calls to the chain.
+ * Fetches lists from the indexer whose items the page then looks up on chain. Each list is truncated to the `limit` in
+ * the path, or to the API's maximum. Otherwise, a malicious indexer could make every visitor use up the site's RPC
+ * quota.
  */
 export async function askLists<Lists extends object>({ server }: Pick<Site, "server">, path: string): Promise<Lists> {
   const limit = Number(/[?&]limit=(\d+)/.exec(path)?.[1] ?? 100);
@@ -25,7 +29,10 @@ export async function askLists<Lists extends object>({ server }: Pick<Site, "ser
   return Object.fromEntries(Object.entries(await ask<Lists>(server, path)).map(cut)) as Lists;
 }
 
-/** Returns the final events that name an account, newest first; incomplete beyond `pages`, or if the index is silent or behind. */
+/**
+ * Returns the finalized events that involve an account, newest first. The result is marked incomplete if there are more
+ * than `pages` pages, or if the indexer is unavailable or behind.
+ */
 export function eventsOf<Name extends KnownEventName>(
   site: Site,
   account: string,
@@ -59,13 +66,16 @@ export async function eventsOf(
   return { rows, isComplete: false };
 }
 
-/** False while the index is being rebuilt, or is stuck. */
+/** Returns true if the indexer has caught up on every chain, and false while it is reindexing or stuck. */
 async function isCurrent({ server, home }: Site): Promise<boolean> {
   const [chains, now] = await Promise.all([ask<readonly IndexedChain[]>(server, "/api/chains"), timeOf(home)]);
   return chains.every(({ read }) => read !== undefined && read.time > now - MAX_LAG_SECONDS);
 }
 
-/** Returns the median time from send to delivery of a lane's latest messages; undefined if none arrived today. */
+/**
+ * Returns the median time in seconds from sending to delivery for a lane's latest messages. Returns undefined if none
+ * that was sent in the last 24 hours has been delivered.
+ */
 export async function bridgeSeconds(site: Site, source: number, target: number): Promise<bigint | undefined> {
   const [{ rows }, now] = await Promise.all([
     ask<Page<IndexedMessage>>(site.server, `/api/messages?lane=${source}-${target}`),

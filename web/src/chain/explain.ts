@@ -19,11 +19,11 @@ export function explainRevert({ code, message }: Reverted, catalogue: ErrorCatal
   return t("{means}. {remedy}.", { means: capitalized(t(means)), remedy: capitalized(t(remedy)) });
 }
 
-/** Returns the text that the user reads for any error. */
+/** Returns a user-facing message for any error. */
 export async function explain(error: unknown): Promise<string> {
   const reverted = revertIn(error);
   if (reverted !== undefined) {
-    // The catalogue is loaded only now, to keep it out of the first page's bundle.
+    // Load the error catalogue on demand, to keep it out of the initial bundle.
     const loaded = await import("../../../protocol/allContractErrors").catch(() => undefined);
     return explainRevert(reverted, loaded?.CONTRACT_ERRORS ?? {});
   }

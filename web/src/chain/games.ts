@@ -6,7 +6,7 @@ import { network, server } from "./networkState";
 import { useCachedQuery, type QueryResult } from "./queries";
 import { language } from "../ui/settings";
 
-/** No change tells who waits. */
+/** Polling interval for the lobby. The server sends no change notification when players start or stop waiting. */
 const LOBBY_MS = 20_000;
 
 /** Reads the games that the site lists. */
@@ -16,18 +16,18 @@ export const useGames = (): QueryResult<readonly HostedGame[]> =>
 export const readGame = (path: string | number | bigint): Promise<GameWithRules> =>
   ask(server, `/games/${encodeURIComponent(`${path}`)}`);
 
-/** Reads a game by its path or number, listed or not. */
+/** Reads a game by its URL path or its ID, whether or not the site lists it. */
 export const useGame = (path: string | number): QueryResult<GameWithRules> =>
   useCachedQuery(`game ${path}`, () => readGame(path), { keepsLast: true });
 
-/** Reads who waits for anybody: for one game, or for all. */
+/** Reads the players who are waiting for any opponent, either for one game or for all games. */
 export function useWaiting(gameId?: number): readonly WaitingPlayers[] {
   const path = gameId === undefined ? "/lobby" : `/lobby?game=${gameId}`;
   const read = async () => (network.value?.state === "ready" ? ask<WaitingPlayers[]>(server, path) : []);
   return useCachedQuery(path, read, { everyMs: () => LOBBY_MS }).value ?? [];
 }
 
-/** Returns the words of a manifest or of its item in the visitor's language. */
+/** Returns a game manifest, or one of its items, with its texts in the user's language where a translation exists. */
 export const localize = <Texts>(
   of: Texts & { readonly translations: Readonly<Record<string, NoInfer<Partial<Texts>>>> },
 ): Texts => ({

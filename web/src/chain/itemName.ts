@@ -13,7 +13,10 @@ interface ItemSite {
 
 const listedGames = new WeakMap<Server, Promise<readonly HostedGame[]>>();
 
-/** Reads the listed games once; after a failure, none until the next call. */
+/**
+ * Fetches the listed games once and caches them. If the request fails, it returns an empty list, and the next call
+ * tries again.
+ */
 function gamesOf(server: Server): Promise<readonly HostedGame[]> {
   const games =
     listedGames.get(server) ??
@@ -26,8 +29,8 @@ function gamesOf(server: Server): Promise<readonly HostedGame[]> {
 }
 
 /**
- * Names an item by its game's manifest, by the application that issued it, or else by its id. Only listed games count,
- * because anyone can publish a game with an item called "BNB".
+ * Returns an item's display name, taken from its game's manifest, from the application that issued it, or else from its
+ * ID. Only the manifests of listed games are used, because anyone can publish a game with an item called "BNB".
  */
 export async function itemName({ server, home }: ItemSite, id: bigint): Promise<string> {
   for (const { id: gameId, manifest } of await gamesOf(server)) {

@@ -14,9 +14,12 @@ import {
 import type { Site } from "./site";
 import { t } from "../ui/language";
 
-/** Finished entries that are kept. */
+/** Number of most recent entries that the journal keeps. Older entries are kept only while they are pending. */
 const RETAINED_ENTRIES = 50;
-/** Polls in a row that must miss a transaction: nodes behind one endpoint differ by a few blocks. */
+/**
+ * Number of consecutive polls that must fail to find a transaction before it counts as missing. The nodes behind one
+ * RPC endpoint can differ by a few blocks.
+ */
 const POLLS_UNTIL_MISSING = 5;
 
 /** The part of `localStorage` that is used here. */
@@ -25,24 +28,25 @@ export interface TextStore {
   setItem(key: string, value: string): void;
 }
 
-/** A transaction that a wallet was asked for. */
+/** A journal entry for a transaction that a wallet was asked to send. */
 export interface Entry extends Asked {
   readonly id: string;
   readonly label: string;
   readonly chainId: number;
-  /** A guess until `isSeen`: wallets choose nonces themselves. */
+  /** The transaction's nonce. It is only a guess until `isSeen` is set, because wallets choose nonces themselves. */
   readonly nonce: number;
-  /** True once the chain's endpoint has shown the transaction. */
+  /** True once the chain's RPC endpoint has returned the transaction. */
   readonly isSeen?: true;
-  /** The newest block before the wallet was asked. */
+  /** The latest block number before the request was sent to the wallet. */
   readonly block: number;
-  /** Unix milliseconds. */
+  /** When the entry was created, in Unix milliseconds. */
   readonly at: number;
   /**
-   * - `asked`: the wallet has not told a hash.
-   * - `proposed`: a contract account has told a hash of its own, and waits for its owners.
-   * - `cancelled`: an empty payment to the account itself has used the nonce, which is how wallets cancel.
-   * - `replaced`: another or an unknown transaction has used it.
+   * The transaction's status. These states need explanation:
+   * - `asked`: the wallet has not returned a hash yet.
+   * - `proposed`: a contract account returned its own internal hash, and is waiting for its owners to approve.
+   * - `cancelled`: the nonce was used by an empty transfer to the account itself, which is how wallets cancel.
+   * - `replaced`: the nonce was used by a different or unidentified transaction.
    */
   readonly state: "asked" | "sent" | "proposed" | "done" | "failed" | "cancelled" | "replaced";
   readonly hash?: string;
@@ -51,7 +55,10 @@ export interface Entry extends Asked {
 
 export const isOpen = ({ state }: Entry): boolean => ["asked", "sent", "proposed"].includes(state);
 
-/** An account's transactions from this browser, newest first. All tabs share it, and it outlives them. */
+/**
+ * The history of the transactions that an account has sent from this browser, newest first. It is shared by all tabs
+ * and persists after they close.
+ */
 export class Journal {
   private readonly key: string;
   private readonly misses = new Map<string, number>();
@@ -68,7 +75,10 @@ export class Journal {
     return JSON.parse(this.store.getItem(this.key) ?? "[]") as readonly Entry[];
   }
 
-  /** Throws `STILL_OPEN` while a transaction is open on a chain. A proposal may wait for days, and bars only its like. */
+  /**
+   * Throws `STILL_OPEN` if the account has a pending transaction on the chain. A multisig proposal can be pending for
+   * days, so it blocks only an identical transaction.
+   */
   requireFree(chainId: number, { digest }: Asked): void {
     const open = this.entries().find(
       (each) => isOpen(each) && each.chainId === chainId && (each.state !== "proposed" || each.digest === digest),
@@ -86,7 +96,10 @@ export class Journal {
     throw new UserFacingError("STILL_OPEN", sentence);
   }
 
-  /** Enters a transaction before the wallet is asked. Throws `STILL_OPEN`. */
+  /**
+   * Adds a transaction to the journal before it is sent to the wallet. Throws `STILL_OPEN` if a pending transaction
+   * blocks it.
+   */
   begin(transaction: Omit<Entry, "id" | "at" | "state">): Entry {
     this.requireFree(transaction.chainId, transaction);
     return this.put({ ...transaction, id: crypto.randomUUID(), at: Date.now(), state: "asked" });
@@ -102,7 +115,7 @@ export class Journal {
     this.write(this.entries().filter((entry) => entry.id !== id));
   }
 
-  /** Updates an open entry from its chain; undefined if it was forgotten. */
+  /** Refreshes a pending entry from its chain and returns it. Returns undefined if the entry has been removed. */
   async poll(site: Site, id: string): Promise<Entry | undefined> {
     const find = (): Entry | undefined => this.entries().find((each) => each.id === id);
     const entry = find();
@@ -137,7 +150,7 @@ export class Journal {
   }
 
   private async replacementOf(chain: Chain, { nonce, isSeen, block, digest }: Entry): Promise<Partial<Entry>> {
-    // A full block can be more than the server passes on.
+    // The lookup can fail, because a full block may exceed the server's response size limit.
     const found = await userOfNonce(chain, this.address, nonce, block).catch(() => undefined);
     if (found === undefined) return { state: "replaced" };
     const { hash, to, input, value } = found;

@@ -15,7 +15,10 @@ import type { Site } from "./site";
 import type { TypedData, Wallet } from "./wallet";
 import { t } from "../ui/language";
 
-/** Highest fee of a transaction, 0.02 coins: a lying endpoint must not turn all coins into fees, also where a payment is reviewed as a whole. */
+/**
+ * Maximum fee for one transaction: 0.02 of the native token. It stops a malicious RPC endpoint from spending the whole
+ * balance on fees, even when the user reviews a multi-step payment only as a whole.
+ */
 const MAX_FEE_WEI = 2n * 10n ** 16n;
 
 interface Owner {
@@ -26,7 +29,10 @@ interface Owner {
 
 type Request = Readonly<Record<"to" | "data" | "value" | "gas" | "gasPrice", string>>;
 
-/** Returns a wallet over a key that the page can get: a guest's, or the test wallet's. */
+/**
+ * Returns a wallet that signs with a private key available to the web app, such as a player's own key or the test
+ * wallet's key.
+ */
 export function keyWallet(site: Site, owner: Owner): Wallet {
   let chain = site.home;
   return {
@@ -87,7 +93,8 @@ async function send(
   });
   transaction.signature = await sign(owner, transaction.unsignedHash);
   await rpc("eth_sendRawTransaction", transaction.serialized).catch((cause: unknown) => {
-    // Without an answer its hash will show. A refusal proves nothing either: the endpoint has the signed transaction.
+    // After a timeout, polling the hash reveals the outcome. Even after a rejection, the endpoint can still broadcast
+    // it.
     if (!(cause instanceof RpcError)) return;
     const sentence = t(
       "The blockchain node returned an error ({message}), but the transaction may still have been sent.",

@@ -25,10 +25,16 @@ export type Balance = LeafNamed<"Balance">;
 export const vaultOf = (site: Site) => site.contract("RollupVault", ROLLUP_VAULT, ROLLUP, COS_TOKEN);
 export const sequencerOf = (site: Site): SequencerApi => apiOf(site.server);
 
-/** Most accounts that are read beside the sequencer's short list; strangers can open any number. */
+/**
+ * Maximum number of accounts to read in addition to the sequencer's short list for an owner. The limit is needed
+ * because anyone can open any number of accounts for an address.
+ */
 const FURTHER_ACCOUNTS = 32;
 
-/** Returns an owner's accounts: those with a session key, the richest in each asset, then the oldest. */
+/**
+ * Returns an owner's L2 accounts in this order: those with a session key, those with the largest balance in each asset,
+ * and then the oldest.
+ */
 export async function findAccounts(site: Site, owner: string): Promise<Found<L2Holder>> {
   const [api, address] = [sequencerOf(site), owner.toLowerCase()];
   const [known, { leaves, next }] = await Promise.all([api.accountsOf(address), api.allAccountsOf(address)]);
@@ -41,7 +47,10 @@ export async function findAccounts(site: Site, owner: string): Promise<Found<L2H
 export const accountsOf = async (site: Site, owner: string): Promise<readonly L2Holder[]> =>
   (await findAccounts(site, owner)).rows;
 
-/** Returns the balances in an asset, largest first: anybody can open further accounts for an address. */
+/**
+ * Returns the balances of an asset across the given accounts, largest first. An owner can have several, because anyone
+ * can open more accounts for an address.
+ */
 export const balancesIn = (accounts: readonly L2Holder[], asset: number | undefined): readonly Balance[] =>
   accounts
     .flatMap(({ balances }) => balances.filter((balance) => balance.asset === asset))
@@ -49,10 +58,15 @@ export const balancesIn = (accounts: readonly L2Holder[], asset: number | undefi
 
 export const totalOf = (balances: readonly Balance[]): bigint => balances.reduce((sum, { amount }) => sum + amount, 0n);
 
-/** Clients by holder and leaf. They are kept, because each remembers the signatures that got no answer. */
+/**
+ * Cached L2 account clients, keyed by connected account and then by account index. They are reused because each one
+ * tracks the signed transactions that got no response.
+ */
 const clients = new WeakMap<ConnectedAccount, Map<number, L2Account>>();
 
-/** Returns the holder's signer on layer 2. Throws for a contract. */
+/**
+ * Returns the L2 signer for the connected account. Throws if the account is a contract, which cannot sign on layer 2.
+ */
 export async function l2Signer(user: ConnectedAccount): Promise<L2Signer> {
   const { site, address } = user;
   await requireKey(site, address);
@@ -65,7 +79,7 @@ export async function l2Signer(user: ConnectedAccount): Promise<L2Signer> {
   );
 }
 
-/** Returns the client of one of the holder's accounts, which signs by the wallet. */
+/** Returns the client for one of the connected account's L2 accounts. The client signs with the user's wallet. */
 export async function l2Account(user: ConnectedAccount, index: number): Promise<L2Account> {
   const known = clients.get(user) ?? new Map<number, L2Account>();
   const client = known.get(index) ?? new L2Account(sequencerOf(user.site), index, await l2Signer(user));
@@ -73,7 +87,7 @@ export async function l2Account(user: ConnectedAccount, index: number): Promise<
   return client;
 }
 
-/** Throws for an account that could not sign on layer 2. */
+/** Throws `NOT_A_RECEIVER` if the account is a contract, because contracts cannot sign on layer 2. */
 export async function requireKey(site: Site, account: string): Promise<void> {
   if (!(await isContract(site.home, account))) return;
   throw new UserFacingError(
@@ -86,11 +100,15 @@ const challengeText = ({ network }: Site): string => durationText(BigInt(network
 
 export const rollupOf = ({ home, network }: Site) => new Contract(home, network.rollup, ROLLUP);
 
-/** Returns the most that a deposit costs beside gas, in wei. */
+/** Returns the maximum fee for a deposit in wei, excluding gas. */
 export const depositFee = async (site: Site): Promise<bigint> =>
   PRICE_MARGIN * (await rollupOf(site).read("depositPrice"));
 
-/** Deposits to an account, whose owner must be the holder unless it is the coin. Throws `RollupNotLaunched`. @param fee The highest fee, as it was shown. */
+/**
+ * Deposits funds to layer 2. Only the native token may be deposited for an owner other than the connected account.
+ * @param fee The maximum fee, as it was shown to the user.
+ * @throws `RollupNotLaunched` if the rollup has not launched yet.
+ */
 export async function deposit(
   user: ConnectedAccount,
   token: Token,
@@ -99,14 +117,14 @@ export async function deposit(
   to = user.address,
 ): Promise<void> {
   const { site, address } = user;
-  // Before the sequencer is asked, which may not run yet, and before a token is approved.
+  // Check for the launch before querying the sequencer, which may not be running yet, and before approving a token.
   const head = await rollupOf(site).read("head");
   if (head.number === 0n && head.queueLength === 0n) throw new Reverted("RollupNotLaunched");
   const asset = token.asset as number;
   const [accounts, held] = await Promise.all([accountsOf(site, to), balanceOf(token, address), requireKey(site, to)]);
   requireFunds(held, amount, token, site.home.name);
   const [first] = accounts;
-  // A deposit that names no balance would open a second account.
+  // A deposit that does not specify an existing balance would open a second account.
   const balance =
     balancesIn(accounts, asset)[0]?.index ??
     (first === undefined || to !== address
@@ -127,11 +145,14 @@ export async function deposit(
     terms,
     label: t("Deposit {what}", { what: amountText(amount, token) }),
   });
-  // The receiver's page shows it as on its way.
+  // Add it to the receiver's journal too, so that the receiver's page shows the deposit as pending.
   if (to !== address) new Journal(user.store, site.network.id, to).put(entry);
 }
 
-/** Divides an amount among the holder's balances, largest first. Throws `TOO_LITTLE`. */
+/**
+ * Splits an amount across the connected account's L2 balances, taking from the largest first. Throws `TOO_LITTLE` if
+ * their total is insufficient.
+ */
 export async function takeFrom(
   { site, address }: ConnectedAccount,
   token: Token,
@@ -147,14 +168,20 @@ export async function takeFrom(
   });
 }
 
-/** Turns a failure into `MAYBE_SENT` if its transaction was signed: that may have arrived although the answer did not. */
+/**
+ * Converts an error to `MAYBE_SENT` if its transaction was signed and not explicitly rejected. The sequencer may have
+ * received the transaction even though no response arrived.
+ */
 export function asMaybeSent(cause: unknown): unknown {
   if (!(cause instanceof SdkError) || cause.code === "L2_REJECTED" || cause.context.hash === undefined) return cause;
   const sentence = t("This transaction may have been sent. Check your balance before you send it again.");
   return new UserFacingError("MAYBE_SENT", sentence, { cause });
 }
 
-/** Sends an amount in parts. If a later one fails, the error says what has gone: it must not be sent again. */
+/**
+ * Sends an amount as several transactions, one per balance. If a later one fails, it throws `PARTLY_SENT` with the
+ * amount already sent, so that the user does not send it again.
+ */
 export async function inParts(
   parts: readonly Balance[],
   unit: Unit,

@@ -5,10 +5,10 @@ import { t } from "../ui/language";
 
 const POLL_MS = 500;
 
-/** Asks the local network's faucet for coins and tokens, and waits until they are there. */
+/** Requests native tokens and other tokens from the local network's faucet, and waits until they have arrived. */
 export const askFaucet = (site: Site, address: string): Promise<void> => runJob(site, "faucet", { address });
 
-/** Moves the local chains' clocks, and waits until messages and layer 2 work again. */
+/** Advances the clocks of the local chains, and waits until cross-chain messaging and layer 2 are working again. */
 export const passDays = (site: Site, days: number): Promise<void> => runJob(site, "clock", { days });
 
 async function runJob({ server }: Site, name: string, body: object): Promise<void> {

@@ -4,8 +4,8 @@ import type { ReadyNetwork, Network } from "../../../protocol/api/siteNetwork";
 import { amountText } from "../ui/text";
 
 /**
- * The pages' server. POST requests use `keepalive`, so that they arrive even if the page is being closed;
- * calls to chains do not, because browsers allow only 64 kB of such requests at a time.
+ * The connection to the web server. POST requests use `keepalive`, so that they are delivered even while the page is
+ * closing. RPC requests do not, because browsers limit in-flight `keepalive` requests to 64 kB.
  */
 export const server: Server = {
   origin: location.origin,
@@ -13,28 +13,34 @@ export const server: Server = {
     fetch(url, { ...init, keepalive: init.method === "POST" && !url.startsWith(`${location.origin}/rpc`) }),
 };
 
-/** Undefined until the server has answered once. */
+/** The network's configuration and status. It is undefined until the server's first response. */
 export const network = signal<Network | undefined>(undefined);
-/** True while the server does not answer. */
+/** True while the web server is unreachable. */
 export const isUnavailable = signal(false);
 
 export const readyNetwork = (): ReadyNetwork | undefined =>
   network.value?.state === "ready" ? network.value : undefined;
 
-/** Returns layer 1's coin, in which games are played. */
+/** Returns the symbol and decimals of layer 1's native token, in which games are played. */
 export const nativeToken = () => ({ symbol: nativeSymbolOf(readyNetwork()), decimals: 18 });
 
-/** Formats an amount of layer 1's coin. */
+/** Formats an amount of layer 1's native token for display. */
 export const money = (wei: bigint): string => amountText(wei, nativeToken());
 
-/** Returns the network. Throws ServerError `BUSY` until it is ready for players. */
+/**
+ * Returns the current network.
+ * @throws ServerError `BUSY` if the network is not ready for players yet.
+ */
 export function requireNetwork(): ReadyNetwork {
   const ready = readyNetwork();
   if (ready === undefined) throw new ServerError("BUSY");
   return ready;
 }
 
-/** Reads the network's description again. Throws ServerError. */
+/**
+ * Fetches the network's configuration again and updates `network`.
+ * @throws ServerError if the request fails.
+ */
 export async function refreshNetwork(): Promise<void> {
   const now = await ask<Network>(server, "/network");
   if (JSON.stringify(now) !== JSON.stringify(network.value)) network.value = now;

@@ -8,9 +8,14 @@ import type { Site } from "./site";
 
 const SAFE_SUCCESS = ACCOUNT_EVENTS.getEvent("ExecutionSuccess").topicHash;
 const SAFE_FAILURE = ACCOUNT_EVENTS.getEvent("ExecutionFailure").topicHash;
-/** ERC-4337, of the contract that the bundle calls. Its second topic is the account, and the second word of its data the success. */
+/**
+ * Topic of the ERC-4337 `UserOperationEvent`, which is emitted by the entry point contract that the bundle calls. The
+ * event's second indexed argument is the account, and the second word of its data is the success flag.
+ */
 const USER_OPERATION = ACCOUNT_EVENTS.getEvent("UserOperationEvent").topicHash;
-/** Newest transactions with an account's events that are searched for a proposal. */
+/**
+ * How many of an account's most recent transactions with events are searched for the execution of a multisig proposal.
+ */
 const CANDIDATES = 8;
 
 export interface ReceiptLog {
@@ -33,12 +38,12 @@ export interface RpcTransaction extends Readonly<
   readonly to: string | null;
 }
 
-/** The call that an account was asked to make. */
+/** Identifies the call that an account was asked to make. */
 export interface Asked {
   readonly to: string;
-  /** Hash of receiver, data and value. */
+  /** Hash of the call's recipient, data and value. */
   readonly digest: string;
-  /** True for a payment of coins, which has no event. */
+  /** True for a plain native token transfer, which emits no event. */
   readonly isPlain: boolean;
 }
 
@@ -49,8 +54,9 @@ export const askedOf = (to: string, data: string, value: bigint): Asked => ({
 });
 
 /**
- * True if a receipt shows that an account's call succeeded. A contract account's call runs inside somebody else's
- * transaction, which also succeeds if the call fails; so the called contract must have emitted an event.
+ * Returns true if a receipt shows that an account's call succeeded. A contract account's call runs inside someone
+ * else's transaction, which can succeed even if the call fails. In that case, the receipt must have no failure event
+ * and, except for a plain transfer, must have an event from the called contract.
  */
 export function hasSucceeded({ status, from, to, logs }: Receipt, account: string, asked: Asked): boolean {
   if (Number(status) !== 1) return false;
@@ -65,7 +71,10 @@ export function hasSucceeded({ status, from, to, logs }: Receipt, account: strin
   return !logs.some(isFailure) && (asked.isPlain || logs.some(({ address }) => isSameAddress(address, asked.to)));
 }
 
-/** Finds the transaction in which a Safe executed a proposal: its own log names its hash. */
+/**
+ * Returns the hash of the transaction in which a Safe executed a proposal. It finds the transaction by the Safe's
+ * execution event, which contains the proposal's hash.
+ */
 export async function executionOf(
   site: Site,
   { rpc, chainId }: Chain,
@@ -84,7 +93,10 @@ export async function executionOf(
   return hashes.find((_, at) => receipts[at]?.logs.some(names));
 }
 
-/** Finds the transaction that used a nonce, by bisection; undefined if the endpoint no longer has that block's state. */
+/**
+ * Finds the transaction that used an account's nonce, by binary search over the blocks since `sinceBlock`. Returns
+ * undefined if the RPC endpoint no longer has the state of that block.
+ */
 export async function userOfNonce(
   { rpc }: Chain,
   account: string,

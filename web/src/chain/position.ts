@@ -12,32 +12,35 @@ export const amountOf = (amount: bigint, { symbol, decimals, isItem }: Unit): Am
   ...(isItem && { isItem }),
 });
 
-/** Something of a holder that is locked, on its way, or waits to be taken. */
+/** Assets of an account that are locked, in transit, or waiting to be claimed. */
 export interface Position {
   readonly key: string;
   readonly title: string;
-  /** An account whose short address is in the title. Pages show its name there. */
+  /**
+   * An account whose shortened address appears in the title. The interface replaces that address with the account's
+   * name.
+   */
   readonly account?: string;
-  /** Its state, in sentences. */
+  /** A description of the position's current state, for display. */
   readonly state: string;
-  /** The part of the holder's total that it has, and no balance shows. */
+  /** The amount that the position adds to the account's total, and that no balance includes. */
   readonly holds?: Amount | undefined;
-  /** True if it changes within moments. */
+  /** True if the position is expected to change within moments. */
   readonly isMoving?: boolean;
-  /** Unix seconds from which and until which it is locked. */
+  /** Start and end of the lock period, in Unix seconds. */
   readonly lock?: { readonly from: bigint; readonly until: bigint } | undefined;
-  /** The next thing to do. */
+  /** The next action that the user should take. */
   readonly action?: Action | undefined;
-  /** An alternative that nothing calls for, such as leaving or renewing. */
+  /** An optional action, such as unstaking or renewing. */
   readonly option?: Action | undefined;
-  /** Path of the page with its details. */
+  /** Path of the page that shows the position's details. */
   readonly link?: string;
 }
 
 /** Returns the numbers from 0 to `count` − 1. */
 export const upTo = (count: bigint): readonly bigint[] => Array.from({ length: Number(count) }, (_, i) => BigInt(i));
 
-/** Reads a list for each of `items` at the same time, and joins them. */
+/** Calls `read` for all `items` concurrently, and concatenates the resulting lists. */
 export async function gather<Item, Row>(
   items: readonly Item[],
   read: (item: Item) => Promise<readonly Row[]>,

@@ -5,43 +5,55 @@ import { readyNetwork, refreshNetwork, server } from "./networkState";
 import { ask } from "../../../sdk/site/server";
 import type { LoadState } from "../ui/parts";
 
-/** A little more than a minute, so that no minute has two rounds. */
+/** A polling interval of slightly more than a minute, so that two polls never fall within the same minute. */
 export const MINUTE_MS = 61_000;
-/** Interval for something that is on its way. */
+/** Polling interval for data that is expected to change soon, such as a pending transfer. */
 export const SOON_MS = 3_000;
 const WITHOUT_STREAM_MS = 15_000;
-/** Least time between two readings: for a change of their own subject, and for any event of the index. */
+/**
+ * Minimum time between two fetches of a query. `own` applies after a change to one of its specific topics, and
+ * `indexer` after any indexer event.
+ */
 const GAP_MS = { own: 500, indexer: 4_000 } as const;
-/** Time after the visitor's last input in which any event of the index is followed, and in which polls stay fast. */
+/**
+ * How long after their last input the user counts as active. Within `indexer`, queries refetch on any indexer event.
+ * Within `polls`, they keep polling at their full rate.
+ */
 const ATTENTION_MS = { indexer: 20_000, polls: 120_000 } as const;
-/** Failures that asking again does not end. */
+/** Error codes for which a retry will not help. */
 const LASTING = ["UNKNOWN", "BAD_REQUEST", "NOT_FOUND"];
 
-/** The last value that was read, with its time in Unix seconds, and the code of a failure after it. */
+/**
+ * The state of a query: the last value fetched, the time of that fetch in Unix seconds, and the error code if a later
+ * fetch failed.
+ */
 export interface QueryResult<Value> extends LoadState {
   readonly value?: Value;
 }
 
 interface Options<Value> {
-  /** Topics whose changes make it old (`CHANGES_PATH`). */
+  /** The topics of the change stream (`CHANGES_PATH`) whose notifications invalidate the query. */
   readonly topics?: readonly (string | undefined)[];
-  /** Milliseconds until it is read again, for a change that no topic tells. */
+  /** Returns the polling interval in milliseconds, for data that can change without a notification. */
   readonly everyMs?: (value: Value | undefined) => number | undefined;
-  /** True to show the last value until that of a new key is read. */
+  /** If true, the previous value is shown while the value for a new key is loading. */
   readonly keepsLast?: boolean;
 }
 
-/** The cache of all pages. It also asks while the browser thinks that it is offline, so that a failure is shown. */
+/**
+ * The query cache that all pages share. It also fetches while the browser reports being offline, so that the failure is
+ * shown to the user.
+ */
 export const queries = new QueryClient({
   defaultOptions: { queries: { networkMode: "always", structuralSharing: false, staleTime: GAP_MS.own } },
 });
 
-/** Readings with a change that came while nobody looked. */
+/** Queries whose change notification was skipped because the page was hidden or the user was idle. */
 const missed = new WeakSet<object>();
 let touchedAt = -Infinity;
 const idleMs = (): number => performance.now() - touchedAt;
 
-// A visitor who comes back gets what was left out while nobody looked.
+// When the user becomes active again, refetch the queries that became stale while they were idle.
 for (const event of ["pointerdown", "pointermove", "keydown", "wheel"]) {
   const touch = (): void => {
     const idle = idleMs();
@@ -56,12 +68,15 @@ for (const event of ["pointerdown", "pointermove", "keydown", "wheel"]) {
   addEventListener(event, touch, { passive: true });
 }
 
-/** Reads everything again, after something was done that may have changed it. */
+/** Invalidates all queries. Call it after an action that may have changed any data. */
 export const readAgain = (): Promise<void> => queries.invalidateQueries();
 
 const waiting = new Set<object>();
 
-/** Reads a key again after a change: once for any number of them, and after the reading that is under way. */
+/**
+ * Refetches a query after a change notification. It combines multiple notifications into one refetch, and first waits
+ * for any fetch in progress.
+ */
 async function reread(queryKey: readonly unknown[], topic: string): Promise<void> {
   const query = queries.getQueryCache().find({ queryKey });
   if (query === undefined || waiting.has(query)) return;
@@ -75,8 +90,11 @@ async function reread(queryKey: readonly unknown[], topic: string): Promise<void
 }
 
 /**
- * Reads a value through the cache, and again after each action and each change of its topics. A failure keeps the last
- * value, unless that is gone. It is part of the data, because the cache forgets an error at each new attempt.
+ * Fetches a value through the query cache, and refetches it after every user action and whenever one of its topics
+ * changes.
+ *
+ * If a fetch fails, the last value is kept, unless the error is `UNKNOWN`, which means that the data no longer exists.
+ * The error code is stored in the query's data, because the cache clears its own error at each new attempt.
  */
 export function useCachedQuery<Value>(
   key: string,
@@ -110,7 +128,10 @@ export function useCachedQuery<Value>(
   return data ?? {};
 }
 
-/** Reads a path of the index's API. It follows the address or hash in the path, and any event while somebody looks. */
+/**
+ * Fetches a path of the indexer's API. It refetches when the address or hash in the path is affected by a change, and
+ * on any indexer event while the user is active.
+ */
 export function useApi<Value>(path: string, everyMs: Options<Value>["everyMs"] = () => MINUTE_MS): QueryResult<Value> {
   const [subject] = /\b0x[0-9a-f]{40}([0-9a-f]{24})?\b/.exec(path) ?? [];
   return useCachedQuery(path, () => ask<Value>(server, `/api${path}`), { topics: ["indexer", subject], everyMs });

@@ -7,7 +7,10 @@ import { isSameAddress } from "../ui/text";
 import { t } from "../ui/language";
 import { nameServiceOn } from "./webApps";
 
-/** Parses a typed receiver. Refuses the zero address, tokens and this network's contracts, which would keep what they get. */
+/**
+ * Parses a receiver address that the user entered. It rejects the zero address, token contracts and this network's own
+ * contracts, because funds sent to them would be lost.
+ */
 export function parseReceiver({ tokens, contracts, chains, network }: Site, text: string): string {
   const typed = text.trim();
   if (typed === "") throw new UserFacingError("NOT_AN_ADDRESS", t("Enter a name or address."));
@@ -29,17 +32,19 @@ export function parseReceiver({ tokens, contracts, chains, network }: Site, text
   return getAddress(typed);
 }
 
-/** An account as somebody has typed it. */
+/** An account that the user entered, as an address or a name. */
 export interface Account {
-  /** With its checksum. */
+  /** The checksummed address. */
   readonly address: string;
-  /** ENS form of the name that was typed, if one was. */
+  /** The name in ENS form, if the user entered a name. */
   readonly name?: string;
 }
 
 /**
- * Resolves a typed address or name, by the home chain. Refuses what `parseReceiver` refuses. Throws UserFacingError.
- * @param shown The account that was shown for this text. Another holder is refused.
+ * Resolves an entered address or name to an account. Names are resolved on the home chain.
+ * @param shown The account that was previously shown for this text.
+ * @throws UserFacingError if `parseReceiver` rejects the address, if the name is unknown, or if it no longer belongs to
+ * `shown`.
  */
 export async function resolveAccount(site: Site, text: string, shown?: Account): Promise<Account> {
   const names = nameServiceOn(site.home);
@@ -61,7 +66,10 @@ const nameMoved = (name: string): UserFacingError =>
     t("{name} has just changed owner, so nothing was signed. Check with the recipient before you continue.", { name }),
   );
 
-/** Returns a holder whose reviews show the receiver's name, and refuse it if it has changed hands when they are confirmed. */
+/**
+ * Returns a copy of the connected account whose transaction reviews show the receiver's name. After the user confirms,
+ * it resolves the name again and throws `NAME_MOVED` if its owner has changed.
+ */
 export function payingTo(user: ConnectedAccount, account: Account): ConnectedAccount {
   const { address, name } = account;
   const names = nameServiceOn(user.site.home);
@@ -75,7 +83,10 @@ export function payingTo(user: ConnectedAccount, account: Account): ConnectedAcc
   return { ...user, review };
 }
 
-/** Resolves names and addresses to different addresses. Throws a UserFacingError that names the wrong entry. */
+/**
+ * Resolves a list of names and addresses to a list of unique addresses.
+ * @throws UserFacingError whose message identifies the invalid entry.
+ */
 export async function resolveAddresses(site: Site, texts: readonly string[]): Promise<readonly string[]> {
   const resolve = (text: string) =>
     resolveAccount(site, text).catch((cause: unknown): never => {

@@ -3,11 +3,11 @@ import { t } from "../ui/language";
 import { UserFacingError, dynamicCode, type UserFacingErrorCode } from "../ui/userFacingError";
 
 /**
- * A call that a contract rejected. Its message only names the contract's error, so show it to the user with `explain`,
- * which loads the error's explanation.
+ * Thrown when a contract call reverts. Its message contains only the name of the contract's error. To show it to the
+ * user, pass it to `explain`, which loads the error's explanation.
  */
 export class Reverted extends UserFacingError {
-  /** @param name Undefined if no known ABI has the error. */
+  /** @param name The name of the contract's error, or undefined if no known ABI defines it. */
   constructor(name: UserFacingErrorCode | undefined) {
     super(
       name ?? "REVERTED",
@@ -21,7 +21,7 @@ export class Reverted extends UserFacingError {
 /** Returns the revert that a simulation or one of the SDK's clients has thrown, or undefined for any other error. */
 export function revertIn(error: unknown): Reverted | undefined {
   if (error instanceof Reverted) return error;
-  // `instanceof SdkError` would add all of the SDK's error texts to the first page.
+  // Check the shape, because `instanceof SdkError` would add all of the SDK's error texts to the initial bundle.
   const { code, context } = Object(error) as Partial<SdkError>;
   if (code !== "CHAIN_REVERTED") return undefined;
   const name = context?.error;

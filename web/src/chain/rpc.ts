@@ -1,11 +1,17 @@
 import { ServerError, ask, type Server } from "../../../sdk/site/server";
 
-/** Most calls per request that the server accepts. */
+/** Maximum number of calls that the server accepts in one batch request. */
 const BATCH = 50;
-/** A holder of many positions reads more than the server allows at once: such a request waits, and is repeated. */
+/**
+ * Retry policy for rate-limited requests. An account with many positions needs more calls than the server allows at
+ * once.
+ */
 const LIMITED = { waitMs: 3_000, attempts: 40 } as const;
 
-/** Makes a JSON-RPC call. Throws ServerError, or RpcError with the endpoint's error. */
+/**
+ * Makes a JSON-RPC call.
+ * @throws ServerError if the request fails, or RpcError if the RPC endpoint returns an error.
+ */
 export type Rpc = <Result = string>(method: string, ...params: readonly unknown[]) => Promise<Result>;
 
 export class RpcError extends Error {
@@ -23,7 +29,10 @@ interface RpcResponse {
   readonly error?: { readonly message: string; readonly data?: unknown };
 }
 
-/** Returns the client of a chain behind the pages' server. Calls of the same moment share a request. */
+/**
+ * Returns a JSON-RPC client for a chain that the web server proxies. Calls made in the same tick are batched into one
+ * request.
+ */
 export function batchingRpc(server: Server, path: string): Rpc {
   let open: { readonly calls: object[]; readonly responses: Promise<readonly RpcResponse[]> } | undefined;
   const send = async (calls: readonly object[]): Promise<readonly RpcResponse[]> => {

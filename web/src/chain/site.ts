@@ -16,28 +16,31 @@ import { batchingRpc } from "./rpc";
 import { isSameAddress, type Unit } from "../ui/text";
 import { t } from "../ui/language";
 
-/** A token on one chain; the zero address is the chain's coin. */
+/** A token on one chain. The zero address stands for the chain's native token. */
 export interface Token extends Unit {
   readonly chain: Chain;
   readonly address: string;
-  /** The contract that sends it to other chains. */
+  /** Address of the contract that bridges the token to other chains. */
   readonly exchange?: string | undefined;
-  /** Its number on layer 2; on the home chain only. */
+  /** The token's asset number on layer 2. It is set only for tokens on the home chain. */
   readonly asset?: number | undefined;
 }
 
-/** The chains, contracts and tokens behind a server of pages. */
+/** The chains, contracts and tokens that a site's web server provides access to. */
 export class Site {
   readonly chains: readonly Chain[];
   readonly home: Chain;
   readonly contracts: OnchainConfig["contracts"];
-  /** Coins and listed tokens of all chains. */
+  /** The native tokens and listed tokens of all chains. */
   readonly tokens: readonly Token[];
-  /** True if no chain can hold anything of value. */
+  /** True if all chains are local development chains, whose assets have no value. */
   readonly isLocal: boolean;
-  /** Ids of messages, exits and claims that were seen finished, and need no more polls. */
+  /** IDs of the messages, withdrawals and claims that are known to be finished, and no longer need polling. */
   readonly finished = new Set<string | number>();
-  /** Leaves of the exits that this page has made or seen waiting. They stay listed when they are paid. */
+  /**
+   * Leaf indices of the withdrawals that this page has started or has seen pending. They remain listed after they are
+   * paid.
+   */
   readonly awaited = new Set<number>();
   private readonly constants = new Map<string, unknown>();
   private readonly clients = new Map<unknown, unknown>();
@@ -91,7 +94,7 @@ export class Site {
     return this.tokens.filter((token) => token.chain === chain);
   }
 
-  /** Returns the token or coin that the site lists at an address of the home chain. */
+  /** Returns the listed token, or the native token, at an address on the home chain. */
   listedAt(address: unknown): Token | undefined {
     return this.tokensOn(this.home).find((token) => isSameAddress(address, token.address));
   }
@@ -100,7 +103,7 @@ export class Site {
     return { chain: this.home, address: this.contracts.COSToken, symbol: "COS", decimals: 18 };
   }
 
-  /** Reads a value that never changes, once. */
+  /** Reads a contract value that never changes, and caches it. */
   async constant<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
     contract: Contract<Abi>,
     method: Name,

@@ -12,22 +12,25 @@ import { requireFunds, reviewSteps, transact, type Action, type ConnectedAccount
 import { signTyped, typedFields } from "./wallet";
 import { t } from "../ui/language";
 
-/** Time for a person to confirm the transaction that carries the permit. */
+/** How long a permit is valid. It gives the user time to confirm the transaction that contains the permit. */
 const PERMIT_SECONDS = 3_600n;
-/** More gas than an approval and a spending take together. Without an allowance they cannot be estimated. */
+/**
+ * An upper bound on the total gas of a token approval and the call that spends the tokens. That call cannot be
+ * estimated before the allowance exists.
+ */
 const SPENDING_GAS = 1_200_000n;
-/** Versions of the domain that tokens use; most do not tell theirs. */
+/** The EIP-712 domain versions to try for a permit, because most tokens do not expose their version. */
 const VERSIONS = ["1", "2"];
 const DOMAIN = "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)";
 const PERMIT = { owner: "address", spender: "address", value: "uint256", nonce: "uint256", deadline: "uint256" };
 
 type Permit = Args<DelegationAbi, "delegateWithPermit">[2];
 
-/** A transaction in which the called contract takes tokens. */
+/** A transaction in which the called contract transfers tokens from the sender. */
 export interface Spending extends Action {
   readonly token: Token;
   readonly amount: bigint;
-  /** Returns the same call with an ERC-2612 permit, if the contract has one. */
+  /** Returns the same call with an ERC-2612 permit. Set it only if the contract accepts permits. */
   readonly withPermit?: (permit: Permit) => Call;
 }
 
@@ -39,22 +42,26 @@ export function balanceOf(token: Token, account: string): Promise<bigint> {
     : erc20(token).read("balanceOf", [account]);
 }
 
-/** Simulates a spending as far as it gets without an allowance. Throws UserFacingError. */
+/**
+ * Checks the sender's balances and simulates a call that spends tokens, ignoring a revert that may be due to a missing
+ * allowance.
+ * @throws UserFacingError if a balance is too low or the call would revert for another reason.
+ */
 export async function checkSpending(from: string, { token, amount, call }: Spending): Promise<void> {
   const { chain } = token;
   const [held, nativeHeld] = await Promise.all([balanceOf(token, from), getNativeBalance(chain, from)]);
   requireFunds(held, amount, token, chain.name);
   requireFunds(nativeHeld, call.value ?? 0n, nativeTokenOf(chain), chain.name, t("for the fee"));
   await simulate(chain, call, from).catch((error: unknown) => {
-    // Older tokens report a missing allowance in a text.
+    // Older tokens report a missing allowance with a revert string instead of a custom error.
     const { code } = asReverted(error);
     if (code !== "ERC20InsufficientAllowance" && code !== "Error" && code !== "REVERTED") throw error;
   });
 }
 
 /**
- * Sends a spending after one review, with an allowance of exactly its amount if it needs one: by a permit, else by an
- * approval.
+ * Sends a transaction that spends tokens, after a single review by the user. If the allowance is insufficient, it first
+ * grants exactly the required amount, using a permit if possible and an approval otherwise.
  */
 export async function spend(user: ConnectedAccount, given: Spending): Promise<Entry> {
   const { token, amount, label, call, withPermit } = given;
@@ -86,7 +93,10 @@ export async function spend(user: ConnectedAccount, given: Spending): Promise<En
   return transact(reviewed, spending);
 }
 
-/** Asks for a permit; undefined if that fails in any way but a refusal, since an approval does the same. */
+/**
+ * Asks the user to sign an ERC-2612 permit. Throws `DECLINED` if the user declines. On any other failure it returns
+ * undefined, so that the caller can fall back to an approval.
+ */
 async function signPermit(
   user: ConnectedAccount,
   token: Token,
@@ -113,10 +123,10 @@ async function signPermit(
       types: { Permit: typedFields(PERMIT) },
       message: { owner, spender, value, nonce, deadline },
     });
-    // Some hardware wallets count v from 0.
+    // Some hardware wallets return v as 0 or 1 instead of 27 or 28.
     const v = 27 + (Number(dataSlice(signature, 64)) % 27);
     const [r, s] = [dataSlice(signature, 0, 32), dataSlice(signature, 32, 64)];
-    // Some tokens have a domain and nonces, but a permit of another form.
+    // Simulate the permit, because some tokens have a domain and nonces but a nonstandard `permit` function.
     await contract.read("permit", [owner, spender, value, deadline, v, r, s]);
     return { deadline, v, r, s };
   } catch (error) {

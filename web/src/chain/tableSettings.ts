@@ -6,7 +6,10 @@ import { money, network, readyNetwork, server } from "./networkState";
 import { useCachedQuery } from "./queries";
 import { t } from "../ui/language";
 
-/** Returns the tables that the site offers for a game and a number of seats; undefined until that is known. */
+/**
+ * Returns the table settings that the site offers for a game and a number of seats, or undefined while they are
+ * loading.
+ */
 export function useOffered(game: HostedGame, seats: number): readonly TableSettings[] | undefined {
   const read = async () => (readyNetwork() ? fastStake(apiOf(server)) : 0n);
   const { value, failure } = useCachedQuery("fast stake", read);
@@ -17,7 +20,7 @@ export function useOffered(game: HostedGame, seats: number): readonly TableSetti
 export const stakeText = ({ stake }: { readonly stake: string | bigint }): string =>
   BigInt(stake) === 0n ? t("Free") : money(BigInt(stake));
 
-/** Says what a table's clock means. */
+/** Returns the text that explains a table's time limit per move, and what it means for the wager. */
 export function clockText(settings: Pick<TableSettings, "moveSeconds"> & { readonly stake: string | bigint }): string {
   if (!isFast(settings)) return t("Protected: 1 hour per move. The game server cannot take your wager.");
   return BigInt(settings.stake) === 0n
@@ -25,12 +28,12 @@ export function clockText(settings: Pick<TableSettings, "moveSeconds"> & { reado
     : t("Fast: 1 minute per move. You trust the game server with this wager only.");
 }
 
-/** Returns the secret of a new invitation. */
+/** Generates the secret room ID for a new invitation. */
 export const newRoom = (): string => crypto.randomUUID().slice(-12);
 
 export const invitationPath = ({ path }: HostedGame, room: string, settings: TableSettings): string =>
   `/play/${path}?room=${room}&table=${keyOf(settings)}`;
 
-/** Tells terms apart among those of one game. */
+/** Returns a key that distinguishes these table settings from the other settings of the same game. */
 export const keyOf = ({ seats, stake, moveSeconds }: Pick<TableSettings, "seats" | "stake" | "moveSeconds">): string =>
   `${seats}-${stake}-${moveSeconds}`;

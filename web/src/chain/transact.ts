@@ -12,10 +12,10 @@ import { askWallet, prepareWallet, type WalletAccount } from "./wallet";
 import { t } from "../ui/language";
 
 const POLL_MS = 700;
-/** Gas of a payment to an account without code, which never varies. */
+/** The fixed gas cost of a native token transfer to an account without code. */
 const PAYMENT_GAS = 21_000n;
 
-/** An account with its wallet, on a site. */
+/** The signed-in account, with its wallet, its site and its transaction journal. */
 export interface ConnectedAccount extends WalletAccount {
   readonly site: Site;
   readonly store: TextStore;
@@ -23,11 +23,14 @@ export interface ConnectedAccount extends WalletAccount {
   readonly review: Reviewer;
 }
 
-/** A transaction with the words of its button. */
+/** A transaction, together with the label of the button that sends it. */
 export interface Action {
   readonly label: string;
   readonly call: Call;
-  /** Terms for the review, beside gas. Default: the call's value leaves. */
+  /**
+   * The details to show in the review, other than gas. By default, the review shows the call's value as the amount
+   * sent.
+   */
   readonly terms?: Omit<Review, "title" | "gas">;
 }
 
@@ -57,7 +60,10 @@ export function requireFunds(held: bigint, needed: bigint, unit: Unit, place: st
   );
 }
 
-/** Returns the gas limit of a call, and the most that it costs now. Throws Reverted. */
+/**
+ * Returns the gas limit for a call, and its maximum fee at the current gas price.
+ * @throws Reverted if the call would revert.
+ */
 export async function gasOf(chain: Chain, call: Call, from: string): Promise<{ gas: bigint; fee: bigint }> {
   const [estimate, price] = await Promise.all([
     simulate(chain, call, from, "eth_estimateGas"),
@@ -67,7 +73,10 @@ export async function gasOf(chain: Chain, call: Call, from: string): Promise<{ g
   return { gas, fee: gas * BigInt(price) };
 }
 
-/** Simulates a transaction, has it reviewed and sent by the wallet, and waits until it has succeeded. Throws UserFacingError. */
+/**
+ * Simulates a transaction, asks the user to review it, sends it through the wallet, and waits until it has succeeded.
+ * @throws UserFacingError if any of these steps fails.
+ */
 export async function transact(user: ConnectedAccount, { label, call, terms }: Action): Promise<Entry> {
   const { site, wallet, journal, address: from } = user;
   const { chainId, to, data, value = 0n } = call;
@@ -77,7 +86,7 @@ export async function transact(user: ConnectedAccount, { label, call, terms }: A
   const [held, hasNoKey] = await Promise.all([getNativeBalance(chain, from), isContract(chain, from)]);
   requireFunds(held, value, nativeToken, chain.name);
   const { gas, fee } = await gasOf(chain, call, from);
-  // Others send a contract account's transactions.
+  // A contract account needs no gas balance, because another account submits its transactions.
   if (!hasNoKey) requireFunds(held, value + fee, nativeToken, chain.name, t("for gas"));
   const leaves = value === 0n ? undefined : exactText(value, nativeToken);
   await user.review({ title: label, leaves, ...terms, gas: { wei: fee, nativeToken } });
@@ -88,7 +97,7 @@ export async function transact(user: ConnectedAccount, { label, call, terms }: A
     chain.rpc<{ readonly number: string }>("eth_getBlockByNumber", "latest", false),
   ]);
   const asked = journal.begin({ ...wanted, label, chainId, nonce: Number(count), block: Number(number) });
-  // With `chainId` a wallet refuses if its chain has changed meanwhile.
+  // Including `chainId` makes the wallet reject the request if it has switched chains in the meantime.
   const request = { from, to, data, value: toQuantity(value), gas: toQuantity(gas), chainId: toQuantity(chainId) };
   const priced = wallet.hasNoWindow ? { ...request, gasPrice: toQuantity(fee / gas) } : request;
   const hash = await askWallet<unknown>(wallet, "eth_sendTransaction", priced).catch(
@@ -110,8 +119,8 @@ export async function transact(user: ConnectedAccount, { label, call, terms }: A
 }
 
 /**
- * Shows one review for several transactions. Returns the holder to send them with: a step is reviewed again only if
- * the steps cost more gas than was shown.
+ * Shows a single review for a sequence of transactions, and returns a copy of the connected account to send them with.
+ * A step gets its own review only if the total gas cost exceeds the amount that was shown.
  */
 export async function reviewSteps(user: ConnectedAccount, terms: Review): Promise<ConnectedAccount> {
   await user.review(terms);
@@ -140,17 +149,17 @@ const UNFINISHED: Readonly<Record<string, readonly [code: UserFacingErrorCode, s
 
 async function outcomeOf({ journal, site }: ConnectedAccount, sent: Entry): Promise<Entry | undefined> {
   for (;;) {
-    // An endpoint's silence says nothing about the transaction.
+    // A failed RPC request says nothing about the transaction, so keep polling.
     const entry = await journal.poll(site, sent.id).catch(() => sent);
     if (entry?.state !== "sent") return entry;
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
 }
 
-/** Finds the reason of a failure, which a receipt does not have. */
+/** Determines why a transaction failed, because a receipt does not contain the revert reason. */
 async function failureOf(chain: Chain, { gas = 0n, ...call }: Call, from: string, { hash }: Entry): Promise<Error> {
   const [reason, sent] = await Promise.all([
-    // The same call usually fails for it again.
+    // Simulating the call again usually reproduces the revert.
     simulate(chain, call, from).catch((error: unknown) => error),
     chain.rpc<RpcTransaction | null>("eth_getTransactionByHash", hash).catch(() => null),
   ]);

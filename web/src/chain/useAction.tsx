@@ -5,13 +5,13 @@ import { explain } from "./explain";
 import { readAgain } from "./queries";
 import { lastDone } from "../ui/Toast";
 
-/** Number of actions that run in this tab. */
+/** Number of actions currently running in this tab. */
 export const running = signal(0);
 
 export interface ActionState {
   readonly isBusy: boolean;
   readonly problem: string | undefined;
-  /** Runs an action unless one runs already; it may resolve to the words of what it did. */
+  /** Runs an action, unless one is already running. The action may resolve to a success message to show. */
   run(action: () => Promise<string | void>): void;
 }
 
@@ -47,13 +47,19 @@ interface ActionProps {
   readonly label: string;
   readonly action: () => Promise<string | void>;
   readonly look?: "primary" | "plain" | undefined;
-  /** A field to empty once it may have been sent, so that another click does not pay twice. Newer input stays. */
+  /**
+   * A field to clear once the transaction may have been sent, so that a second click does not pay twice. It is not
+   * cleared if the user has edited it since.
+   */
   readonly clears?: Signal<string>;
   /** Fields of the form. */
   readonly children?: ComponentChildren;
 }
 
-/** A form with one button. The button keeps the focus while it is busy, which a disabled one would lose. */
+/**
+ * A form with a single submit button. While busy, the button uses `aria-disabled`, because a disabled button would lose
+ * the focus.
+ */
 export function ActionForm({ label, action, look, clears, children }: ActionProps) {
   const { isBusy, problem, run } = useAction();
   const submit = async (): Promise<string | void> => {

@@ -8,7 +8,10 @@ import { t } from "../ui/language";
 /** A wallet's provider (EIP-1193). */
 export interface Wallet {
   request(request: { readonly method: string; readonly params?: readonly unknown[] }): Promise<unknown>;
-  /** True if it shows no window of its own, and so must be told the gas price that was reviewed. */
+  /**
+   * True if the wallet has no confirmation window of its own. Such a wallet must be given the gas price that the user
+   * reviewed.
+   */
   readonly hasNoWindow?: true;
   on?(event: string, listener: () => void): void;
   removeListener?(event: string, listener: () => void): void;
@@ -20,14 +23,18 @@ export interface WalletAccount {
   readonly address: string;
 }
 
-/** Data to sign (EIP-712), without the type of its domain. */
+/** EIP-712 typed data to sign. `types` does not include `EIP712Domain`. */
 export interface TypedData {
   readonly domain: object;
   readonly types: Readonly<Record<string, readonly { readonly name: string; readonly type: string }[]>>;
   readonly message: object;
 }
 
-/** Makes a request to a wallet. Throws UserFacingError; after `WALLET_FAILED` it is unknown what the wallet did. */
+/**
+ * Sends a request to a wallet.
+ * @throws UserFacingError if the request fails. If its code is `WALLET_FAILED`, the wallet may still have carried out
+ * the request.
+ */
 export async function askWallet<Result = string>(
   wallet: Wallet,
   method: string,
@@ -40,7 +47,10 @@ export async function askWallet<Result = string>(
   }
 }
 
-/** Brings the wallet to a chain, which it adds if needed, and checks that it still has the account selected. */
+/**
+ * Switches the wallet to a chain, adding the chain if necessary, and checks that the expected account is still
+ * selected.
+ */
 export async function prepareWallet({ wallet, address }: WalletAccount, chain: Chain): Promise<void> {
   const isThere = async (): Promise<boolean> => Number(await askWallet(wallet, "eth_chainId")) === chain.chainId;
   if (!(await isThere())) {
@@ -75,11 +85,14 @@ async function switchChain(wallet: Wallet, { chainId: id, name, nativeSymbol, wa
   }
 }
 
-/** Lists the fields of a type of EIP-712, given as types by name. */
+/** Converts a map from field names to Solidity types into the field list of an EIP-712 type. */
 export const typedFields = (fields: Readonly<Record<string, string>>) =>
   Object.entries(fields).map(([name, type]) => ({ name, type }));
 
-/** Asks for a signature of data with one type, whose domain has chain and contract, and may have name and version. */
+/**
+ * Asks the wallet to sign EIP-712 data that has a single type. The domain has `chainId` and `verifyingContract`, and
+ * optionally `name` and `version`.
+ */
 export async function signTyped(account: WalletAccount, chain: Chain, data: TypedData): Promise<string> {
   await prepareWallet(account, chain);
   const EIP712Domain = typedFields({

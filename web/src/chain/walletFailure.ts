@@ -7,7 +7,10 @@ const UNSUPPORTED = ["UNSUPPORTED", t("Your wallet does not support this action.
 const NOT_ADDED = ["CHAIN_NOT_ADDED", t("This network has not been added to your wallet.")] as const;
 const BUSY = ["WALLET_BUSY", t("Your wallet already has a pending request. Open it to continue.")] as const;
 
-/** Failures by the codes of EIP-1193, EIP-1474, EIP-3326, WalletConnect (5000) and ethers. */
+/**
+ * Maps the error codes of EIP-1193, EIP-1474, EIP-3326, WalletConnect (5000) and ethers to a user-facing code and
+ * message.
+ */
 const BY_CODE: ReadonlyMap<string, readonly [UserFacingErrorCode, string]> = new Map<
   string,
   readonly [UserFacingErrorCode, string]
@@ -22,8 +25,8 @@ const BY_CODE: ReadonlyMap<string, readonly [UserFacingErrorCode, string]> = new
 ]);
 
 /**
- * Words of a refusal. They must name the person, or be Ledger's status 0x6985: a node also "rejects", and may have sent
- * the transaction all the same.
+ * Matches error messages that mean that the user declined. A message must mention the user or contain Ledger's status
+ * code 0x6985, because a node can also report "rejected" and still broadcast the transaction.
  */
 const REJECTION =
   /user (has )?(reject|den[iy]|declin|cancel|disapprov)|(rejected|denied|declined|cancell?ed) by (the )?user|\b0x6985\b|用户(取消|拒绝)/i;
@@ -44,7 +47,10 @@ function layersOf(error: unknown, depth = 0): readonly Layer[] {
   return [...wrapped.flatMap((each) => layersOf(each, depth + 1)), error];
 }
 
-/** Classifies whatever a wallet throws. `WALLET_FAILED` has its own words, and leaves open what it did. */
+/**
+ * Converts anything that a wallet throws to a `UserFacingError`. An unrecognized error becomes `WALLET_FAILED`, which
+ * quotes the wallet's message and means that the outcome of the request is unknown.
+ */
 export function walletFailure(cause: unknown): UserFacingError {
   if (cause instanceof UserFacingError) return cause;
   const layers = layersOf(cause);

@@ -30,19 +30,22 @@ export type Menu = "earn" | "explorer" | "governance" | "market" | "wallet";
  * Everything that an optional application adds to the web app. Each application declares one in `webApp.ts` in its
  * folder, and `app/apps.ts` lists them.
  *
- * The first page loads these declarations, and so does the build script in Node.js. A declaration must therefore
- * import its pages and other code with `import()`.
+ * These declarations are part of the initial bundle, and the build script also loads them in Node.js. A declaration
+ * must therefore import its pages and other code with `import()`.
  */
 export interface WebApp {
   /** The contract on the home chain whose presence shows that a network has the application. */
   readonly contract: keyof OptionalContracts;
-  /** Its pages, by their paths. */
+  /** The application's pages, keyed by path. */
   readonly pages?: Readonly<Record<string, LoadPage>>;
-  /** A tab of its own in the main navigation. */
+  /** A tab that the application adds to the main navigation. */
   readonly tab?: { readonly href: string; readonly name: string; readonly icon: IconName };
-  /** The path of the main tab that is highlighted on its pages, if that is a tab of the core. */
+  /**
+   * Path of the core navigation tab to highlight on the application's pages, for an application that has no tab of its
+   * own.
+   */
   readonly parentTab?: string;
-  /** Returns the links that it adds to menus, given the optional contracts of the home chain. */
+  /** Returns the links that the application adds to menus, given the optional contracts of the home chain. */
   readonly links?: (contracts: OptionalContracts) => Readonly<Partial<Record<Menu, Links>>>;
   /** A notice above every page, for the account that is signed in. */
   readonly banner?: LoadComponent<{ readonly account: string }>;
@@ -51,13 +54,16 @@ export interface WebApp {
   readonly wallet?: WalletExtension;
   readonly chat?: ChatExtension;
   readonly explorer?: () => Promise<ExplorerExtension>;
-  /** Loads the function that recognizes its cross-chain messages as item transfers. */
+  /** Loads the function that recognizes the application's cross-chain messages as item transfers. */
   readonly itemTransferDecoder?: () => Promise<ItemTransferDecoder>;
-  /** Returns the URL of the current page if that is one of its pages, and game tables open on top of it. */
+  /** Returns the URL of the current page if it is one of the application's pages that game tables open on top of. */
   readonly tableBackdrop?: (location: { readonly pathname: string; readonly search: string }) => string | undefined;
 }
 
-/** Tasks that wait for an account. The header counts them, and the account page links to them. */
+/**
+ * Reports the tasks that are due for an account. The page header shows their number, and the account page links to
+ * them.
+ */
 export interface Reminder {
   readonly href: string;
   /** Reads the number of tasks, and the seconds until that number next changes without an event. */
@@ -65,19 +71,25 @@ export interface Reminder {
   label(count: number): string;
 }
 
-/** Names for accounts. Without it, the pages show and accept only addresses. Names are passed in ENS form. */
+/**
+ * A service that maps accounts to names. Without one, the web app shows and accepts only addresses. Names are passed in
+ * ENS form.
+ */
 export interface NameService {
   /** The page on which an account manages its name. */
   readonly href: string;
   /** Formats a name for display. */
   format(name: string): string;
-  /** Asks the indexer for the names of lowercase addresses. Accounts without a name are left out. */
+  /** Fetches the names of the given lowercase addresses from the indexer. Accounts without a name are omitted. */
   namesOf(server: Server, accounts: readonly string[]): Promise<Readonly<Record<string, string>>>;
   loadResolver(): Promise<NameResolver>;
 }
 
 export interface NameResolver {
-  /** Returns the typed name, or undefined if the text is meant as an address. Throws UserFacingError `NOT_A_NAME`. */
+  /**
+   * Parses the name that the user entered. Returns undefined if the text is meant as an address.
+   * @throws UserFacingError `NOT_A_NAME` if the text is not a valid name.
+   */
   parse(text: string): string | undefined;
   /** Reads the owner of a name from the chain. Returns undefined if the name is available. */
   ownerOf(site: Site, name: string): Promise<string | undefined>;
@@ -91,21 +103,24 @@ export interface ItemRoute {
 }
 
 export interface WalletExtension {
-  /** Funds that an account keeps in the application. They get a row of their own and count toward the total. */
+  /**
+   * The funds that an account holds in the application. The wallet page shows them in a separate row and includes them
+   * in the total.
+   */
   readonly balance?: {
     readonly name: string;
     readonly href: string;
     read(user: ConnectedAccount): Promise<readonly Amount[]>;
   };
-  /** An account's unfinished transfers. The wallet shows `name` if they cannot be read. */
+  /** An account's pending transfers. If they cannot be read, the wallet page refers to them by `name`. */
   readonly pending?: { readonly name: string; read(user: ConnectedAccount): Promise<readonly Position[]> };
-  /** Game items on other chains than the home chain. */
+  /** Support for game items on remote chains. */
   readonly remoteItems?: {
-    /** Returns the address of the ERC-1155 contract that holds them on a chain, if there is one. */
+    /** Returns the address of the ERC-1155 contract that holds the items on a chain, if there is one. */
     contractOn(chain: Chain): string | undefined;
-    /** Lists the ids of the items that an account may have there. */
+    /** Lists the IDs of the items that an account may hold on remote chains. */
     idsOf(site: Site, account: string): Promise<Found<string>>;
-    /** The form that sends items between the home chain and such a chain. */
+    /** Loads the form that bridges items between the home chain and a remote chain. */
     readonly bridgeForm: LoadComponent<{ readonly user: ConnectedAccount; readonly route: ItemRoute }>;
   };
 }
@@ -124,13 +139,13 @@ export interface ExplorerExtension {
   readonly subjectOf?: (event: IndexedEvent) => { readonly kind: Match["kind"]; readonly id: unknown } | undefined;
   /** Returns the name of an item that the application issued, or undefined for any other item. */
   readonly itemName?: (server: Server, id: bigint) => Promise<string | undefined>;
-  /** Returns the links for the page of an address. */
+  /** Returns the links to add to an address's page in the explorer. */
   readonly addressLinks?: (address: string) => Links;
-  /** A section for the page of a token. */
+  /** Loads a section to add to a token's page in the explorer. */
   readonly tokenSection?: LoadComponent<{ readonly token: Supply }>;
 }
 
-/** Returns the items that a message moves, or undefined if it is no item transfer. */
+/** Returns the items that a cross-chain message transfers, or undefined if the message is not an item transfer. */
 export type ItemTransferDecoder = (
   message: WholeMessage,
   source: ListedChain,
@@ -138,7 +153,10 @@ export type ItemTransferDecoder = (
 
 let installed: readonly WebApp[] = [];
 
-/** Hands the list of applications to the layers below `app`, which may not import it. Call it before rendering. */
+/**
+ * Registers the list of applications for the layers below `app`, which are not allowed to import it. Call it before
+ * rendering.
+ */
 export function installApps(apps: readonly WebApp[]): void {
   installed = apps;
 }
@@ -146,7 +164,7 @@ export function installApps(apps: readonly WebApp[]): void {
 /** Returns every application in this build, whether or not the network has it. */
 export const installedApps = (): readonly WebApp[] => installed;
 
-/** A network's home chain, as far as it tells which applications are deployed. */
+/** The part of the home chain's configuration that shows which applications are deployed. */
 export type Home = Pick<ListedChain, "optional">;
 
 /** Returns the applications whose contracts are deployed on a home chain. */
@@ -161,6 +179,6 @@ export const menuLinks = (home: Home, menu: Menu): Links =>
 export const nameServiceOn = (home: Home): NameService | undefined =>
   appsOn(home).find(({ nameService }) => nameService)?.nameService;
 
-/** Returns the access to items on other chains, if a network can bridge them. */
+/** Returns the wallet extension for items on remote chains, if the network supports bridging items. */
 export const remoteItemsOn = (home: Home): WalletExtension["remoteItems"] =>
   appsOn(home).flatMap(({ wallet }) => wallet?.remoteItems ?? [])[0];

@@ -5,12 +5,12 @@ interface IdentityProps {
   readonly address: string;
 }
 
-/** The picture that wallets draw for an address. */
+/** The blockie identicon that wallets display for an address. */
 export const Avatar = ({ address }: IdentityProps) => (
   <img class="avatar" src={blo(address as `0x${string}`)} alt="" width="32" height="32" />
 );
 
-/** A person or an operator: the picture, and a name or the short address. */
+/** Shows an account's avatar with its name, or with its shortened address if no name is given. */
 export const Identity = ({ address, name = shortHex(address) }: IdentityProps & { readonly name?: string }) => (
   <span class="identity" translate={false}>
     <Avatar address={address} />

@@ -6,14 +6,17 @@ import { t } from "./language";
 interface LazyProps<Props> {
   readonly load: () => Promise<ComponentType<Props>>;
   readonly props: Props;
-  /** True for a side part of a page: it shows nothing until its code is there. */
+  /** True for a secondary part of a page. It renders nothing while its code is loading or if loading fails. */
   readonly isQuiet?: boolean;
 }
 
-/** Loaded code by its loader. A page that is shown again is there at once, so that Back finds its position. */
+/**
+ * Cache of loaded components, keyed by their loader function. A revisited page renders immediately, so the browser can
+ * restore its scroll position on back navigation.
+ */
 const loaded = new WeakMap<object, { readonly Page: unknown }>();
 
-/** A page whose code is loaded when it is first shown. */
+/** Renders a component whose code is loaded the first time it is shown. */
 export function Lazy<Props extends object>({ load, props, isQuiet }: LazyProps<Props>) {
   type Loaded = { readonly Page: ComponentType<Props> };
   const page = useSignal<Loaded | "failed" | undefined>(loaded.get(load) as Loaded | undefined);

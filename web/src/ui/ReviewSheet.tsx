@@ -15,7 +15,7 @@ const ROWS = {
   gas: t("Max gas fee"),
 } as const satisfies Omit<Record<keyof Review, string>, "title" | "warning">;
 
-/** Shows the sheet that comes before every payment. */
+/** Opens the confirmation sheet that is shown before every payment. */
 export const review: Reviewer = (terms) => showSheet(terms.title, (done) => <Content terms={terms} confirm={done} />);
 
 function Content({ terms, confirm }: { readonly terms: Review; readonly confirm: () => void }) {

@@ -3,8 +3,10 @@ import { UserFacingError } from "./userFacingError";
 import { t } from "./language";
 
 /**
- * Shows a modal sheet until its content calls `done`. Rejects with UserFacingError `CANCELLED` if it is closed otherwise.
- * Each sheet is rendered anew, so a browser's translation cannot leave an earlier text in it.
+ * Shows a modal sheet, and resolves when its content calls `done`. Rejects with UserFacingError `CANCELLED` if the
+ * sheet is closed in any other way.
+ *
+ * Each sheet is a new DOM element, so the browser's page translation cannot leave text from an earlier sheet in it.
  */
 export function showSheet(title: string, content: (done: () => void) => ComponentChildren): Promise<void> {
   const dialog = document.body.appendChild(document.createElement("dialog"));

@@ -4,7 +4,7 @@ import { t } from "./language";
 
 const SHOWN_MS = 8_000;
 
-/** Words about the last action that succeeded, and the path of the page that shows them. */
+/** The message for the last successful action, and the path of the page on which to show it as a toast. */
 export const lastDone = signal<{ readonly text: string; readonly path: string } | undefined>(undefined);
 
 export function Toast({ path }: { readonly path: string }) {

@@ -7,7 +7,7 @@ interface FieldProps<Value = string> {
   readonly value: Signal<Value>;
 }
 
-/** The attributes that keep a field's text in a signal. */
+/** Returns the attributes that bind an input's value to a signal. */
 const boundTo = (value: Signal<string>) => ({
   value: value.value,
   onInput: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
@@ -29,7 +29,10 @@ export function TextField({ label, value, placeholder }: FieldProps & { readonly
   );
 }
 
-/** A field for several lines. The browser neither remembers its text nor sends it to a spelling service. */
+/**
+ * A multi-line text field. Autocomplete and spell checking are disabled, so the browser neither stores the text nor
+ * sends it to a spelling service.
+ */
 export const TextArea = ({ label, value, rows = 3 }: FieldProps & { readonly rows?: number }) => (
   <label>
     {label}
@@ -71,13 +74,13 @@ export const CheckField = ({ label, value }: FieldProps<boolean>) => (
 
 interface AmountProps extends FieldProps {
   readonly unit: Unit;
-  /** The balance; undefined while it is not known. */
+  /** The user's balance, or undefined if it is not known yet. */
   readonly held: bigint | undefined;
-  /** The amount that Max fills in. Default: the balance. */
+  /** The amount that the Max button fills in. Defaults to the balance. */
   readonly max?: bigint | undefined;
 }
 
-/** A field for an amount, with the balance that stays in sight, and Max. */
+/** An amount input that also shows the user's balance and a Max button. */
 export function AmountField({ label, value, unit, held, max = held }: AmountProps) {
   const amount = held === undefined ? undefined : amountText(held, unit);
   return (
@@ -110,7 +113,7 @@ export function SelectField({
   );
 }
 
-/** Shows values by their names. */
+/** Renders labels and their values as a description list. */
 export function Terms({ of }: { readonly of: Readonly<Record<string, string>> }) {
   return (
     <dl class="terms">

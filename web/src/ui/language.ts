@@ -1,8 +1,9 @@
 import { setupI18n, type Messages } from "@lingui/core";
 
 /**
- * A text's id is its English wording, as in gettext; each feature's `zh.json` has the Chinese one. Of ICU's syntax only
- * `{name}` is used, so that no page loads its parser.
+ * The Lingui instance. As in gettext, a message's ID is its English text, and each feature's `zh.json` holds the
+ * Chinese translations. Only the `{name}` placeholder of ICU syntax is supported, so that the app does not need to load
+ * the ICU parser.
  */
 export const i18n = setupI18n({ locale: "en-GB", messages: { "en-GB": {} } }).setMessagesCompiler((text) =>
   text.split(/\{(\w+)\}/).map((part, at) => (at % 2 === 0 ? part : [part])),
@@ -10,10 +11,16 @@ export const i18n = setupI18n({ locale: "en-GB", messages: { "en-GB": {} } }).se
 
 export const setLanguage = (locale: string, messages: Messages): void => i18n.loadAndActivate({ locale, messages });
 
-/** Chinese has spaces around a Latin name, and none around a Chinese word in its place. */
+/**
+ * Removes spaces between Chinese characters. Chinese translations put spaces around placeholders, which is correct if
+ * the value is Latin text but not if it is Chinese.
+ */
 export const withoutGaps = (text: string): string => text.replace(/(\p{sc=Han}) (?=\p{sc=Han})/gu, "$1");
 
-/** Translates a text, and fills in its placeholders. Lingui would decode an escape in a value, so it sees no backslash. */
+/**
+ * Translates a message and fills in its placeholders. Backslashes in the values are masked during translation, because
+ * Lingui would otherwise interpret them as escape sequences.
+ */
 export function t(text: string, values: Readonly<Record<string, unknown>> = {}): string {
   const hidden = Object.entries(values).map(([name, value]) => [name, `${value ?? ""}`.replaceAll("\\", "\uffff")]);
   return withoutGaps(i18n._(text, Object.fromEntries(hidden))).replaceAll("\uffff", "\\");
@@ -33,7 +40,7 @@ export function plural(
   return t(isOne ? one : other, { count: count.toLocaleString(i18n.locale), ...values });
 }
 
-/** Like `t`, for a sentence with elements in it. */
+/** Like `t`, but placeholders can be filled with elements such as links. Returns an array of strings and elements. */
 export function rich<Part>(text: string, parts: Readonly<Record<string, Part>>): (string | Part | undefined)[] {
   const marks = Object.fromEntries(Object.keys(parts).map((name) => [name, `\0${name}\0`]));
   return t(text, marks)
@@ -41,5 +48,5 @@ export function rich<Part>(text: string, parts: Readonly<Record<string, Part>>):
     .map((part, at) => (at % 2 === 0 ? part : parts[part]));
 }
 
-/** Marks a table of texts that are translated where they are used. */
+/** Marks a table of messages as translatable without translating them. They are passed to `t` where they are used. */
 export const untranslated = <Table extends Readonly<Record<string, string>>>(table: Table): Table => table;

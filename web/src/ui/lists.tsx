@@ -7,7 +7,7 @@ interface Listed extends LoadState {
   readonly value?: { readonly rows: readonly unknown[]; readonly next?: string | undefined };
 }
 
-/** Stands above a list, and says if it is loading, has failed or is empty. */
+/** Shows whether a list is loading, has failed to load or is empty. Render it above the list. */
 export function ListState({ of }: { readonly of: Listed }) {
   if (of.value === undefined) return <Pending of={of} />;
   return (
@@ -18,7 +18,9 @@ export function ListState({ of }: { readonly of: Listed }) {
   );
 }
 
-/** Returns the query for the page of a list that the URL names. */
+/**
+ * Returns the pagination query string for the `before` cursor in the current URL, or an empty string on the first page.
+ */
 export function usePageQuery(): string {
   const { before } = useLocation().query;
   return before ? `?before=${encodeURIComponent(before)}` : "";
@@ -27,7 +29,7 @@ export function usePageQuery(): string {
 export const NextPage = ({ next }: { readonly next: string | undefined }) =>
   next === undefined ? null : <a href={`${location.pathname}?before=${next}`}>{t("Next page")}</a>;
 
-/** The button that turns to the next page of a list, and from its last page to the first. */
+/** Pagination button that goes to the next page of a list, or from the last page back to the first. */
 export const Pager = ({ before, next }: { readonly before: Signal<string>; readonly next: string | undefined }) =>
   next || before.value ? (
     <button onClick={() => (before.value = next ? `&before=${next}` : "")}>

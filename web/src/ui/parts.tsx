@@ -13,11 +13,11 @@ interface TitleProps {
   readonly text: string;
   /** Hash or address of the page's subject. */
   readonly id?: string;
-  /** Path of the page above this one. */
+  /** Path of the parent page, which the back arrow links to. */
   readonly back?: string;
 }
 
-/** The heading of a page, which is also the window's title. */
+/** Renders a page's heading, and sets it as the document title. */
 export function Title({ text, id, back }: TitleProps) {
   useEffect(() => void (document.title = `${text} · COS GameNet`), [text]);
   return (
@@ -46,7 +46,7 @@ export const Section = ({ title, children }: Children & { readonly title: string
   </section>
 );
 
-/** Links to the pages of one place, as names by paths. */
+/** Tab navigation between related pages. `of` maps each page's path to its label. */
 export function Tabs({ label, of }: { readonly label: string; readonly of: Readonly<Record<string, string>> }) {
   const { path } = useLocation();
   return (
@@ -60,17 +60,20 @@ export function Tabs({ label, of }: { readonly label: string; readonly of: Reado
   );
 }
 
-/** @param word Chooses the colour. */
+/**
+ * A small colored status label.
+ * @param word Keyword that selects the badge's color in the stylesheet.
+ */
 export const Badge = ({ word, text }: { readonly word: string; readonly text: string }) => (
   <span class="badge" data-word={word}>
     {text}
   </span>
 );
 
-/** Holds the place of a text that is not known yet. */
+/** Placeholder for text that is still loading. */
 export const Skeleton = () => <span class="skeleton" role="img" aria-label={t("Loading…")} />;
 
-/** Says that there is nothing, with the way to change that. */
+/** Empty state message. Its children can offer an action, such as a link to add the first item. */
 export const Empty = ({ text, children }: Children & { readonly text: string }) => (
   <div class="empty">
     <p>{text}</p>
@@ -83,7 +86,10 @@ interface RowProps extends Children {
   readonly detail?: ComponentChildren;
 }
 
-/** An item of a `<ul class="rows">`, such as a balance or an activity. Its children stand at the end. */
+/**
+ * An item in a `<ul class="rows">`, such as a balance or an activity entry. Its children are rendered at the end of the
+ * row.
+ */
 export const Row = ({ title, detail, children }: RowProps) => (
   <li>
     <div>
@@ -96,7 +102,7 @@ export const Row = ({ title, detail, children }: RowProps) => (
 
 export type Columns<Value> = Readonly<Record<string, (row: Value) => ComponentChildren>>;
 
-/** A table; on a phone each row is a card. */
+/** A data table. On a phone, each row is displayed as a card. */
 export function Table<Value>({ rows, columns }: { readonly rows: readonly Value[]; readonly columns: Columns<Value> }) {
   if (rows.length === 0) return <p class="muted">{t("Nothing here yet.")}</p>;
   return (
@@ -125,7 +131,7 @@ export function Table<Value>({ rows, columns }: { readonly rows: readonly Value[
   );
 }
 
-/** How the loading of a value has gone so far. */
+/** The loading state of a query. */
 export interface LoadState {
   /** When the value was last loaded, in Unix seconds. */
   readonly at?: number;
@@ -135,14 +141,19 @@ export interface LoadState {
 
 interface AgeProps {
   readonly of: LoadState;
-  /** Name of the server or chain that is read. Default: this site's server. */
+  /** Name of the server or chain being queried. Defaults to this site's server. */
   readonly source?: string;
 }
 
-/** Stands in for a reading that has no value yet: a skeleton, or its failure. */
+/**
+ * Placeholder for a query that has no value yet. It shows a loading skeleton, or an error message if the query failed.
+ */
 export const Pending = (props: AgeProps) => (props.of.failure === undefined ? <Skeleton /> : <Age {...props} />);
 
-/** Says that a reading has failed, and how old its figures are; empty otherwise. */
+/**
+ * If a query's latest attempt failed, shows an error with the time of the data that is still displayed. Otherwise,
+ * renders nothing.
+ */
 export function Age({ of: { at, failure }, source = t("This site’s server") }: AgeProps) {
   if (failure === undefined) return null;
   const time = at && timeText(at);

@@ -1,26 +1,31 @@
 import type { Unit } from "./text";
 
-/** A payment as its sender is asked to confirm it. Each value is made from what is signed. */
+/**
+ * The details of a payment that the user is asked to confirm. Every value is derived from the data that will be signed.
+ */
 export interface Review {
   readonly title: string;
-  /** Sentences on what a call does, beside a payment. */
+  /** Describes what the call does, apart from any payment. */
   readonly effect?: string | undefined;
   readonly leaves?: string | undefined;
   readonly arrives?: string | undefined;
-  /** The name that the receiver was typed as. */
+  /** The name that the user entered for the recipient. */
   readonly name?: string;
-  /** The receiver's whole address. */
+  /** The recipient's full address. */
   readonly to?: string | undefined;
   readonly when?: string | undefined;
   readonly fee?: string | undefined;
-  /** The most that gas costs, in a chain's coin. */
+  /** The maximum gas cost, in the chain's native token. */
   readonly gas?: { readonly wei: bigint; readonly nativeToken: Unit };
-  /** A likely mistake. */
+  /** A warning about a likely mistake. */
   readonly warning?: string;
 }
 
 /** Asks a person to confirm a payment. Rejects with UserFacingError `CANCELLED` if they do not. */
 export type Reviewer = (review: Review) => Promise<void>;
 
-/** Confirms everything: for programs, and for the steps of a payment that was reviewed as a whole. */
+/**
+ * A reviewer that approves everything without prompting. Use it for automated callers, and for the individual steps of
+ * a payment that the user has already reviewed as a whole.
+ */
 export const NO_REVIEW: Reviewer = async () => undefined;

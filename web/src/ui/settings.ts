@@ -1,6 +1,6 @@
 import { setLanguage } from "./language";
 
-/** Languages by their tags, each in its own words. */
+/** The supported languages, keyed by language tag, each with its native name. */
 export const LANGUAGES = { en: "English", "zh-Hans": "简体中文" } as const;
 
 const CHINESE = import.meta.glob<string>("../**/zh.json", { eager: true, query: "?url", import: "default" });
@@ -8,7 +8,7 @@ const CHINESE = import.meta.glob<string>("../**/zh.json", { eager: true, query: 
 export const language = (): string =>
   localStorage.getItem("language") ?? (navigator.language.startsWith("zh") ? "zh-Hans" : "en");
 
-/** `light`, `dark`, or empty for the device's own. */
+/** Returns the selected theme: `light`, `dark`, or an empty string to follow the device's setting. */
 export const theme = (): string => localStorage.getItem("theme") ?? "";
 
 export function choose(setting: "language" | "theme", value: string): void {
@@ -16,7 +16,9 @@ export function choose(setting: "language" | "theme", value: string): void {
   location.reload();
 }
 
-/** Sets the theme, and loads the visitor's language. If that fails, the pages are in English. */
+/**
+ * Applies the theme and loads the translations for the user's language. If they fail to load, the app stays in English.
+ */
 export async function applySettings(): Promise<void> {
   document.documentElement.style.colorScheme = theme();
   if (language() !== "zh-Hans") return;

@@ -10,7 +10,7 @@ export interface Unit {
 
 export const DAY_SECONDS = 86_400n;
 
-/** Formats an amount with all its digits, as `parseAmount` reads it. */
+/** Formats an amount at full precision, in a form that `parseAmount` accepts. */
 export function exactAmount(amount: bigint, { decimals }: Unit): string {
   const unit = 10n ** BigInt(decimals);
   const fraction = `${amount % unit}`.padStart(decimals, "0").replace(/0+$/, "");
@@ -43,8 +43,9 @@ export function amountTextUp(amount: bigint, unit: Unit): string {
 }
 
 /**
- * Parses a typed amount above zero. Some keypads have a comma or Chinese signs in the place of the point. A comma that
- * could separate thousands is refused: 1,000 is one in some countries and a thousand in others.
+ * Parses a positive amount that the user entered. A comma or Chinese punctuation is accepted as the decimal separator,
+ * because some keypads offer only those. A comma that could be a thousands separator is rejected, because "1,000" means
+ * one in some countries and one thousand in others.
  */
 export function parseAmount(text: string, { decimals }: Unit): bigint {
   const typed = text
@@ -73,11 +74,11 @@ export function parseAmount(text: string, { decimals }: Unit): bigint {
   return amount;
 }
 
-/** Parses an amount like `parseAmount`, but reads an empty text and each spelling of zero as 0. */
+/** Like `parseAmount`, but returns 0 for an empty input or any representation of zero. */
 export const parseAmountOrZero = (text: string, unit: Unit): bigint =>
   /^0*([.,。]0*)?$/.test(text.normalize("NFKC").trim()) ? 0n : parseAmount(text, unit);
 
-/** Unix seconds, or a duration. */
+/** A Unix timestamp or a duration, in seconds. */
 type Seconds = bigint | number;
 
 const dateText = (seconds: Seconds, format: Intl.DateTimeFormatOptions): string =>
@@ -103,7 +104,9 @@ export const shortHex = (hex: string): string => (hex.length > 20 ? `${hex.slice
 
 export const isSameAddress = (one: unknown, other: string): boolean => `${one}`.toLowerCase() === other.toLowerCase();
 
-/** Returns what a parser gives, as for a half-filled form; undefined if it throws. */
+/**
+ * Returns the result of `parse`, or undefined if it throws. This is useful for forms that are only partly filled in.
+ */
 export function ifValid<Value>(parse: () => Value): Value | undefined {
   try {
     return parse();

@@ -3,7 +3,10 @@ import { useEffect } from "preact/hooks";
 
 const ARM_MS = 700;
 
-/** False for a moment after a component appears: a click in that time was meant for what stood there before. */
+/**
+ * Returns false for a short time after a component mounts, and true afterwards. Use it to ignore clicks that were meant
+ * for whatever was on screen before.
+ */
 export function useArmed(ms = ARM_MS): boolean {
   const isArmed = useSignal(false);
   useEffect(() => {

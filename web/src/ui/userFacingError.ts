@@ -10,13 +10,13 @@ type Capital = "A" | "B" | "C" | "D" | "E" | "F" | "G" | "H" | "I" | "J" | "K" |
  */
 export type UserFacingErrorCode = KnownErrorName | `${Capital}${Uppercase<string>}`;
 
-/** Sentences for the holder, by the code of the error. */
+/** User-facing messages, keyed by error code. */
 export type Sentences = Readonly<Partial<Record<UserFacingErrorCode, string>>>;
 
 /** Accepts a code that is not known until run time, such as one from a server. */
 export const dynamicCode = (code: string): UserFacingErrorCode => code as UserFacingErrorCode;
 
-/** A failure with a sentence for the holder. */
+/** An error whose message is written to be shown to the user. */
 export class UserFacingError extends Error {
   constructor(
     readonly code: UserFacingErrorCode,
@@ -27,12 +27,17 @@ export class UserFacingError extends Error {
   }
 }
 
-/** True if what was to be sent may have gone, in whole or in part, although it ended in this error. */
+/**
+ * Returns true if a transaction may have been sent, in whole or in part, even though the attempt ended with this error.
+ */
 export const mayHaveGone = (error: unknown): boolean =>
   error instanceof UserFacingError &&
   ["WALLET_FAILED", "REPLACED", "PROPOSED", "MAYBE_SENT", "PARTLY_SENT", "FORCED"].includes(error.code);
 
-/** Returns a handler that throws an error again: as UserFacingError if `sentences` has one for its code. */
+/**
+ * Returns a rejection handler that rethrows an error as a `UserFacingError` if `sentences` has a message for its code,
+ * and unchanged otherwise.
+ */
 export const reworded =
   (sentences: Sentences) =>
   (cause: { readonly code?: string }): never => {

@@ -24,11 +24,17 @@ const MAGIC = Buffer.from("COSL2/1\n", "latin1");
 const CHECKSUM_BYTES = 32;
 const MAX_HEADER_BYTES = 16_384;
 const WRITE_BYTES = 1_048_576;
-/** Leaves written to a ledger at once. */
+/** The number of leaves that are written to a ledger at once when loading a snapshot. */
 const LEAVES_AT_ONCE = 4_096;
-/** Most entries: more never wait for a batch. */
+/**
+ * The maximum number of L1 queue entries in a snapshot. The backlog of unprocessed entries is never expected to be
+ * larger.
+ */
 const MAX_ENTRIES = 100_000;
-/** Longest leaf: a full session with the longest state. Setup, guests and items of a waiting one are shorter. */
+/**
+ * The maximum size of an encoded leaf. The largest leaf is a full game session with the largest game state. In a
+ * waiting session, the setup, invited players and items together take less space than that state.
+ */
 const MAX_LEAF_BYTES = encodeLeaf({
   kind: "Session",
   ...{ game: 0, stake: 0n, players: MAX_PLAYERS, joined: 0, phase: 0, moveSeconds: 0, lifeSeconds: 0 },
@@ -51,9 +57,11 @@ const headerCodec = z.strictObject({
 export interface SnapshotHeader extends RollupTarget, KnownBatch {
   /** Number of non-empty leaves. */
   readonly leaves: number;
-  /** Number of entries, starting at the batch's queue position. */
+  /**
+   * The number of L1 queue entries in the snapshot. They start with the first entry that the batch has not consumed.
+   */
   readonly entries: number;
-  /** Block up to which the entries are complete. */
+  /** The layer 1 block up to which the snapshot's L1 queue entries are complete. */
   readonly queueBlock: bigint;
 }
 
@@ -64,7 +72,7 @@ export interface Snapshot extends SnapshotHeader {
 const reject = (reason: string, cause?: unknown): RelayerError =>
   new RelayerError("SNAPSHOT_REJECTED", `The snapshot was rejected: ${reason}`, { retriable: true, cause });
 
-/** Encodes a snapshot in pieces. The ledger must not change until the last one. */
+/** Encodes a snapshot as a sequence of chunks. The ledger must not change until the last chunk has been produced. */
 function* snapshotBytes(
   header: Omit<SnapshotHeader, "leaves" | "entries">,
   ledger: Ledger,
@@ -103,7 +111,7 @@ export async function writeSnapshot(
   ledger: Ledger,
   entries: readonly Uint8Array[],
 ): Promise<void> {
-  // One name for all, so that the next snapshot replaces what a crash has left.
+  // Always use the same temporary name, so that the next snapshot overwrites any file left by a crash.
   const partial = join(dirname(path), "snapshot.partial");
   try {
     await writeFile(partial, withChecksum(snapshotBytes(header, ledger, entries)), { flush: true });
@@ -113,7 +121,10 @@ export async function writeSnapshot(
   }
 }
 
-/** Joins parts to chunks that are worth a write, and adds their SHA-256. */
+/**
+ * Combines small parts into chunks that are large enough to write efficiently, and appends the SHA-256 hash of all the
+ * data.
+ */
 function* withChecksum(parts: Iterable<Uint8Array>): Generator<Uint8Array> {
   const hash = createHash("sha256");
   const waiting: Uint8Array[] = [];
@@ -131,7 +142,7 @@ function* withChecksum(parts: Iterable<Uint8Array>): Generator<Uint8Array> {
   yield* [rest, hash.update(rest).digest()];
 }
 
-/** Reads a stream in pieces of a given length. */
+/** Reads exact numbers of bytes from a stream, and hashes them for the checksum. */
 class Pieces {
   private buffer: Buffer = Buffer.alloc(0);
   private readonly iterator: AsyncIterator<Uint8Array>;
@@ -157,21 +168,24 @@ class Pieces {
     return taken;
   }
 
-  /** Reads length-prefixed bytes; rejects a length above `max` before reading them. */
+  /** Reads `length` bytes. Rejects the snapshot without reading them if `length` exceeds `max`. */
   async takeCounted(length: number, max: number): Promise<Uint8Array> {
     if (length > max) throw reject(`${length} bytes, at most ${max} are allowed`);
     return Uint8Array.from(await this.take(length));
   }
 
-  /** Tells the source that no more is read. */
+  /** Closes the underlying stream. */
   async end(): Promise<void> {
     await this.iterator.return?.();
   }
 }
 
 /**
- * Reads a snapshot into empty ledgers. `isTrusted` compares its batch with the chain first; it throws or returns false
- * if the batch is not final, and may add the ledgers. Throws SNAPSHOT_REJECTED; the ledgers are unusable then.
+ * Loads a snapshot into empty ledgers.
+ *
+ * `isTrusted` is called with the header before any leaf is read. It must compare the snapshot's batch with the chain,
+ * and throw or return false if the batch is not final. It may also add ledgers to the `ledgers` array.
+ * @throws SNAPSHOT_REJECTED if the snapshot is invalid or untrusted. The ledgers are unusable afterwards.
  */
 export async function readSnapshot(
   pieces: AsyncIterable<Uint8Array>,
@@ -223,7 +237,7 @@ async function readLeaves(input: Pieces, header: SnapshotHeader, ledgers: readon
   const put = (): void => {
     for (const ledger of ledgers) {
       ledger.revert({ leaves, nextLeaf, queue, gas });
-      // Now, as the tree remembers every change until its next root.
+      // Compute the root now to bound memory, because the tree tracks every change until then.
       ledger.state();
     }
     leaves = new Map();

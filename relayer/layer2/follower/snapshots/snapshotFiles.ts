@@ -8,21 +8,23 @@ import type { Follower } from "../follower";
 import type { QueueReader } from "../queueReader";
 import { writeSnapshot } from "./snapshot";
 
-/** Snapshots kept on disk: a peer may still be reading the previous one. */
+/**
+ * The number of snapshots retained on disk. The previous one is retained because a peer may still be downloading it.
+ */
 const RETAINED_SNAPSHOTS = 2;
 const NAME = /^([0-9]{1,20})-0x[0-9a-f]{64}\.snapshot$/;
 
-/** Folder of snapshots of final batches; the newest one is served to peers. */
+/** Manages a directory of state snapshots of final batches. The newest snapshot is served to peers. */
 export class SnapshotFiles {
   private written: bigint | undefined;
 
   constructor(
     private readonly directory: string,
-    /** Interval between snapshots, by the batches' clocks. */
+    /** The minimum interval between snapshots, in seconds, measured by batch timestamps. */
     private readonly everySeconds: bigint,
   ) {}
 
-  /** Paths, newest first. */
+  /** Returns the paths of the stored snapshots, newest first. */
   async paths(): Promise<readonly string[]> {
     await mkdir(this.directory, { recursive: true });
     const names = (await readdir(this.directory)).filter((name) => NAME.test(name));
@@ -35,7 +37,10 @@ export class SnapshotFiles {
     return path === undefined ? undefined : bytesOf(path);
   }
 
-  /** Writes a snapshot if the last one is old enough; the node must not step meanwhile. */
+  /**
+   * Writes a snapshot of the last final batch if the previous snapshot is old enough. The follower must not run a step
+   * until this resolves.
+   */
   async keep(
     rollup: RollupTarget,
     { node, queue, emit }: { readonly node: Follower; readonly queue: QueueReader; readonly emit: EmitRollup },
@@ -58,7 +63,7 @@ export class SnapshotFiles {
   }
 }
 
-/** Returns the snapshots that a configuration names; undefined if it has none. */
+/** Returns the `SnapshotFiles` for the configured snapshot directory, or undefined if snapshots are disabled. */
 export function snapshotFilesOf({ snapshots, snapshotHours }: RollupConfig): SnapshotFiles | undefined {
   return snapshots === undefined ? undefined : new SnapshotFiles(snapshots, BigInt(snapshotHours) * 3_600n);
 }

@@ -10,7 +10,9 @@ import { rejected } from "../rejections";
 import { jsonOf, leafJson, type JsonValue } from "./leafJson";
 import { unixTime, type Halt } from "../../../../protocol/layer2/transition/gameClock";
 
-/** The pending state, for the API. */
+/**
+ * The API's read-only view of the sequencer's pending state, which includes transactions that have not been posted yet.
+ */
 export interface PendingState {
   readonly leaf: (index: number) => Leaf | undefined;
   readonly index: OwnerIndex;
@@ -38,7 +40,9 @@ export function receiptJson(receipt: Receipt, statusOf: (batch: bigint) => Batch
   };
 }
 
-/** JSON answer to a submitted transaction. */
+/**
+ * Returns the JSON response for a submitted transaction, which is either its receipt or the reason for its rejection.
+ */
 export function resultJson(result: SubmissionResult, statusOf: (batch: bigint) => BatchStatus): JsonValue {
   if ("receipt" in result) return receiptJson(result.receipt, statusOf);
   const { code, message, nonce } = result.rejected;
@@ -52,10 +56,16 @@ export function resultJson(result: SubmissionResult, statusOf: (batch: bigint) =
 
 export const busyMessage = rejected("BUSY").message;
 
-/** Most accounts of each sort in a list (`OwnerIndex.mainAccountsOf`), and most balances of each. */
+/**
+ * The maximum number of accounts listed per category (see `OwnerIndex.mainAccountsOf`), and the maximum number of
+ * balances listed per account.
+ */
 const [MAX_ACCOUNTS, MAX_BALANCES] = [8, 16];
 
-/** JSON of an account with its first `limit` balances; undefined if there is none. Only its owner can open balances. */
+/**
+ * Returns the JSON of an account with its first `limit` balances, or undefined if the leaf is not an account. Other
+ * users cannot crowd this list, because only the account's own signers can open balances in it.
+ */
 export function accountJson({ leaf, index }: PendingState, account: number, limit: number): JsonValue | undefined {
   const found = leaf(account);
   if (found?.kind !== "Account") return undefined;
@@ -116,7 +126,7 @@ interface ChangedOwner {
   readonly leaves: Set<number>;
 }
 
-/** Changed leaves by owner. */
+/** Groups the indices of changed leaves by the address of their owner. */
 export function ownersOf({ leaf }: PendingState, changes: readonly Change[]): Iterable<ChangedOwner> {
   const owners = new Map<string, ChangedOwner>();
   const note = (owner: Uint8Array, index: number): void => {

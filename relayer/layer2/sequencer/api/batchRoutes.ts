@@ -16,17 +16,22 @@ export interface LeafProof {
   readonly siblings: readonly Uint8Array[];
 }
 
-/** Data of a node that re-executes the chain in the same process. */
+/**
+ * Access to posted batches and Merkle proofs, provided by the follower node that re-executes the rollup in the same
+ * process.
+ */
 export interface ChainArchive {
   /** Proves a leaf in the latest posted or final batch; undefined if it is not there. */
   prove(leaf: number, at: "posted" | "final", signal: AbortSignal): Promise<LeafProof | undefined>;
-  /** Undefined if not known yet, or not any more. */
+  /**
+   * Returns the posted batch with this number, or undefined if the node has not reached it yet or no longer stores it.
+   */
   batch(number: bigint): KnownBatch | undefined;
   /** Segments of a batch, read from layer 1. */
   segments(number: bigint, signal: AbortSignal): Promise<readonly PostedSegment[] | undefined>;
 }
 
-/** Adds the routes that show batches, and prove leaves in them. */
+/** Registers the routes that serve batches, their segments and Merkle proofs of leaves. */
 export function batchRoutes(
   api: FastifyInstance,
   sequencer: Pick<Sequencer, "batch" | "progress">,

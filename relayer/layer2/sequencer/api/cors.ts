@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
 
-/** Lets pages of any origin use the routes of layer 2 (CORS). */
+/** Enables CORS on the layer 2 routes, so that web apps on any origin can call them. */
 export function enableCors(api: FastifyInstance): void {
   api.addHook("onRequest", async (request, reply) => {
     if (!request.url.startsWith("/rollup")) return;

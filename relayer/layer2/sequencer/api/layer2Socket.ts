@@ -10,7 +10,7 @@ import { ownersOf, receiptJson, resultJson, sessionJson, type PendingState } fro
 import { clientMessage, type Topics } from "./requestMessages";
 import type { SocketHandler } from "../../../../runtime/http/socketServer";
 
-/** Most topics per connection. */
+/** The maximum number of topics that one connection can subscribe to. */
 const MAX_TOPICS = 4_000;
 
 interface Client {
@@ -28,7 +28,7 @@ export interface SocketDeps {
   readonly send: SendText;
 }
 
-/** Clients by the topics that they subscribed to, so that news cost nothing for others. */
+/** Indexes clients by the topics that they subscribe to, so that publishing an event involves only its subscribers. */
 class Subscribers {
   private readonly clients = new Map<string, Set<Client>>();
 
@@ -55,7 +55,7 @@ const topicOf = {
   owner: (owner: Uint8Array): string => `owner ${addressKey(owner)}`,
 };
 
-/** Number of topics that count for the limit. */
+/** Returns the number of a client's subscriptions that count toward `MAX_TOPICS`. The `batches` topic is exempt. */
 const topicsOf = ({ topics }: Client): number => topics.size - Number(topics.has(BATCHES));
 
 /** Serves layer 2 to the clients of a `SocketServer`: submissions and subscriptions. */
@@ -63,7 +63,7 @@ export class Layer2Socket implements SocketHandler {
   private readonly clients = new Map<number, Client>();
   private readonly subscribers = new Subscribers();
   private readonly statusOf: (batch: bigint) => BatchStatus;
-  /** Progress that subscribers know. */
+  /** The batch progress that was last sent to subscribers. */
   private shown: Numbers;
 
   constructor(private readonly deps: SocketDeps) {
@@ -76,7 +76,7 @@ export class Layer2Socket implements SocketHandler {
   async received(id: number, source: string, text: string): Promise<void> {
     const client = this.clients.get(id) ?? { id, source, topics: new Set() };
     this.clients.set(id, client);
-    // Not awaited: a client's next submission need not wait for this one's receipts.
+    // Do not await the response, so that the client's next submission need not wait for this one's receipts.
     void this.respond(client, text).then((response) => this.deps.send([id], JSON.stringify(response)));
   }
 
@@ -87,7 +87,7 @@ export class Layer2Socket implements SocketHandler {
     for (const topic of client.topics) this.subscribers.delete(topic, client);
   }
 
-  /** Sends news to those who subscribed to them. */
+  /** Sends the events from a sequencer notification to their subscribers. */
   private tell({ receipts, changes }: SequencerNotification): void {
     const { state, progress } = this.deps.sequencer;
     for (const receipt of receipts) {
@@ -181,7 +181,10 @@ const STATUSES = [
 
 type Numbers = { readonly [Name in (typeof STATUSES)[number][0]]: bigint };
 
-/** Changes in the progress of batches. Each number includes all earlier batches; for a rollback, all later ones. */
+/**
+ * Returns the events for the changes in batch progress. An event's status also applies to all earlier batches, except
+ * for `rolledBack`, which applies to all later ones.
+ */
 function progressEvents(before: Numbers, after: Numbers): readonly JsonValue[] {
   const batchEvent = (number: bigint, status: string): JsonValue => ({
     event: "batch",

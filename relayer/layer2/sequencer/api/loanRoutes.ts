@@ -7,11 +7,14 @@ import type { Shares } from "../quotas/shares";
 import { signedLoan } from "./requestMessages";
 import type { SubmissionRate } from "./submissionRate";
 
-/** Transactions that a loan counts as: its signature is recovered in this thread, and its stake is read from layer 1. */
+/**
+ * The number of transactions that one quota delegation counts as for rate limiting. It is expensive because its
+ * signature is recovered in this thread and the delegator's stake is read from layer 1.
+ */
 const LOAN_COST = 250;
 const MAX_LOAN_BYTES = 1_024;
 
-/** Adds the route by which a staker lends its quota. */
+/** Registers the route through which a COS staker delegates part of its layer 2 quota (a `Loan`). */
 export function loanRoutes(
   api: FastifyInstance,
   shares: Pick<Shares, "lend">,

@@ -15,18 +15,19 @@ import type { Progress } from "../execution/receipts";
 /** Batches whose segments are cached, each smaller than a megabyte. */
 const CACHE_SIZE = 16;
 /**
- * Rate and burst of reading old batches for clients. Each takes a block from an endpoint and, with blobs, up to four
- * seconds of the threads that posting and following need.
+ * The rate and burst limits for reading past batches from layer 1 on behalf of clients. Each read fetches a block from
+ * an RPC endpoint. For a batch in blobs, it also takes up to four seconds in the threads that are needed for posting
+ * and following batches.
  */
 const READS_PER_SECOND = 0.1;
 const READS_AT_ONCE = 4;
 
 /** Batches checked for a certificate per poll. */
 const CHECKED_AT_ONCE = 4;
-/** Newest batches that are checked at all: older ones are rarely certified any more. */
+/** Only this many of the newest batches are checked for a certificate, because older ones rarely get one. */
 const CERTIFIED_WITHIN = 64;
 
-/** Proofs and batches of the node that follows the chain. */
+/** Serves Merkle proofs and posted batches from the follower node's replica. */
 export class ReplicaArchive implements ChainArchive {
   /** Number of batches checked so far, counted from the newest one. */
   private checked = 0;
@@ -42,7 +43,7 @@ export class ReplicaArchive implements ChainArchive {
     this.rate = new RateLimit(READS_PER_SECOND, READS_AT_ONCE, clock);
   }
 
-  /** Updates the progress of batches on layer 1. */
+  /** Updates `progress` with the numbers of the latest final and certified batches on layer 1. */
   async report(progress: Progress, signal: AbortSignal): Promise<void> {
     const { node } = this.runner;
     if (node?.at === undefined) return;
@@ -67,7 +68,7 @@ export class ReplicaArchive implements ChainArchive {
     if (root !== undefined && Buffer.compare(root, batch.state.root) === 0) {
       return { batch, hash: getBytes(hash), index, leaf: bytes, siblings };
     }
-    // The node is executing a batch.
+    // The proof does not match the root, because the node is in the middle of executing a batch.
     throw new HttpError(503, "BUSY", "A batch is being executed. Try again in a second.");
   }
 

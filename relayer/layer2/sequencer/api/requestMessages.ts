@@ -3,11 +3,11 @@ import { MAX_KEYS } from "../../../../protocol/layer2/transactions/transactions"
 import * as z from "zod";
 import { uint64, wholeNumber } from "../../../../runtime/json";
 
-/** Most transactions per submission. */
+/** The maximum number of transactions in one submission. */
 export const MAX_SUBMITTED = 256;
-/** Largest body of a submission. */
+/** The maximum total size of the transactions in one submission, in bytes. */
 export const MAX_BODY_BYTES = 131_072;
-/** Longest request or socket message: a submission in hex. */
+/** The maximum size of an HTTP request body or WebSocket message. It allows for a full submission encoded as hex. */
 export const MAX_REQUEST_BYTES = 2 * MAX_BODY_BYTES + 4_096;
 /** Settings of the WebSocket. */
 export const SOCKET = { path: "/rollup/ws", maxBytes: MAX_REQUEST_BYTES } as const;

@@ -15,7 +15,7 @@ export function stateOf({ state }: Pick<Sequencer, "state">): NonNullable<Sequen
   return state;
 }
 
-/** Reads one page of a list; `next` continues it, if there is more. */
+/** Reads one page of a list. If there are more results, `next` is the `after` value for the following page. */
 function pageOf(
   { after, limit }: Page,
   read: (page: Page) => readonly number[],
@@ -25,7 +25,7 @@ function pageOf(
   return { found, ...(list.length > limit && { next: found.at(-1) ?? after }) };
 }
 
-/** Adds the routes that show the pending state: leaves, accounts, sessions and games. */
+/** Registers the routes that serve leaves, accounts, sessions and games from the sequencer's pending state. */
 export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "intake" | "state">): void {
   const leafAt = (index: number): Leaf => {
     const leaf = stateOf(sequencer).leaf(index);

@@ -2,7 +2,10 @@ import { HttpError } from "../../../../runtime/http/httpError";
 import type { Clock } from "../../../../runtime/ports";
 import { RateLimit } from "../../../../runtime/http/rateLimit";
 
-/** Length of a transfer in a message, in hex: any text costs as much as transfers of its length. */
+/**
+ * The number of message characters that count as one transaction for rate limiting. It is roughly the length of a
+ * hex-encoded transfer.
+ */
 const CHARACTERS_PER_TRANSACTION = 200;
 
 /** Limits the transactions submitted per IP address. */
@@ -17,7 +20,10 @@ export class SubmissionRate {
     this.limit = new RateLimit(perSecond, burst, clock);
   }
 
-  /** Throws RATE_LIMITED unless the address may submit `count` transactions, or do as much other work. */
+  /**
+   * Charges `count` transactions, or an equivalent amount of other work, to an IP address. Throws RATE_LIMITED if that
+   * exceeds its limit.
+   */
   require(source: string, count: number): void {
     for (let i = 0; i < count; i++) {
       if (this.limit.allows(source)) continue;
@@ -29,7 +35,7 @@ export class SubmissionRate {
     }
   }
 
-  /** Like `require`, for a text that is not parsed yet; returns the number of transactions that it counts as. */
+  /** Like `require`, but charges for an unparsed message by its length. Returns the number of transactions charged. */
   requireText(source: string, text: string): number {
     const count = Math.max(1, Math.ceil(text.length / CHARACTERS_PER_TRANSACTION));
     this.require(source, count);

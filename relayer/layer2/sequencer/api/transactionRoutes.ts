@@ -8,7 +8,7 @@ import { receiptJson, resultJson } from "./apiJson";
 import { MAX_BODY_BYTES, MAX_REQUEST_BYTES, MAX_SUBMITTED, hashParams, submission } from "./requestMessages";
 import type { SubmissionRate } from "./submissionRate";
 
-/** Adds the routes that take transactions and answer with their receipts. */
+/** Registers the routes that accept transactions and serve their receipts. */
 export function transactionRoutes(
   api: FastifyInstance,
   { intake, receipts, progress }: Pick<Sequencer, "intake" | "receipts" | "progress">,

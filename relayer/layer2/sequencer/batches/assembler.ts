@@ -3,14 +3,20 @@ import type { BatchHeader, Engine, Execution, SealedBatch } from "../execution/e
 import type { LogRecord } from "../storage/logRecord";
 import { entryFits, fitOf, type BatchLimits } from "./batchLimits";
 
-/** A signed transaction with its bytes in a segment, and its hash: that of the bytes without the prefix for `at`. */
+/**
+ * A signed transaction with its encoding in a segment and its hash. The hash excludes the optional `at` prefix, which
+ * selects the leaf for a `SessionOpen`.
+ */
 export interface Prepared {
   readonly signed: SignedTransaction;
   readonly bytes: Uint8Array;
   readonly hash: Uint8Array;
 }
 
-/** Decides where segments and batches end, and logs each step of the engine after it succeeded. */
+/**
+ * Assembles transactions and L1 queue entries into segments and batches, and decides where each one ends. Every
+ * successful step of the execution engine is recorded in the write-ahead log.
+ */
 export class Assembler {
   constructor(
     readonly engine: Engine,
@@ -18,7 +24,7 @@ export class Assembler {
     private readonly record: (record: LogRecord) => void,
   ) {}
 
-  /** Opens a batch and consumes its queue entries; on a failure no batch stays open. */
+  /** Opens a batch and consumes its L1 queue entries. If this fails, the batch is abandoned. */
   async begin(header: BatchHeader): Promise<void> {
     const { engine } = this;
     engine.begin(header);

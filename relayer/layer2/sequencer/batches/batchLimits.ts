@@ -10,40 +10,58 @@ import { MAX_CALL_GAS } from "../../../../protocol/game/gameCall";
 /** Limits of a batch and its parts. */
 export interface BatchLimits {
   readonly transactions: number;
-  /** Size of its data on layer 1. */
+  /** The maximum size of a batch's data on layer 1, in bytes. */
   readonly bytes: number;
   readonly segments: number;
   readonly segmentBytes: number;
-  /** Queue entries per batch. */
+  /** The maximum number of L1 queue entries per batch. */
   readonly entries: number;
-  /** Gas granted to rules above which it takes no further transaction. */
+  /**
+   * The limit on gas granted to calls to rules contracts. Once a batch exceeds it, the batch accepts no more
+   * transactions.
+   */
   readonly gas: bigint;
-  /** Maximum age of a batch with content. */
+  /** The age at which a non-empty batch is sealed. */
   readonly ageMs: number;
-  /** The same while others wait for layer 1, which takes one at a time: a batch that is sealed later carries more. */
+  /**
+   * Replaces `ageMs` while earlier batches are waiting to be posted. Layer 1 accepts batches one at a time, so sealing
+   * later lets a batch hold more transactions.
+   */
   readonly ageBehindMs: number;
-  /** Age at which an empty batch is reopened, to update its clock. */
+  /** The age at which an empty batch is reopened to refresh its timestamp. */
   readonly emptyAgeMs: number;
 }
 
-/** Length and state hash of a segment, apart from its body. */
+/** The bytes that a segment needs in addition to its body, for its length prefix and state hash. */
 const SEGMENT_OVERHEAD = 34;
-/** Data per transaction. The limit is 131,072 bytes, minus the envelope and the call's other arguments. */
+/**
+ * The maximum batch data in one calldata transaction. It is the transaction size limit of 131,072 bytes, minus room for
+ * the envelope and the call's other arguments.
+ */
 const CALLDATA_BYTES = 126_000;
 const CALLDATA_SEGMENTS = 256;
 /** Blobs per transaction and per block (BEP-336). */
 const MAX_BLOBS = 6;
-/** Entries that fit into a segment if all are forced transactions of the most expensive kind. */
+/** The number of L1 queue entries that fit in a segment if all are forced transactions of the most expensive kind. */
 const HEAVIEST_ENTRIES = Math.floor(SEGMENT_METER / Math.max(...Object.values(METER)));
-/** Gas of a timeout, which calls rules twice. */
+/**
+ * The maximum gas that one L1 queue entry can grant to rules contracts. The worst case is a forced timeout, which makes
+ * two calls.
+ */
 const HEAVIEST_ENTRY_GAS = BigInt(2 * MAX_CALL_GAS);
 const MAX_RULES_MICROS = 60n * MICROS;
-/** Old entries that layer 1 requires of a batch: `Rollup.MAX_FORCED`. */
+/**
+ * The maximum number of overdue L1 queue entries that layer 1 requires a batch to consume. Equal to
+ * `Rollup.MAX_FORCED`.
+ */
 export const MAX_FORCED = 128;
 
 type HardLimits = Pick<BatchLimits, "bytes" | "segments" | "segmentBytes" | "entries">;
 
-/** Hard limits of layer 1 for a data route; `cheapest` stays within both. */
+/**
+ * Returns layer 1's hard limits for a batch that is posted in calldata or in blobs. For `cheapest`, the limits satisfy
+ * both.
+ */
 export function hardLimits(route: DataRoute, blobs: number): HardLimits {
   if (route === "calldata") return within(CALLDATA_BYTES, CALLDATA_SEGMENTS, MAX_SEGMENT_BODY);
   const slots = SLOTS_PER_BLOB * blobs;
@@ -52,16 +70,17 @@ export function hardLimits(route: DataRoute, blobs: number): HardLimits {
 }
 
 /**
- * Limits such that all entries fit into a batch's segments, whatever their proofs cost, with one segment left for
- * transactions.
+ * Builds the hard limits. The entry limit is chosen so that the L1 queue entries always fit in the batch's segments,
+ * whatever their proof cost, and leave one segment for transactions.
  */
 function within(bytes: number, segments: number, segmentBytes: number): HardLimits {
   return { bytes, segments, segmentBytes, entries: HEAVIEST_ENTRIES * (segments - 1) };
 }
 
 /**
- * Limits that keep a batch's work below what layer 1's clock saves up, or it could never be posted: rules get half of
- * that, and at most a minute.
+ * Returns the limits that keep a batch within the burst capacity of layer 1's batch rate limit. A batch that exceeded
+ * that capacity could never be posted. Calls to rules contracts may use half of the capacity, and at most one minute of
+ * it.
  */
 export function workLimits({ rates, challengeSeconds }: RateLimitParams): Pick<BatchLimits, "gas" | "entries"> {
   const half = savedMicros(challengeSeconds) / 2n;
@@ -69,13 +88,17 @@ export function workLimits({ rates, challengeSeconds }: RateLimitParams): Pick<B
   return { gas, entries: entriesFor(gas) };
 }
 
-/** Entries whose calls cannot get more than `gas`, but at least as many as layer 1 may require. */
+/**
+ * Returns how many L1 queue entries a batch can consume without granting more than `gas` to rules contracts, even in
+ * the worst case. The result is at least `MAX_FORCED`, because layer 1 may require that many.
+ */
 export function entriesFor(gas: bigint): number {
   return Math.max(MAX_FORCED, Number(gas / HEAVIEST_ENTRY_GAS));
 }
 
 /**
- * True if layer 1 accepts these segments by this route. The log may contain batches that were sealed for the other one.
+ * Returns true if these segments are within layer 1's limits for the given posting route. The check is needed because
+ * the write-ahead log may contain batches that were sealed for the other route.
  */
 export function fitsIn(route: Exclude<DataRoute, "cheapest">, segments: readonly PostedSegment[]): boolean {
   const { bytes, segments: max, segmentBytes } = hardLimits(route, MAX_BLOBS);
@@ -83,7 +106,10 @@ export function fitsIn(route: Exclude<DataRoute, "cheapest">, segments: readonly
   return segments.length <= max && length <= bytes && segments.every(({ body }) => body.length <= segmentBytes);
 }
 
-/** Action needed before something can be added. */
+/**
+ * Whether a transaction can be added as is (`fits`), or requires first ending the current segment (`cut`) or sealing
+ * the batch (`seal`).
+ */
 export type Fit = "fits" | "cut" | "seal";
 
 /** Checks whether a transaction of this length fits into the open segment and batch. */

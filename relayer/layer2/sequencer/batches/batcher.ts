@@ -9,7 +9,10 @@ import type { ChainHead, PostingChain } from "../sequencerPorts";
 import { STALE_SECONDS } from "./replay";
 import type { WorkBudget } from "./workBudget";
 
-/** Sealed batches must be executed again, on another parent or with a newer clock. */
+/**
+ * Thrown when the sealed batches cannot be posted as they are, and must be executed again on a different parent or with
+ * a newer timestamp.
+ */
 export class RebaseNeeded extends Error {
   constructor(readonly reason: string) {
     super(`batches must be executed again: ${reason}`);
@@ -25,7 +28,7 @@ const RETRIABLE: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>([
   "BatchRateLimitExceeded",
   "LeafRateLimitExceeded",
 ]);
-/** Contract errors that need a new clock or another part of the queue. */
+/** Contract errors after which the batch must be rebuilt with a new timestamp or a different range of the L1 queue. */
 const REBASING: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>([
   "BatchTimeOutOfRange",
   "QueueTimeTooLate",
@@ -34,8 +37,8 @@ const REBASING: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>([
 ]);
 
 /**
- * Posts sealed batches to layer 1, one after the other. Trusts the chain rather than its own state: posted batches are
- * compared with the sealed ones, so neither a crash nor a reorg makes it post one twice or skip one.
+ * Posts sealed batches to layer 1, one at a time. It treats the chain as the source of truth and compares the posted
+ * batches with the sealed ones, so neither a crash nor a reorg can make it post a batch twice or skip one.
  */
 export class Batcher {
   /** Sealed batches by number, as far back as a reorg could reach. */
@@ -46,7 +49,7 @@ export class Batcher {
   /** Hash of the latest batch on chain, if the last comparison accepted it. */
   private compared: Uint8Array | undefined;
 
-  /** @param base Batch that the state started from. */
+  /** @param base The number of the batch that the sequencer's state started from. */
   constructor(
     private readonly chain: PostingChain,
     private readonly emit: EmitSequencer,
@@ -78,7 +81,10 @@ export class Batcher {
     if (batch.header.number > this.latest) this.chain.prepare(batch);
   }
 
-  /** Polls the chain and posts the next batch, if any; true if there may be more to do at once. */
+  /**
+   * Polls the chain and posts the next sealed batch, if there is one. Returns true if the caller should call again
+   * immediately.
+   */
   async step(signal: AbortSignal): Promise<boolean> {
     if (await this.isIdle(signal)) {
       await this.forget(signal);
@@ -102,7 +108,7 @@ export class Batcher {
     if (next === undefined) return false;
     if (next.header.time + STALE_SECONDS < head.now)
       throw new RebaseNeeded("the next batch's timestamp is too old to be posted");
-    // An estimate cannot tell this for blobs, and a transaction that reverts is paid.
+    // Check the batch rate limit locally, because gas estimation cannot check it for blobs and a revert costs gas.
     if (this.budget.isEarly(next.header.number)) return false;
     const outcome = await this.chain.post(next, head, signal);
     if (outcome.kind === "posted") {
@@ -115,7 +121,7 @@ export class Batcher {
     this.emit({ kind: "posting_rejected", batch: next.header.number, error, message });
     // Retried at the next poll.
     if (RETRIABLE.has(error)) return false;
-    // Neither too old nor before its parent: layer 1's clock is behind this machine's and catches up.
+    // The timestamp is neither too old nor before the parent's, so layer 1's clock is behind ours and will catch up.
     if (error === "BatchTimeOutOfRange" && next.header.time >= head.time) return false;
     if (REBASING.has(error)) throw new RebaseNeeded(error);
     throw new RelayerError("POSTING_REJECTED", `layer 1 rejects the batch: ${error}: ${message}`, {
@@ -125,14 +131,20 @@ export class Batcher {
     });
   }
 
-  /** True if all batches are posted, and the final block has the last one: no later block matters until it is final. */
+  /**
+   * Returns true if all sealed batches are posted and the last one is in a finalized block. Later blocks can then be
+   * ignored until they are finalized.
+   */
   private async isIdle(signal: AbortSignal): Promise<boolean> {
     if (this.compared === undefined || this.unposted > 0) return false;
     const { hash, frozen } = await this.chain.settled(signal);
     return !frozen && same(hash, this.compared) && this.unposted === 0;
   }
 
-  /** Compares the latest batch on chain with the sealed ones; throws RebaseNeeded if another one is in its place. */
+  /**
+   * Compares the latest batch on chain with the sealed batches. Throws `RebaseNeeded` if a different batch has taken
+   * the place of a sealed one.
+   */
   private async compare(head: ChainHead, signal: AbortSignal): Promise<void> {
     const before = this.latest;
     if (head.number < this.latest) {
@@ -151,7 +163,7 @@ export class Batcher {
     }
     const sealed = this.sealed.get(head.number);
     if (sealed === undefined) {
-      // The base was verified when the log was opened; all other batches on chain were sealed here.
+      // The base batch was verified when the log was opened. Every later batch on chain must have been sealed here.
       if (head.number === this.latest && known === undefined) return;
       if (head.number <= this.latest) throw new RebaseNeeded("final batches were rolled back");
       throw await this.strange(head, signal);
@@ -162,8 +174,9 @@ export class Batcher {
   }
 
   /**
-   * Error for a batch on chain that is not from this log. It counts only if a quorum has it
-   * in a final block: a single endpoint may lie, be behind, or show a block that a reorg removes.
+   * Returns the error for an on-chain batch that is not in this sequencer's write-ahead log. The error is
+   * `RebaseNeeded` only if a quorum of RPC endpoints shows such a batch in a finalized block. Otherwise it is
+   * retriable, because a single endpoint may be malicious, may lag, or may show a block that a reorg later removes.
    */
   private async strange({ number }: ChainHead, signal: AbortSignal): Promise<Error> {
     const settled = await this.chain.settled(signal);
@@ -173,7 +186,7 @@ export class Batcher {
     return isForeign ? new RebaseNeeded(`batch ${settled.number} is not from this log`) : notFinal(number);
   }
 
-  /** Drops batches that no reorg can bring back. */
+  /** Drops sealed batches that are finalized on layer 1, because no reorg can require posting them again. */
   private async forget(signal: AbortSignal): Promise<void> {
     const { number: settled } = await this.chain.settled(signal);
     for (const number of this.sealed.keys()) {
@@ -184,7 +197,10 @@ export class Batcher {
   }
 }
 
-/** Retriable error for a foreign batch in a block that is not final. */
+/**
+ * Creates the retriable error for a batch that is not in this sequencer's write-ahead log and whose layer 1 block is
+ * not finalized yet.
+ */
 export function notFinal(number: bigint): RelayerError {
   return retriableError(`batch ${number} on layer 1 is not from this log, which is not final yet`);
 }

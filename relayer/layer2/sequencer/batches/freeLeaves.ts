@@ -6,12 +6,15 @@ import type { Change } from "../execution/draft";
 import type { Engine } from "../execution/engine";
 import { leafOf } from "./pendingState";
 
-/** Time for which a free leaf is not reused: players can read a finished session's end, and fetch its proof. */
+/**
+ * How long a leaf must have been free before it is reused. The delay lets players read a finished session's result and
+ * fetch its proof.
+ */
 export const RETENTION_MS = 3_600_000;
 
-/** Leaves that new sessions can take: those of closed sessions, and of items that are gone. */
+/** Tracks the leaves that new game sessions can reuse, which are those of closed sessions and of removed items. */
 export class FreeLeaves {
-  /** Time since which each is free, oldest first. */
+  /** The time at which each leaf became free, oldest first. */
   private readonly since = new Map<number, number>();
 
   constructor(private readonly clock: Pick<Clock, "monotonic">) {}
@@ -28,7 +31,10 @@ export class FreeLeaves {
     for (const index of this.since.keys()) if (index >= nextLeaf) this.since.delete(index);
   }
 
-  /** Gives a `SessionOpen` the leaf that has been free for longest, if one has been for `RETENTION_MS`. */
+  /**
+   * Assigns the leaf that has been free the longest to a `SessionOpen`, provided that it has been free for at least
+   * `RETENTION_MS`. Otherwise, returns the transaction unchanged.
+   */
   place(prepared: Prepared): Prepared {
     const { signed, bytes, hash } = prepared;
     if (signed.transaction.kind !== "SessionOpen") return prepared;
@@ -39,7 +45,11 @@ export class FreeLeaves {
   }
 }
 
-/** A logged transaction for another state: a session keeps its leaf, which its players signed, unless that is taken. */
+/**
+ * Prepares a logged transaction for re-execution on a different state. A `SessionOpen` retains its assigned leaf if
+ * possible, because the players signed that index. If the leaf is not available, the assignment is removed and the
+ * session gets a new leaf.
+ */
 export function placeAgain(engine: Engine, prepared: Prepared): Prepared {
   const { at, ...signed } = prepared.signed;
   if (at === undefined || (at < engine.ledger.nextLeaf && isFree(leafOf(engine, at)))) return prepared;

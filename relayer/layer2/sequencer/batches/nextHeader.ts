@@ -6,26 +6,38 @@ import type { QueueSource, QueueView } from "../sequencerPorts";
 
 /** Safety margin for this machine's clock, which may be ahead of layer 1's. */
 const CLOCK_MARGIN_SECONDS = 60n;
-/** Time after its reading for which a header is used. Its batch is like one that was opened that much earlier. */
+/**
+ * How long a prefetched batch header remains usable. A batch opened with it behaves as if it had been opened when the
+ * header was read.
+ */
 export const FRESH_MS = 3_000;
 
-/** Layer 1's time in Unix seconds, as far as this machine's clock can tell: batches are dated by it. */
+/**
+ * Returns a conservative estimate of layer 1's time in Unix seconds, which is the local time minus a safety margin. It
+ * is used for batch timestamps.
+ */
 export const certainSeconds = (nowMs: number): bigint => BigInt(Math.floor(nowMs / 1_000)) - CLOCK_MARGIN_SECONDS;
 
-/** The batch that a header follows. */
+/** The parent of the batch for which a header is being built. */
 export interface Parent {
   readonly number: bigint;
   readonly time: bigint;
-  /** Entries of the queue that are consumed after it. */
+  /** The total number of L1 queue entries consumed up to and including this batch. */
   readonly queue: bigint;
 }
 
-/** Returns the open batch, or else the latest sealed one, whose clock is `sealedTime`. */
+/**
+ * Returns the parent for the next batch. This is the open batch if there is one, and otherwise the latest sealed batch,
+ * whose timestamp is `sealedTime`.
+ */
 export function parentOf({ open, sealed, consumed }: Engine, sealedTime: bigint): Parent {
   return { number: open?.header.number ?? sealed, time: open?.header.time ?? sealedTime, queue: consumed };
 }
 
-/** Reads the header of the next batch from layer 1, and keeps it, so that the batch opens without a request. */
+/**
+ * Prefetches the header of the next batch from layer 1 and caches it, so that the batch can be opened without waiting
+ * for an RPC request.
+ */
 export class NextHeader {
   private last: { readonly parent: Parent; readonly header: BatchHeader; readonly readAt: number } | undefined;
 
@@ -34,7 +46,7 @@ export class NextHeader {
     private readonly clock: Pick<Clock, "now" | "monotonic">,
   ) {}
 
-  /** Asks layer 1 for a header with at most `max` entries. */
+  /** Builds and caches a header from the current layer 1 state, with at most `max` L1 queue entries. */
   async read(parent: Parent, max: number, signal: AbortSignal): Promise<BatchHeader> {
     const view = await this.queue.queue(parent.queue, max + 1, signal);
     const halt = (at: bigint): Promise<Halt> => this.queue.movesHaltAt(at, signal);
@@ -43,7 +55,7 @@ export class NextHeader {
     return header;
   }
 
-  /** Returns the header that was read last; undefined if it is old, follows another batch, or has too many entries. */
+  /** Returns the cached header, or undefined if it is stale, has a different parent, or has more than `max` entries. */
   known({ number, time, queue }: Parent, max: number): BatchHeader | undefined {
     if (this.last === undefined) return undefined;
     const { parent, header, readAt } = this.last;
@@ -53,8 +65,10 @@ export class NextHeader {
 }
 
 /**
- * Header of the next batch. Its time is layer 1's, or this machine's if layer 1's is far behind, and never decreases.
- * @param queue Entries from the parent's position on; one more than `max` if there are that many.
+ * Builds the header of the next batch. Its timestamp is layer 1's time, or an estimate from the local clock if layer 1
+ * is far behind. It is never earlier than the parent's timestamp.
+ * @param queue The L1 queue entries from the parent's position onward. It must include one more than `max` if that many
+ * exist.
  */
 export function headerFor(
   parent: Pick<Parent, "number" | "time">,

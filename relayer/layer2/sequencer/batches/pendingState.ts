@@ -15,7 +15,7 @@ export function leafOf(engine: Engine, index: number): Leaf | undefined {
   return bytes === undefined ? undefined : decodeLeaf(bytes);
 }
 
-/** Nonce that a transaction would use if executed now; undefined without a signer. */
+/** Returns the nonce that a transaction would consume if it were executed now, or undefined if it has no signer. */
 export function nonceOf(engine: Engine, { signed }: Prepared): bigint | undefined {
   const leaves = { leaf: (index: number) => leafOf(engine, index) };
   return signingOf(leaves, signed.transaction)?.nonce;

@@ -12,20 +12,23 @@ import { nonceOf } from "./pendingState";
 import { readState } from "../storage/stateFile";
 import type { Checkpoint, WriteAheadLog } from "../storage/writeAheadLog";
 
-/** Maximum age of an unposted batch's clock: layer 1 accepts 15 minutes, minus the time until it is posted. */
+/**
+ * The maximum age of an unposted batch's timestamp, in seconds. Layer 1 accepts up to 15 minutes, and the margin allows
+ * time for posting.
+ */
 export const STALE_SECONDS = 720n;
 
-/** Receives the contents of a replayed log. */
+/** Callbacks that receive the batches and transactions replayed from the write-ahead log. */
 export interface RecoveryEvents {
   sealed(batch: SealedBatch): void;
   executed(prepared: Prepared, execution: Execution & { readonly result: 0 }, nonce: bigint | undefined): void;
   dropped(prepared: Prepared, result: Exclude<Result, 0>): void;
 }
 
-/** State restored from a log, up to the first batch that cannot stay as it was. */
+/** The state restored from the write-ahead log. Replay stops at the first batch that must be rebuilt. */
 export interface Replayed {
   readonly engine: Engine;
-  /** Clock of the latest sealed batch. */
+  /** The timestamp of the latest sealed batch. */
   readonly time: bigint;
   /** Transactions to execute again on this state, in order; undefined if there are none. */
   readonly again?: {
@@ -35,7 +38,7 @@ export interface Replayed {
   };
 }
 
-/** Newest checkpoint at or before a batch. */
+/** Returns the newest checkpoint at or before the given batch number. Throws LOG_DIVERGED if there is none. */
 function checkpointFor(log: WriteAheadLog, number: bigint): Checkpoint {
   const found = log.checkpoints.findLast((each) => each.batch <= number);
   if (found !== undefined) return found;
@@ -48,8 +51,11 @@ function checkpointFor(log: WriteAheadLog, number: bigint): Checkpoint {
 }
 
 /**
- * Replays a log. Batches up to `head.number` are on layer 1 and must give the same result. Later ones that do not, or
- * whose clock is too old, are returned for another execution.
+ * Replays the write-ahead log to restore the sequencer's state. Batches up to `head.number` are already on layer 1 and
+ * must reproduce their logged result.
+ *
+ * If a later batch gives a different result or its timestamp is too old to post, replay stops there. The transactions
+ * from that batch onward are returned in `again` to be executed again.
  */
 export async function replay(
   log: WriteAheadLog,
@@ -61,7 +67,7 @@ export async function replay(
   const stored = await readState(log.pathOf(checkpoint.file), deps.crypto);
   const engine = new Engine(stored.ledger, stored.number, deps);
   const replaying = new Replaying(engine, stored.time, head, deps, events);
-  /** End of the log's part that stays as it is. */
+  /** The end of the part of the log that remains unchanged. */
   let end: { file: string; retained: readonly Uint8Array[] } = { file: checkpoint.next, retained: [] };
   for await (const { file, records } of log.read(checkpoint)) {
     for (const [at, bytes] of records.entries()) {
@@ -83,23 +89,26 @@ interface Head {
   readonly now: bigint;
 }
 
-/** Repeats a log's records on an engine until the first batch that cannot stay as it was. */
+/** Replays the write-ahead log's records on an execution engine, up to the first batch that must be rebuilt. */
 class Replaying {
-  /** Transactions from that batch on; undefined before it. */
+  /**
+   * The transactions to execute again, from the first batch that must be rebuilt onward. Undefined until such a batch
+   * is found.
+   */
   again: Prepared[] | undefined;
   /** Transactions of the open batch. */
   private open: Prepared[] = [];
 
   constructor(
     private readonly engine: Engine,
-    /** Clock of the latest sealed batch. */
+    /** The timestamp of the latest sealed batch. */
     public time: bigint,
     private readonly head: Head,
     private readonly deps: EngineDeps,
     private readonly events: RecoveryEvents,
   ) {}
 
-  /** Repeats a record; resolves to true if it sealed a batch that stays. */
+  /** Replays one log record. Resolves to true if the record sealed a batch that does not need to be rebuilt. */
   async take(record: LogRecord): Promise<boolean> {
     const { engine, again } = this;
     if (again !== undefined) {
@@ -175,7 +184,10 @@ class Replaying {
   }
 }
 
-/** Transactions logged after the last state that is also on layer 1; earlier ones are part of layer 1's state. */
+/**
+ * Returns the transactions that were logged after the last sealed batch whose state hash is in `passed`, the set of
+ * state hashes that are on layer 1. Earlier transactions are already part of the state on layer 1.
+ */
 export async function transactionsBehind(
   passed: ReadonlySet<string>,
   log: WriteAheadLog,

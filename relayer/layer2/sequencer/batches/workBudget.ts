@@ -12,20 +12,27 @@ import type { Engine, SealedBatch } from "../execution/engine";
 import type { SettledWork } from "../sequencerPorts";
 import { entriesFor } from "./batchLimits";
 
-/** A transaction's claim on the clocks: none, that of a stake or a sponsor, or that of a seat's reserved move. */
+/**
+ * A transaction's priority under layer 1's batch rate limit. `free` has no quota behind it, `paid` is covered by a
+ * stake or a sponsor, and `seat` is a move for which a game table has reserved capacity.
+ */
 export type Priority = "free" | "paid" | "seat";
 
-/** Seconds by which a transaction may run the work clock ahead. */
+/**
+ * The number of seconds by which a transaction of each priority may overdraw the batch rate limit, which makes its
+ * batch wait before it can be posted.
+ */
 const AHEAD_SECONDS: Readonly<Record<Priority, bigint>> = { free: 0n, paid: 60n, seat: 120n };
-/** Time of the growth clock that free transactions leave to the others. */
+/** The part of the rate limit on new leaves, in seconds, that free transactions must leave for higher priorities. */
 const RESERVED_GROWTH_SECONDS = 60n;
 
 /**
- * The sequencer's copy of layer 1's clocks: their values at a final block, plus all later batches of its own as if they
- * were posted now, in blobs. That errs on the safe side, and each final block corrects it.
+ * The sequencer's local model of layer 1's rate limits on execution work and new leaves. It starts from their values at
+ * a finalized block, and adds all of the sequencer's later batches as if they were posted now, in blobs. This estimate
+ * is conservative, and each finalized block corrects it.
  */
 export class WorkBudget {
-  /** Sealed batches that `settled` does not count, in order, each with the clocks after it. */
+  /** The sealed batches that `settled` does not include yet, in order, each with the rate limit state after it. */
   private readonly later: { readonly number: bigint; readonly load: BatchLoad; readonly work: RateLimitState }[] = [];
 
   constructor(
@@ -42,15 +49,18 @@ export class WorkBudget {
     this.count(header.number, loadOf(state, header.entries.length, segments.length));
   }
 
-  /** True if a sealed batch must wait for layer 1's time. */
+  /**
+   * Returns true if a sealed batch would exceed layer 1's rate limits now, and must therefore wait before being posted.
+   */
   isEarly(number: bigint): boolean {
     const batch = this.later.find((each) => each.number === number);
     return batch !== undefined && !isWithinRateLimit(batch.work, this.settled.now);
   }
 
   /**
-   * Returns the number of leaves that the next transaction may create; undefined if there is no time for any
-   * transaction of this priority. Free work never makes batches wait, and leaves never do.
+   * Returns the number of leaves that the next transaction may create, or undefined if the batch rate limit has no
+   * capacity for a transaction of this priority. The limits ensure that neither free transactions nor new leaves ever
+   * make a batch wait to be posted.
    */
   allowance({ ledger, open }: Engine, priority: Priority): number | undefined {
     const load = loadOf(ledger, open?.header.entries.length ?? 0, (open?.segments ?? 0) + 1);
@@ -62,8 +72,9 @@ export class WorkBudget {
   }
 
   /**
-   * Returns the milliseconds for which a batch that has just consumed its entries stays open while more wait: none if
-   * the work clock has time, else twice what they took. So the queue and the tables each have half of a busy clock.
+   * Returns how many milliseconds a batch stays open after consuming its L1 queue entries, when more entries are
+   * waiting. The delay is zero if the batch rate limit has spare capacity. Otherwise it is twice the time charged for
+   * the entries, so that the L1 queue and game tables each get half of the capacity.
    */
   holdMs(engine: Engine): number {
     if (engine.open === undefined || this.allowance(engine, "free") !== undefined) return 0;
@@ -73,8 +84,9 @@ export class WorkBudget {
   }
 
   /**
-   * Returns the number of entries that the next batch may consume: as many as the work clock has time for now. More
-   * would leave no time for transactions, and would lose to any poster whose batches need less.
+   * Returns the number of L1 queue entries that the next batch may consume, based on the capacity that the batch rate
+   * limit has now. Taking more would leave no capacity for transactions, and would let another poster with lighter
+   * batches post first.
    */
   entries({ ledger }: Engine, max: number): number {
     const micros = this.settled.now * MICROS - this.after(loadOf(ledger, 0, 1)).busyUntil;

@@ -9,14 +9,14 @@ export interface Change {
 }
 
 /**
- * Changes of one transaction, kept separate until it is known to apply. If its rules cannot be called, the ledger stays
- * unchanged.
+ * Buffers the changes of one transaction until it is known to succeed. This way, the ledger stays unchanged if a game's
+ * rules contract cannot be called.
  */
 export class Draft implements LedgerView {
   private readonly changed = new Map<number, Leaf | undefined>();
   private readonly first: number;
   private next: number;
-  /** Gas granted to its calls to rules. */
+  /** The gas granted to this transaction's calls to rules contracts. */
   gas = 0;
 
   constructor(private readonly base: LedgerView) {
@@ -45,7 +45,10 @@ export class Draft implements LedgerView {
     this.gas += gas;
   }
 
-  /** Writes the changes to the base, which must not have changed since. */
+  /**
+   * Writes the buffered changes to the underlying ledger and returns them. That ledger must not have changed since the
+   * draft was created.
+   */
   apply(): readonly Change[] {
     const changes: Change[] = [];
     if (this.gas !== 0) this.base.grant(this.gas);

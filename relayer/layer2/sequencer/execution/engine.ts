@@ -21,20 +21,20 @@ import type { Halt } from "../../../../protocol/layer2/transition/gameClock";
 /** Inputs of a batch, fixed when it is opened. */
 export interface BatchHeader {
   readonly number: bigint;
-  /** Layer 2's clock, Unix seconds. */
+  /** The batch's L2 timestamp, in Unix seconds. */
   readonly time: bigint;
   readonly queueTime: bigint;
   readonly movesHalt: Halt;
-  /** Queue entries that it consumes, from the parent's position on. */
+  /** The L1 queue entries that the batch consumes, starting where the parent batch stopped. */
   readonly entries: readonly Uint8Array[];
 }
 
-/** A batch with final content. */
+/** A batch that has been closed, so its content no longer changes. */
 export interface SealedBatch {
   readonly header: BatchHeader;
   readonly state: LedgerState;
   readonly segments: readonly PostedSegment[];
-  /** Results by segment: entries first, then transactions. */
+  /** The result codes of each segment. Within a segment, L1 queue entries come first, followed by transactions. */
   readonly results: readonly (readonly Result[])[];
   readonly transactions: number;
 }
@@ -43,19 +43,25 @@ export interface SealedBatch {
 export interface Place {
   readonly batch: bigint;
   readonly segment: number;
-  /** Index in its segment, entries included. */
+  /** The transaction's index in its segment, counting the L1 queue entries that precede it. */
   readonly position: number;
 }
 
 export type Execution = {
-  /** Gas of its calls to rules: all that was granted if it applies, since layer 1 charges that; else what they used. */
+  /**
+   * Gas of the transaction's calls to a game's rules contract. For an applied transaction, this is all the gas granted
+   * to those calls, because L1 charges that amount. For a rejected transaction, it is the gas actually used.
+   */
   readonly gas: bigint;
 } & (
   | { readonly result: Exclude<Result, 0> }
   | { readonly result: 0; readonly place: Place; readonly changes: readonly Change[] }
 );
 
-/** Answers calls to rules; rejects if the answer is unavailable, never guesses. */
+/**
+ * Executes calls to a game's rules contract. If a call's result is unavailable, the promise must reject instead of
+ * returning a guess.
+ */
 export interface RulesPort {
   /** @param meter Counts the gas that the call uses. */
   execute(call: RulesCall, meter: GasMeter): Promise<RulesResult>;
@@ -70,7 +76,7 @@ export interface EngineDeps {
 /** Receives changes of the pending state synchronously. */
 export interface EngineListener {
   changed(changes: readonly Change[]): void;
-  /** Earlier changes were rolled back. */
+  /** Called when previously reported changes have been rolled back. */
   takenBack(): void;
 }
 
@@ -96,12 +102,15 @@ interface OpenBatch {
   bytes: number;
 }
 
-/** Bytes of a segment before its transactions: the number of entries. */
+/**
+ * Size in bytes of the prefix before a segment's transactions. The prefix holds the number of L1 queue entries that the
+ * segment consumes.
+ */
 const SEGMENT_HEAD = 1;
 
 /**
- * Executes transactions on the pending state. It decides nothing: its caller ends segments and batches, so a log can be
- * replayed exactly. Not reentrant.
+ * Executes transactions on the pending L2 state. The caller decides where segments and batches end, so the sequencer's
+ * log can be replayed exactly. This class is not reentrant.
  */
 export class Engine {
   private batch: OpenBatch | undefined;
@@ -109,7 +118,7 @@ export class Engine {
   private undos: readonly Undo[] = [];
   private listener: EngineListener | undefined;
 
-  /** @param number Batch whose state the ledger has. */
+  /** @param number The number of the batch whose resulting state `ledger` currently holds. */
   constructor(
     readonly ledger: Ledger,
     private number: bigint,
@@ -121,7 +130,7 @@ export class Engine {
     return this.number;
   }
 
-  /** Number of queue entries that are consumed once the open batch is sealed. */
+  /** Total number of L1 queue entries that will have been consumed once the open batch is sealed. */
   get consumed(): bigint {
     return this.batch?.context.queueTo ?? this.ledger.queue;
   }
@@ -134,9 +143,9 @@ export class Engine {
         readonly transactions: number;
         readonly segments: number;
         readonly bytes: number;
-        /** Gas granted to rules. */
+        /** Total gas granted to calls to game rules in this batch. */
         readonly gas: bigint;
-        /** Entries that it still has to consume. */
+        /** Number of L1 queue entries that the batch still has to consume. */
         readonly waiting: number;
         readonly segment: { readonly count: number; readonly meter: number; readonly bytes: number };
       }
@@ -180,7 +189,7 @@ export class Engine {
     };
   }
 
-  /** Proof cost of the next entry; undefined if none is left. */
+  /** Returns the proof cost of the open batch's next L1 queue entry, or undefined if no entries remain. */
   nextEntryMeter(): number | undefined {
     const batch = this.requireOpen();
     const bytes = batch.header.entries[Number(batch.queue - batch.before)];
@@ -202,13 +211,16 @@ export class Engine {
       segment.entries += 1;
       segment.meter += meterOf(entry);
       segment.results.push(result);
-      // A refused entry changes no leaf, but its calls to rules count.
+      // A rejected entry changes no leaves, but the gas of its calls to game rules is still counted.
       const changes = draft.apply();
       if (result === RESULT.Applied) this.listener?.changed(changes);
     }
   }
 
-  /** Executes a transaction; it is added to the batch only if it applies. More than `maxLeaves` leaves: `TreeFull`. */
+  /**
+   * Executes a transaction and adds it to the open batch if it succeeds. A transaction that would create more than
+   * `maxLeaves` leaves is rejected with `TreeFull`.
+   */
   async execute(signed: SignedTransaction, maxLeaves = Infinity): Promise<Execution> {
     const batch = this.requireOpen();
     const { segment, header, context } = batch;
@@ -239,7 +251,7 @@ export class Engine {
     return { result, place, changes, gas: BigInt(draft.gas) };
   }
 
-  /** Ends the segment. */
+  /** Closes the current segment and starts a new one. */
   cut(): void {
     const batch = this.requireOpen();
     const { segment } = batch;
@@ -257,7 +269,7 @@ export class Engine {
     batch.segment = newSegment();
   }
 
-  /** Seals the open batch; an empty one gets one empty segment. */
+  /** Seals the open batch. An empty batch is given one empty segment. */
   seal(): SealedBatch {
     const batch = this.requireOpen();
     if (batch.segment.results.length > 0 || batch.segments.length === 0) this.cut();
@@ -278,7 +290,7 @@ export class Engine {
     if (undos.length > 0 || segment.results.length > 0) this.listener?.takenBack();
   }
 
-  /** Undoes the last sealed batch; no other one may be open. */
+  /** Undoes the last sealed batch. Throws if a batch is currently open. */
   unseal(): void {
     if (this.batch !== undefined) throw new TypeError(`batch ${this.batch.header.number} is open`);
     this.revert(this.undos);

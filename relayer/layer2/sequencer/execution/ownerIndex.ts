@@ -7,13 +7,16 @@ import type { Change } from "./draft";
 export const addressKey = (address: Uint8Array): string =>
   Buffer.from(address.buffer, address.byteOffset, address.length).toString("latin1");
 
-/** Part of a list: up to `limit` indices above `after`. */
+/** Pagination parameters that select up to `limit` leaf indices greater than `after`. */
 export interface Page {
   readonly after: number;
   readonly limit: number;
 }
 
-/** Ascending indices by key; a single index is stored without an array. */
+/**
+ * Maps each key to an ascending list of leaf indices. A list with a single index is stored as a plain number instead of
+ * an array.
+ */
 class Lists<Key> {
   private readonly lists = new Map<Key, number | number[]>();
 
@@ -59,14 +62,20 @@ function lowerBound(list: readonly number[], index: number): number {
   return low;
 }
 
-/** Balances of an account that count for its rank: a change of its owner moves them all. */
+/**
+ * Selects the balances of an account that are used to rank it by wealth. The number is limited because all of them must
+ * be re-indexed when the account changes owner.
+ */
 const RANKED: Page = { after: 0, limit: 16 };
 const MAX_MAGNITUDE = 128;
 
-/** Whole part of an amount's binary logarithm; -Infinity for zero. */
+/** Returns the integer part of an amount's base-2 logarithm, or -Infinity for zero. */
 const magnitudeOf = (amount: bigint): number => Math.floor(Math.log2(Number(amount)));
 
-/** True if a changed leaf stays in the lists that it is in: nearly always, so that transactions seldom search lists. */
+/**
+ * Returns true if a change to a leaf does not affect which lists contain it. This is nearly always the case, so
+ * transactions rarely need to search the lists.
+ */
 function isListedAlike(before: Leaf, after: Leaf): boolean {
   if (before.kind === "Balance" && after.kind === "Balance")
     return magnitudeOf(before.amount) === magnitudeOf(after.amount);
@@ -82,35 +91,38 @@ function isListedAlike(before: Leaf, after: Leaf): boolean {
   return before.kind === after.kind;
 }
 
-/** Reads the indexed state. */
+/** Reads a leaf from the L2 state that is being indexed. */
 type ReadLeaf = (index: number) => Leaf | undefined;
 type Way = "add" | "remove";
 
 /**
- * Leaves by owner, account and key. The ledger itself only stores each leaf's account. Strangers can add to the accounts
- * of an owner, the items of an account and the accounts of a key, but to no other list of a player.
+ * Indexes the leaves of the L2 state by owner, account and session key. The state itself only stores the reverse
+ * direction, from each leaf to its account.
+ *
+ * Anyone can add entries to three lists: an owner's accounts, an account's items and a session key's accounts. Third
+ * parties cannot grow any of a player's other lists.
  */
 export class OwnerIndex {
   private readonly accounts = new Lists<string>();
   /** Accounts that have a session key, by owner. */
   private readonly keyed = new Lists<string>();
-  /** Balances by owner, asset and magnitude. */
+  /** Balance leaves by owner, asset and order of magnitude (see `magnitudeOf`). */
   private readonly ranks = new Lists<string>();
-  /** Assets of which some balance has held anything. */
+  /** Assets that have had a non-zero balance in any account. */
   private readonly assets = new Set<number>();
   private readonly exits = new Lists<string>();
   private readonly keys = new Lists<string>();
-  /** By account. */
+  /** Balance leaves by account. */
   private readonly balances = new Lists<number>();
   private readonly sessions = new Lists<number>();
   /** Items and allowances by account. */
   private readonly items = new Lists<number>();
-  /** Items with an offer, by id. */
+  /** Item leaves that have a sale offer, by item ID. */
   private readonly offers = new Lists<bigint>();
   private readonly markets = new Lists<bigint>();
   private readonly gameLeaves = new Lists<"all">();
 
-  /** @param leaf Reads the newest state, which has the changes already. */
+  /** @param leaf Reads the latest state, which already includes the changes passed to `update`. */
   constructor(private readonly leaf: ReadLeaf) {}
 
   update(changes: readonly Change[]): void {
@@ -126,7 +138,10 @@ export class OwnerIndex {
     }
   }
 
-  /** Rebuilds the index from all leaves. @param visit Gets each of them, empty ones too. */
+  /**
+   * Rebuilds the index from all leaves.
+   * @param visit Called for every leaf, including empty ones.
+   */
   rebuild(nextLeaf: number, visit?: (index: number, leaf: Leaf | undefined) => void): void {
     const { accounts, keyed, ranks, exits, sessions, keys, balances, items, offers, markets, gameLeaves } = this;
     for (const lists of [accounts, keyed, ranks, exits, sessions, keys, balances, items, offers, markets, gameLeaves])
@@ -147,8 +162,10 @@ export class OwnerIndex {
   }
 
   /**
-   * Accounts of an owner that matter, at most `limit` of each sort: those with a session key, which strangers cannot
-   * bring about; the richest in each asset, to within a factor of two; the oldest.
+   * Returns an owner's most relevant accounts, with at most `limit` from each of these groups:
+   * - Accounts with a session key, which a third party cannot create for the owner.
+   * - The accounts with the largest balances of each asset, accurate to within a factor of two.
+   * - The oldest accounts.
    */
   mainAccountsOf(owner: Uint8Array, limit: number): readonly number[] {
     const first = { after: 0, limit };
@@ -180,12 +197,15 @@ export class OwnerIndex {
     return this.items.page(account, page);
   }
 
-  /** Items of one id that have an offer, expired or not. */
+  /** Returns the item leaves with the given ID that have a sale offer, including expired offers. */
   offersOf(id: bigint, page: Page): readonly number[] {
     return this.offers.page(id, page);
   }
 
-  /** Markets of an item or of one of its pieces: at most one for each asset. */
+  /**
+   * Returns the market leaves of an item, at most one per asset. `id` may identify the item or one of its individual
+   * copies.
+   */
   marketsOf(id: bigint): readonly number[] {
     return this.markets.page(itemOf(id), { after: 0, limit: Infinity });
   }
@@ -213,7 +233,7 @@ export class OwnerIndex {
       case "ItemExit":
         return this.exits[way](addressKey(leaf.owner), index);
       case "Balance":
-        // A balance never leaves its account.
+        // A balance always belongs to the same account, so it is never removed from this list.
         this.balances.add(leaf.account, index);
         if (!this.balancesOf(leaf.account, RANKED).includes(index)) return;
         return this.rank(index, leaf, (this.leaf(leaf.account) as LeafOf<"Account">).owner, way);

@@ -14,14 +14,14 @@ export interface Receipt {
   readonly nonce: bigint | undefined;
   /** Indices of the created leaves. */
   readonly leaves: readonly number[];
-  /** Set if its batch was rolled back and it does not apply any more. */
+  /** The rejection reason, set if the transaction's batch was rolled back and the transaction is no longer valid. */
   readonly dropped?: RejectedTransaction;
 }
 
 export const hashKey = (hash: Uint8Array): string =>
   Buffer.from(hash.buffer, hash.byteOffset, hash.length).toString("latin1");
 
-/** Cache of the receipts that were made or read last. */
+/** A least-recently-used cache of transaction receipts, keyed by transaction hash. */
 export class Receipts {
   private readonly byHash: LRUCache<string, Receipt>;
 
@@ -39,7 +39,7 @@ export class Receipts {
   }
 }
 
-/** Latest batch by status. */
+/** Tracks the number of the latest batch that has reached each status. */
 export class Progress {
   sealed = 0n;
   posted = 0n;

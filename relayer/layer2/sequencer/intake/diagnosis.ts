@@ -12,10 +12,13 @@ import { RESULT, type Result } from "../../../../protocol/layer2/transition/resu
 import type { RateLimit } from "../../../../runtime/http/rateLimit";
 import { LEDGER_REJECTIONS, rejected, type RejectedTransaction } from "../rejections";
 
-/** Nonces tried on either side, to tell a wrong nonce from a forgery. */
+/** How many nonces above and below the expected one are tried, to distinguish a wrong nonce from a forged signature. */
 const NONCES_TRIED = 8n;
 
-/** A signed transaction with its signer and the context of its leaves in some state. */
+/**
+ * A signed transaction, together with its expected signer and the leaf data that its digest covers, as read from a
+ * particular L2 state.
+ */
 export interface SignedContent {
   readonly transaction: Transaction;
   readonly signature: Uint8Array;
@@ -26,11 +29,14 @@ export interface SignedContent {
 export interface DiagnosisDeps {
   readonly digests: TransactionDigests;
   readonly crypto: LedgerCrypto;
-  /** Limits searches for the nonce that was signed. */
+  /** Rate limit on searches for the nonce that an invalid signature was made for. */
   readonly searches: Pick<RateLimit, "allows">;
 }
 
-/** Undefined for a transaction without a signature, and if a leaf is missing. */
+/**
+ * Looks up the signer and leaf data of a signed transaction. Returns undefined if the transaction has no signature or
+ * refers to a missing leaf.
+ */
 export function contentOf(leaves: Leaves, { transaction, signature }: SignedTransaction): SignedContent | undefined {
   const signing = signingOf(leaves, transaction);
   const leafContext = signing && leafContextOf(leaves, transaction);
@@ -45,7 +51,7 @@ export function digestOf(
   return digests.digest(transaction, leafContext, { holder: signing.holder, owner: signing.owner, nonce });
 }
 
-/** True if `recovered` is the signer in the transaction's slot. */
+/** Returns true if `recovered` is the address in the signer slot that the transaction specifies. */
 export function isSigner(
   { signing: { address } }: SignedContent,
   recovered: Uint8Array | undefined,
@@ -54,8 +60,8 @@ export function isSigner(
 }
 
 /**
- * Explains why a signature is not valid for the next `nonce`. Telling a wrong nonce from a forgery takes many recoveries,
- * so `deps.searches` limits it.
+ * Returns the reason why a signature is invalid for the expected `nonce`. Distinguishing a wrong nonce from a forgery
+ * takes many signature recoveries, so the search is rate limited by `deps.searches`.
  */
 export function rejectSignature(content: SignedContent, nonce: bigint, deps: DiagnosisDeps): RejectedTransaction {
   const tried = deps.searches.allows("everybody") ? NONCES_TRIED : 0n;
@@ -70,7 +76,10 @@ function isSignedFor(content: SignedContent, nonce: bigint, { digests, crypto }:
   return isSigner(content, crypto.recover(digestOf(content, nonce, digests), content.signature));
 }
 
-/** Explains why the ledger rejected a transaction, given the state in which it did. */
+/**
+ * Converts the result code of a failed transaction into a detailed rejection reason. `leaves` must be the state in
+ * which the transaction failed.
+ */
 export function diagnose(
   leaves: Leaves,
   signed: SignedTransaction,

@@ -20,9 +20,15 @@ import type { Mempool, Waiting } from "./mempool";
 import { rejected, type RejectedTransaction } from "../rejections";
 import { tableOf } from "./tablePolicy";
 
-/** Longest signed transaction: an opening with a setup of 255 bytes and seven guests has 497. */
+/**
+ * Maximum size of a signed transaction. The largest one, a `SessionOpen` with a 255-byte setup and seven invited
+ * players, takes 497 bytes.
+ */
 export const MAX_TRANSACTION_BYTES = 512;
-/** Most transactions whose signatures are being verified, over all sources; beyond it each source still has one. */
+/**
+ * Maximum number of transactions in signature verification across all sources. Above this limit, each source can still
+ * submit one transaction at a time.
+ */
 const MAX_VERIFYING = 16_384;
 
 export type SubmissionResult = { readonly hash: Uint8Array | undefined } & (
@@ -30,17 +36,23 @@ export type SubmissionResult = { readonly hash: Uint8Array | undefined } & (
   | { readonly rejected: RejectedTransaction }
 );
 
-/** An admitted transaction that waits for its execution. */
+/** A transaction that has passed admission and is waiting to be executed. */
 export interface Candidate extends Prepared, Waiting {
-  /** True for a seat's reserved move. */
+  /** True if this is a game move that uses the capacity reserved for its seat. */
   readonly isReserved: boolean;
-  /** Party that a table which it opens or joins is reserved for. */
+  /** The party for whom capacity is reserved if this transaction opens or joins a table. */
   readonly applicant: Applicant;
-  /** Decides who pays, right before its execution; undefined if nobody can any more. */
+  /**
+   * Selects the quota that pays for the transaction, immediately before execution. Returns the resulting priority, or
+   * undefined if no quota can pay any longer.
+   */
   readonly confirm: () => Priority | undefined;
-  /** Charges its execution, with the gas of its calls to rules. */
+  /** Charges the cost of execution to the paying quota, including the gas of calls to game rules. */
   readonly charge: (gas: bigint, isApplied: boolean) => void;
-  /** Called when it is part of the pending state (true) or was rejected: it waits no longer. */
+  /**
+   * Called when the transaction stops waiting. `isApplied` is true if it was applied to the pending state, and false if
+   * it was rejected.
+   */
   readonly executed: (isApplied: boolean) => void;
   readonly settle: (result: SubmissionResult) => void;
 }
@@ -56,35 +68,41 @@ export interface IntakeDeps extends DiagnosisDeps {
   readonly sponsored: ReadonlySet<bigint>;
   readonly mempool: Mempool<Candidate>;
   /**
-   * Limits recoveries in the executing thread, per source. They are needed if the nonce or leaves changed during
-   * verification.
+   * Per-source rate limit on signature recoveries in the execution thread. Such a recovery is needed when a
+   * transaction's nonce or leaves changed while its signature was being verified.
    */
   readonly recoveries: Pick<RateLimit, "allows">;
-  /** Pending state; undefined while there is none. */
+  /** Returns the pending L2 state, or undefined while it is unavailable. */
   readonly pending: () => Pending | undefined;
   readonly receiptOf: (hash: Uint8Array) => Receipt | undefined;
-  /** True if nothing is accepted now. */
+  /** Returns true while the sequencer is not accepting transactions. */
   readonly closed: () => boolean;
   readonly onWaiting: () => void;
 }
 
-/** A signature with its predicted digest, and the source and counter that it counts for while it is verified. */
+/**
+ * A signature and its predicted digest. `key` identifies the source and nonce counter under which the signature is
+ * counted during verification.
+ */
 interface Guess extends SignatureItem {
   readonly key: string;
 }
 
 interface Checked extends Prepared {
   readonly source: string;
-  /** The digest that was predicted for its signature, with the recovered signer. */
+  /** The digest predicted for the transaction, and the signer address recovered with that digest. */
   readonly guess: { readonly digest: Uint8Array; readonly address: Uint8Array | undefined } | undefined;
 }
 
-/** Transactions of one counter of nonces that wait for execution. */
+/** Tracks the transactions that share a nonce counter and are waiting to be executed. */
 interface Queued {
   readonly count: number;
-  /** Nonce after them. */
+  /** The next nonce after the waiting transactions. */
   readonly next: bigint;
-  /** Their line in the mempool: they stay in the order of their nonces, whoever pays for each. */
+  /**
+   * The mempool queue that holds these transactions. They share one queue so that they stay in nonce order, even if
+   * different quotas pay for them.
+   */
   readonly place: Place;
 }
 
@@ -103,18 +121,26 @@ export class Intake {
 
   constructor(private readonly deps: IntakeDeps) {}
 
-  /** Nonce that is signed next for a counter (`Signing`), after its waiting transactions. */
+  /**
+   * Returns the next nonce to sign with for a nonce counter (see `Signing`), taking its waiting transactions into
+   * account.
+   */
   nextNonce(counter: string, current: bigint): bigint {
     const next = this.waiting.get(counter)?.next ?? 0n;
     return next > current ? next : current;
   }
 
-  /** Submits transactions; resolves in order, once each is durable or rejected. */
+  /**
+   * Submits transactions. Resolves with their results in the same order, once each one is durably stored or rejected.
+   */
   async submit(source: string, transactions: readonly Uint8Array[]): Promise<readonly SubmissionResult[]> {
     return Promise.all(await this.enter(source, transactions));
   }
 
-  /** Submits a transaction of the sequencer itself that needs no signature. It waits its turn, and uses no quota. */
+  /**
+   * Submits an unsigned transaction created by the sequencer itself. It is queued like any other transaction, but uses
+   * no quota.
+   */
   submitOwn(transaction: Transaction): Promise<SubmissionResult> {
     const { crypto, mempool, closed } = this.deps;
     const bytes = encodeTransaction(transaction);
@@ -133,7 +159,10 @@ export class Intake {
     });
   }
 
-  /** Returns the pending results in order. Submissions of one source are processed one at a time. */
+  /**
+   * Verifies and admits transactions, and returns one result promise for each, in order. Submissions from the same
+   * source are admitted one at a time.
+   */
   private async enter(
     source: string,
     transactions: readonly Uint8Array[],
@@ -187,7 +216,10 @@ export class Intake {
     return { key, digest, signature: content.signature };
   }
 
-  /** Result of a signed transaction that was submitted before: a client may repeat it after a lost answer. */
+  /**
+   * Returns the result of a signed transaction that was already submitted, if any. A client may resubmit a transaction
+   * after losing the response.
+   */
   private known(hash: Uint8Array): Promise<SubmissionResult> | undefined {
     const receipt = this.deps.receiptOf(hash);
     if (receipt !== undefined && receipt.dropped === undefined) return Promise.resolve({ hash, receipt });
@@ -272,7 +304,10 @@ export class Intake {
     this.deps.onWaiting();
   }
 
-  /** Removes one of a counter's waiting transactions; a rejected one leaves its nonce to the next. */
+  /**
+   * Removes one waiting transaction from a nonce counter. If the transaction was rejected, its nonce becomes available
+   * to the next one.
+   */
   private dequeue(counter: string, isApplied: boolean): void {
     const { count, next, place } = this.waiting.get(counter) as Queued;
     if (count === 1) this.waiting.delete(counter);
@@ -294,13 +329,16 @@ export class Intake {
     };
   }
 
-  /** Checks the signature for the next nonce; caches the signer for the execution. */
+  /**
+   * Verifies the signature against the next nonce and caches the signer for execution. Returns the rejection reason, or
+   * undefined if the signer is accepted.
+   */
   private rejectSigner(content: SignedContent, { guess, source }: Checked): RejectedTransaction | undefined {
     const { digests, crypto, signers, recoveries } = this.deps;
     const { transaction, signature, signing } = content;
     const nonce = this.nextNonce(signing.counter, signing.nonce);
     const digest = digestOf(content, nonce, digests);
-    // The nonce or the leaves may have changed since: the predicted digest is useless then.
+    // The predicted digest is unusable if the nonce or leaves have changed since it was computed.
     const isGuessed = guess !== undefined && same(guess.digest, digest);
     if (!isGuessed && !recoveries.allows(source)) return rejected("BUSY");
     const address = isGuessed ? guess.address : crypto.recover(digest, signature);
@@ -314,7 +352,10 @@ export class Intake {
   }
 }
 
-/** Line of a transaction: its seat's, its stake's, or its network address's. */
+/**
+ * Selects a transaction's mempool queue. Queues are keyed by the seat or stake that pays for the transaction, or
+ * otherwise by IP address.
+ */
 function placeOf({ source, seat }: Payer, { by, shared }: Payment): Place {
   const own = by === "seat" ? seat?.key : by === "stake" ? shared?.[0] : undefined;
   return { line: own ?? `address ${source}`, favoured: by !== "free" };

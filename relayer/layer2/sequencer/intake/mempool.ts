@@ -1,10 +1,10 @@
 /** An item that waits for execution. */
 export interface Waiting {
-  /** Key of the line that the item waits in. */
+  /** Key of the queue that the item waits in. */
   readonly line: string;
-  /** True if paid for by stake or a sponsor; these get at least half of the executing thread's time. */
+  /** True if a stake or sponsor pays for the item. Such items get at least half of the execution thread's time. */
   readonly favoured: boolean;
-  /** Cost in transfers, as far as it is known before the execution. */
+  /** The part of the item's cost that is known before execution. One unit is the cost of one transfer. */
   readonly units: number;
   readonly bytesHeld: number;
 }
@@ -14,18 +14,21 @@ export interface MempoolLimits {
   readonly bytes: number;
 }
 
-/** Transfers that a line may execute per turn; unused ones are saved up for more expensive transactions. */
+/**
+ * Cost units (transfers) that a queue is credited per round. Unused credit accumulates, so that more expensive
+ * transactions can run too.
+ */
 const QUANTUM = 4;
 
 interface Line<W> {
   readonly key: string;
   readonly items: W[];
-  /** Transfers that it may execute now; below zero after items that cost more than was known. */
+  /** Cost units that the queue may spend now. This is negative after items that cost more than estimated. */
   credit: number;
   units: number;
 }
 
-/** Lines of one class, served by deficit round robin. */
+/** The queues of one priority class, served by deficit round robin. */
 class RoundRobin<W extends Waiting> {
   readonly lines = new Map<string, Line<W>>();
 
@@ -36,7 +39,7 @@ class RoundRobin<W extends Waiting> {
     this.lines.set(item.line, line);
   }
 
-  /** Takes the next item; a line without credit moves to the end. */
+  /** Removes and returns the next item. A queue without enough credit moves to the back of the rotation. */
   next(): W | undefined {
     for (;;) {
       const first = this.lines.entries().next();
@@ -77,14 +80,18 @@ class RoundRobin<W extends Waiting> {
 }
 
 /**
- * Bounded memory for transactions between intake and execution. The lines take turns, so nobody waits for another's
- * flood, and those that are paid for get at least half of the time. If it is full, the last item of the longest line is
- * dropped.
+ * A bounded buffer for transactions between admission and execution.
+ *
+ * Transactions wait in separate queues that are served in turn, so a flood from one sender does not block the others.
+ * Queues paid for by a stake or sponsor get at least half of the execution time. When the mempool is full, the last
+ * item of the longest queue is dropped.
  */
 export class Mempool<W extends Waiting> {
   private readonly favoured = new RoundRobin<W>();
   private readonly others = new RoundRobin<W>();
-  /** Transfers that the favoured class has had more than the other one since both wait. */
+  /**
+   * How many more cost units the favoured class has used than the other class, counted while both have waiting items.
+   */
   private lead = 0;
   private count = 0;
   private size = 0;
@@ -100,7 +107,7 @@ export class Mempool<W extends Waiting> {
     return this.size;
   }
 
-  /** Cost in transfers of everything that was taken so far. */
+  /** Total cost of all items taken for execution so far, in units of one transfer. */
   get spent(): number {
     return this.used;
   }
@@ -127,7 +134,7 @@ export class Mempool<W extends Waiting> {
     return item;
   }
 
-  /** Charges a taken item's line for what it has cost beyond its `units`. */
+  /** Charges the queue of a dequeued item for any cost beyond the item's estimated `units`. */
   charge(item: W, units: number): void {
     (item.favoured ? this.favoured : this.others).charge(item.line, units);
     this.note(item, units);
@@ -138,7 +145,7 @@ export class Mempool<W extends Waiting> {
     this.used += units;
   }
 
-  /** Drops one item, from unpaid lines first. */
+  /** Drops the last item of the longest queue, choosing unpaid queues first. */
   private drop(): W {
     const turns = this.others.lines.size > 0 ? this.others : this.favoured;
     const line = turns.longest();

@@ -12,7 +12,7 @@ import {
 } from "../quotas/reservations";
 import { rejected, type RejectedTransaction } from "../rejections";
 
-/** The table that a transaction opens or names. */
+/** Returns the settings of the table that a transaction opens or refers to, or undefined if there is none. */
 export function tableOf(
   leaves: Leaves,
   transaction: Transaction,
@@ -23,10 +23,11 @@ export function tableOf(
 }
 
 /**
- * Applies the sequencer's own conditions for a seat, beyond the ledger's.
- * Returns why an opening or a join is rejected, or
- * the reservation to book if it applies; undefined if it needs none.
- * @param fastStakes Highest stake of a fast table, by asset.
+ * Checks a transaction that opens or joins a table against the sequencer's own policy, which applies in addition to the
+ * L2 protocol rules.
+ * @param fastStakes Maximum wager by asset at a fast table, which allows less than `PROTECTED_MOVE_SECONDS` per move.
+ * @returns The rejection reason, the reservation to book if the transaction succeeds, or undefined if no reservation is
+ * needed.
  */
 export function admitSeat(
   state: Leaves & { readonly clock: bigint; readonly reservations: Reservations },
@@ -37,7 +38,7 @@ export function admitSeat(
   if (transaction.kind !== "SessionOpen" && transaction.kind !== "SessionJoin") return undefined;
   const table = tableOf(state, transaction);
   const game = table && state.leaf(table.game);
-  // The ledger rejects these.
+  // Execution rejects these cases anyway.
   if (table === undefined || game?.kind !== "Game" || table.moveSeconds < MIN_MOVE_SECONDS) return undefined;
   if (table.moveSeconds < PROTECTED_MOVE_SECONDS && table.stake > (fastStakes.get(game.asset) ?? 0n))
     return rejected("STAKE_TOO_HIGH");

@@ -7,17 +7,23 @@ import type { SubmissionResult } from "./intake";
 import type { Change } from "../execution/draft";
 import type { BatchHeader } from "../execution/engine";
 
-/** Pause between two rounds. */
+/** Interval between two rounds of timeout processing. */
 export const ROUND_MS = 1_000;
-/** Gas of rules after which a round ends: nobody's quota pays for it, so it gets a small part of layer 1's clock. */
+/**
+ * Gas budget for calls to game rules in one round. No quota pays for these calls, so they are limited to a small share
+ * of the L1 batch rate limit.
+ */
 const ROUND_GAS = 2_000_000;
-/** A time-out calls the rules twice, and the settlement once. */
+/** Calls to a game's rules needed to end an overdue session: two for the timeout and one for the settlement. */
 const CALLS = 3;
-/** Sessions that never started whose stakes a round returns. */
+/** Maximum number of sessions that never started whose wagers are refunded in one round. */
 const REFUNDS_IN_ROUND = 32;
-/** Least time without a round that counts as an outage. */
+/** Minimum time without a round that counts as a sequencer outage. */
 const OUTAGE_MS = 10_000;
-/** Longest wait after an outage. A time-out of a deadline within the outage is then late, and gives the turn again. */
+/**
+ * Maximum grace period after an outage. After this long, a timeout for a deadline that fell within the outage counts as
+ * late, so it gives the player the turn again.
+ */
 const MAX_GRACE_SECONDS = PROMPT_SECONDS + 60n;
 
 type Clocks = Pick<BatchHeader, "time" | "queueTime" | "movesHalt">;
@@ -25,35 +31,44 @@ type Clocks = Pick<BatchHeader, "time" | "queueTime" | "movesHalt">;
 interface Running {
   readonly opening: bigint;
   readonly callGas: number;
-  /** Time to move that its players get after an outage. */
+  /** Seconds that the session's players get to make a move after an outage. */
   readonly grace: bigint;
   /** Last second for a move, on the game clock. */
   deadline: bigint;
-  /** Last Unix second in which one of its reserved moves was refused. */
+  /** The Unix time in seconds at which one of the session's reserved moves was last rejected. */
   rejectedAt: bigint;
-  /** Time-outs that it still gets: one for each player, since rules may go on after any number of them. */
+  /**
+   * Remaining timeouts that the sequencer will submit for this session. The limit is one per player, because a game's
+   * rules may continue the game after any number of timeouts.
+   */
   left: number;
-  /** True from a time-out until the rules have said whether it ended the game. */
+  /** True after a timeout, until the game's rules have reported whether it ended the game. */
   isTimedOut: boolean;
 }
 
 /**
- * Ends sessions that are overdue or never started, so that players are paid without doing anything. After an outage,
- * however short, it gives them time to move first.
+ * Ends game sessions that are overdue or never started, so that players are paid without taking any action. After a
+ * sequencer outage of any length, players first get a grace period to make their moves.
  */
 export class Timeouts {
   private readonly running = new Map<number, Running>();
-  /** `startBy` of the sessions that wait. */
+  /** The `startBy` deadline of each session that has not started yet. */
   private readonly waiting = new Map<number, bigint>();
   private readonly outageMs: number;
   /** Unix second at which the latest outage ended. */
   private servingSince = 0n;
-  /** Time of the latest header that a round had. */
+  /** Timestamp of the batch header used in the latest round. */
   private time = 0n;
-  /** Last sign of life, by both clocks: the monotonic one stands still while a machine is suspended. */
+  /**
+   * When the sequencer was last known to be running. Both clocks are recorded, because the monotonic clock stops while
+   * the machine is suspended.
+   */
   private alive = { monotonic: -Infinity, now: -Infinity };
 
-  /** @param leaf Reads the pending state. @param pollMs A round needs a batch's header, which is read this often. */
+  /**
+   * @param leaf Reads a leaf from the pending state.
+   * @param pollMs Polling interval for the batch header, which each round needs.
+   */
   constructor(
     private readonly leaf: (index: number) => Leaf | undefined,
     private readonly clock: Pick<Clock, "now" | "monotonic">,
@@ -97,13 +112,16 @@ export class Timeouts {
     }
   }
 
-  /** Notes that a reserved move was refused: for its session that is an outage. */
+  /** Records that a reserved move was rejected, which counts as an outage for that session. */
   rejected(session: number): void {
     const running = this.running.get(session);
     if (running !== undefined) running.rejectedAt = this.present();
   }
 
-  /** False while the players of a session have time to move after an outage: no time-out is taken from anyone. */
+  /**
+   * Returns whether a session may be timed out. Returns false during the grace period after an outage, when no timeout
+   * is accepted from any sender.
+   */
   allows(session: number, { queueTime }: Clocks): boolean {
     const running = this.running.get(session);
     if (running === undefined) return true;
@@ -111,11 +129,14 @@ export class Timeouts {
     return !this.isInterrupted() && queueTime > since + running.grace;
   }
 
-  /** Runs a round; call it only while moves are taken. The next round repeats what was refused. */
+  /**
+   * Runs one round of timeouts, settlements and refunds. Call this only while the sequencer is accepting moves.
+   * Rejected transactions are retried in the next round.
+   */
   async round(header: Clocks, submit: (transaction: Transaction) => Promise<SubmissionResult>): Promise<void> {
     this.time = header.time;
     this.serve();
-    // An outage may also begin while a round waits for an answer.
+    // An outage may also begin while a round is waiting for a submission's result.
     const send: typeof submit = (transaction) => submit(transaction).finally(() => this.serve());
     await this.timeOutRunning(header, send);
     const stale = [...this.waiting].filter(([, startBy]) => startBy < header.time).slice(0, REFUNDS_IN_ROUND);
@@ -145,7 +166,7 @@ export class Timeouts {
     }
   }
 
-  /** Notes that the sequencer works, which ends an outage. */
+  /** Records that the sequencer is running, which ends any current outage. */
   private serve(): void {
     if (this.isInterrupted()) this.servingSince = this.present();
     this.alive = { monotonic: this.clock.monotonic(), now: this.clock.now() };
@@ -156,7 +177,10 @@ export class Timeouts {
     return Math.max(clock.monotonic() - alive.monotonic, clock.now() - alive.now) > this.outageMs;
   }
 
-  /** Unix seconds. A header alone cannot tell them: its batch may have been open since before an outage. */
+  /**
+   * Returns the current time in Unix seconds. The batch header's time is not enough, because the batch may have been
+   * opened before an outage.
+   */
   private present(): bigint {
     const now = BigInt(Math.floor(this.clock.now() / 1_000));
     return now > this.time ? now : this.time;

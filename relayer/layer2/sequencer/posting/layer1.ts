@@ -47,13 +47,19 @@ export interface Layer1Deps {
   readonly clock: Pick<Clock, "now">;
 }
 
-/** The rollup's contract, as a sequencer reads it and posts to it. Data for execution is read at final blocks only. */
+/**
+ * The sequencer's client for reading from and posting to the rollup contract on L1. Data that affects execution is read
+ * only at finalized blocks.
+ */
 export class Layer1 implements QueueSource, PostingChain {
   private seen: RollupAt | undefined;
-  /** The entries that were read last: each poll asks for them until a batch takes them, and final ones do not change. */
+  /**
+   * Cache of the L1 queue entries read last. Every poll requests the same entries until a batch consumes them, and
+   * finalized entries never change.
+   */
   private read: { readonly from: bigint; readonly to: bigint; readonly entries: QueueView["entries"] } | undefined;
   private clocks: { readonly at: string; readonly work: RateLimitState } | undefined;
-  /** Parent and data route of the batches that this process has posted. */
+  /** The parent hash and data mode (calldata or blobs) of each batch that this process has posted. */
   private readonly sent = new WeakMap<SealedBatch, Pick<Batch, "parent" | "mode">>();
 
   constructor(private readonly deps: Layer1Deps) {}
@@ -85,7 +91,7 @@ export class Layer1 implements QueueSource, PostingChain {
     const hash = await this.batchHashOf(head.number, signal);
     const { block, head: settled, headHash } = await this.final(signal);
     const known = settled.number === head.number ? headHash === hexlify(hash) : settled.number < head.number;
-    // Otherwise a final batch was just rolled back, which a later final block will show.
+    // A mismatch means that a batch in a finalized block was just rolled back. A later finalized block will show this.
     if (!known)
       throw retriableError(`an endpoint's batch ${head.number} contradicts the quorum's batch ${settled.number}`);
     const { number, time, postedAt, blockNumber, frozen } = head;
@@ -118,7 +124,7 @@ export class Layer1 implements QueueSource, PostingChain {
     const { crypto, reader, rollup } = this.deps;
     const found = reader.fromBody(
       head.blockNumber,
-      // Undefined if the block is another one: try the next endpoint.
+      // Returns undefined if the RPC endpoint served a different block, so that the next endpoint is tried.
       (body) => postingOf(crypto, postingsIn(crypto, rollup, body), { number: head.number, hash: hexlify(head.hash) }),
       signal,
       logsOfPostings(rollup),
@@ -158,7 +164,10 @@ export class Layer1 implements QueueSource, PostingChain {
     return outcome;
   }
 
-  /** Recognises a batch that this process has posted by its hash, so that the next one waits for no transaction's data. */
+  /**
+   * Checks whether the head on L1 is a batch that this process posted, by recomputing the batch hash. This lets the
+   * next batch be posted without first fetching transaction data from L1.
+   */
   private async isPostedAsSent(sealed: SealedBatch, { hash, postedAt, blockNumber }: SettledHead): Promise<boolean> {
     const sent = this.sent.get(sealed);
     if (sent === undefined) return false;

@@ -25,8 +25,8 @@ import type { Sidecars } from "./sidecars";
 const BLOB_POST_GAS = 68_000n;
 const BLOB_POST_GAS_LIMIT = 150_000n;
 /**
- * Batches that may wait behind one in blobs if the route is `cheapest`. BSC takes blobs in every fifth block only
- * (BEP-657), and calldata in each.
+ * Maximum number of batches that may be waiting behind a batch for it to be posted in blobs, when the route is
+ * `cheapest`. BSC accepts blobs only in every fifth block (BEP-657), but calldata in every block.
  */
 const MAX_BEHIND = 2n;
 
@@ -47,22 +47,25 @@ export interface PosterDeps {
 export class Poster {
   /** Number of the newest sealed batch. */
   private newest = 0n;
-  /** Route of the next batches, as far as is known. */
+  /** The expected route (calldata or blobs) for upcoming batches, or undefined if it is not known yet. */
   private way: Way | undefined;
 
   constructor(private readonly deps: PosterDeps) {
     this.way = deps.route === "cheapest" ? undefined : deps.route;
   }
 
-  /** Account that posts. */
+  /** Address of the account that posts batches. */
   get address(): string {
     return this.deps.txManager.address;
   }
 
-  /** Proves the blobs ahead of time, while earlier batches are being posted: it may take seconds. */
+  /**
+   * Starts computing a batch's blob proofs while earlier batches are still being posted, because proving can take
+   * seconds.
+   */
   prepare(sealed: SealedBatch): void {
     this.newest = sealed.header.number;
-    // A failure recurs and is reported when it is this batch's turn.
+    // Errors are ignored here. They occur again and are reported when this batch is posted.
     if (this.way === "blobs" && fitsIn("blobs", sealed.segments)) {
       this.deps.sidecars.of(sealed).catch(() => undefined);
     }
@@ -70,7 +73,7 @@ export class Poster {
 
   async post(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
     const { txManager } = this.deps;
-    // Open transactions of an earlier process are finished first.
+    // Transactions left pending by an earlier process are completed first.
     const outcome = await whileSending(txManager, (term) => this.postNow(sealed, parent, term), signal);
     if (outcome !== undefined) return outcome;
     throw new RelayerError("SENDING_ELSEWHERE", "another process holds the lease of the posting account", {
@@ -88,7 +91,7 @@ export class Poster {
     return route === "blobs" ? this.postBlobs(sealed, parent, signal) : this.postCalldata(sealed, parent, signal);
   }
 
-  /** Posts by the cheaper route, or by the faster one if others wait. */
+  /** Posts a batch by the cheaper route, or by calldata, which is faster, if too many batches are waiting behind it. */
   private async postCheapest(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
     const data = calldataCall(sealed, parent);
     const [prices, byCalldata] = await Promise.all([this.deps.txManager.prices(signal), this.estimate(data, signal)]);
@@ -154,8 +157,9 @@ export class Poster {
   }
 
   /**
-   * Reason for which the contract would reject a batch in blobs. The estimate has no blobs, and the contract checks
-   * them last: if only they are missing, everything else is valid.
+   * Returns the reason why the contract would reject a blob batch, or undefined if it would accept it. The gas estimate
+   * is made without blobs. The contract checks blobs last, so an error about missing blobs means that everything else
+   * is valid.
    */
   private async rejectionOfBlobs(
     { segments }: SealedBatch,

@@ -9,17 +9,18 @@ import type { ChainHead } from "../sequencerPorts";
 
 const WORD_BYTES = 32;
 
-/** Call that posts a batch in calldata. */
+/** Encodes the `postBatch` call, which posts a batch in calldata. */
 export function calldataCall(batch: SealedBatch, parent: ChainHead): string {
   const segments = encodeSegments(batch.segments);
   const padded = Buffer.alloc(Math.ceil(segments.length / WORD_BYTES) * WORD_BYTES);
   padded.set(segments);
-  // The call without segments ends with their length, 0. ethers would take 90 ms for those of a full batch.
+  // The call encoded without segments ends in their length, 0. Append them by hand, as ethers takes 90 ms for a full
+  // batch.
   const empty = ROLLUP.encodeFunctionData("postBatch", [claimOf(batch, parent), "0x"]);
   return `${empty.slice(0, -2 * WORD_BYTES)}${wordToHex(BigInt(segments.length)).slice(2)}${padded.toString("hex")}`;
 }
 
-/** Call that posts a batch in blobs. */
+/** Encodes the `postBlobs` call, which posts a batch in blobs. */
 export function blobCall(batch: SealedBatch, parent: ChainHead): string {
   return ROLLUP.encodeFunctionData("postBlobs", [claimOf(batch, parent), batch.segments.length]);
 }

@@ -4,7 +4,7 @@ import type { BlobProver } from "../../kzg/blobProver";
 import type { SealedBatch } from "../execution/engine";
 import type { EmitSequencer } from "../sequencerEvents";
 
-/** Caches the proven blobs of sealed batches; an entry is dropped with its batch. */
+/** Caches the blobs and blob proofs of sealed batches. An entry is garbage collected together with its batch. */
 export class Sidecars {
   private readonly made = new WeakMap<SealedBatch, Promise<readonly SidecarBlob[]>>();
 

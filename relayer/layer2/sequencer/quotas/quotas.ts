@@ -3,68 +3,78 @@ import type { Clock } from "../../../../runtime/ports";
 import type { Priority } from "../batches/workBudget";
 import { WHOLE_CLOCK } from "./costs";
 
-/** Limits in time of layer 1's work clock. */
+/** Quota settings. Quotas are measured in microseconds of the L1 batch rate limit. */
 export interface QuotaTerms {
-  /** Most that one signer and one network address may use without a stake of their own. */
+  /**
+   * Maximum percentage of the rate limit that one signer (`signerPercent`) or one IP address (`ipPercent`) may use
+   * without its own stake.
+   */
   readonly signerPercent: number;
   readonly ipPercent: number;
-  /** Seconds of a quota that may be used at once. */
+  /** Burst size: how many seconds' worth of a quota may be used at once. */
   readonly burstSeconds: number;
-  /** Gas that posting may use in a day before nothing is free any more. */
+  /** Daily gas budget for posting batches. While it is exhausted, no free transactions are accepted. */
   readonly dailyGas: number;
   /** Games that the operator sponsors. */
   readonly sponsored: ReadonlySet<bigint>;
 }
 
 /**
- * A token bucket by its key, with the microseconds that it gains in a second. A part of a stake also uses up the `whole`
- * stake, so that lending it again and again gains nothing.
+ * A token bucket, identified by `key`, that refills at `perSecond` microseconds per second. A quota that is part of a
+ * stake also draws from the bucket of the `whole` stake, so repeatedly delegating the same stake creates no extra
+ * capacity.
  */
 export type Quota = readonly [key: string, perSecond: number, whole?: Quota];
 
 /** Returns the buckets that a quota uses up. */
 export const bucketsOf = (quota: Quota): readonly Quota[] => (quota[2] === undefined ? [quota] : [quota, quota[2]]);
 
-/** Part of the clock that is divided among all staked COS. */
+/** The share of the batch rate limit that is divided among all staked COS. */
 export const STAKED_CLOCK = WHOLE_CLOCK / 2;
-/** Counts all work; transactions are free while it has some left. */
+/**
+ * The bucket for free transactions. All work draws from it, and transactions are free only while it has capacity left.
+ */
 const FREE: Quota = ["free", WHOLE_CLOCK / 2];
 const SPONSORED_CLOCK = WHOLE_CLOCK / 4;
-/** Most quotas in use that are in memory; the least recently used one is dropped first. */
+/** Maximum number of token buckets held in memory. The least recently used bucket is evicted first. */
 const MAX_BUCKETS = 100_000;
 const DAY_MS = 86_400_000;
 
 /** Parties whose quotas a transaction may use. */
 export interface Payer {
-  /** Network address that sent it (`clientIp`). */
+  /** The IP address that sent the transaction (see `clientIp`). */
   readonly source: string;
-  /** Account and slot; undefined for a transaction that nobody signs. */
+  /** The signer's account index and key slot, or undefined for an unsigned transaction. */
   readonly signer?: string;
-  /** Quotas of the signer's owner, by its stake and by loans. */
+  /** Quotas of the signing account's owner, from the owner's stake and from quota delegations. */
   readonly own?: readonly Quota[];
-  /** The game that it belongs to, with the quotas of its developer's stake and of loans. */
+  /**
+   * The game that the transaction belongs to, with its quotas from the developer's stake and from quota delegations.
+   */
   readonly game?: { readonly id: bigint; readonly quotas: readonly Quota[] } | undefined;
-  /** The seat of a move at a table with a reservation. */
+  /** The player's seat, if the transaction is a move at a table with reserved capacity. */
   readonly seat?: { readonly key: string; readonly everyMs: number } | undefined;
 }
 
 /** Quotas that a transaction is charged to. */
 export interface Payment {
   readonly by: "seat" | "stake" | "game" | "free";
-  /** Quotas of its signer and its network address: the only ones that pay if it is refused. */
+  /** The quotas of the transaction's signer and IP address. Only these are charged if the transaction is rejected. */
   readonly personal: readonly Quota[];
-  /** Quota that others use too: it pays only if the transaction applies. */
+  /** A quota shared with other users. It is charged only if the transaction succeeds. */
   readonly shared?: Quota;
 }
 
 export const priorityOf = ({ by }: Payment): Priority => (by === "seat" || by === "free" ? by : "paid");
 
-/** Decides who pays for a transaction. Source: CPS paper (resources by stake). */
+/** Decides which quota pays for a transaction. Allocating resources by stake follows the CPS paper. */
 export class Quotas {
   private readonly buckets = new LRUCache<string, { readonly left: number; readonly at: number }>({ max: MAX_BUCKETS });
-  /** Time of each seat's last reserved move. A seat that is dropped has its move again. */
+  /**
+   * The time of each seat's last reserved move. A seat that is evicted from the cache can use its reserved move again.
+   */
   private readonly seats = new LRUCache<string, number>({ max: MAX_BUCKETS });
-  /** Time until which posting has used the daily budget; a day of it can be saved. */
+  /** The time up to which posting has spent the daily gas budget. At most one day of unused budget can accumulate. */
   private postedUntil = -Infinity;
 
   constructor(
@@ -73,9 +83,9 @@ export class Quotas {
   ) {}
 
   /**
-   * Returns the first that can pay: the seat's reservation, the owner's stake, the game's stake or sponsor, or the free
-   * half of the clock. Undefined if none can.
-   * @param micros Cost that is known before the execution.
+   * Selects the first source that can pay for a transaction, in this order: the seat's reservation, the owner's stake,
+   * the game's stake or sponsor, and the free half of the batch rate limit. Returns undefined if none can pay.
+   * @param micros The part of the cost that is known before execution.
    */
   take({ source, signer, own = [], game, seat }: Payer, micros: number): Payment | undefined {
     const { signerPercent, ipPercent } = this.terms;
@@ -90,7 +100,10 @@ export class Quotas {
     return payment;
   }
 
-  /** Like `take`, right before the execution: earlier transactions may have used up the quota that was to pay. */
+  /**
+   * Repeats the selection made by `take` immediately before execution, because earlier transactions may have exhausted
+   * the selected quota.
+   */
   confirm(payer: Payer, payment: Payment, micros: number): Payment | undefined {
     const { by, personal } = payment;
     if (by === "seat") return payment;
@@ -98,31 +111,35 @@ export class Quotas {
     return personal.some((quota) => this.owes(quota)) ? undefined : this.unstaked(payer.game, personal);
   }
 
-  /** Gives a seat its reserved move back, if that was not executed. */
+  /** Restores a seat's reserved move. Call this when the move was not executed. */
   release({ seat }: Payer, { by }: Payment): void {
     if (by === "seat" && seat !== undefined) this.seats.delete(seat.key);
   }
 
   /**
-   * Charges an executed transaction; quotas may fall below zero.
-   * @param taken The cost that `take` was given. @param more The cost of its calls to rules.
+   * Charges the quotas for an executed transaction. Quotas may become negative.
+   * @param taken The cost that was passed to `take`.
+   * @param more The additional cost of the transaction's calls to game rules.
    */
   settle({ by, personal, shared }: Payment, taken: number, more: number, isApplied: boolean): void {
     const isTaken = by === "game" || by === "free";
     if (isTaken || !isApplied) for (const quota of personal) this.draw(quota, isTaken ? more : taken + more);
     if (!isApplied) return;
     if (shared !== undefined) for (const bucket of bucketsOf(shared)) this.draw(bucket, taken + more);
-    // Paid work beyond half of the clock must not keep play from being free for long afterwards.
+    // Cap the free bucket's debt, so that paid work above half of the rate limit cannot block free play for long.
     if (!this.owes(FREE)) this.draw(FREE, taken + more);
   }
 
-  /** Counts the gas of a posted batch. */
+  /** Charges the gas used to post a batch to the daily gas budget. */
   posted(gas: bigint): void {
     const saved = Math.max(this.postedUntil, this.clock.monotonic() - DAY_MS);
     this.postedUntil = saved + (DAY_MS * Number(gas)) / this.terms.dailyGas;
   }
 
-  /** The payment by a game's stake or sponsor, or else by nobody. */
+  /**
+   * Selects a payment from the game's stake or sponsor, falling back to the free quota. Returns undefined if none has
+   * capacity.
+   */
   private unstaked(game: Payer["game"], personal: readonly Quota[]): Payment | undefined {
     const { sponsored } = this.terms;
     const sponsor: Quota[] =
@@ -143,7 +160,7 @@ export class Quotas {
     return bucketsOf(quota).every((bucket) => this.left(bucket) > 0);
   }
 
-  /** True if a quota owes more than it may save up. */
+  /** Returns true if a quota's debt exceeds its burst capacity. */
   private owes(quota: Quota): boolean {
     return this.left(quota) < -quota[1] * this.terms.burstSeconds;
   }

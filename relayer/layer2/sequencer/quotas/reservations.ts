@@ -4,41 +4,53 @@ import type { Change } from "../execution/draft";
 import { WHOLE_CLOCK, gasMicros, segmentMicros } from "./costs";
 import { bucketsOf, type Quota } from "./quotas";
 
-/** Part of the clock that all tables together may reserve. */
+/** The share of the L1 batch rate limit that all tables together may reserve. */
 const ALL = WHOLE_CLOCK / 2;
-/** Reservations from which only sponsored games, and then only stakers, get further ones. */
+/**
+ * Thresholds on the total reserved capacity. Above `FREE`, only sponsored games and stakers get new reservations. Above
+ * `SPONSORED`, only stakers do.
+ */
 const [FREE, SPONSORED] = [0.25 * WHOLE_CLOCK, 0.4 * WHOLE_CLOCK];
 const IP_QUOTA = 0.025 * WHOLE_CLOCK;
 /**
- * A table counts as if its seats moved at least this often. So all reserved moves at once take a minute of the clock,
- * which `WorkBudget` keeps for them, and their number is bounded.
+ * Reservations assume that each seat moves at least once in this interval, even at slower tables. This bounds the
+ * number of reserved moves. If all of them arrive at once, they use one minute of the batch rate limit, which
+ * `WorkBudget` sets aside for them.
  */
 const SLOWEST_MS = 120_000;
-/** Longest time for which a table may wait, and hold its reservation; with an hour for clocks that differ. */
+/**
+ * Maximum time that a table may wait for players while holding its reservation: one day, plus one hour for clock skew.
+ */
 export const MAX_WAIT_SECONDS = 25n * 3_600n;
 
-/** Terms of a table that decide what it reserves. */
+/** The table settings that determine how much capacity the table reserves. */
 export type TableSettings = Pick<SessionLeaf, "game" | "players" | "moveSeconds">;
 
-/** Party that asks for a reservation. */
+/** The party that requests a reservation. */
 export interface Applicant {
-  /** Network address. */
+  /** The applicant's IP address. */
   readonly source: string;
   readonly isSponsored: boolean;
-  /** Quotas by stake: each may reserve as much as it gains. */
+  /** The applicant's stake-based quotas. Each one may reserve capacity up to its refill rate. */
   readonly stakes: readonly Quota[];
 }
 
-/** Microseconds of each second that a table reserves, and the parties that they count for. */
+/**
+ * The capacity that a table reserves (`load`, in microseconds per second), and the parties whose limits it counts
+ * against.
+ */
 export interface Reservation {
   readonly load: number;
   readonly parties: readonly string[];
 }
 
-/** Time between two reserved moves of a seat: half a turn, so that the next one is there well before any deadline. */
+/**
+ * Returns the minimum interval between two reserved moves of a seat. It is half a turn, so the next reserved move
+ * becomes available well before any deadline.
+ */
 export const reservedEveryMs = ({ moveSeconds }: TableSettings): number => moveSeconds * 500;
 
-/** Time of layer 1's work clock that is kept for the moves of tables. */
+/** Tracks the capacity of the L1 batch rate limit that is reserved for moves at game tables. */
 export class Reservations {
   private readonly tables = new Map<number, Reservation>();
   private readonly parties = new Map<string, number>();
@@ -54,7 +66,7 @@ export class Reservations {
     return this.tables.has(session);
   }
 
-  /** Returns the reservation that a table would get; undefined if there is no room for it. */
+  /** Returns the reservation that a table would get, or undefined if there is not enough capacity. */
   offer(settings: TableSettings, { source, isSponsored, stakes }: Applicant): Reservation | undefined {
     const load = this.loadOf(settings);
     const fits = ([party, max]: Quota): boolean => (this.parties.get(party) ?? 0) + load <= max;
@@ -83,8 +95,12 @@ export class Reservations {
   }
 
   /**
-   * Starts over with these sessions: running ones first, then the lightest. Waiting ones count too, since a forced join
-   * may start them. Forced ones may be among them, so the stakers' part stays free. @param now Unix seconds.
+   * Replaces all reservations with new ones for the given sessions, booking running sessions first and then those with
+   * the smallest load.
+   *
+   * Sessions that are waiting for players are included, because a force-included join may start them. Some sessions may
+   * themselves have been force-included, so the capacity set aside for stakers is left free.
+   * @param now The current time in Unix seconds.
    */
   restore(sessions: ReadonlyMap<number, SessionLeaf>, now: bigint): void {
     this.update([...this.tables.keys()].map((index) => ({ index, after: undefined })));
@@ -96,7 +112,9 @@ export class Reservations {
     }
   }
 
-  /** In whole microseconds, so that sums return to zero. */
+  /**
+   * Returns a table's load, rounded up to whole microseconds per second so that running totals return to exactly zero.
+   */
   private loadOf(settings: TableSettings): number {
     const { callGas } = this.leaf(settings.game) as LeafOf<"Game">;
     const move = segmentMicros(this.rates, "SessionMove") + gasMicros(this.rates, callGas);

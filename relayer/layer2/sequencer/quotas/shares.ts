@@ -7,30 +7,39 @@ import { Mutex } from "../../../../sdk/mutex";
 import type { StakeSource } from "../sequencerPorts";
 import { STAKED_CLOCK, type Quota } from "./quotas";
 
-/** Most loans of one lender, to one borrower, and in all. In the last two a larger loan displaces the smallest. */
+/**
+ * Limits on quota delegations: `MAX_OF_PARTY` per lender and per borrower, and `MAX_LOANS` in total. At the borrower
+ * limit or the total limit, a larger delegation replaces the smallest one.
+ */
 const [MAX_OF_PARTY, MAX_LOANS] = [16, 10_000];
 const MAX_LOAN_SECONDS = 366 * 86_400;
 const BPS = 10_000;
 
-/** A loan as it is stored. */
+/** A stored quota delegation (`Loan`). */
 interface Lent {
-  /** Name of its file, made of its terms: the same statement counts once. */
+  /**
+   * The delegation's file name. It is derived from the terms, so submitting the same signed delegation twice has no
+   * effect.
+   */
   readonly name: string;
   readonly lender: string;
-  /** An owner's address, or `game-` and a game's number. */
+  /** The recipient: an owner's address, or `game-` followed by a game ID. */
   readonly to: string;
   readonly shareBps: number;
   readonly until: number;
-  /** Its part of all stakes when it was made. */
+  /** The delegated fraction of all staked COS at the time the delegation was made. */
   readonly size: number;
 }
 
-/** Quotas by staked COS: an owner's own, less what it has lent, and the loans to it. Each loan is a file. */
+/**
+ * Computes transaction quotas from staked COS. An owner has the quota of its own stake, minus what it has delegated to
+ * others, plus what others have delegated to it. Each delegation is stored in its own file.
+ */
 export class Shares {
   private readonly loans = new Map<string, Lent>();
-  /** Loans by `from` and their lender, and by their borrower. */
+  /** Delegations by party. Each one is listed under `from <lender>` and under its borrower. */
   private readonly parties = new Map<string, readonly Lent[]>();
-  /** Loans are stored one at a time. */
+  /** Ensures that delegations are stored one at a time. */
   private readonly writing = new Mutex();
 
   constructor(
@@ -46,7 +55,7 @@ export class Shares {
     }
   }
 
-  /** @param owner Lowercase. */
+  /** @param owner The owner's address, in lowercase. */
   ofOwner(owner: string): readonly Quota[] {
     return [...this.ofStaker(owner), ...this.borrowedBy(owner)];
   }
@@ -56,7 +65,10 @@ export class Shares {
     return [...this.borrowedBy(`game-${gameId}`), ...(developer === undefined ? [] : this.ofStaker(developer))];
   }
 
-  /** Stores a loan that `lender` has signed; throws an `HttpError` with the remedy if it is not taken. */
+  /**
+   * Stores a quota delegation that `lender` has signed.
+   * @throws An `HttpError` that explains the remedy, if the delegation is rejected.
+   */
   async lend(lender: string, { borrower, gameId, shareBps, until }: Loan): Promise<void> {
     const now = this.clock.now() / 1_000;
     if (until <= now || until > now + MAX_LOAN_SECONDS)

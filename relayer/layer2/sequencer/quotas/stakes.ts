@@ -9,14 +9,17 @@ import { decodeCallResult } from "../../../../runtime/chain/callResult";
 import type { ChainReader, Clock } from "../../../../runtime/ports";
 import type { StakeSource } from "../sequencerPorts";
 
-/** Time for which an answer is cached. */
+/** How long a value read from the chain is cached. */
 const CACHE_TTL_MS = 60_000;
-/** Time limit of a read, and the pause after a failed one. */
+/** Timeout for a read, and also the delay before a failed read is retried. */
 const READ_MS = 5_000;
-/** Most answers of a kind in memory; the least recently used one is dropped first. */
+/** Maximum number of entries in each cache. The least recently used entry is evicted first. */
 const MAX_CACHE_ENTRIES = 100_000;
 
-/** Answers by key, each read at most once a minute. While reads fail, the last answer stays. */
+/**
+ * Caches values read from the chain, refreshing each at most once a minute. While reads fail, the last known value is
+ * kept.
+ */
 class ReadCache<Value> {
   private readonly known = new LRUCache<string, { readonly value: Value | undefined; readonly until: number }>({
     max: MAX_CACHE_ENTRIES,
@@ -28,7 +31,7 @@ class ReadCache<Value> {
     private readonly clock: Pick<Clock, "monotonic">,
   ) {}
 
-  /** Returns the last answer, and starts a read if it is old. */
+  /** Returns the last known value, and starts a background refresh if it is stale. */
   last(key: string): Value | undefined {
     const { value, until = -Infinity } = this.known.get(key) ?? {};
     if (this.clock.monotonic() < until || this.asked.has(key)) return value;
@@ -53,7 +56,10 @@ class ReadCache<Value> {
   }
 }
 
-/** Stakes from `COSStaking`, and developers from the registry of the rollup's games. No transaction waits for a read. */
+/**
+ * Reads stakes from `COSStaking` and game developers from the rollup's game registry. Values are cached and refreshed
+ * in the background, so transactions never wait for a read.
+ */
 export class ChainStakes implements StakeSource {
   private readonly shares: ReadCache<number>;
   private readonly developers: ReadCache<string>;
@@ -108,5 +114,5 @@ export class ChainStakes implements StakeSource {
   }
 }
 
-/** Used without a staking contract. */
+/** A stake source that reports no stakes, used when no staking contract is configured. */
 export const NO_STAKES: StakeSource = { shareOf: () => 0, readShare: async () => 0, developerOf: () => undefined };

@@ -10,7 +10,10 @@ import type { Follower } from "../../follower/follower";
 import type { ChainState, StateSource } from "../sequencerPorts";
 import { readState, writeState } from "../storage/stateFile";
 
-/** States of the node that re-executes posted batches, copied through a file. */
+/**
+ * Provides copies of the L2 state from the follower, the node that re-executes posted batches. The state is copied
+ * through a temporary file.
+ */
 export class ChainStates implements StateSource {
   constructor(
     private readonly runner: Pick<RollupRunner, "between">,
@@ -18,7 +21,7 @@ export class ChainStates implements StateSource {
   ) {}
 
   async latest(): Promise<ChainState> {
-    // The node waits meanwhile: a ledger that changes during the copy would read as a damaged file.
+    // Pause the follower during the copy. If the state changed meanwhile, the file would be read as corrupt.
     const state = await this.runner.between((node) => this.copy(node));
     if (state === undefined) throw behind();
     return state;

@@ -30,10 +30,13 @@ import { Timeouts } from "../intake/timeouts";
 import { WorkBudget } from "../batches/workBudget";
 import type { RateLimitParams } from "../../../../protocol/layer2/batches/batchRateLimiter";
 
-/** Most batches that work off the queue so that acknowledged transactions apply again; a flood may never end. */
+/**
+ * Maximum number of batches sealed to catch up with the L1 queue, so that acknowledged transactions become valid again.
+ * The limit is needed because a flood of queue entries may never end.
+ */
 const MAX_CATCH_UPS = 16;
 
-/** State that a recovery creates anew. */
+/** The sequencer's working state, which every recovery rebuilds. */
 export interface RecoveredState {
   readonly log: WriteAheadLog;
   readonly engine: Engine;
@@ -46,25 +49,25 @@ export interface RecoveredState {
   readonly nextHeader: NextHeader;
   /** Changes of the pending state that are not published yet. */
   readonly unpublished: Change[];
-  /** Clock of the latest sealed batch. */
+  /** Timestamp of the latest sealed batch. */
   time: bigint;
   openedAt: number;
-  /** Time for which the open batch stays open if it could not take all entries (`WorkBudget.holdMs`). */
+  /** How long the open batch stays open if it could not consume all L1 queue entries (see `WorkBudget.holdMs`). */
   holdMs: number;
   /** Bytes of transactions logged since the last checkpoint. */
   logged: number;
 }
 
 export interface RecoveryOptions {
-  /** Directory of the log. */
+  /** Directory of the write-ahead log. */
   readonly directory: string;
-  /** Identifies the rollup; the log of another one is rejected. */
+  /** Identifies the rollup. A log written for a different rollup is rejected. */
   readonly scope: string;
   readonly limits: BatchLimits;
   readonly work: RateLimitParams;
-  /** True: continue from batches that another process posted with this account. */
+  /** Whether to continue from batches that another process posted with this sequencer's account. */
   readonly takeOver: boolean;
-  /** Poll interval of layer 1. */
+  /** Interval at which L1 is polled. */
   readonly pollMs: number;
 }
 
@@ -80,12 +83,15 @@ export interface RecoveryDeps {
   readonly emit: EmitSequencer;
 }
 
-/** Restores the pending state from the log; from layer 1 if there is no log or another sequencer has posted. */
+/**
+ * Restores the sequencer's pending state from the write-ahead log. If there is no log, or another sequencer has posted
+ * a batch, it restores the state from L1 instead.
+ */
 export class Recovery {
   constructor(
     private readonly options: RecoveryOptions,
     private readonly deps: RecoveryDeps,
-    /** Receives what is recovered. */
+    /** Filled with the recovered receipts and batch progress. */
     private readonly found: {
       readonly receipts: Receipts;
       readonly progress: Progress;
@@ -93,8 +99,8 @@ export class Recovery {
   ) {}
 
   /**
-   * Recovers from the disk and layer 1. Throws a {@link RelayerError} that is not retriable if the operator must
-   * decide.
+   * Recovers the pending state from disk and L1.
+   * @throws A non-retriable {@link RelayerError} if the operator has to intervene.
    */
   async recover(signal: AbortSignal): Promise<RecoveredState> {
     const { options, deps } = this;
@@ -143,7 +149,10 @@ export class Recovery {
     }
   }
 
-  /** Continues from a replayed log. Transactions that must be executed again atomically replace the log's end. */
+  /**
+   * Builds the working state from a replayed log. If transactions must be re-executed, their new records atomically
+   * replace the end of the log.
+   */
   private async settleIn(
     log: WriteAheadLog | undefined,
     { engine, time, again }: Replayed,
@@ -189,7 +198,7 @@ export class Recovery {
     };
   }
 
-  /** Builds the indices of the pending state, and keeps them current. */
+  /** Builds the indexes over the pending state and keeps them up to date as the state changes. */
   private follow(
     engine: Engine,
   ): Pick<RecoveredState, "index" | "freeLeaves" | "timeouts" | "reservations" | "unpublished"> {
@@ -236,7 +245,7 @@ export class Recovery {
     for (const prepared of again) {
       for (;;) {
         if (engine.open === undefined) {
-          // A batch that catches up may have to wait for layer 1's work clock.
+          // Catch-up batches ignore the work budget, so they may have to wait for the L1 batch rate limit.
           const max = catchUps > 0 ? entries : budget.entries(engine, entries);
           await assembler.begin(await next.read(parentOf(engine, time), max, signal));
         }
@@ -262,8 +271,9 @@ export class Recovery {
   }
 
   /**
-   * Continues from a batch that is not from this log, once the follower has found it true. If this account posted it, a
-   * second process may be running, and the operator must decide.
+   * Continues from a posted batch that is not in this log, once the follower has verified that the batch is valid. If
+   * this sequencer's own account posted it, a second process may be running, so the operator must confirm by setting
+   * `takeOver`.
    */
   private async takeOver(
     log: WriteAheadLog,
@@ -307,7 +317,7 @@ export class Recovery {
   }
 }
 
-/** True if the open batch is so far behind the queue that no table starts in it. */
+/** Returns true if the open batch lags so far behind the L1 queue that no game can start in it. */
 function lagsQueue({ open }: Engine): boolean {
   return open !== undefined && open.header.queueTime + MAX_QUEUE_LAG_SECONDS < open.header.time;
 }

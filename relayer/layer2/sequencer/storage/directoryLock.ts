@@ -2,7 +2,10 @@ import { join } from "node:path";
 import { RelayerError } from "../../../../runtime/errors";
 import { FileLock } from "../../../../runtime/files/fileLock";
 
-/** Locks a directory for this process. Throws LOG_LOCKED if another one has it. */
+/**
+ * Locks a directory for this process.
+ * @throws `LOG_LOCKED` if another process holds the lock.
+ */
 export function lockDirectory(directory: string): FileLock {
   const message =
     "Another process is using the sequencer's write-ahead log. Stop it, or give each process its own directory.";

@@ -1,9 +1,12 @@
 import { crc32 } from "node:zlib";
 
 /**
- * Format of a log file: a 16-byte head (magic, version, random salt), then frames. Each frame was written and synced at
- * once: u32 magic, u32 length, u64 number of durable bytes before it, u32 checksum, then records with a u32 length
- * each. The checksum is salted, so that old disk content is never taken for a frame.
+ * Size of a log file's header.
+ *
+ * A log file consists of a 16-byte header (magic, version, random salt, checksum) followed by frames. Each frame is
+ * written and synced as a unit. It contains a u32 magic, a u32 length, a u64 count of the bytes that were durable
+ * before it, a u32 checksum, and then the records, each prefixed with a u32 length. The checksum is salted so that
+ * stale disk content is never mistaken for a frame.
  */
 export const HEAD_BYTES = 16;
 const FRAME_HEAD = 20;
@@ -22,7 +25,7 @@ export function fileHead(salt: number): Uint8Array {
   return head;
 }
 
-/** Reads the salt of a file; undefined if the head is invalid. */
+/** Returns the salt from a log file's header, or undefined if the header is invalid. */
 export function readFileHead(bytes: Uint8Array): number | undefined {
   if (bytes.length < HEAD_BYTES) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset, HEAD_BYTES);
@@ -72,7 +75,10 @@ export function readFrame(file: Uint8Array, offset: number, salt: number): Frame
   return { records, durable: Number(view.getBigUint64(offset + 8)), end };
 }
 
-/** True if a later frame shows that data at `offset` was durable: it is damaged then, not torn by a crash. */
+/**
+ * Returns true if a later frame proves that the data at `offset` was already durable. In that case, an unreadable frame
+ * at `offset` is corruption and not a write torn by a crash.
+ */
 export function isRotten(file: Uint8Array, offset: number, salt: number): boolean {
   const buffer = Buffer.from(file.buffer, file.byteOffset, file.byteLength);
   const magic = Buffer.alloc(4);
@@ -84,7 +90,7 @@ export function isRotten(file: Uint8Array, offset: number, salt: number): boolea
   return false;
 }
 
-/** Checksum of a frame, without the checksum's own bytes. */
+/** Computes a frame's checksum over all of its bytes except the checksum field. */
 function checksum(frame: Uint8Array, salt: number): number {
   return crc32(frame.subarray(FRAME_HEAD), crc32(frame.subarray(0, 16), salt));
 }

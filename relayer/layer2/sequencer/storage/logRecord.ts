@@ -1,7 +1,9 @@
 import { WireReader, WireWriter } from "../../../../protocol/layer2/wireFormat";
 import type { BatchHeader } from "../execution/engine";
 
-/** A logged step of the engine. Replaying all steps in order restores the state. */
+/**
+ * One step of the execution engine, as stored in the write-ahead log. Replaying all steps in order restores the state.
+ */
 export type LogRecord =
   | { readonly kind: "open"; readonly header: BatchHeader }
   /** Number of queue entries consumed in the segment. */
@@ -51,8 +53,9 @@ function prefixed(head: ArrayLike<number>, rest: Uint8Array): Uint8Array {
 }
 
 /**
- * Decodes a record; throws a RangeError if invalid, which means that another program wrote it: the checksum was
- * correct.
+ * Decodes a log record.
+ * @throws A `RangeError` if the record is invalid. Its checksum was correct, so this means that a different program
+ * wrote it.
  */
 export function decodeRecord(bytes: Uint8Array): LogRecord {
   const reader = new WireReader(bytes, 1);

@@ -17,10 +17,13 @@ const MAGIC = 0x47_4e_53_54;
 const HEAD_BYTES = 72;
 const CHUNK_BYTES = 1 << 20;
 const LEAVES_IN_COMMIT = 4_096;
-/** Placeholder of an empty leaf until it is emptied again. */
+/** Placeholder for restoring an empty leaf. It is appended to occupy the index and then removed. */
 const FILLER: Leaf = { kind: "Balance", account: 0, asset: 0, amount: 0n };
 
-/** Writes a committed state to a new file, durably: head with the root, each leaf with its length, checksum. */
+/**
+ * Durably writes a committed state to a new file. The file contains a header with the state root, each leaf prefixed
+ * with its length, and a checksum.
+ */
 export function writeState(path: string, state: StoredState): Promise<void> {
   return writeFile(path, chunksOf(state), { flag: "wx", flush: true });
 }

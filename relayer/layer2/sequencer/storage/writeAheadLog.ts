@@ -15,10 +15,10 @@ export interface Checkpoint {
   readonly next: string;
 }
 
-/** Contents of a directory; replaced atomically. */
+/** Lists the valid files in a log directory. The manifest is replaced atomically. */
 interface Manifest {
   readonly scope: string;
-  /** Oldest first; the last one is being written. */
+  /** Log files, oldest first. The last one is being written to. */
   readonly files: readonly string[];
   /** Oldest first. */
   readonly checkpoints: readonly Checkpoint[];
@@ -42,9 +42,11 @@ interface Tail {
 }
 
 /**
- * Durable log of records. Appended records are written and synced together, all that arrived in the meantime. A
- * manifest names the valid files and is replaced atomically, so a rewritten end, a new file or a checkpoint is either
- * complete or absent. One process at a time (`lockDirectory`).
+ * A durable, append-only log of records. Records appended since the last flush are written and synced together.
+ *
+ * A manifest lists the valid files and is replaced atomically, so rewriting the end of the log, adding a file or
+ * writing a checkpoint either completes or has no effect. Only one process may use a log at a time (see
+ * `lockDirectory`).
  */
 export class WriteAheadLog {
   private buffer: Uint8Array[] = [];
@@ -59,7 +61,10 @@ export class WriteAheadLog {
     private tail: Tail,
   ) {}
 
-  /** Opens the log of a directory and cuts off a torn end; undefined if there is none yet. */
+  /**
+   * Opens the log in a directory and truncates any partially written data at its end. Returns undefined if the
+   * directory has no log yet.
+   */
   static async open(directory: string, scope: string): Promise<WriteAheadLog | undefined> {
     let text: string;
     try {
@@ -81,15 +86,16 @@ export class WriteAheadLog {
       );
     }
     const tail = await reopen(directory, manifest.files.at(-1) as string);
-    // Removes files left by a crash before their manifest was written.
+    // Remove files that were created just before a crash and never made it into the manifest.
     await removeUnnamed(directory, manifest);
     return new WriteAheadLog(directory, manifest, tail);
   }
 
   /**
-   * Creates a log that starts from a batch's state and replaces the directory's contents. The state is written at once;
-   * the log exists when the returned function has resolved.
-   * @param writeState Writes the checkpoint to a path, durably.
+   * Creates a log that starts from the state after `batch` and replaces any existing log in the directory. The state is
+   * written immediately.
+   * @param writeState Durably writes the checkpoint to the given path.
+   * @returns A function that writes the initial records. The new log exists only once that function has resolved.
    */
   static async create(
     directory: string,
@@ -122,7 +128,7 @@ export class WriteAheadLog {
     return join(this.directory, file);
   }
 
-  /** All records after a checkpoint, by file, oldest first. Nothing may be appended meanwhile. */
+  /** Yields all records after a checkpoint, grouped by file, oldest first. Do not append records while reading. */
   async *read(
     checkpoint: Checkpoint,
   ): AsyncGenerator<{ readonly file: string; readonly records: readonly Uint8Array[] }> {
@@ -137,7 +143,7 @@ export class WriteAheadLog {
     this.buffer.push(record);
   }
 
-  /** Resolves when all appended records are on disk; after a failure it always rejects. */
+  /** Resolves when all appended records are on disk. After a write failure, every call rejects. */
   durable(): Promise<void> {
     if (this.failure !== undefined) return Promise.reject(this.failure);
     if (this.buffer.length === 0) return this.queued ?? this.flushing ?? Promise.resolve();
@@ -150,7 +156,10 @@ export class WriteAheadLog {
     return this.queued;
   }
 
-  /** Writes a checkpoint and continues in a new file. Drops checkpoints before `oldest` and their files. */
+  /**
+   * Writes a checkpoint and continues the log in a new file. Deletes the checkpoints and log files that precede the
+   * latest checkpoint at or before batch `oldest`.
+   */
   async checkpoint(batch: bigint, oldest: bigint, writeState: (path: string) => Promise<void>): Promise<void> {
     await this.durable();
     const file = `state-${batch}-${this.nextStem()}.bin`;
@@ -167,14 +176,14 @@ export class WriteAheadLog {
     await this.become({ ...this.manifest, files: files.slice(from), checkpoints }, next);
   }
 
-  /** Atomically replaces everything from `file` on by `records`. */
+  /** Atomically replaces `file` and all later log files with one file that contains `records`. */
   async rewrite(file: string, records: readonly Uint8Array[]): Promise<void> {
     await this.durable();
     const from = this.manifest.files.indexOf(file);
     const retained = this.manifest.files.slice(0, from);
     const dropped = new Set(this.manifest.files.slice(from));
     const next = await create(this.directory, this.newName(), records);
-    // Drop checkpoints after the replaced part; one right before it continues in the new file.
+    // Drop checkpoints within the replaced part. A checkpoint directly before it now points to the new file.
     const checkpoints = this.manifest.checkpoints
       .filter((each) => !dropped.has(each.next) || each.next === file)
       .map((each) => (each.next === file ? { ...each, next: next.name } : each));
@@ -207,7 +216,7 @@ export class WriteAheadLog {
       await writeAll(handle, frame, size);
       await handle.datasync();
     } catch (error) {
-      // After a failed sync the disk's content is unknown: acknowledge nothing any more.
+      // After a failed sync, the content on disk is unknown, so nothing more may be acknowledged.
       this.failure = new RelayerError("LOG_FAILED", "The write-ahead log cannot be written. Check the disk.", {
         alert: true,
         context: { directory: this.directory, file: this.tail.name },
@@ -265,7 +274,7 @@ async function reopen(directory: string, name: string): Promise<Tail> {
   return { name, handle, salt, size: end };
 }
 
-/** @param last True if a crash may have torn its end. */
+/** @param last Whether this is the last log file, whose end may be partially written after a crash. */
 async function readLogFile(
   directory: string,
   name: string,
@@ -298,7 +307,7 @@ async function readLogFile(
   return { records, salt, end };
 }
 
-/** Removes log and state files that the manifest does not name. */
+/** Removes log and state files that are not listed in the manifest. */
 async function removeUnnamed(directory: string, { files, checkpoints }: Manifest): Promise<void> {
   const named = new Set([...files, ...checkpoints.map(({ file }) => file)]);
   for (const name of await readdir(directory)) {

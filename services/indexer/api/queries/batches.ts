@@ -4,13 +4,13 @@ import { ONLY } from "../../entities";
 import type { IndexerStore } from "../../indexerStore";
 import { eventsNamed } from "./events";
 
-/** Describes the batches of `BatchPosted` events. */
+/** Returns the details and the current status of the batch in each `BatchPosted` event. */
 export async function batchesOf(
   store: IndexerStore,
   postings: readonly NamedEvent<"BatchPosted">[],
 ): Promise<IndexedBatch[]> {
   const hashes = postings.map(({ args }) => args.batchHash);
-  // The cursor first: each fraud proof up to it is read below.
+  // Read the cursor first, so that the query below includes every fraud proof up to the cursor.
   const cursor = await store.entity("cursor", postings[0]?.chainId ?? "");
   const [certificates, executions, frauds, rollup] = await Promise.all([
     store.entities("certified", hashes),
@@ -32,13 +32,15 @@ export async function batchesOf(
   });
 }
 
-/** Finds a batch by its hash, or the last one that was posted with a number. */
+/** Finds a batch by its hash or its number. If several batches were posted with that number, it returns the latest. */
 export async function findBatch(store: IndexerStore, id: string): Promise<IndexedBatch | undefined> {
   const [posting] = (await eventsNamed(store, "BatchPosted", { limit: 1 }, `batch:${id}`)).rows;
   return posting && (await batchesOf(store, [posting]))[0];
 }
 
-/** Reads leaves by a condition, each with its payment on layer 1. */
+/**
+ * Returns the layer 2 state leaves that match an SQL condition, each with its claim on layer 1 if it has been paid out.
+ */
 export async function leavesWhere(
   store: IndexerStore,
   condition: string,

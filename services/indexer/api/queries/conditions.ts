@@ -10,13 +10,16 @@ import { MIN_SIGNERS, countActive, type Entities } from "../../entities";
 
 const MINUTE = 60;
 const DAY = 86_400;
-/** Seconds after which something is late. */
+/** Thresholds in seconds, after which each kind of activity is reported as late. */
 const LATE = { indexer: 30, chain: 30 * MINUTE, message: 5 * MINUTE, queue: 15 * MINUTE, batch: 10 * MINUTE } as const;
 /** Three quarters of the messages that a lane may have in flight. */
 const NEARLY_FULL = 1_536;
 const LEVELS = ["halted", "late", "low", "notice"];
 
-/** Level of each condition, and its consequence for people's money. */
+/**
+ * The problems that the indexer can report. Each has a severity level and a text that explains the effect on users'
+ * funds.
+ */
 export const CONDITIONS = {
   INDEXER_BEHIND: [
     "late",
@@ -75,9 +78,9 @@ export const CONDITIONS = {
   CALL_SCHEDULED: ["notice", "The delay gives you time to withdraw if you disagree with the change."],
 } as const;
 
-/** All that conditions are judged by. */
+/** A snapshot of all the data from which conditions are derived. */
 export interface Overview {
-  /** Unix seconds by this machine's clock. */
+  /** Current Unix time in seconds, according to the local clock. */
   readonly now: number;
   readonly chains: readonly IndexedChain[];
   readonly lanes: readonly IndexedLane[];
@@ -97,7 +100,7 @@ type Found = Iterable<readonly [code: keyof typeof CONDITIONS, what: string, sin
 
 const dateOf = (time: number): string => `${new Date(1_000 * time).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 
-/** Lists what is halted, late or low, the worst first. */
+/** Lists the current problems (anything halted, late or running low), most severe first. */
 export function conditionsOf(overview: Overview): Condition[] {
   return [ofChains, ofLanes, ofLayer2, ofStakes]
     .flatMap((find) => [...find(overview)])
@@ -135,7 +138,7 @@ function* ofLanes({ chains, lanes }: Overview): Found {
   for (const { source, target, pausedSince, waitingSince, sent, acknowledged } of lanes) {
     const [from, to] = [source, target].map((id) => chainOf(id)?.name ?? `chain ${id}`);
     if (pausedSince !== undefined) {
-      // A pause holds both directions, and is named once.
+      // A pause applies to both directions, so report it only once.
       const isNamed = source > target && lanes.some((other) => other.source === target && other.target === source);
       if (!isNamed) yield ["LANE_PAUSED", `The lane between ${from} and ${to} is paused`, pausedSince];
     } else if (waitingSince !== undefined && (chainOf(source)?.read?.time ?? 0) - waitingSince > LATE.message) {

@@ -28,7 +28,7 @@ import { leavesOf, resultsOf } from "./messages";
 import { chainOf, type Indexer } from "../../route";
 import { openLeg, publishedHeader, signaturesOf, type Leg } from "./signatures";
 
-/** Messages in a delivery that a person sends. */
+/** Maximum number of messages in a delivery transaction that a user sends manually. */
 const MAX_MESSAGES = 32;
 const REASON_CHARACTERS = 200;
 
@@ -37,7 +37,7 @@ type Waiting = Omit<NonNullable<Diagnosis["waiting"]>, "leg"> & { readonly signe
 const proofOf = ({ members, signatures }: SignedHeader) =>
   quorumProof(members, new Map(signatures.map(({ signer, signature }) => [signer, signature])));
 
-/** Finds the first obstacle on a leg. */
+/** Finds the first reason why a message or its acknowledgment has not been delivered yet. */
 async function obstacleOf(indexer: Indexer, leg: Leg, signal: AbortSignal): Promise<Waiting> {
   const { store } = indexer;
   const { from, to } = leg;
@@ -52,7 +52,7 @@ async function obstacleOf(indexer: Indexer, leg: Leg, signal: AbortSignal): Prom
   if (far.pausedSince !== undefined) return { reason: "LANE_PAUSED", chainId: to, since: far.pausedSince };
   if (accepted === undefined || accepted.validUntil < there.time)
     return { reason: "EPOCH_OVER", chainId: to, since: accepted?.validUntil };
-  // A header names the epoch of its source, so the first one that the target accepts may be later than the message.
+  // A lane header carries its source's epoch, so the first one the target accepts may be later than the message.
   const shared = await store.entity("epoch", `${from}:${accepted.epoch}`);
   const block = Math.max(leg.block, shared?.block ?? 0);
   if (here.block < Math.ceil(block / near.headerInterval) * near.headerInterval)
@@ -67,7 +67,10 @@ async function obstacleOf(indexer: Indexer, leg: Leg, signal: AbortSignal): Prom
     : { reason: "SIGNATURES_MISSING", chainId: from, signed };
 }
 
-/** Says why a message or its result waits, who signed for it, and whether its recipient would take it. */
+/**
+ * Diagnoses a cross-chain message. It reports why the message or its acknowledgment is pending, which validators signed
+ * for it, and whether the recipient would accept it.
+ */
 export async function diagnose(indexer: Indexer, message: WholeMessage, signal: AbortSignal): Promise<Diagnosis> {
   const { status, source, target, deadline, delivered, reclaimable } = message;
   if (status === "seen") return { waiting: { leg: "message", reason: "NOT_FINAL", chainId: source }, isExpired: false };
@@ -90,7 +93,10 @@ export async function diagnose(indexer: Indexer, message: WholeMessage, signal: 
   };
 }
 
-/** Calls the recipient as its gateway would; undefined if it accepts, or if no endpoint answers. */
+/**
+ * Simulates the gateway's call to the recipient, and returns the reason for a failure. Returns undefined if the
+ * recipient accepts the message or no RPC endpoint responds.
+ */
 async function simulate(
   indexer: Indexer,
   { id, source, target, sender, recipient, payload, gasLimit }: WholeMessage,
@@ -98,7 +104,7 @@ async function simulate(
 ) {
   const chain = chainOf(indexer, target);
   const data = QSC.encodeFunctionData("receiveMessage", [id, interoperableAddress(BigInt(source), sender), payload]);
-  // A call pays for its transaction and its data too, at most 40 gas a byte.
+  // The gas of an `eth_call` must also cover the base transaction cost and calldata, at up to 40 gas per byte.
   const gas = toQuantity(BigInt(gasLimit + 21_000 + 20 * data.length));
   try {
     const response = await chain.ask("eth_call", [{ from: chain.gateway, to: recipient, data, gas }, "latest"], signal);
@@ -124,7 +130,10 @@ function reasonOf(data: string): string {
   }
 }
 
-/** Builds the transaction that carries a message or its result, after all that wait before it. */
+/**
+ * Builds the next delivery transaction for a pending message or acknowledgment. Lanes deliver in order, so the
+ * transaction starts with any that are queued before it.
+ */
 export async function deliveryCall(
   indexer: Indexer,
   message: IndexedMessage,

@@ -2,7 +2,7 @@ import type { Page } from "../../../../protocol/api/indexerApi";
 import type { Entities } from "../../entities";
 import { paged, type Indexer, type Paging } from "../../route";
 
-/** Returns a page of the facts under a prefix, descending by their ids. */
+/** Returns a page of the entities whose IDs start with a prefix, in descending order of ID. */
 export async function descending<Kind extends keyof Entities>(
   { store }: Indexer,
   kind: Kind,
@@ -13,7 +13,7 @@ export async function descending<Kind extends keyof Entities>(
   return paged([...found], paging.limit, ([id]) => id);
 }
 
-/** Returns a page of the facts under a prefix, ascending by their ids. */
+/** Returns a page of the entities whose IDs start with a prefix, in ascending order of ID. */
 export async function ascending<Kind extends keyof Entities>(
   { store }: Indexer,
   kind: Kind,

@@ -11,7 +11,7 @@ export interface EventFilter {
   readonly chain?: number | undefined;
 }
 
-/** Lists events, newest first. Each filter has an index, and so have `subject` and `name` together. */
+/** Lists events, newest first. There is a database index for each filter, and one for `subject` and `name` together. */
 export async function eventsOf(
   store: IndexerStore,
   filter: EventFilter,

@@ -8,10 +8,13 @@ import { leavesOf, resultsOf } from "./messages";
 import { chainOf, known, type Indexer } from "../../route";
 import { signaturesOf } from "./signatures";
 
-/** Blocks after its announcement by which a validator set votes. */
+/** Number of blocks after its announcement by which a new BSC validator set has started voting. */
 const HANDOVER_BLOCKS = 200;
 
-/** Names the last indexed block of a chain, and the newest validator set that leads to it. */
+/**
+ * Returns the anchor from which a client verifies a chain's state. It consists of the last indexed block and, for a
+ * chain with BSC epochs, the epoch block that announced the newest validator set already voting at that block.
+ */
 export async function anchorOf({ store, home }: Indexer, chain: ChainSource, signal: AbortSignal): Promise<Anchor> {
   const { chainId, name, epochLength } = chain.config;
   const { block } = known(await store.entity("cursor", chainId), `indexed block of ${name}`);
@@ -21,13 +24,16 @@ export async function anchorOf({ store, home }: Indexer, chain: ChainSource, sig
   return { ...anchor, votes: { epochLength, number, hash: (await chain.reader.block(BigInt(number), signal)).hash } };
 }
 
-/** Collects the hashes that lead from a message and its result to values that the gateways store today. */
+/**
+ * Collects the hashes that link a message and its acknowledgment to the hash chain values that the gateways currently
+ * store, so that a client can verify both.
+ */
 export async function evidenceOf(indexer: Indexer, message: IndexedMessage, signal: AbortSignal): Promise<Evidence> {
   const { seq } = message;
   const lane = laneId(message.source, message.target);
   const found = await signaturesOf(indexer, message, signal);
   const signed = found && found.signatures.length >= quorumOf(found.members.length) ? found : undefined;
-  // Blocks first: what is read after them reaches at least as far.
+  // Read the anchor blocks first, so that the data read afterwards reaches at least as far.
   const source = await anchorOf(indexer, chainOf(indexer, message.source), signal);
   const target = await anchorOf(indexer, chainOf(indexer, message.target), signal);
   const checkpoint = Math.ceil(seq / CHECKPOINT_INTERVAL) * CHECKPOINT_INTERVAL;

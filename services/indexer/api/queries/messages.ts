@@ -25,7 +25,10 @@ const deliveryColumn = (leg: string): string =>
   `(select body from indexer_deliveries d where d.lane = m.lane and d.leg = '${leg}' and d.seq >= m.seq order by d.seq limit 1)`;
 const COLUMNS = `key, body, ${deliveryColumn("message")} as delivered, ${deliveryColumn("result")} as acknowledged`;
 
-/** Adds the progress to stored messages. It is never stored with them, so chains may be read in any order. */
+/**
+ * Adds the delivery progress and status to stored messages. Progress is never stored with a message, so the chains can
+ * be indexed in any order.
+ */
 async function withProgress(store: IndexerStore, rows: readonly MessageRow[]): Promise<IndexedMessage[]> {
   const parse = (body: string | null) => (body === null ? undefined : (JSON.parse(body) as IndexedDelivery));
   const messages = rows.map((row) => ({
@@ -85,7 +88,7 @@ export async function messageAt(store: IndexerStore, lane: string, seq: number):
   return row && { ...((await withProgress(store, [row]))[0] as IndexedMessage), payload: row.payload };
 }
 
-/** Finds a message, final or only seen. */
+/** Finds a message by ID, including one that has been seen in a block that is not final yet. */
 export async function findMessage({ store, seen }: Indexer, id: string): Promise<WholeMessage | undefined> {
   const { source, target, seq } = partsOfId(id);
   const unconfirmed = seen().find((message) => message.id === id);
@@ -93,14 +96,20 @@ export async function findMessage({ store, seen }: Indexer, id: string): Promise
   return stored?.id === id ? stored : unconfirmed;
 }
 
-/** Leaves of the messages `from` to `to`, and the accumulator before them. */
+/**
+ * Returns the leaf hashes of the messages with sequence numbers `from` to `to`, and the hash chain head before the
+ * first of them.
+ */
 export async function leavesOf(store: IndexerStore, lane: string, from: number, to: number) {
   const text = "select leaf, acc_before from indexer_messages where lane = ? and seq >= ? and seq <= ? order by seq";
   const rows = await store.query<Record<"leaf" | "acc_before", string>>(text, [lane, from, to]);
   return rows[0] && { accBefore: rows[0].acc_before, leaves: rows.map(({ leaf }) => leaf) };
 }
 
-/** Deliveries whose last message is one of `from` to `to`, and the accumulator of the results before them. */
+/**
+ * Returns the deliveries whose last message has a sequence number from `from` to `to`, and the head of the
+ * acknowledgment hash chain before the first of them.
+ */
 export async function resultsOf(store: IndexerStore, lane: string, from: number, to: number) {
   const text =
     "select body, acc_before from indexer_deliveries where lane = ? and leg = 'message' and seq >= ? and seq <= ? order by seq";

@@ -9,27 +9,34 @@ import { Changes } from "../../changes";
 import type { Entities } from "../../entities";
 import { chainTime, known, type Indexer } from "../../route";
 
-/** Orders that are kept for one maker, and shown for one item. */
+/** Maximum number of orders that are stored per maker, and that are returned per item. */
 export const MAX_ORDERS = { maker: 20, item: 10 } as const;
-/** Pages of an item's orders that one request searches for open ones. */
+/** Maximum number of pages of an item's orders that one request scans for fillable orders. */
 const MAX_PAGES = 5;
-/** An order that ends sooner would be shown, and could not be bought. */
+/**
+ * Minimum remaining lifetime of a new order. An order that expires sooner would be displayed, but could not be bought
+ * in time.
+ */
 const MIN_SECONDS = 300;
-/** Refusals that last for ever. */
+/** Marketplace errors that mean an order can never be filled again. */
 const ENDS: ReadonlySet<string> = new Set<ErrorName<MarketplaceAbi>>([
   "OrderExpired",
   "OrderIsCancelled",
   "OrderExhausted",
   "CounterMismatch",
 ]);
-/** An account without code or key. */
+/** The buyer in simulated purchases. This address has no code, and nobody has its private key. */
 const TAKER = "0x000000000000000000000000000000000000dead";
 
 type Stored = Entities["order"];
 
 const idOf = ({ order, hash }: IndexedOrder): string => `${order.id}:${toBeHex(order.unitPrice, 16)}:${hash}`;
 
-/** Stores an order file that can be filled now. Throws BAD_ORDER and TOO_MANY_ORDERS. */
+/**
+ * Validates a signed sell order and stores it if it can be filled now.
+ * @throws BAD_ORDER if the order is malformed, unsupported or cannot be filled.
+ * @throws TOO_MANY_ORDERS if the maker has reached the limit.
+ */
 export async function addOrder(
   indexer: Indexer,
   file: unknown,
@@ -82,8 +89,9 @@ export async function ordersBy(indexer: Indexer, maker: string, signal: AbortSig
 }
 
 /**
- * Drops the orders that have ended. One that is refused for now is suspended, since its maker must still be able to cancel
- * it. The chain is asked only after a `lastChange`.
+ * Revalidates orders, deletes those that can never be filled again, and returns the rest. An order that only reverts
+ * for now is suspended instead of deleted, because its maker must still be able to cancel it. An order is simulated
+ * again only if `lastChange` reports a new event.
  */
 async function current(indexer: Indexer, orders: readonly Stored[], signal: AbortSignal): Promise<Stored[]> {
   const now = await chainTime(indexer);
@@ -111,14 +119,20 @@ async function current(indexer: Indexer, orders: readonly Stored[], signal: Abor
 
 const shown = ({ hash, order, signature }: Stored): IndexedOrder => ({ hash, order, signature });
 
-/** Returns the key of the last event that can end an order: one that names its maker, or a new fee. */
+/**
+ * Returns the key of the latest event that could have invalidated a maker's orders, which is either an event that
+ * involves the maker or a fee change.
+ */
 async function lastChange({ store }: Indexer, maker: string): Promise<string> {
   const text = `select key from indexer_events where name = '${"FeeSet" satisfies EventName<MarketplaceAbi>}' order by key desc limit 1`;
   const [[fee], named] = [await store.query<{ key: string }>(text), await store.lastChainEvent(maker)];
   return fee !== undefined && fee.key > named ? fee.key : named;
 }
 
-/** False for a contract's signature (ERC-1271), which may hold in a simulation alone, or end without an event. */
+/**
+ * Returns true if the maker's own key signed the order. Contract signatures (ERC-1271) are not accepted, because they
+ * can be valid only in a simulation, or become invalid without an event.
+ */
 function isSignedByKey({ hash, order, signature }: IndexedOrder): boolean {
   try {
     return signature.length === 132 && recoverAddress(hash, signature).toLowerCase() === order.maker;
@@ -128,14 +142,17 @@ function isSignedByKey({ hash, order, signature }: IndexedOrder): boolean {
 }
 
 function change(changes: Changes, signed: IndexedOrder, stored: Stored | undefined): Changes {
-  // A suspended order is outside its item's range of ids.
+  // The "-" prefix moves a suspended order out of the ID range that is queried for its item.
   const id = `${stored?.isSuspended ? "-" : ""}${idOf(signed)}`;
   for (const each of [idOf(signed), `-${idOf(signed)}`]) changes.set("order", each, each === id ? stored : undefined);
   changes.set("made", `${signed.order.maker}:${signed.hash}`, stored && id);
   return changes;
 }
 
-/** Simulates a purchase without its payment, which the market checks last. Returns any other error's name. */
+/**
+ * Simulates a purchase without sending the payment. The marketplace checks the payment last, so `PaymentMismatch` means
+ * that the order can be filled, and the result is undefined. For any other revert, it returns the error's name.
+ */
 async function rejectionOf(indexer: Indexer, { order, signature }: IndexedOrder, signal: AbortSignal) {
   const call = {
     from: TAKER,

@@ -3,10 +3,10 @@ import { CONTRACTS } from "../../chains/contracts";
 import type { IndexerChainConfig } from "../../indexerConfig";
 import type { IndexerStore } from "../../indexerStore";
 
-/** Time after which `AccessManager` forgets a scheduled call. */
+/** Time after which a call scheduled in `AccessManager` expires. */
 const EXPIRY_SECONDS = 7 * 86_400;
 
-/** Lists a chain's roles with their holders, delays and functions, and the calls that are scheduled. */
+/** Lists a chain's roles with their members, delays and permitted functions, as well as the scheduled calls. */
 export async function rolesOf(store: IndexerStore, { chainId, contracts }: IndexerChainConfig): Promise<Roles> {
   const prefix = `${chainId}:`;
   const [roles, permissions, scheduled, cursor] = await Promise.all([

@@ -7,7 +7,7 @@ import type { Indexer } from "../../route";
 
 const MAX_MATCHES = 25;
 const MAX_ADDRESSES = 5;
-/** Kinds by the word that may stand before a number. */
+/** Maps each keyword that may precede a number in a search, as in "batch 7", to a kind of result. */
 const KINDS: Readonly<Record<string, Match["kind"]>> = {
   batch: "batches",
   table: "tables",
@@ -16,7 +16,10 @@ const KINDS: Readonly<Record<string, Match["kind"]>> = {
   item: "items",
 };
 
-/** Finds addresses that events name by their start. Each query skips all further rows of the last one. */
+/**
+ * Finds addresses that start with a prefix and appear in events. It runs one query per address, so that the remaining
+ * rows of the previous address are skipped.
+ */
 async function addressesFrom({ store }: Indexer, start: string): Promise<Match[]> {
   const found: Match[] = [];
   const text = "select subject from indexer_subjects where subject > ? order by subject limit 1";
@@ -28,11 +31,14 @@ async function addressesFrom({ store }: Indexer, start: string): Promise<Match[]
   return found;
 }
 
-/** Finds all that a text may mean: an address or its start, a hash, a number, or the name of an account, token or contract. */
+/**
+ * Finds everything that a search text may refer to. The text can be an address or its prefix, a hash, a number, or the
+ * name of an account, token or contract.
+ */
 export async function search(indexer: Indexer, given: string): Promise<Match[]> {
   const { store, chains } = indexer;
   const text = given.toLowerCase();
-  // The link of a table has its leaf and a suffix.
+  // A table's link ends with the table's leaf index and a suffix.
   const [, table] = /^(?:.*\/table\/)?(\d+)-\w+$/.exec(text) ?? [];
   if (table !== undefined) return (await search(indexer, table)).filter(({ kind }) => kind === "tables");
   const [, word = "", number] = /^(batch|table|message|game|item) +#?(\d+)$/.exec(text) ?? [];
@@ -83,7 +89,7 @@ export async function search(indexer: Indexer, given: string): Promise<Match[]> 
       }
     }
   }
-  // Anybody can buy the name of a token or contract, so the applications' results come last.
+  // Anyone can register a name that matches a token or contract, so the applications' results come last.
   for (const app of APPS) found.push(...((await app.search?.(indexer, given)) ?? []));
   return found.slice(0, MAX_MATCHES);
 }

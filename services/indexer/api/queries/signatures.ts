@@ -21,19 +21,25 @@ import type { ChainSource } from "../../chainSource";
 import { ONLY } from "../../entities";
 import { chainOf, known, type Indexer } from "../../route";
 
-/** Time for relayers to answer; a silent one delays a diagnosis this long. */
+/** Timeout for requests to relayers. An unresponsive relayer delays a diagnosis by this long. */
 const PEER_MS = 2_000;
-/** Headers that are taken from each relayer, and those of all whose signatures are recovered. */
+/**
+ * Maximum number of lane headers taken from each relayer (`ofPeer`), and maximum number in total whose signers are
+ * recovered (`recovered`).
+ */
 const HEADERS = { ofPeer: 16, recovered: 3 } as const;
 const MAX_SIGNERS = 21;
 
-/** A message on its way out, or its result on its way home. */
+/**
+ * One direction of a message's round trip. It is either the message going to the target chain, or its acknowledgment
+ * (`result`) going back to the source chain.
+ */
 export interface Leg {
   readonly leg: "message" | "result";
   readonly from: number;
   readonly to: number;
   readonly seq: number;
-  /** Block of `from` in which it started. */
+  /** Number of the block on chain `from` in which the leg started. */
   readonly block: number;
 }
 
@@ -45,7 +51,9 @@ const outwardLeg = ({ source, target, seq, sent }: IndexedMessage): Leg => ({
   block: sent.block,
 });
 
-/** The leg that a message is on; undefined once its result is home. */
+/**
+ * Returns the leg that a message is currently on, or undefined once its acknowledgment has reached the source chain.
+ */
 export function openLeg(message: IndexedMessage): Leg | undefined {
   const { source, target, seq, delivered, acknowledged } = message;
   if (acknowledged !== undefined) return undefined;
@@ -54,7 +62,7 @@ export function openLeg(message: IndexedMessage): Leg | undefined {
     : { leg: "result", from: target, to: source, seq, block: delivered.block };
 }
 
-/** Returns the answers of all relayers that answer in time. */
+/** Sends a request to all known relayers, and returns the responses that arrive before the timeout. */
 async function askPeers<Result>(
   { config, store }: Indexer,
   ask: (peer: HttpPeer, signal: AbortSignal) => Promise<Result>,
@@ -72,7 +80,10 @@ async function askPeers<Result>(
   return responses.flatMap((response) => (response.status === "fulfilled" ? [response.value] : []));
 }
 
-/** Keeps one signature of each member. */
+/**
+ * Recovers the signers of a digest, and returns at most one signature for each member of the signer set. Other
+ * signatures are dropped.
+ */
 export function ofMembers(
   { crypto }: Indexer,
   members: readonly string[],
@@ -105,7 +116,10 @@ async function signedHeader(
 const covers = ({ leg, from, seq }: Leg, header: Header): boolean =>
   Number(header.source) === from && (leg === "message" ? header.toSeq : header.ackSeq) >= seq;
 
-/** Finds the header with the most published signatures that carries a leg; "unavailable" if no relayer answers. */
+/**
+ * Finds the lane header that covers a leg and has the most signatures published by relayers. Returns "unavailable" if
+ * no relayer responds.
+ */
 export async function publishedHeader(
   indexer: Indexer,
   leg: Leg,
@@ -132,7 +146,7 @@ export async function publishedHeader(
     .sort((a, b) => b.signatures.length - a.signatures.length)[0];
 }
 
-/** Reads the input of a transaction, by the word of one endpoint. */
+/** Fetches a transaction's calldata from one RPC endpoint. The result is not verified. */
 export async function inputOf(chain: ChainSource, transaction: string, signal: AbortSignal): Promise<string> {
   return bytes(
     fields(await chain.ask("eth_getTransactionByHash", [transaction], signal), "transaction").input,
@@ -143,7 +157,10 @@ export async function inputOf(chain: ChainSource, transaction: string, signal: A
 const split = (signatures: string): string[] =>
   (signatures.slice(2).match(/.{128}/g) ?? []).slice(0, MAX_SIGNERS).map((each) => `0x${each}`);
 
-/** Finds the signatures for a message: in its delivery, or else at the relayers. */
+/**
+ * Finds the validators' signatures for a message. It takes them from the delivery transaction if possible, and
+ * otherwise requests them from the relayers.
+ */
 export async function signaturesOf(
   indexer: Indexer,
   message: IndexedMessage,
@@ -158,7 +175,7 @@ export async function signaturesOf(
       ? signed
       : undefined;
   };
-  // A contract may have delivered, and nodes forget old transactions.
+  // Decoding can fail, because a contract may have made the delivery, and nodes prune old transactions.
   const found =
     (message.delivered && (await fromDelivery(message.delivered.transaction).catch(() => undefined))) ??
     (await publishedHeader(indexer, leg, signal));
@@ -185,7 +202,10 @@ export async function certifiersOf(
   return { members, signers: ofMembers(indexer, members, digest, split(signatures)).map(({ signer }) => signer) };
 }
 
-/** Returns an epoch of the registry with the signatures that relayers published for a chain's gateway, unverified. */
+/**
+ * Returns the registry's signer set for an epoch, with the rotation signatures that relayers published for a chain's
+ * gateway. The signatures are not verified.
+ */
 export async function rotationOf(
   indexer: Indexer,
   chainId: number,

@@ -17,7 +17,10 @@ interface Statement {
   readonly signature: string;
 }
 
-/** Describes an `OperatorSlashed` event, with the loss of the bond that follows it in its transaction. */
+/**
+ * Describes an `OperatorSlashed` event. It includes the slashed delegation from the `BondSlashed` event that follows in
+ * the same transaction.
+ */
 export async function slashingOf(
   store: IndexerStore,
   { key, block, time, transaction, args }: NamedEvent<"OperatorSlashed">,
@@ -44,7 +47,10 @@ export async function findSlashing(store: IndexerStore, key: string): Promise<In
   return event && slashingOf(store, event);
 }
 
-/** Reads what a slashed key signed from the proof's transaction. One endpoint tells it, so it must match the event. */
+/**
+ * Extracts the statements that a slashed key signed from the transaction that proved the offence. The calldata comes
+ * from a single RPC endpoint, so it is verified against the event.
+ */
 export async function statementsOf(
   indexer: Indexer,
   { transaction, evidence, signer }: IndexedSlashing,
@@ -63,7 +69,7 @@ export async function statementsOf(
   ).map(({ content, signature }) => ({ content: jsonOf(content) as Record<string, unknown>, signature }));
 }
 
-/** Decodes the statements of a call of a slashing contract; none for any other input. */
+/** Decodes the signed statements in a call to a slashing contract. Returns an empty list for any other calldata. */
 function statementsIn(data: string, chainId: bigint, rollup = ""): Statement[] {
   try {
     const certificate = CERTIFICATE_SLASHING.parseTransaction({ data });

@@ -3,19 +3,23 @@ import { partsOfId } from "../../../../protocol/api/indexedMessage";
 import { laneId, type Entities, type Token } from "../../entities";
 import type { IndexerStore } from "../../indexerStore";
 
-/** Largest difference between the clocks of two chains. */
+/** Maximum assumed difference between the clocks of two chains. */
 const SKEW_SECONDS = 60;
-/** Unmatched arrivals that are judged. More occur while one chain is read far ahead of another. */
+/**
+ * Maximum number of unmatched arrivals (bridge transfers without an indexed departure) that are evaluated. There can be
+ * more while one chain is indexed far ahead of another.
+ */
 const MAX_ARRIVALS = 5_000;
 
 const sum = (amounts: readonly string[]): bigint => amounts.reduce((total, amount) => total + BigInt(amount), 0n);
 
 /**
- * Balances each token over all chains: issued and locked = supplies + on the way. An amount stops being on the way only
- * by an arrival with its message id, so a mint without a departure does not balance.
+ * Checks that each bridgeable token's supply balances across all chains. The amounts issued and locked must equal the
+ * sum of the supplies plus the amounts in transit. An amount stops being in transit only when an arrival with the same
+ * message ID is indexed, so a mint without a matching departure shows up as an imbalance.
  */
 export async function suppliesOf(store: IndexerStore): Promise<Supply[]> {
-  // One statement, so that all figures are of the same moment.
+  // Use a single statement, so that all values come from the same snapshot.
   const rows = await store.query<Record<"kind" | "id" | "body", string>>(
     `select * from indexer_entities where kind in ('token', 'cursor', 'lane')
      union all select * from (select * from indexer_entities where kind = 'arrival' limit ${MAX_ARRIVALS}) arrivals`,
@@ -71,7 +75,10 @@ export async function suppliesOf(store: IndexerStore): Promise<Supply[]> {
   });
 }
 
-/** Groups tokens that are linked to each other. A link from one side alone, which any issuer can make, joins nothing. */
+/**
+ * Groups tokens that are linked to each other across chains. A link counts only if both sides declare it, because any
+ * issuer can create a one-sided link.
+ */
 function familiesOf(tokens: ReadonlyMap<string, Token>): string[][] {
   const left = new Set([...tokens.keys()].sort());
   const families: string[][] = [];

@@ -7,13 +7,16 @@ import { MAX_ORDERS, ordersBy, ordersFor } from "../queries/orders";
 import { PAGING, PARAMETER, known, route, type Route } from "../../route";
 
 const { whole, address } = PARAMETER;
-/** Ratings in a player's answer. Strangers cannot add one: it takes the player's seat. */
+/**
+ * Maximum number of ratings, one per game, in a player's response. Nobody else can add to this list, because a rating
+ * requires the player to take a seat at a table.
+ */
 const MAX_GAMES = 100;
-/** A tournament's games that are added up, and its players that are shown. */
+/** Maximum number of games that count towards a tournament, and of players that are returned. */
 const TOURNAMENT = { games: 5_000, players: 25 } as const;
 const MAX_QUESTS = 20;
 
-/** The GET routes of players, their games and their items. */
+/** The GET routes for players, their games and their items. */
 export const PLAY_ROUTES: readonly Route[] = [
   route({
     path: "/results/:table",

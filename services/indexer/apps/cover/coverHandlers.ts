@@ -5,7 +5,10 @@ function flow({ subjects, text }: Occurrence<"amount" | "clubId">): void {
   if (text("amount") !== "0") subjects.push(`clubmoney:${text("clubId")}`);
 }
 
-/** Handlers of `Mutual`. A club's flows of money have a subject of their own, so that votes do not bury them. */
+/**
+ * Event handlers for `Mutual`. Events that move a club's money are indexed under a separate subject, so that they are
+ * not buried among its votes.
+ */
 export const COVER_HANDLERS: Handlers<MutualAbi> = {
   CoverDeposited: flow,
   CoverWithdrawn: flow,

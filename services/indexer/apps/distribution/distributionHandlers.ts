@@ -4,8 +4,9 @@ import type { QSCFactoryAbi } from "../../../../protocol/abi/qscFactory";
 import type { Handlers, Occurrence } from "../../handlers/handler";
 
 /**
- * Handlers of `Distributions`. A declaration is the issuer's word. It counts as filled only if the token's
- * constructor, whose events come before `QSCCreated`, has issued its allocations in their order and nothing else.
+ * Event handlers for `Distributions`. A declared distribution is only the issuer's claim. It is marked as filled only
+ * if the token's constructor issued exactly the declared allocations, in the declared order. The constructor's events
+ * come before `QSCCreated`.
  */
 export const DISTRIBUTION_HANDLERS: Handlers<DistributionsAbi> = {
   DistributionDeclared({ changes, chainId, args, text }) {
@@ -20,7 +21,10 @@ export const DISTRIBUTION_HANDLERS: Handlers<DistributionsAbi> = {
   },
 };
 
-/** Handlers of `QSCFactory`, which end that comparison. */
+/**
+ * Event handlers for `QSCFactory`. `QSCCreated` ends the comparison of a token's initial issuance with its declared
+ * distribution, and marks the distribution as filled or broken.
+ */
 export const CREATION_HANDLERS: Handlers<QSCFactoryAbi> = {
   QSCCreated: ({ changes, chainId, text }) =>
     changes.update("distribution", `${chainId}:${text("token")}`, (known) => {

@@ -12,12 +12,14 @@ import type { IndexerStore } from "../../indexerStore";
 import type { ChainSource } from "../../chainSource";
 
 const AT_ONCE = 16;
-/** The pause after a failed call doubles from one second to about an hour. */
+/** Caps the retry delay after a failed call, which doubles from one second up to about an hour. */
 const MAX_DOUBLINGS = 12;
 
 /**
- * Reads the content of new attestations; true if more wait. It has a loop of its own, and one that fails waits behind the
- * others: a stranger can write many, or one that is too large for an endpoint.
+ * Fetches the content of new EAS attestations, and returns true if more are waiting.
+ *
+ * This runs in its own loop, and an attestation that cannot be read is retried after the others. The reason is that
+ * anyone can create many attestations, or one that is too large for an RPC endpoint.
  */
 export async function readAttestations(
   home: ChainSource,
@@ -36,7 +38,7 @@ export async function readAttestations(
   await store.write(async (inner) => {
     for (const [at, { uid, tries }] of waiting.entries()) {
       const response = responses[at];
-      // An endpoint that is behind the stored blocks answers with zeros.
+      // An RPC endpoint that lags behind the indexed blocks returns an all-zero attestation.
       if (response?.status === "fulfilled" && response.value.uid === uid && (await settle(inner, response.value)))
         continue;
       const due = clock.now() + 1_000 * 2 ** Math.min(Number(tries), MAX_DOUBLINGS);
@@ -48,7 +50,10 @@ export async function readAttestations(
   return waiting.length === AT_ONCE;
 }
 
-/** Stores a record that counts, and deletes any other; false while the one that it refers to is unread. */
+/**
+ * Stores the content of a valid attestation, or deletes an invalid one. Returns false, and changes nothing, if the
+ * attestation refers to another one whose content has not been fetched yet.
+ */
 async function settle(store: IndexerStore, raw: RawAttestation): Promise<boolean> {
   const [earlier] = await store.query<{
     readonly body: string | null;

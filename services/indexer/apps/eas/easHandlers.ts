@@ -4,7 +4,10 @@ import { SCHEMAS, kindOf, needsConsent } from "../../../../protocol/apps/eas/att
 import type { LogFilter } from "../../../../runtime/ports";
 import type { Handlers, OccurrenceOf } from "../../handlers/handler";
 
-/** Selects the logs of the records' schemas. Most logs of a public attestation service are other applications'. */
+/**
+ * Log filter that selects only the EAS schemas of this project. Most logs of a public attestation service belong to
+ * other applications.
+ */
 export const EAS_TOPICS: LogFilter["topics"] = [
   [EAS.getEvent("Attested").topicHash, EAS.getEvent("Revoked").topicHash],
   null,
@@ -12,13 +15,16 @@ export const EAS_TOPICS: LogFilter["topics"] = [
   Object.values(SCHEMAS).map(({ uid }) => uid),
 ];
 
-/** Files an event under its writer alone, and removes a subject who may not have consented. */
+/**
+ * Indexes an event only under its attester and its UID. If the kind of attestation needs consent, it also removes the
+ * recipient, who may not have consented.
+ */
 function underWriter({ args, subjects, text }: OccurrenceOf<EASAbi, "Attested" | "Revoked">): void {
   subjects.splice(0, subjects.length, text("attester"), `attestation:${text("uid")}`);
   if (needsConsent(kindOf(text("schemaUID")))) Reflect.deleteProperty(args, "recipient" satisfies keyof typeof args);
 }
 
-/** Handlers of EAS. Its logs have no content, so `attestations.ts` reads that later. */
+/** Event handlers for EAS. The logs do not include an attestation's content, so `attestations.ts` fetches it later. */
 export const EAS_HANDLERS: Handlers<EASAbi> = {
   Attested(event) {
     underWriter(event);
@@ -31,7 +37,10 @@ export const EAS_HANDLERS: Handlers<EASAbi> = {
   },
 };
 
-/** Handlers of `QSCFactory`, whose certificates mark writers. */
+/**
+ * Event handlers for `QSCFactory`. They track issuer certificates, which determine whether an attester is shown as
+ * certified.
+ */
 export const CERTIFICATE_HANDLERS: Handlers<QSCFactoryAbi> = {
   IssuerCertified: ({ changes, text, number }) =>
     changes.run(

@@ -8,10 +8,13 @@ import { ATTESTATION_KINDS, ATTESTATION_LIMITS, tidyText } from "../../../../pro
 import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type Route } from "../../route";
 
 const MAX_WITHHELD = 5;
-/** Failed calls after which an attestation no longer counts as being read: it may never be. */
+/**
+ * Number of failed fetches after which an attestation no longer counts towards `isSyncing`, because it may never be
+ * readable.
+ */
 const HOPEFUL_TRIES = 4;
 
-/** Returns conditions on the row `it` at the time of the last block that was read. */
+/** Returns SQL conditions on the attestation row aliased `it`, evaluated at the time of the last indexed block. */
 async function conditionsOf(indexer: Indexer) {
   const now = await chainTime(indexer);
   const inForce = `revoked = 0 and expires_at > ${now}`;
@@ -22,7 +25,10 @@ async function conditionsOf(indexer: Indexer) {
   };
 }
 
-/** Finds the records that may be shown. @param rest The statement after its `where`. */
+/**
+ * Finds the attestations that may be shown publicly and that match a query.
+ * @param rest The rest of the SQL statement after `where`.
+ */
 async function shownWhere(indexer: Indexer, rest: string, parameters: readonly (string | number)[]) {
   const { certified, shown } = await conditionsOf(indexer);
   const rows = await indexer.store.query<Record<"key" | "body" | "revoked" | "certified", string>>(
@@ -35,7 +41,7 @@ async function shownWhere(indexer: Indexer, rest: string, parameters: readonly (
   });
 }
 
-/** The GET routes of records. */
+/** The GET routes for EAS attestations. */
 export const EAS_ROUTES: readonly Route[] = [
   route({
     path: "/attestations",
@@ -73,7 +79,7 @@ export const EAS_ROUTES: readonly Route[] = [
         (
           await indexer.store.query<{ uid: string }>(`select uid from indexer_attestations it where ${rest}`, values)
         ).map(({ uid }) => uid);
-      // Asked first: a record that is read meanwhile is then among the rows.
+      // Check this first, so that an attestation whose content arrives in the meantime is among the rows.
       const isSyncing = (await uids(`body is null and tries < ${HOPEFUL_TRIES} limit 1`)).length > 0;
       const given = Object.entries({ ...columns, refers_to: refersTo }).filter(([, value]) => value !== undefined);
       const where = [

@@ -7,9 +7,9 @@ import { ContractRevert } from "../../../../runtime/errors";
 import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type Route } from "../../route";
 
 const MAX_OPEN = 20;
-/** Gas of a simulated call; the heaviest governed one takes a third of it. */
+/** Gas limit of a simulated call. The most expensive call that governance controls uses a third of it. */
 const SIMULATION_GAS = 2_000_000;
-/** Slot of `AccessManager._executionId`, which names the call that the manager is making. */
+/** Storage slot of `AccessManager._executionId`, which identifies the call that the manager is currently executing. */
 const EXECUTION_SLOT = toBeHex(3, 32);
 
 type Row = Record<"key" | "body" | "content", string> & Record<"deadline" | "eta", bigint | number>;
@@ -20,7 +20,9 @@ const proposalOf = ({ body, deadline, eta }: Row): api.IndexedProposal => ({
 const rowsOf = ({ store }: Indexer, rest: string, parameter: string | number): Promise<Row[]> =>
   store.query<Row>(`select key, body, deadline, eta from indexer_proposals where ${rest}`, [parameter]);
 
-/** Lists by votes, so that a proposer's flood cannot push out a proposal that may pass. */
+/**
+ * Lists open proposals, sorted by votes in favor so that a flood of spam proposals cannot displace one that may pass.
+ */
 async function openProposals(indexer: Indexer): Promise<api.OpenProposals> {
   const now = await chainTime(indexer);
   const rows = await rowsOf(indexer, `expires_at > ? order by support desc, key desc limit ${MAX_OPEN}`, now);
@@ -33,7 +35,7 @@ async function dueVotes(indexer: Indexer, account: string): Promise<api.DueVotes
   const voter = await indexer.store.entity("voter", account);
   if (voter === undefined) return { due: 0 };
   const now = await chainTime(indexer);
-  // Neither ended proposals nor newer ones that still wait push out a running one.
+  // This filter and order keep ended proposals and newer pending ones from displacing an active one.
   const running = `expires_at > 0 and deadline >= ? order by support desc, key limit ${MAX_OPEN}`;
   const rows = (await rowsOf(indexer, running, now)).map(proposalOf);
   const idOf = ({ id }: api.IndexedProposal): string => `${id}:${account}`;
@@ -49,7 +51,10 @@ const simulated = {
   data: z.string().regex(/^0x([0-9a-f]{2}){4,2048}$/, "expected 4 to 2,048 bytes in lowercase hex"),
 };
 
-/** Makes a call as `execute` would: through the access manager if the governor has its role, and directly otherwise. */
+/**
+ * Simulates a call as the governor's `execute` would make it. The call comes from the access manager if the governor
+ * has the required role, and directly from the governor otherwise.
+ */
 async function simulate({ home, abis }: Indexer, given: z.output<z.ZodObject<typeof simulated>>, signal: AbortSignal) {
   const [{ to, data }, chain] = [given, known(home, "governor")];
   const [selector, { AccessManager, StakeGovernor: own }] = [data.slice(0, 10), chain.config.contracts];
@@ -73,7 +78,7 @@ async function simulate({ home, abis }: Indexer, given: z.output<z.ZodObject<typ
   }
 }
 
-/** The GET routes of governance. */
+/** The GET routes for governance. */
 export const GOVERNANCE_ROUTES: readonly Route[] = [
   route({
     path: "/proposals",

@@ -8,7 +8,7 @@ import type { Handlers, Occurrence } from "../../handlers/handler";
 const TITLE_CHARACTERS = 120;
 const COS = 10n ** 18n;
 
-/** Notes that an account's votes have changed by some units. */
+/** Adds `by`, which may be negative, to an account's voting units. */
 function countVotes({ changes, time }: Occurrence, account: string, by: bigint): void {
   changes.update("voter", account, (known) => {
     const units = plus(known?.units, by);
@@ -16,7 +16,7 @@ function countVotes({ changes, time }: Occurrence, account: string, by: bigint):
   });
 }
 
-/** A bond votes for its delegator, and in its validator's pool. */
+/** Counts a delegation towards the voting units of both the delegator and the validator, who votes for its pool. */
 function countBond(event: Occurrence<"validator" | "delegator" | "shares">, sign: bigint): void {
   for (const name of ["delegator", "validator"] as const)
     countVotes(event, event.text(name), sign * BigInt(event.text("shares")));
@@ -30,7 +30,10 @@ export const VOTE_HANDLERS: Handlers<COSStakingAbi | DelegationAbi> = {
   Undelegated: (event) => countBond(event, -1n),
 };
 
-/** Handlers of `StakeGovernor`. A proposal's `expires_at` is the time from which nothing can come of it. */
+/**
+ * Creates the event handlers for `StakeGovernor`. A proposal's `expires_at` is the time after which it can no longer be
+ * executed.
+ */
 export function governorHandlers(): Handlers<StakeGovernorAbi> {
   const idOf = ({ text }: Occurrence<"proposalId">): string => text("proposalId");
   const set = (event: Occurrence<"proposalId">, columns: string, ...values: number[]): void =>
@@ -40,7 +43,7 @@ export function governorHandlers(): Handlers<StakeGovernorAbi> {
   const voted = (event: Occurrence<"proposalId" | "voter" | "support" | "weight">): void => {
     const { changes, text, number } = event;
     changes.set("voted", `${idOf(event)}:${text("voter")}`, true);
-    // Overrides are not taken off, so it is at most twice the tally. It only orders the list.
+    // Overridden votes are not subtracted, so this is at most twice the tally. It is only used for sorting.
     if (SUPPORTS[number("support")] === "for")
       set(event, "support = support + ?", Number(BigInt(text("weight")) / COS));
   };

@@ -3,7 +3,10 @@ import { PARAMETER, route, type Route } from "../../route";
 
 const MAX_ROWS = 100;
 
-/** The GET route of the bridge for items. Strangers can fill `held`, but not `sent`. */
+/**
+ * The GET route for the item bridge. Anyone can fill an account's `held` list by sending it items, but only the account
+ * itself can add to `sent`.
+ */
 export const ITEM_BRIDGE_ROUTES: readonly Route[] = [
   route({
     path: "/bridged-items",

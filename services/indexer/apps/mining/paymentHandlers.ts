@@ -3,10 +3,13 @@ import type { ConsumptionMiningAbi } from "../../../../protocol/abi/consumptionM
 import { minPaymentSchema } from "../../../../protocol/apps/mining/paymentsApi";
 import type { Handlers } from "../../handlers/handler";
 
-/** Subject of the payments to an account of at least so many whole COS. */
+/** Returns the event subject that lists an account's incoming payments of at least `minAmount` whole COS. */
 export const paymentsTo = (payee: string, minAmount: string): string => `paid:${minAmount}:${payee}`;
 
-/** Handlers of `ConsumptionMining`. A payee has a list for each size, so that a stranger's dust hides no real payment. */
+/**
+ * Event handlers for `ConsumptionMining`. A payee has a separate list for each minimum amount, so that an attacker's
+ * dust payments cannot bury real ones.
+ */
 export const PAYMENT_HANDLERS: Handlers<ConsumptionMiningAbi> = {
   PaymentMade({ subjects, text }) {
     const reached = minPaymentSchema.options.filter((minAmount) => BigInt(text("amount")) >= parseEther(minAmount));

@@ -4,7 +4,7 @@ import { paymentsTo } from "./paymentHandlers";
 import { eventsOf } from "../../api/queries/events";
 import { PAGING, PARAMETER, route, type Route } from "../../route";
 
-/** The GET routes of payments in shops. */
+/** The GET routes for payments to shops. */
 export const PAYMENT_ROUTES: readonly Route[] = [
   route({
     path: "/payments",

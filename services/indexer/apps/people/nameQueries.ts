@@ -2,7 +2,7 @@ import type { IndexedName, ShownNames } from "../../../../protocol/apps/people/n
 import { ensName, nodeOf, outlineOf } from "../../../../protocol/apps/people/names";
 import type { Indexer } from "../../route";
 
-/** Returns the names that accounts have chosen and still hold. */
+/** Returns the primary name of each account that has set one and still owns it. */
 export async function shownNames({ store }: Indexer, accounts: readonly string[]): Promise<ShownNames> {
   const primaries = await store.entities("primary", accounts);
   const names = await store.entities("name", [...primaries.values()]);
@@ -13,7 +13,7 @@ export async function shownNames({ store }: Indexer, accounts: readonly string[]
   return Object.fromEntries(shown);
 }
 
-/** Looks up a name in any form; undefined if the text is no name. */
+/** Normalizes a name and looks it up. Returns undefined if the text is not a valid name. */
 export async function findName({ store }: Indexer, text: string): Promise<IndexedName | undefined> {
   const name = ensName(text);
   if (name === undefined) return undefined;

@@ -9,7 +9,7 @@ const accounts = z
   .regex(/^0x[0-9a-fA-F]{40}(,0x[0-9a-fA-F]{40}){0,99}$/, "expected 1 to 100 comma-separated addresses")
   .toLowerCase();
 
-/** The GET routes of names. */
+/** The GET routes for names. */
 export const NAME_ROUTES: readonly Route[] = [
   route({
     path: "/names",

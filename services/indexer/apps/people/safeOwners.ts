@@ -5,8 +5,8 @@ import type { ChainSource } from "../../chainSource";
 const AT_ONCE = 16;
 
 /**
- * Reads the owners of the Safes that have had an event; true if more wait. It has a loop of its own, so that a flood
- * of Safes delays no block.
+ * Refreshes the owners of the Safes that had an event since they were last read, and returns true if more are waiting.
+ * This runs in its own loop, so that a flood of Safes does not delay the indexing of blocks.
  */
 export async function readSafeOwners(home: ChainSource, store: IndexerStore, signal: AbortSignal): Promise<boolean> {
   const module = home.config.contracts.SavingsModule?.address;

@@ -2,19 +2,24 @@ import type { SavingsModuleAbi } from "../../../../protocol/abi/savingsModule";
 import type { IndexedScheduledTx } from "../../../../protocol/apps/people/savingsApi";
 import type { Handlers, Occurrence } from "../../handlers/handler";
 
-/** `WINDOW_SECONDS` of the module. */
+/** Mirrors `WINDOW_SECONDS` in `SavingsModule`. */
 const WINDOW_SECONDS = 14 * 86_400;
-/** Longest data of a call that is kept, as hex. */
+/** Maximum length of calldata that is stored, in hex characters. */
 const MAX_DATA_CHARACTERS = 2_050;
 
 const expiryOf = (dueAt: number, runs: number, everySeconds: number): number =>
   Math.min(dueAt + (runs - 1) * everySeconds + WINDOW_SECONDS, Number.MAX_SAFE_INTEGER);
 
-/** Has a Safe's owners read again: they may have changed without an event of the module. */
+/**
+ * Marks a Safe so that its owners are read again, because they can change without `SavingsModule` emitting an event.
+ */
 const touch = ({ changes, key, text }: Occurrence<"safe">): void =>
   changes.run("update indexer_safes set unread = ? where safe = ?", key, text("safe"));
 
-/** Notes that an owner itself has called the module, which no stranger can feign. @param caller Default: the key. */
+/**
+ * Records that a Safe's owner called the module in person, which nobody else can fake.
+ * @param caller The owner that made the call. Defaults to the Safe's configured key.
+ */
 function acted(event: Occurrence<"safe">, caller = ""): void {
   touch(event);
   event.changes.run(
@@ -28,7 +33,10 @@ function acted(event: Occurrence<"safe">, caller = ""): void {
 const drop = ({ changes, text, number }: Occurrence<"safe" | "txId">): void =>
   changes.run("delete from indexer_scheduled_txs where safe = ? and id = ?", text("safe"), number("txId"));
 
-/** Handlers of `SavingsModule`. Any contract can call it as a Safe; `safeOwners.ts` finds the genuine ones. */
+/**
+ * Event handlers for `SavingsModule`. Any contract can call the module and pose as a Safe, so `safeOwners.ts` checks
+ * which callers are genuine Safes.
+ */
 export const SAVINGS_HANDLERS: Handlers<SavingsModuleAbi> = {
   SavingsConfigured({ changes, key, text }) {
     const replace = "on conflict (safe) do update set holder = excluded.holder, unread = excluded.unread";

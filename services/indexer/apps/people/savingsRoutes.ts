@@ -12,7 +12,10 @@ const MAX_SCHEDULED_TXS = 20;
 
 type ScheduledTxRow = Record<"safe" | "body", string> & Record<"id" | "administers" | "due", bigint | number>;
 
-/** Returns plans that have not lapsed. @param rest A further condition, the order and the limit. */
+/**
+ * Returns scheduled transactions that have not expired.
+ * @param rest SQL with an additional condition, the order and the limit.
+ */
 async function scheduledTxsOf(
   indexer: Indexer,
   rest: string,
@@ -26,7 +29,7 @@ async function scheduledTxsOf(
   }));
 }
 
-/** The GET routes of savings. */
+/** The GET routes for savings Safes. */
 export const SAVINGS_ROUTES: readonly Route[] = [
   route({
     path: "/savers/:account",

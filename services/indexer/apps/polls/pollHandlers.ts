@@ -1,7 +1,10 @@
 import type { PollsAbi } from "../../../../protocol/abi/polls";
 import type { Handlers } from "../../handlers/handler";
 
-/** Handlers of `Polls`. Anybody can make anybody a member, so only an account's own acts put a poll among its own. */
+/**
+ * Event handlers for `Polls`. Anyone can add any account to a poll, so a poll is listed as an account's own only if the
+ * account created it or registered a key for it.
+ */
 export const POLL_HANDLERS: Handlers<PollsAbi> = {
   PollCreated({ changes, args, key, text, number }) {
     const { question, members } = args.terms;

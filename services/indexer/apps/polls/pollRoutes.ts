@@ -5,7 +5,7 @@ import { PAGING, PARAMETER, chainTime, paged, route, type Route } from "../../ro
 const IS_KNOWN = "exists (select 1 from indexer_voters where member = it.member and own = 1 and creator = it.creator)";
 const CONDITIONS = { own: "own = 1", known: `own = 0 and ${IS_KNOWN}`, strangers: `own = 0 and not ${IS_KNOWN}` };
 
-/** The GET routes of secret polls. */
+/** The GET routes for secret polls. */
 export const POLL_ROUTES: readonly Route[] = [
   route({
     path: "/polls",

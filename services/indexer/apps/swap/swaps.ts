@@ -8,13 +8,16 @@ import { decodeLog } from "../../chains/decodeLog";
 
 const TRANSFER = COS_TOKEN.getEvent("Transfer").topicHash;
 
-/** Lists sender and receiver of a token's transfer; nobody for another log. */
+/** Returns the sender and the recipient of an ERC-20 `Transfer` log, or an empty list for any other log. */
 const partiesOf = ({ topics: [topic, ...parties] }: ChainLog): readonly string[] =>
   topic === TRANSFER ? parties.map((party) => `0x${party.slice(-40)}`) : [];
 
-/** Finds swaps in the pools of COS with the coin and with the factory's tokens. Strangers' other pools are never read. */
+/**
+ * Finds swaps in the liquidity pools that pair COS with the wrapped native token or with a token created by
+ * `QSCFactory`. All other pools, which anyone can create, are ignored.
+ */
 export class Swaps {
-  /** The other token of each pool that was found. */
+  /** Maps the address of each discovered pool to the token that it pairs with COS. */
   private readonly pools = new Map<string, string>();
   private wrapped: string | undefined;
 
@@ -23,7 +26,10 @@ export class Swaps {
     readonly cos: string,
   ) {}
 
-  /** Returns the pools whose COS has moved in these logs. @param isToken True for a token of the factory. */
+  /**
+   * Returns the pools that sent or received COS in the given logs.
+   * @param isToken Returns true for a token created by `QSCFactory`.
+   */
   async poolsIn(
     logs: readonly ChainLog[],
     isToken: (address: string) => boolean,
@@ -41,7 +47,10 @@ export class Swaps {
     return [...parties].filter((party) => this.pools.has(party));
   }
 
-  /** Replaces the logs of pools by one `Swapped` of the router for each swap, however many steps it has. */
+  /**
+   * Replaces the pools' logs with one synthetic `Swapped` event per swap, however many hops the swap has. The event is
+   * attributed to the router.
+   */
   join(logs: readonly ChainLog[]): ChainLog[] {
     let open: { transaction?: string; payer?: string; input?: { tokenIn: string; amountIn: bigint } } = {};
     return logs.flatMap((log) => {
@@ -55,7 +64,7 @@ export class Swaps {
       if (step === undefined) return [];
       open.input ??= step.input;
       if (this.pools.has(step.to)) return [];
-      // The router unwraps the coin, and no log tells for whom: usually for the payer.
+      // The router unwraps the native token without logging its recipient, who is usually the payer.
       const to = step.to === this.router ? (open.payer ?? step.to) : step.to;
       const swapped = SWAPPED.encodeEventLog("Swapped", { to, ...open.input, ...step.output });
       open = {};

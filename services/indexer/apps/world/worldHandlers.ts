@@ -10,9 +10,9 @@ import type { Handlers, Occurrence } from "../../handlers/handler";
 
 const SERIAL_BITS = 128;
 
-/** Follows a piece to its new holder, if it is a parcel. */
+/** Updates a parcel's owner after an ERC-1155 transfer. Transfers of other items are ignored. */
 function move(changes: Changes, id: string, value: string, to: string): void {
-  // Anybody can send none of a piece. Only a unique one has a serial.
+  // Skip zero-amount transfers, which anyone can make, and IDs without a serial number, which are not unique.
   if (value === "0" || BigInt.asUintN(SERIAL_BITS, BigInt(id)) === 0n) return;
   const holder = to === ZeroAddress ? undefined : to;
   changes.update("land", id, (at) => {
@@ -47,7 +47,7 @@ export const WORLD_HANDLERS: Handlers<WorldAbi> = {
   },
   CreationPriced({ changes, definitions, text }) {
     const [id, creator, price] = [text("itemId"), text("creator"), text("price")];
-    // A publication defines the item in the same transaction.
+    // Publishing a creation defines its item in the same transaction.
     const defined = definitions.get(id);
     changes.update("creation", creationId(id), (creation) =>
       creation === undefined ? defined && { id, creator, price, sold: "0", ...defined } : { ...creation, price },

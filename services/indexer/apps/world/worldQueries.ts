@@ -5,22 +5,24 @@ import { creationId, type Entities } from "../../entities";
 import { chunksOf } from "../../indexerStore";
 import { chainTime, type Indexer } from "../../route";
 
-/** Parcels whose orders one statement finds. */
+/** Maximum number of parcels whose orders are looked up in one SQL statement. */
 const PARCELS_AT_ONCE = 100;
 
-/** Returns the end of the block of each subject that is blocked now. */
+/** For each of the given subjects that moderation currently blocks, returns the time at which the block expires. */
 async function blocksOf(indexer: Indexer, subjects: readonly string[]): Promise<ReadonlyMap<string, number>> {
   const [ends, now] = [await indexer.store.entities("blocked", subjects), await chainTime(indexer)];
   return new Map([...ends].filter(([, until]) => until > now));
 }
 
-/** Returns the subjects by which an item can be blocked: its id, and its file. */
+/**
+ * Returns the subjects under which moderation can block an item, which are the item's ID and the digest of its file.
+ */
 const subjectsOf = (id: string, cid: string | undefined): string[] => [
   toBeHex(id, 32),
   ...(cid === undefined ? [] : [digestOf(cid)]),
 ];
 
-/** Returns the ids of the parcels whose holders have a stored ask that has not ended. */
+/** Returns the IDs of the parcels whose owners have a stored sell order that has not expired or been cancelled. */
 async function forSale(indexer: Indexer, parcels: readonly Entities["parcel"][]): Promise<ReadonlySet<string>> {
   const holders = new Map(parcels.map(({ id, holder }) => [id, holder]));
   const asks: Entities["order"]["order"][] = [];

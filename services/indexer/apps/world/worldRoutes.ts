@@ -13,7 +13,10 @@ const coordinate = z
   .regex(/^-?\d{1,3}$/, "expected a coordinate, such as -3")
   .transform(Number);
 
-/** Returns a page of facts, newest first: all, or those whose ids stand under `owner` in a fact of the kind `by`. */
+/**
+ * Returns a page of creations or complaints, newest first. If `owner` is given, it returns only those whose IDs are
+ * listed under `owner` in the lookup entities of kind `by`.
+ */
 async function newest<Kind extends "creation" | "complaint">(
   { store }: Indexer,
   kind: Kind,
@@ -26,7 +29,7 @@ async function newest<Kind extends "creation" | "complaint">(
   return { rows: ids.map((id) => entities.get(id) as Entities[Kind]), next };
 }
 
-/** The GET routes of land, works, listed files and complaints. */
+/** The GET routes for land, creations, listed files and complaints. */
 export const WORLD_ROUTES: readonly Route[] = [
   route({
     path: "/parcels",

@@ -5,9 +5,15 @@ import { PROPOSAL_STATES, callArguments } from "../../../../protocol/apps/govern
 import { gasLimitFor } from "../../../../runtime/txManager/fees/gasLimit";
 import { requireGasBalance, type KeeperDeps, type KeeperJob } from "../../job";
 
-/** Highest estimate of a step, which nobody repays. Only a vote that has passed causes one. */
+/**
+ * Maximum gas estimate for queueing or executing a proposal. Nobody reimburses the keeper for this gas, but only a
+ * proposal that has passed can make the keeper spend it.
+ */
 const MAX_GAS = 2_000_000n;
-/** Pause after a step that could not be made, and after one that was sent: a reorg may undo it. */
+/**
+ * Delay before a proposal's step (queue or execute) is tried again. It applies after a failed attempt, and also after a
+ * sent transaction, because a reorg may undo it.
+ */
 const PAUSE_MS = 600_000;
 
 export interface ProposalDeps extends Pick<KeeperDeps, "ask" | "request" | "txManager" | "clock" | "log"> {
@@ -17,12 +23,12 @@ export interface ProposalDeps extends Pick<KeeperDeps, "ask" | "request" | "txMa
 
 /** Queues the proposals that have passed, and executes them after their delay. */
 export class ProposalKeeper {
-  /** Monotonic time until which a step is left alone. */
+  /** For each step of a proposal, the monotonic time before which it is not tried again. */
   private pauses = new Map<string, number>();
 
   constructor(private readonly deps: ProposalDeps) {}
 
-  /** Goes through the open proposals once. It asks no endpoint while no step is due. */
+  /** Checks each open proposal once. It makes no RPC requests unless a proposal is due to be queued or executed. */
   async round(signal: AbortSignal): Promise<void> {
     const { ask, clock, log } = this.deps;
     const { rows, now } = await ask<OpenProposals>("/open-proposals", signal);
@@ -42,7 +48,10 @@ export class ProposalKeeper {
     this.pauses = pauses;
   }
 
-  /** Takes a step. Resolves to `over` if the chain has no use for it. */
+  /**
+   * Tries to queue or execute a proposal. Resolves to `over` if the proposal's on-chain state does not allow that step
+   * any more.
+   */
   private async attempt(key: string, step: "queue" | "execute", { id }: IndexedProposal, signal: AbortSignal) {
     const { governor: to, ask, request, txManager, log } = this.deps;
     const state = await request(
@@ -50,7 +59,7 @@ export class ProposalKeeper {
       [{ to, data: STAKE_GOVERNOR.encodeFunctionData("state", [BigInt(id)]) }, "latest"],
       signal,
     );
-    // The endpoint may be behind the index.
+    // The RPC endpoint may lag behind the indexer.
     if (PROPOSAL_STATES[Number(state)] === "active") return "fails";
     if (PROPOSAL_STATES[Number(state)] !== (step === "queue" ? "succeeded" : "queued")) return "over";
     const { calls, descriptionHash } = await ask<WholeProposal>(`/proposals/${id}`, signal);

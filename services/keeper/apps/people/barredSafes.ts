@@ -1,7 +1,10 @@
 import { sql } from "kysely";
 import type { Store } from "../../../../relayer/store/store";
 
-/** The Safes whose plans the keeper never runs again. Each has cost its maker more gas than the keeper. */
+/**
+ * The Safes whose scheduled transactions the keeper never executes again, because one of them lost it money. Creating
+ * such a Safe costs an attacker more gas than the keeper loses.
+ */
 export interface BarredSafes {
   has(safe: string): Promise<boolean>;
   add(safe: string): Promise<unknown>;

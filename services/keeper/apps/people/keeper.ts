@@ -8,25 +8,31 @@ import { ownersOf, type SafeReader } from "../../../../sdk/chain/safeOwners";
 import { requireGasBalance, type KeeperDeps, type KeeperJob } from "../../job";
 import { openBarredSafes, type BarredSafes } from "./barredSafes";
 
-/** Highest estimate of a run. With its margin that is less gas than a new Safe with a plan costs. */
+/**
+ * Maximum gas estimate for executing a scheduled transaction. Even with the gas limit's margin, this is less than an
+ * attacker pays to create a new Safe with a scheduled transaction.
+ */
 const MAX_GAS = 200_000n;
-/** Most gas of a run that fails because its plan was run or cancelled just before. */
+/**
+ * Maximum gas used by an execution that reverts because someone else executed or cancelled the scheduled transaction
+ * just before.
+ */
 const RACE_GAS = 60_000n;
-/** Attempts for one Safe in a round. */
+/** Maximum number of attempts per Safe in one round. */
 const ATTEMPTS = 4;
-/** Pauses after a plan was passed over: the first one, which doubles, and the longest. */
+/** Initial and maximum delay before a skipped scheduled transaction is tried again. The delay doubles each time. */
 const PAUSE_MS = { first: 60_000, max: 3_600_000 } as const;
-/** Attempts to read what a run has cost, a second apart. */
+/** Number of attempts, one second apart, to read how an execution changed the keeper's balance. */
 const CHECKS = 20;
-/** The pause between two pages of due plans, because the indexer limits the requests of one address. */
+/** Delay between requests for pages of due transactions, because the indexer rate-limits each IP address. */
 const PAGE_MS = 200;
-/** A plan number after all others. */
+/** A scheduled transaction ID above all real ones. As a page cursor, it skips the rest of a Safe's transactions. */
 const LAST_ID = 10 ** 14;
 
 export interface SavingsDeps extends Pick<KeeperDeps, "request" | "txManager" | "clock" | "log"> {
   /** Address of `SavingsModule`. */
   readonly module: string;
-  /** Returns a page of the index's due plans. */
+  /** Fetches a page of due scheduled transactions from the indexer. */
   readonly dueScheduledTxs: (before: string | undefined, signal: AbortSignal) => Promise<Page<IndexedScheduledTx>>;
   readonly barred: BarredSafes;
 }
@@ -36,13 +42,13 @@ interface Pause {
   readonly until: number;
 }
 
-/** Runs the due plans of all savings, one at a time, for their tips. */
+/** Executes the due scheduled transactions of all savings Safes, one at a time, and collects their tips. */
 export class Keeper {
   private pauses = new Map<string, Pause>();
 
   constructor(private readonly deps: SavingsDeps) {}
 
-  /** Goes through all due plans once. It asks no endpoint while none is due. */
+  /** Checks each due scheduled transaction once. It makes no RPC requests if none is due. */
   async round(signal: AbortSignal): Promise<void> {
     const { dueScheduledTxs, barred, clock, log } = this.deps;
     const [pauses, attempts] = [new Map<string, Pause>(), new Map<string, number>()];
@@ -62,7 +68,7 @@ export class Keeper {
         }
         attempts.set(safe, count + 1);
         const ms = Math.min(pause === undefined ? PAUSE_MS.first : 2 * pause.ms, PAUSE_MS.max);
-        // Also kept if the round ends early, so that the next one gets further.
+        // Save the delay now, so that the next round gets further if this one ends early.
         for (const each of [pauses, this.pauses]) each.set(name, { ms, until: clock.monotonic() + ms });
         const reason = await this.attempt(scheduledTx, signal);
         if (reason !== undefined) log.debug({ safe, txId, reason }, "scheduled transaction skipped");
@@ -71,7 +77,7 @@ export class Keeper {
     this.pauses = pauses;
   }
 
-  /** Runs a plan; returns the reason if it sends nothing. */
+  /** Tries to execute a scheduled transaction. If it sends nothing, it returns the reason. */
   private async attempt(scheduledTx: IndexedScheduledTx, signal: AbortSignal): Promise<string | undefined> {
     const { module: to, request, txManager, log } = this.deps;
     const { safe, txId, call } = scheduledTx;
@@ -101,7 +107,10 @@ export class Keeper {
     return undefined;
   }
 
-  /** True if a run has lost coins, unless somebody else was faster. A call can tell a simulation from a block. */
+  /**
+   * Returns true if an execution lost the keeper money for any reason other than someone else being faster. Simulating
+   * first is not enough, because a malicious contract can detect a simulation and behave differently in a block.
+   */
   private async hasCheated(
     scheduledTx: IndexedScheduledTx,
     dueAt: bigint,
@@ -109,7 +118,7 @@ export class Keeper {
     signal: AbortSignal,
   ) {
     const balanceAt = (back: bigint) => this.balance(toQuantity(outcome.blockNumber - back), signal);
-    // An endpoint may lack the block for a moment.
+    // Retry, because the RPC endpoint may not have the block yet.
     for (let count = 0; count < CHECKS; count++) {
       const [before, after] = await Promise.all([balanceAt(1n), balanceAt(0n)]).catch(() => []);
       if (before !== undefined && after !== undefined) {
@@ -121,7 +130,10 @@ export class Keeper {
     return !outcome.succeeded;
   }
 
-  /** Returns the time of a plan's next run; 0 unless it is open, and its Safe genuine. */
+  /**
+   * Returns the time at which a scheduled transaction is next due. Returns 0 if the transaction is not open or its Safe
+   * is not genuine.
+   */
   private async dueAt({ safe, txId }: IndexedScheduledTx, signal: AbortSignal): Promise<bigint> {
     const { module, request } = this.deps;
     const chain: SafeReader = {

@@ -11,11 +11,14 @@ import { RateLimit } from "../../../../runtime/http/rateLimit";
 import type { TransactionCall } from "../../../../runtime/ports";
 import type { KeeperDeps, KeeperJob } from "../../job";
 
-/** Limits of one network address: calls a second, at once, and waiting; and the seconds that it pauses after a loss. */
+/**
+ * Limits per IP address: requests per second, burst size, and concurrently waiting requests. `lossSeconds` is how long
+ * a client is locked out after its transaction reverts at the keeper's expense.
+ */
 const CLIENT = { perSecond: 1, burst: 30, waiting: 8, lossSeconds: 600 } as const;
-/** Enough for a ballot of the largest ring. */
+/** Maximum request body size. It is enough for a ballot with the largest possible ring signature. */
 const BODY_BYTES = 10_000;
-/** A signature of 65 bytes, as hex. */
+/** Length of a 65-byte signature in hex, including the `0x` prefix. */
 const CONSENT_CHARACTERS = 132;
 
 const body = z.strictObject({ data: z.string() });
@@ -26,13 +29,14 @@ export interface BallotDeps extends Pick<KeeperDeps, "request" | "txManager" | "
 }
 
 /**
- * Serves the keeper's address, and sends the registrations and ballots that pay it. It keeps network addresses only in
- * memory, and logs nothing of a request.
- * @param signal Ends what is being sent. A client that leaves does not.
+ * Registers the routes through which the keeper relays poll transactions. One returns the keeper's address, and the
+ * other submits registrations and ballots that pay the keeper for their gas. IP addresses are kept only in memory, and
+ * requests are not logged.
+ * @param signal Aborts transactions that are being sent. A client that disconnects does not abort them.
  */
 export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: AbortSignal): void {
   const rates = new RateLimit(CLIENT.perSecond, CLIENT.burst, deps.clock);
-  // Two lines, so that no false ballot waits among those that are sent.
+  // Checking and sending have separate queues, so that invalid ballots do not delay valid ones.
   const [checking, sending, waiting] = [new FairQueue(), new FairQueue(), new Map<string, number>()];
   api.get(KEEPER_PATH, async () => ({ payee: deps.txManager.address }));
   api.post(`${KEEPER_PATH}/polls`, { bodyLimit: BODY_BYTES }, async (request) => {
@@ -56,7 +60,10 @@ export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: 
   });
 }
 
-/** Makes the transaction of a registration or a ballot. It is encoded anew, so nothing else is carried along. */
+/**
+ * Builds the transaction for a registration or a ballot. The calldata is decoded and encoded again, so that a client
+ * cannot append extra data.
+ */
 function callOf({ polls: to, txManager }: BallotDeps, given: string): TransactionCall {
   const reject = (remedy: string) => new HttpError(400, "BAD_REQUEST", `data: ${remedy}`);
   const call = decoded(given);
@@ -85,9 +92,12 @@ function decoded(data: string) {
   }
 }
 
-/** Simulates a call within its gas limit, and returns its pay. Throws HttpError, with the name of the contract's error. */
+/**
+ * Simulates a call within its gas limit, and returns the amount that it pays the keeper. If the call reverts, it throws
+ * an HttpError whose code is the name of the contract's error.
+ */
 async function payOf({ request }: BallotDeps, { to, data, gasLimit }: TransactionCall, signal: AbortSignal) {
-  // Not from the keeper: in a poll that lists it as a member, a registration would need no consent.
+  // Do not simulate as the keeper. If it is a member of the poll, its registration would need no consent.
   const simulated = { from: ZeroAddress, to, data, gas: toQuantity(gasLimit) };
   const paid = await request("eth_call", [simulated, "latest"], signal).catch((error: unknown) => {
     const name = POLLS.errorName(revertData(error) ?? "0x");
@@ -101,7 +111,7 @@ async function payOf({ request }: BallotDeps, { to, data, gasLimit }: Transactio
 async function send(deps: BallotDeps, call: TransactionCall, signal: AbortSignal) {
   const { request, txManager, log } = deps;
   await txManager.recover(signal);
-  // Again: the transaction before it may have used its tag, or ended its poll.
+  // Simulate again, because the previous transaction may have used this ballot's tag or ended the poll.
   const [paid, prices, balance] = await Promise.all([
     payOf(deps, call, signal),
     txManager.prices(signal),
@@ -110,7 +120,7 @@ async function send(deps: BallotDeps, call: TransactionCall, signal: AbortSignal
   const cost = call.gasLimit * prices.gas;
   if (paid < cost)
     throw new HttpError(422, "PAY_TOO_LOW", "The poll's payment does not cover the current gas cost. Try again later.");
-  // A transaction that cannot be paid would block all later nonces.
+  // A transaction that the keeper cannot pay for would block all later nonces.
   if (BigInt(`${balance}`) < 2n * cost) {
     log.warn(
       { remedy: `send ${txManager.address} ${formatEther(10n * cost)} BNB` },

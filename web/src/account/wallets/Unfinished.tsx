@@ -7,9 +7,9 @@ import { t } from "../../ui/language";
 import { running } from "../../chain/useAction";
 
 const POLL_MS = 1_500;
-/** A proposal may wait for days. */
+/** A multisig proposal can be pending for days, so it is checked only once in this many polls. */
 const POLLS_PER_PROPOSAL = 40;
-/** Age from which a transaction is shown although its button still waits for it. */
+/** Age at which a pending transaction is listed, even if the button that sent it is still waiting for it. */
 const SLOW_MS = 20_000;
 
 const ENTRY_STATES: Readonly<Record<Entry["state"], string>> = {
@@ -22,7 +22,10 @@ const ENTRY_STATES: Readonly<Record<Entry["state"], string>> = {
   replaced: t("your wallet has since sent a transaction, which may be this one. Check your balances."),
 };
 
-/** Follows the transactions that no button waits for, such as those of a closed tab, and shows how they end. */
+/**
+ * Tracks the pending transactions that no button is waiting for, such as those sent from a tab that was closed, and
+ * shows their outcome.
+ */
 export function Unfinished({ user: { journal, site } }: { readonly user: ConnectedAccount }) {
   const shown = useSignal(journal.entries().filter(isOpen));
   const update = (): void => {

@@ -7,11 +7,13 @@ import { t } from "../../ui/language";
 
 interface PickerProps {
   readonly site: Site;
-  /** Takes the account that the chosen wallet has selected, and the wallet's id. */
+  /** Called with the account selected in the chosen wallet, and with that wallet's ID. */
   readonly use: (account: WalletAccount, id: string) => Promise<string | void> | void;
 }
 
-/** Offers this browser's wallets, or links to those on a phone. */
+/**
+ * Lets the user pick one of the wallets installed in this browser. If there are none, it shows links to mobile wallets.
+ */
 export function WalletPicker({ site, use }: PickerProps) {
   const connect = async ({ id, open }: WalletChoice): Promise<string | void> => {
     const wallet = await open();

@@ -6,7 +6,7 @@ import type { Wallet } from "../../chain/wallet";
 
 const TEST_KEY = "test-wallet";
 
-/** Returns a wallet with a random key that this browser keeps in the clear, for local chains. */
+/** Returns a wallet for local chains only. Its random key is stored unencrypted in this browser. */
 export function testWallet(site: Site): Wallet {
   const secret = localStorage.getItem(TEST_KEY) ?? hexlify(crypto.getRandomValues(new Uint8Array(32)));
   localStorage.setItem(TEST_KEY, secret);

@@ -4,10 +4,10 @@ import type { Wallet } from "../../chain/wallet";
 import { t } from "../../ui/language";
 
 export interface WalletChoice {
-  /** The same after a reload. */
+  /** Identifies the wallet. It stays the same across page reloads. */
   readonly id: string;
   readonly name: string;
-  /** Set for an installed wallet. */
+  /** The EIP-1193 provider. It is set only for an installed wallet. */
   readonly provider?: Wallet;
   readonly open: () => Promise<Wallet>;
 }
@@ -19,7 +19,7 @@ interface Announcement {
 
 const announced = signal<readonly WalletChoice[]>([]);
 
-// EIP-6963.
+// Discover installed wallets through EIP-6963.
 addEventListener("eip6963:announceProvider", (event) => {
   const { info, provider } = (event as CustomEvent<Announcement | null>).detail ?? {};
   if (typeof info?.rdns !== "string" || typeof provider?.request !== "function") return;
@@ -28,7 +28,10 @@ addEventListener("eip6963:announceProvider", (event) => {
 });
 dispatchEvent(new Event("eip6963:requestProvider"));
 
-/** Returns this browser's wallets. Some wallets' own browsers announce nothing, and only set `window.ethereum`. */
+/**
+ * Returns the wallets installed in this browser. It falls back to `window.ethereum`, because some wallets' in-app
+ * browsers do not announce themselves through EIP-6963.
+ */
 export function installedWallets(): readonly WalletChoice[] {
   const { ethereum } = globalThis as { readonly ethereum?: Wallet };
   if (announced.value.length > 0 || ethereum === undefined) return announced.value;
@@ -41,7 +44,7 @@ export function walletChoices(site: Site): readonly WalletChoice[] {
   return [...installedWallets(), ...(site.isLocal ? [{ id: "test", name: t("Test wallet"), open }] : [])];
 }
 
-/** Returns links that open a page in the browsers of wallets on a phone, by the wallet's name. */
+/** Returns deep links that open a page in the in-app browsers of mobile wallets, keyed by wallet name. */
 export function phoneLinks({
   href,
   host,

@@ -6,10 +6,13 @@ import { UserFacingError, dynamicCode } from "../../ui/userFacingError";
 import { t } from "../../ui/language";
 import type { SharedFile } from "./sharedFile";
 
-/** Time that a browser gets to begin saving a file. */
+/** How long a download's object URL stays valid, so that the browser has time to start saving the file. */
 const SAVING_MS = 60_000;
 
-/** Downloads a file from this site, and checks it. Throws UserFacingError. */
+/**
+ * Downloads a file from this site and verifies it against its ID.
+ * @throws UserFacingError if the file is missing or blocked.
+ */
 export async function download(file: FileId): Promise<Uint8Array> {
   const missing = t("This site does not have the file. Its owner may have removed it.");
   if (file.size > MAX_FILE_BYTES) throw new UserFacingError("FILE_MISSING", missing);
@@ -31,7 +34,10 @@ export async function opened(key: string, bytes: Uint8Array): Promise<NamedFile>
   );
 }
 
-/** Saves a file to the device. Its type is one that no browser shows: this origin holds keys. */
+/**
+ * Saves a file to the user's device. It uses a MIME type that browsers never render, because content rendered in this
+ * origin could access the user's keys.
+ */
 export function save({ name, content }: NamedFile): void {
   const href = URL.createObjectURL(
     new Blob([content as Uint8Array<ArrayBuffer>], { type: "application/octet-stream" }),

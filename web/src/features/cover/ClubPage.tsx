@@ -39,7 +39,7 @@ function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
     const [claims, person] = await Promise.all([readClaims(site, club), user && readPerson(site, club, user.address)]);
     return { club, claims, person };
   };
-  // No event tells that a time is over.
+  // Also poll, because no event is emitted when a deadline passes.
   const result = useCachedQuery(key, read, { topics: ["indexer", user?.address], everyMs: () => MINUTE_MS });
   if (result.value === undefined) return <Pending of={result} />;
   if (result.value === null) return <p>{t("This club does not exist on this network.")}</p>;

@@ -48,7 +48,7 @@ async function readRow({ site, event, account }: ListProps, id: bigint) {
   const me = account === undefined ? undefined : await readPerson(site, club, account);
   if (event === "MemberInvited" && me?.standing !== "invited") return [];
   const cap = amountText(club.cap, club.token);
-  // A stranger's text is shown only to a reader who asks for it.
+  // Club names are untrusted text, so this list shows them only for clubs that the user has joined.
   if (me === undefined || event !== "MemberJoined")
     return [{ id, me, name: "", detail: t("Members: {count}. Cap: {cap}.", { count: club.members.length, cap }) }];
   const [balance, count] = [amountText(me.balance, club.token), (await readClaims(site, club)).length];

@@ -11,7 +11,7 @@ import { admit, expel } from "./acts";
 import { readCandidates, type Person } from "./clubs";
 import { StandingBadge, type ClubProps } from "./parts";
 
-/** A club's members with their balances, its candidates, and the motions on them. */
+/** Lists a club's members with their balances, its candidates, and the open motions to admit or expel someone. */
 export function Members({ site, club, me }: ClubProps) {
   const query = useCachedQuery(`candidates ${club.id} ${club.now}`, () => readCandidates(site, club), {
     keepsLast: true,
@@ -84,7 +84,7 @@ function Motion({ club, me, person }: ClubProps & { readonly person: Person }) {
         t("Vote to admit"),
         t("Admit {account}? Votes: {votes} of {needed} needed. Voting ends on {time}.", values),
       ];
-  // A backer votes again only to have the motion counted anew, after others have left.
+  // A member who has already voted may vote again only to trigger a recount after other members have left.
   const mayVote = me && isStaying(me) && (tallyOf(person, [me], club.now).votes === 0 || tally.votes >= tally.needed);
   return (
     <div class="panel">

@@ -16,7 +16,7 @@ interface OwnProps {
   readonly me: Me;
 }
 
-/** The visitor's standing and balance in a club, and all that it can do with them. */
+/** Shows the connected account's membership status and balance in a club, and the actions available to it. */
 export function OwnPart({ club, me, hasClaim }: OwnProps & { readonly hasClaim: boolean }) {
   const [{ user, standing, balance }, { token }, text] = [me, club, standingText({ club, me })];
   const [amount, free] = [useSignal(""), balance - lockedOf(club, me)];

@@ -29,7 +29,7 @@ function upTo(max: bigint, text: string, token: Token): bigint {
   throw new UserFacingError("BAD_AMOUNT", t("The maximum is {amount}.", { amount: exactText(max, token) }));
 }
 
-/** Says the most that a member can lose. */
+/** Returns the text that explains a member's maximum loss. */
 export const riskOf = ({ cap, token }: Pick<Club, "cap" | "token">): string =>
   t(
     "Claims can take up to {cap} from you in any 30 days, however you vote. After you give notice, they can take at most {cap} more.",
@@ -46,7 +46,10 @@ export const tokenWarning = (site: Site, { token }: Club): { readonly warning?: 
         ),
       };
 
-/** Founds a club from what was typed, and returns its number; undefined if the endpoint does not have the receipt yet. */
+/**
+ * Creates a club from the form's input and returns its ID. Returns undefined if the RPC endpoint does not have the
+ * receipt yet.
+ */
 export async function createClub(
   user: ConnectedAccount,
   token: Token,

@@ -10,20 +10,20 @@ import { asReverted } from "../../chain/reverted";
 import type { Site, Token } from "../../chain/site";
 import { ifValid, isSameAddress, shortHex } from "../../ui/text";
 
-/** An account in a club. */
+/** An account's membership state in a club. */
 export interface Person extends Member {
   readonly address: string;
   readonly standing: Standing;
 }
 
-/** A club as the chain has it at the time `now`. */
+/** A club's on-chain state at the block time `now`. */
 export interface Club {
   readonly id: bigint;
   readonly now: bigint;
   readonly name: string;
   readonly token: Token;
   readonly cap: bigint;
-  /** Amount per head that claims can take now. */
+  /** The remaining cap: the amount per member that claims can still take at this time. */
   readonly room: bigint;
   readonly members: readonly Person[];
 }
@@ -32,7 +32,7 @@ export interface OpenClaim extends ReturnType<typeof claimTimes> {
   readonly id: bigint;
   readonly claimant: string;
   readonly document: string;
-  /** Amounts per head. */
+  /** The amount requested per member. `award` is the amount per member that the majority has approved. */
   readonly asked: bigint;
   readonly award: bigint;
   readonly payers: readonly { readonly address: string; readonly vote: bigint | undefined }[];
@@ -42,7 +42,10 @@ export const mutualOf = ({ home }: Site) => new Contract(home, home.optional?.Mu
 
 export const lesser = (one: bigint, other: bigint): bigint => (one < other ? one : other);
 
-/** Returns the part of a balance that cannot be withdrawn. It is also the most that claims can take after a notice. */
+/**
+ * Returns the part of a member's balance that cannot be withdrawn. It is also the maximum that claims can take after
+ * the member gives notice.
+ */
 export const lockedOf = ({ cap, now }: Club, { balance, leavesAt }: Person): bigint =>
   now < leavesAt ? lesser(balance, cap) : 0n;
 
@@ -55,7 +58,10 @@ function personOf(
   return { ...member, address, standing: standingOf(member, cap, now) };
 }
 
-/** A token that the site does not list goes by its address: its symbol could be that of another. */
+/**
+ * Returns the token at an address. An unlisted token is labeled with its shortened address, because its symbol could
+ * imitate another token's.
+ */
 async function tokenAt(site: Site, address: string): Promise<Token> {
   const listed = site.listedAt(address);
   if (listed !== undefined) return listed;
@@ -68,7 +74,10 @@ async function tokenAt(site: Site, address: string): Promise<Token> {
   return { chain: site.home, address, symbol: shortHex(address), decimals: Number(decimals) };
 }
 
-/** Reads a club; null if there is none. A name that is not UTF-8 is empty. */
+/**
+ * Reads a club from the chain, or returns null if it does not exist. A name that is not valid UTF-8 is returned as an
+ * empty string.
+ */
 export async function readClub(site: Site, id: bigint): Promise<Club | null> {
   const mutual = mutualOf(site);
   const [[club, states], room, now] = await Promise.all([
@@ -88,7 +97,10 @@ export const readPerson = async (site: Site, club: Club, address: string): Promi
   club.members.find((member) => isSameAddress(member.address, address)) ??
   personOf(address, await mutualOf(site).read("memberOf", [club.id, address]), club);
 
-/** Reads all open claims from the chain, so that no index can hide one. A claim never outlives its claimant's seat. */
+/**
+ * Reads all of a club's open claims directly from the chain, so that an indexer cannot hide one. Checking the current
+ * members is enough, because a claim never outlasts its claimant's membership.
+ */
 export async function readClaims(site: Site, { members, now }: Club): Promise<readonly OpenClaim[]> {
   const mutual = mutualOf(site);
   const read = async ({ claimId: id }: Person): Promise<OpenClaim[]> => {
@@ -103,7 +115,7 @@ export async function readClaims(site: Site, { members, now }: Club): Promise<re
       votes,
     } = await mutual.read("claimOf", [id]);
     const times = claimTimes({ openedAt, isSettled }, now);
-    // An endpoint that is behind does not know the claim yet.
+    // A lagging RPC endpoint may not have the claim yet, so do not mark an unknown claim as finished.
     if (!times.isOpen && openedAt !== 0n) site.finished.add(`claim ${id}`);
     if (!times.isOpen) return [];
     const payers = members
@@ -123,7 +135,10 @@ export const readEvents = <Name extends EventName<MutualAbi>>(
   query: string,
 ): Promise<Page<NamedEvent<Name>>> => askLists(site, `/api/events?${nameFilter(name)}&${query}`);
 
-/** Reads the accounts that are invited or proposed. The index names them, and the chain has their state. */
+/**
+ * Reads the accounts that are invited to a club or proposed for admission. The indexer supplies their addresses, and
+ * their state is read from the chain.
+ */
 export async function readCandidates(site: Site, club: Club): Promise<readonly Person[]> {
   const pages = await Promise.all(
     (["MemberInvited", "AdmissionBacked"] as const).map((name) =>

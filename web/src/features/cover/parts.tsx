@@ -6,7 +6,7 @@ import { t } from "../../ui/language";
 import { Badge } from "../../ui/parts";
 import type { Club, Person } from "./clubs";
 
-/** The visitor who is signed in, with its state in a club. */
+/** The connected account, together with its membership state in a club. */
 export interface Me extends Person {
   readonly user: ConnectedAccount;
 }

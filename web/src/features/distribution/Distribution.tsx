@@ -7,7 +7,7 @@ import { amountText, dayText, percentText, type Unit } from "../../ui/text";
 import { useKnown } from "../explorer/known";
 import { Address, Link, Read } from "../explorer/parts";
 
-/** The allocations with which a token was created; nothing if its issuer declared none. */
+/** Shows the allocations with which a token was created. Renders nothing if the issuer declared no distribution. */
 export function Distribution({ token }: { readonly token: Supply }) {
   const home = token.contracts.find(({ isLockbox, backing }) => !isLockbox && backing !== "0");
   if (home === undefined) return null;

@@ -120,7 +120,7 @@ function Totals({ site, view }: ViewProps) {
   );
 }
 
-/** Shows how a reward is computed, and until when it is funded. */
+/** Shows how a staking reward is calculated, and until when rewards are funded. */
 function Formula({ site: { cos }, pool, stake }: { readonly site: Site; readonly pool: Pool; readonly stake: Stake }) {
   const [reward, paid] = [amountText(dailyReward(pool, stake), cos), amountText(dailyPaid(pool, stake), cos)];
   const [own, all, day] = [

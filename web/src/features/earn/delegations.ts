@@ -8,13 +8,16 @@ import type { Spending } from "../../chain/spend";
 import { amountText, durationText, momentText, percentText, shortHex } from "../../ui/text";
 import { t } from "../../ui/language";
 
-/** `PHASES` of `EmissionSchedule`. */
+/** Number of emission phases. It mirrors `PHASES` in `EmissionSchedule`. */
 const PHASES = 7n;
 
 export interface Validator extends ValidatorPool {
-  /** Only validators with a seat earn. */
+  /** True if the validator is in the active set. Only active validators earn rewards. */
   readonly isActive: boolean;
-  /** A delegator's reward in a year, at the present stream and bonds, after the commission. */
+  /**
+   * A delegator's annual reward rate after commission, in basis points, at the current reward rate and total
+   * delegation.
+   */
   readonly yearlyBps: bigint;
 }
 
@@ -23,7 +26,10 @@ export interface DelegationOffer {
   readonly unbondingSeconds: bigint;
 }
 
-/** Returns the wei of COS a second for all bonds: the vault's stream, and the release schedule's present phase. */
+/**
+ * Returns the reward rate for all delegations together, in COS wei per second. It is the sum of the stream that the
+ * vault funds and the release schedule's current phase.
+ */
 async function rewardRate(site: Site, terms: Promise<DelegationTerms>, now: bigint): Promise<bigint> {
   const schedule = site.contract("ReleaseSchedule", RELEASE_SCHEDULE);
   const [{ rewardRate: rate, fundedUntil }, recipient, ...phases] = await Promise.all([
@@ -70,7 +76,7 @@ export function delegation(site: Site, validator: string, amount: bigint): Spend
   };
 }
 
-/** Returns an account's bonds, their rewards, and the bonds that it is taking back. */
+/** Returns an account's delegations, their rewards, and the amounts that are unbonding. */
 export function delegationsOf(
   site: Site,
   offer: DelegationOffer,

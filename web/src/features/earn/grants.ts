@@ -8,7 +8,7 @@ import { balanceOf } from "../../chain/spend";
 import { amountText, dayText, isSameAddress, momentText } from "../../ui/text";
 import { t } from "../../ui/language";
 
-/** Returns the COS that vests for an account. */
+/** Returns an account's COS vesting positions. */
 export function vestingsOf(site: Site, account: string, now: bigint): Promise<readonly Position[]> {
   return gather(["Contributors", "Advisors", "Investors"] as const, async (group) => {
     const contract = site.contract(`${group}Vesting`, VESTING);
@@ -36,7 +36,7 @@ export function vestingsOf(site: Site, account: string, now: bigint): Promise<re
   });
 }
 
-/** Returns an account's unclaimed entries in the airdrop lists that the server has. */
+/** Returns an account's unclaimed airdrops, based on the airdrop lists that the server has. */
 export async function airdropsOf(site: Site, account: string, now: bigint): Promise<readonly Position[]> {
   const listed = await ask<readonly (AirdropFileEntry & { readonly root: string })[]>(
     site.server,

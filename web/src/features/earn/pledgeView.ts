@@ -8,14 +8,14 @@ import type { Site } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
 import { stakesOf } from "./stakes";
 
-/** Everything that the page Earn shows. */
+/** All the data that the Earn page shows. */
 export interface PledgeView {
   readonly now: bigint;
   readonly nodePool: Pool;
   readonly nodes: readonly NodeOffer[];
   readonly cos: CosOffer;
   readonly delegation: DelegationOffer;
-  /** Undefined without an account. */
+  /** The account's COS balance, or undefined if no account is connected. */
   readonly cosHeld: bigint | undefined;
   readonly positions: Found<Position>;
 }

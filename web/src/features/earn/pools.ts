@@ -10,35 +10,41 @@ import type { Action } from "../../chain/transact";
 import { t } from "../../ui/language";
 
 export const BPS = 10_000n;
-/** Names by `NodeKind`. */
+/** Display names of the node stakes, indexed by `NodeKind`. */
 export const NODE_NAMES = [t("Cellular node"), t("Core node")] as const;
 export const YEAR_SECONDS = 365n * DAY_SECONDS;
 
-/** The limit of what a pool pays: nodes share as if `floorWeight` were there; pledges get a yearly rate on `earning`. */
+/**
+ * The limit on the rewards that a pool pays. The node pool divides its rewards as if its total weight were at least
+ * `floorWeight`. The COS pool pays at most an annual rate of `yearlyBps` on the `earning` amount.
+ */
 export type Cap = { readonly floorWeight: bigint } | { readonly yearlyBps: bigint; readonly earning: bigint };
 
-/** A new position: its weight, and the wei that it locks. */
+/** A prospective staking position: its reward weight, and the amount that it locks, in wei. */
 export interface Stake {
   readonly weight: bigint;
   readonly amount: bigint;
 }
 
-/** A pool's stream of rewards as of its last sync, read at second `now`. */
+/** A staking pool's reward state as of its last on-chain update, read at the Unix time `now`. */
 export interface Pool {
   readonly kind: "node" | "cos";
   readonly client: StakePoolClient;
   readonly now: bigint;
-  /** Wei of COS per second, until `fundedUntil`. */
+  /** The pool's reward budget in COS wei per second, which applies until `fundedUntil`. */
   readonly rate: bigint;
-  /** Part of `rate` that the present positions share. */
+  /** The part of `rate` that is actually paid to the current positions. */
   readonly paidRate: bigint;
   readonly cap: Cap;
   readonly fundedUntil: bigint;
   readonly weight: bigint;
-  /** Wei of the coin, or of COS, in all positions. */
+  /** The total staked in all positions, in wei of the native token or of COS. */
   readonly locked: bigint;
   readonly syncedAt: bigint;
-  /** Set if so many positions have ended that pledges and claims need this first. */
+  /**
+   * The transaction that settles expired positions. It is set only if so many have expired that it must be sent before
+   * anyone can stake or claim.
+   */
   readonly update: Action | undefined;
 }
 
@@ -52,7 +58,10 @@ export async function readPool(site: Site, kind: Pool["kind"], now: bigint): Pro
   return { kind, client, now, rate, paidRate, cap, fundedUntil, weight, locked, syncedAt, update };
 }
 
-/** Returns the COS that the whole pool would pay a day with a new position, as the contract's `paidRate` does. */
+/**
+ * Returns the COS that the whole pool would pay per day after adding a new position. It mirrors the contract's
+ * `paidRate`.
+ */
 export function dailyPaid({ now, fundedUntil, rate, cap, weight }: Pool, stake: Stake): bigint {
   if (now >= fundedUntil) return 0n;
   if ("floorWeight" in cap) {
@@ -63,7 +72,7 @@ export function dailyPaid({ now, fundedUntil, rate, cap, weight }: Pool, stake: 
   return (max < rate ? max : rate) * DAY_SECONDS;
 }
 
-/** Returns the COS that a new position would earn a day while no other one begins or ends. */
+/** Returns the COS that a new position would earn per day, assuming that no other position starts or ends. */
 export const dailyReward = (pool: Pool, stake: Stake): bigint =>
   (dailyPaid(pool, stake) * stake.weight) / (pool.weight + stake.weight);
 
@@ -72,12 +81,12 @@ export interface NodeOffer {
   readonly stake: Stake;
   readonly remaining: bigint;
   readonly cap: bigint;
-  /** The reason why this account cannot pledge one now. */
+  /** The reason why the account cannot stake this kind of node now, or undefined if it can. */
   readonly obstacle: string | undefined;
   readonly action: Action;
 }
 
-/** Returns the offers of a cellular and a core node. */
+/** Returns the staking offers for the two kinds of node stake, cellular and core. */
 export function nodeOffers(site: Site, pool: Pool, account: string | undefined): Promise<readonly NodeOffer[]> {
   const { now, fundedUntil } = pool;
   const client = site.client(NodeStakingClient);
@@ -99,7 +108,7 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
       amount: amountText(price, nativeTokenOf(site.home)),
       day: dayText(now + lockSeconds),
     });
-    // The contract checks that rewards are funded as far as the page has shown.
+    // The contract checks that rewards are funded at least until the time shown to the user.
     const call = callOn(site.home, await client.prepareStake(kind, fundedUntil));
     const action = {
       label,

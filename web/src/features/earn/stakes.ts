@@ -14,14 +14,18 @@ import { t } from "../../ui/language";
 import { amountText, dayText, durationText, isSameAddress, momentText } from "../../ui/text";
 import type { Action } from "../../chain/transact";
 
-/** The newest positions are read from the chain, because the index has final blocks only. */
+/**
+ * Number of most recent positions that are read directly from the chain, because the indexer has only finalized blocks.
+ */
 const NEWEST = 32n;
-/** Pages of the index that are read; only the owner can add to them. */
+/**
+ * Maximum number of pages of staking events to read from the indexer. Only the account itself can add to those events.
+ */
 const PAGES = 40;
-/** Weeks of revenue that one transaction settles. */
+/** Maximum number of weekly revenue periods that one transaction settles. */
 const WEEKS_AT_ONCE = 100;
 
-/** Returns an account's nodes or pledges that still hold something, and their revenue. */
+/** Returns an account's node stakes or COS stakes that still hold funds or rewards, and their share of the revenue. */
 export async function stakesOf(site: Site, pool: Pool, account: string): Promise<Found<Position>> {
   const { rows: numbers, isComplete } = await numbersOf(site, pool, account);
   const [stakes, revenue] = await Promise.all([
@@ -31,7 +35,7 @@ export async function stakesOf(site: Site, pool: Pool, account: string): Promise
   return { rows: [...stakes, ...revenue], isComplete };
 }
 
-/** Finds an account's positions, which no contract lists. */
+/** Finds the IDs of an account's staking positions. The contracts cannot list positions by owner. */
 async function numbersOf(site: Site, { kind, client }: Pool, account: string): Promise<Found<bigint>> {
   const last = await client.lastPositionId();
   const older =
@@ -114,11 +118,14 @@ function lockText(isNode: boolean, now: bigint, freeAt: bigint): string {
   return now < freeAt ? t("Locked until {time}.", { time: momentText(freeAt) }) : t("The lock period has ended.");
 }
 
-/** Estimates a reward: the contract's figure is as old as the pool's last transaction. */
+/**
+ * Estimates a position's current reward. The contract's value is current only as of the pool's last transaction, so
+ * this adds the rewards accrued since.
+ */
 async function accrued(pool: Pool, { id, start, end, weight, isSettled }: StakePosition): Promise<bigint> {
   const synced = await pool.client.accruedReward(id);
   const seconds = [pool.now, pool.fundedUntil, end].reduce((a, b) => (a < b ? a : b)) - pool.syncedAt;
-  // A position that is newer than the pool's figures has no part in them.
+  // A position created after the pool's last update is not included in the pool's totals.
   if (isSettled || seconds <= 0n || start > pool.syncedAt || pool.weight === 0n) return synced;
   return synced + (pool.paidRate * seconds * weight) / pool.weight;
 }

@@ -26,7 +26,10 @@ interface Props {
   readonly found: AttestationDetails;
 }
 
-/** An index can leave steps out, so even its whole list is only its word. */
+/**
+ * The notice shown below a trace, depending on how complete the indexer's list of steps is. An indexer can omit steps,
+ * so even a list reported as complete is not verified.
+ */
 const OTHER_STEPS = {
   whole: t(
     "Later steps and forks are reported by this site’s indexer. To be sure that none are missing, check another site too.",
@@ -42,7 +45,7 @@ const NOT_SHOWN = {
   ),
 };
 
-/** One record as the chain has it, with its trace or its consent. */
+/** Shows one EAS attestation as read from the chain, with its supply chain trace or its consent status. */
 export function AttestationView({ site, uid }: { readonly site: Site; readonly uid: string }) {
   const query = useCachedQuery(`record ${uid}`, () => readAttestation(site, uid), {
     topics: ["indexer", uid],

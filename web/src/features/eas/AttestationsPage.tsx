@@ -23,7 +23,10 @@ import { Byline, Caution, Ended, AttestationLink, Writer } from "./parts";
 import { AttestationView } from "./AttestationView";
 import { findByFile } from "./attestations";
 
-/** The overview, the form `new`, or one record. */
+/**
+ * The attestations page. Depending on `id`, it shows the overview (empty), the creation form (`new`), or a single
+ * attestation.
+ */
 export function AttestationsPage({ id }: WithId) {
   const site = currentSite.value;
   if (site === undefined || !/^(|new|0x[0-9a-f]{64})$/.test(id)) return <NoSuchPage />;
@@ -40,7 +43,7 @@ export function AttestationsPage({ id }: WithId) {
   );
 }
 
-/** Returns the titles of the lists that a query asks for, by their filters. */
+/** Returns the lists to show for the URL's query parameters, as a map from API filter to list title. */
 function listsOf({ lot, account = "", document = "" }: Readonly<Record<string, string>>): Record<string, string> {
   if (lot) return { [`lot=${encodeURIComponent(lot)}&depth=1&order=oldest`]: t("Lots with this name, oldest first") };
   if (/^0x[0-9a-f]{64}$/.test(document))
@@ -56,7 +59,7 @@ function listsOf({ lot, account = "", document = "" }: Readonly<Record<string, s
 function Overview({ site }: { readonly site: Site }) {
   const [{ query, route }, { now }] = [useLocation(), useKnown()];
   const [lot, own] = [useSignal(query.lot ?? ""), connectedAccount.value?.address.toLowerCase()];
-  // A stranger's text is shown only to a reader who asks for it.
+  // Text from uncertified attesters is shown only if the user searches for it or opts in.
   const writers = query.writers ?? (query.lot || query.account || query.document ? "all" : "certified");
   const others = new URLSearchParams({ ...query, writers: writers === "all" ? "certified" : "all" });
   return (

@@ -4,17 +4,17 @@ import { hashFile, type HashedFile } from "../attachments/hashFile";
 import { t } from "../../ui/language";
 import { Failure } from "../../chain/useAction";
 
-/** The file that is being checked. It stays on the way from a search to a record. */
+/** The file being checked. It is kept when the user navigates from the search results to an attestation. */
 export const dropped = signal<HashedFile | undefined>(undefined);
 
-/** Takes a file that is chosen, or dropped anywhere on the page but on a form's field. */
+/** Lets the user choose a file to check, or drop one anywhere on the page except on a form's file input. */
 export function FileDrop() {
   const [problem, latest] = [useSignal<string | undefined>(undefined), useRef<File | undefined>(undefined)];
   const field = useRef<HTMLLabelElement>(null);
   const take = (file: File | undefined): void => {
     if (file === undefined) return;
     [latest.current, dropped.value, problem.value] = [file, undefined, undefined];
-    // The verdict appears below the field, which may be far from the drop.
+    // The result appears below the field, which may be far from where the file was dropped.
     field.current?.scrollIntoView({ block: "center" });
     hashFile(file).then(
       (hashed) => latest.current === file && (dropped.value = hashed),
@@ -40,7 +40,7 @@ export function FileDrop() {
           type="file"
           onChange={({ currentTarget }) => {
             take(currentTarget.files?.[0]);
-            // The same file may be chosen again after a change.
+            // Reset the input so that the same file can be chosen again after it has been modified.
             currentTarget.value = "";
           }}
         />

@@ -17,7 +17,7 @@ const FAULTS: Readonly<Record<string, string>> = {
   document: t("Choose a file to attest."),
 };
 
-/** A record to be written, with the words of its review. */
+/** An EAS attestation to be created, with the texts for its transaction review. */
 interface Draft {
   readonly label: string;
   readonly effect: string;
@@ -42,7 +42,7 @@ async function readerOf(site: Site): Promise<EasReader> {
   });
 }
 
-/** The chain's time, and the writers that have a certificate at that time. */
+/** The chain's current time, and the attesters that are certified at that time. */
 export interface Marks {
   readonly now: number;
   readonly certified: readonly string[];
@@ -55,7 +55,7 @@ async function marksOf(reader: EasReader, attestations: readonly format.EasAttes
   return { now: reader.source.now, certified: found.flat() };
 }
 
-/** Reads a record with its trace or its consents. */
+/** Reads an EAS attestation, together with its supply chain trace or its consents. */
 export async function readAttestation(site: Site, uid: string) {
   const reader = await readerOf(site);
   const found = await reader.examine(uid);
@@ -66,15 +66,18 @@ export async function readAttestation(site: Site, uid: string) {
 }
 export type AttestationDetails = Exclude<Awaited<ReturnType<typeof readAttestation>>, string>;
 
-/** Says why a record has no consent: there may be one that the index has not listed. */
+/**
+ * Returns the text for an attestation with no known consent. If the indexer's list is incomplete, a consent may exist
+ * that it has not listed.
+ */
 export const noConsentText = (listing: AttestationDetails["listing"]): string =>
   listing === "whole"
     ? t("None found. This site shows the attestation only to its attester and its subject.")
     : t("Unknown, because the indexer’s response is incomplete.");
 
 /**
- * Finds the records of a file, as the chain has them. Anybody can copy a hash, so these are the first ones of certified
- * writers, and the first ones of all.
+ * Finds the EAS attestations for a file's hash and verifies them on chain. Anyone can attest to a copied hash, so it
+ * returns the oldest ones from certified attesters and the oldest ones overall.
  */
 export async function findByFile(site: Site, hash: string) {
   const first = (writers: string) => listAttestations(site, `document=${hash}&writers=${writers}&order=oldest&limit=5`);
@@ -83,7 +86,7 @@ export async function findByFile(site: Site, hash: string) {
   const check = async (uid: string) => {
     const attestation = await reader.attestation(uid);
     if (attestation?.document !== hash || attestation.kind === "consent") return [];
-    // A step only says that its writer has recorded the file; its own page checks the trace.
+    // A trace step only shows that its attester recorded the file. The step's own page verifies the trace.
     const found = format.needsConsent(attestation.kind)
       ? await reader.examine(uid)
       : { attestation, isWithheld: false };
@@ -97,7 +100,10 @@ export async function findByFile(site: Site, hash: string) {
   return { matches, marks, hasMore: all.next !== undefined, isSyncing: all.isSyncing };
 }
 
-/** Returns a warning if the index has a step in the place of a new one, or does not answer. */
+/**
+ * Returns a warning if adding a trace step could create a fork, because the indexer already has a step at that position
+ * or is unavailable. Otherwise, returns false.
+ */
 export async function forkWarning(
   { site, address }: ConnectedAccount,
   { lot = "", refersTo }: format.AttestationContent,
@@ -112,7 +118,11 @@ export async function forkWarning(
   );
 }
 
-/** Writes a record and returns its id. The first writer of a kind registers its schema. Throws UserFacingError. */
+/**
+ * Creates an EAS attestation and returns its UID. If it is the first attestation of its kind on the network, the schema
+ * is registered first.
+ * @throws UserFacingError if the content is invalid or a transaction fails.
+ */
 export async function writeAttestation(user: ConnectedAccount, draft: Draft): Promise<string> {
   const [{ site }, { label, effect, warning, subject }] = [user, draft];
   const [content, { chainId }] = [{ ...draft.content, subject: subject?.address }, site.home];

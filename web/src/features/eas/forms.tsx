@@ -24,11 +24,14 @@ import { forkWarning, revoke, writeAttestation, type AttestationDetails } from "
 const useFile = () => useSignal<File | undefined>(undefined);
 const documentOf = async ({ value }: Signal<File | undefined>) => value && (await hashFile(value)).hash;
 
-/** Returns a time of the chosen day, in this device's time zone. */
+/**
+ * Returns the Unix time of a time of day on the selected date, in this device's time zone. Returns undefined if no date
+ * is selected.
+ */
 const secondsOf = ({ value }: Signal<string>, time: string) =>
   value ? Date.parse(`${value}T${time}`) / 1_000 : undefined;
 
-/** Returns a function that writes a record and opens its page. */
+/** Returns a function that creates an EAS attestation and then opens its page. */
 function useWriting() {
   const { route } = useLocation();
   return async (...given: Parameters<typeof writeAttestation>) =>
@@ -60,7 +63,7 @@ function Choice({ user }: AccountProps) {
   );
 }
 
-/** The form for the first step of a lot, or for the one after `previous`. */
+/** The form for adding a step to a supply chain trace: either a lot's first step, or the step after `previous`. */
 export function StepForm({ user, previous }: AccountProps & { readonly previous?: EasAttestation }) {
   const [name, words, next] = [useSignal(previous?.lot ?? ""), useSignal(""), useSignal("")];
   const [file, write, label] = [useFile(), useWriting(), t("Add step")];
@@ -144,7 +147,10 @@ function PersonalForm({ user, kind }: AccountProps & { readonly kind: Attestatio
   );
 }
 
-/** The subject's consent and its withdrawal, and the writer's revocation. */
+/**
+ * The actions for a personal attestation. Its subject can give or revoke consent, and its attester can revoke the
+ * attestation.
+ */
 export function PersonalActions({
   user,
   found: { attestation, consents, isWithheld, marks },

@@ -23,7 +23,7 @@ export const Writer = ({ writer, isCertified }: { readonly writer: string; reado
   </>
 );
 
-/** Marks a record that is no longer in force. */
+/** Shows a badge if an attestation has been revoked or is no longer valid. */
 export const Ended = ({ attestation, now }: { readonly attestation: EasAttestation; readonly now: number }) =>
   !isInForce(attestation, now) && (
     <Badge word="failed" text={attestation.revoked ? t("revoked by attester") : t("no longer valid")} />
@@ -39,7 +39,7 @@ export const AttestationLink = ({
   </a>
 );
 
-/** Says who has written a record, and when. */
+/** Shows who created an attestation, and when. */
 export const Byline = ({ attestation, marks }: { readonly attestation: EasAttestation; readonly marks: Marks }) => (
   <div class="byline">
     <Writer writer={attestation.writer} isCertified={marks.certified.includes(attestation.writer)} />{" "}

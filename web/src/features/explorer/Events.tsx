@@ -8,7 +8,7 @@ import { Address, Ago, Link } from "./parts";
 import { shortHex } from "../../ui/text";
 import { rich, t } from "../../ui/language";
 
-/** Pages that arguments of these names lead to. */
+/** Maps the name of an event argument to the kind of explorer page that its value links to. */
 const LINKS: Readonly<Record<string, Match["kind"]>> = {
   sendId: "messages",
   receiveId: "messages",
@@ -33,19 +33,22 @@ const LEAVES = [
   "allowance",
   "market",
 ];
-/** Amounts in the `asset` that stands beside them. */
+/** Names of the fields that hold an amount of the asset given by the `asset` field of the same object. */
 const AMOUNTS = ["amount", "fee", "fees", "royalties", "budget"];
-/** Item ids have their game in the highest 64 bits. */
+/**
+ * Minimum number of decimal digits in an item ID. Item IDs are this long because their highest 64 bits hold the game
+ * ID.
+ */
 const ITEM_DIGITS = 58;
 
 interface ValuesProps {
   readonly of: object;
   readonly chainId: number;
-  /** True to show long bytes in full. */
+  /** If true, long byte strings are shown in full. */
   readonly isWhole?: boolean;
 }
 
-/** Named values of an event or leaf, with links to what they name. */
+/** Shows the fields of an event or an L2 state leaf, linking addresses and IDs to their explorer pages. */
 export function Values({ of, chainId, isWhole = false }: ValuesProps) {
   const show = (name: string, value: unknown): ComponentChildren => {
     if (Array.isArray(value)) return value.length === 0 ? t("none") : value.map((each) => <>{show(name, each)} </>);
@@ -80,11 +83,11 @@ const SubjectLinks = ({ event }: { readonly event: IndexedEvent }) =>
 interface EventsProps {
   readonly title: string;
   readonly filter: string;
-  /** True to unfold the raw fields, and show all of them. */
+  /** If true, each event's raw data is expanded and includes all fields. */
   readonly isWhole?: boolean;
 }
 
-/** Lists the events that a filter of `/api/events` finds. */
+/** Lists the events that match a filter for `/api/events`. */
 export function Events({ title, filter, isWhole = false }: EventsProps) {
   const { nameOf, tokenOf } = useKnown();
   const argsOf = ({ chainId, emitter, args }: IndexedEvent): object => {

@@ -13,7 +13,7 @@ import { durationText } from "../../ui/text";
 import { rich, t } from "../../ui/language";
 import { appLinks } from "../../chain/deployedApps";
 
-/** Age from which the last block that was read is pointed out. */
+/** Age of the last indexed block at which the explorer warns that its data is out of date. */
 const OLD_SECONDS = 120;
 
 const tabs = () => ({
@@ -27,7 +27,10 @@ const tabs = () => ({
   "/explorer/api": "API",
 });
 
-/** Puts a page into the explorer's frame: the search, the tabs, and the chains and tokens by which it names things. */
+/**
+ * Wraps a page in the explorer's layout. The layout provides the search field, the tabs, and the chain and token data
+ * that pages use to display names.
+ */
 export const inExplorer =
   (Page: ComponentType<WithId>) =>
   ({ id }: WithId) => {
@@ -60,7 +63,7 @@ function Explorer({ children }: { readonly children: ComponentChildren }) {
   );
 }
 
-/** Says how far each chain is read. */
+/** Shows the last indexed block of each chain, or a warning if the indexer is behind. */
 function Freshness() {
   const { chains, now, nameOf } = useKnown();
   return (

@@ -17,7 +17,10 @@ import { itemTransferOf } from "./itemTransfer";
 
 export type Remedy = "deliver" | "acknowledge" | "topUp" | "retry" | "reclaim";
 
-/** A lane counts fees in millions of wei, which are twelve decimals. */
+/**
+ * Matches a valid fee amount. A lane stores fees in units of one million wei, so an amount can have at most twelve
+ * decimals.
+ */
 const AMOUNT = /^\d{1,7}(\.\d{1,12})?$/;
 
 const MESSAGES: Readonly<Record<Remedy, readonly [button: string, explanation: string]>> = {
@@ -38,7 +41,10 @@ const MESSAGES: Readonly<Record<Remedy, readonly [button: string, explanation: s
   reclaim: [t("Reclaim"), t("The tokens return to their original sender, no matter who pays for this transaction.")],
 };
 
-/** Lets anybody with a wallet do for a message what it waits for. */
+/**
+ * Lets anyone with a wallet send the transaction that a cross-chain message is waiting for, such as its delivery, a
+ * retry or a refund.
+ */
 export function Help({ remedy, message }: { readonly remedy: Remedy; readonly message: WholeMessage }) {
   const amount = useSignal("0.0001");
   const { id, source, target, sender } = message;
@@ -62,7 +68,7 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
       return callOn(chain, gatewayOf(chain).topUp(id, parseUnits(amount.value.trim(), 18)));
     }
     const { chainId, data } = await ask<DeliveryCall>(server, `/api/messages/${id}/delivery?payout=${account}`);
-    // Encoded again, so that the index cannot have the wallet sign anything but a delivery that pays its sender.
+    // Re-encode the call, so that the indexer cannot make the wallet sign anything but a delivery that pays the user.
     const delivery = decodeDelivery(GATEWAY.decodeFunctionData("deliver", data)[0]);
     const own = GATEWAY.encodeFunctionData("deliver", [encodeDelivery({ ...delivery, payout: account })]);
     return { chainId, to: site.chain(chainId).gateway, data: own, errors: [GATEWAY] };

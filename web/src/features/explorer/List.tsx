@@ -10,16 +10,19 @@ interface ListProps<Row> {
   readonly title: string;
   readonly path: string;
   readonly columns: Columns<Row>;
-  /** Identity of a row, for a list that grows at its top. */
+  /** Returns a row's unique key. Set it for a list to which new rows are added at the top. */
   readonly keyOf?: (row: Row) => string;
-  /** True to show nothing if the list is empty. */
+  /** If true, nothing is rendered when the list is empty. */
   readonly isOptional?: boolean;
 }
 
 const withParameter = (path: string, parameter: string): string =>
   `${path}${path.includes("?") ? "&" : "?"}${parameter}`;
 
-/** A list of the index, page by page. The page is in the URL, under the letters of the list's path. */
+/**
+ * A paginated list from the indexer's API. The page cursor is stored in a URL query parameter whose name is made of the
+ * letters in the list's path.
+ */
 export function List<Row>(props: ListProps<Row>) {
   const name = props.path.replace(/0x\w+|[^a-z]/g, "");
   const { query } = useLocation();
@@ -52,7 +55,7 @@ function Rows<Row>({ title, path, columns, keyOf, page, linkTo, isFirst }: RowsP
   const box = useRef<HTMLDivElement>(null);
   const shown = useRef(page);
   const wanted = useSignal(page);
-  // Rows stay in place while somebody reads or points at them.
+  // Hold back new rows while the user has scrolled into the list, hovers over it or has focused it.
   const isInUse =
     box.current !== null &&
     (box.current.getBoundingClientRect().top < 0 ||

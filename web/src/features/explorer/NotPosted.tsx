@@ -8,11 +8,11 @@ import { rich, t } from "../../ui/language";
 
 interface NotPostedProps {
   readonly what: string;
-  /** Path of the same thing in the sequencer's API. */
+  /** The path at which the sequencer's API serves the same object. */
   readonly path: string;
 }
 
-/** Shows what the sequencer has of something that the index has not. */
+/** Shows the sequencer's unverified data for an object that the indexer does not have yet. */
 export function NotPosted({ what, path }: NotPostedProps) {
   const { value, failure } = useCachedQuery(path, () => ask<object>(server, path));
   if (value === undefined)

@@ -18,7 +18,7 @@ export interface Found {
 
 export const searchPath = (text: string): string => `/search?q=${encodeURIComponent(text)}`;
 
-/** Returns the pages that a text may mean: the index's matches, and this site's games. */
+/** Returns the search results for a text: this site's games with a matching name, followed by the indexer's matches. */
 export function pagesOf(text: string, matches: readonly Match[], games: readonly HostedGame[] = []): readonly Found[] {
   const pages = games.map(({ path, manifest }) => ({ href: `/play/${path}`, label: localize(manifest).name }));
   return [
@@ -42,7 +42,7 @@ function Suggestions({ text }: { readonly text: string }) {
   return pages.length > 0 && <Matches pages={pages.slice(0, SUGGESTED)} />;
 }
 
-/** The search field, which the key / reaches. The arrow keys lead through its suggestions. */
+/** The explorer's search field. Pressing `/` focuses it, and the arrow keys move through its suggestions. */
 export function Search() {
   const { route, url } = useLocation();
   const [field, typed, timer] = [useRef<HTMLInputElement>(null), useSignal(""), useRef(0)];

@@ -7,12 +7,12 @@ import { t } from "../../ui/language";
 interface Step {
   readonly name: string;
   readonly isDone: boolean;
-  /** Unix seconds of the block in which it happened. */
+  /** Timestamp of the block in which the step happened, in Unix seconds. */
   readonly time?: number | undefined;
   readonly text: ComponentChildren;
 }
 
-/** Steps in order, with the time between them. */
+/** Shows a sequence of steps, with the time that passed between them. */
 export function Timeline({ steps }: { readonly steps: readonly Step[] }) {
   return (
     <Section title={t("Timeline")}>
@@ -32,7 +32,10 @@ export function Timeline({ steps }: { readonly steps: readonly Step[] }) {
   );
 }
 
-/** The members of a signer set. A transaction carries only two thirds of the signatures, so the others may have signed too. */
+/**
+ * Lists the members of a signer set and marks those whose signature is included. A transaction includes only two thirds
+ * of the signatures, so the other members may have signed too.
+ */
 export function Signers({ members, signers }: Readonly<Record<"members" | "signers", readonly string[]>>) {
   return (
     <ul class="signers">

@@ -3,9 +3,9 @@ import { deployedApps } from "../../chain/deployedApps";
 import { installedApps, type WebApp } from "../../chain/webApps";
 
 /**
- * Starts loading one kind of extension from every application, and returns a function that lists those of the deployed
- * applications. A component that calls it is rendered again when they arrive. If one fails to load, the page shows
- * the raw data that it would have explained.
+ * Starts loading one kind of extension from every application, and returns a function that lists the loaded extensions
+ * of the deployed applications. A component that calls that function re-renders when an extension has loaded. If one
+ * fails to load, the page shows the raw data that the extension would have explained.
  */
 export function loadExtensions<Extension>(
   load: (app: WebApp) => Promise<Extension> | undefined,

@@ -18,17 +18,17 @@ export const COS = { decimals: 18, symbol: "COS" } as const;
 
 const listedChain = (id: number) => readyNetwork()?.onchain?.chains.find(({ chainId }) => chainId === id);
 
-/** Names a chain as the wallet does. */
+/** Returns a chain's display name, the same one that the wallet page uses. Chain ID 0 stands for layer 2. */
 export const chainName = (id: number, otherwise = t("chain {id}", { id })): string =>
   id === 0 ? t("layer 2") : (listedChain(id)?.name ?? otherwise);
 
-/** Returns the coin in which a chain's gas is paid. Default: the home chain's. */
+/** Returns the unit of a chain's native token. The chain defaults to the home chain. */
 export const nativeTokenOn = (id = readyNetwork()?.chainId ?? 0): Unit => ({
   decimals: 18,
   symbol: listedChain(id)?.nativeSymbol ?? t("native tokens"),
 });
 
-/** Finds a token of the site by its own address on a chain, or by that of its lockbox. */
+/** Finds one of the site's listed tokens by its address on a chain, or by the address of its lockbox. */
 export const listedToken = (id: number, wanted: string): Unit | undefined =>
   readyNetwork()?.onchain?.tokens.find(({ contracts }) =>
     contracts.some(

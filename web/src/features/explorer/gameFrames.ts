@@ -7,7 +7,7 @@ import { RuleBook } from "../../../../sdk/rules/ruleBook";
 import { ask, type Server } from "../../../../sdk/site/server";
 import { t } from "../../ui/language";
 
-/** Most events of a session that are replayed. */
+/** Maximum number of events in a game session that can be replayed. */
 const MAX_EVENTS = 2_000;
 
 /** A game's state after an event. */
@@ -16,7 +16,7 @@ export interface Frame {
   readonly event: IndexedEvent;
   /** Seat of the player who moved. */
   readonly seat: number | undefined;
-  /** Null before the end. */
+  /** Each player's share of the pot, or null while the game is not over. */
   readonly shares: readonly number[] | null;
 }
 
@@ -27,8 +27,10 @@ export interface PlayedGame {
 }
 
 /**
- * Computes each state of a session of either layer from its first one and its moves, by the game's bytecode. Throws a
- * RangeError if the rules refuse a move, or if the session is too long or has lost its beginning.
+ * Replays an L1 or L2 game session. It computes every state from the initial state and the moves, by running the game's
+ * bytecode.
+ * @throws RangeError if the rules reject a move, if the session is too long, or if its first events are no longer
+ * stored.
  */
 export async function playedGame(server: Server, id: string): Promise<PlayedGame> {
   const eventsOf = (query: string) => ask<Page<IndexedEvent>>(server, `/api/events?${query}`);

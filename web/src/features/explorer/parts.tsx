@@ -23,7 +23,10 @@ export function Link({
   return <a href={pathOf(to, id)}>{children ?? <code>{shortHex(String(id))}</code>}</a>;
 }
 
-/** A link to an address, by the contract's name if the chain's deployment has it, or by the account's. */
+/**
+ * A link to an address's page. It is labeled with the contract name if the address is in the chain's deployment, and
+ * otherwise with the account's name, if it has one.
+ */
 export function Address({ id, chainId = 0 }: WithId & { readonly chainId?: number }) {
   const [name] =
     Object.entries(useKnown().chainOf(chainId)?.contracts ?? {}).find(([, address]) => address === id) ?? [];
@@ -53,7 +56,7 @@ export function At({ place: { time, block, transaction } }: { readonly place: Pl
   });
 }
 
-/** Words of the API's states. */
+/** Labels for the status values that the indexer's API returns. */
 const STATES: Readonly<Record<string, string>> = untranslated({
   ...{ open: "open", closed: "closed", paused: "paused", paid: "paid", signed: "signed", absent: "not included" },
   ...{ posted: "posted", certified: "certified", final: "final", invalid: "invalid", dropped: "dropped" },
@@ -65,7 +68,7 @@ export const Status = ({ word, text = t(STATES[word] ?? word) }: { readonly word
   <Badge word={word} text={text} />
 );
 
-/** Named values; those without a value are left out. */
+/** Shows a list of labeled values, omitting those that are undefined or false. */
 export function Details({ of }: { readonly of: Readonly<Record<string, ComponentChildren>> }) {
   const given = Object.entries(of).filter(([, value]) => value !== undefined && value !== false);
   return (
@@ -102,7 +105,7 @@ const FAILURES: Readonly<Record<string, string>> = {
   BAD_REQUEST: t("This link is not valid."),
 };
 
-/** Says why an answer is missing or old. */
+/** If a query has failed, shows why its data is missing or out of date. */
 export function Staleness({ of: { failure, at } }: { readonly of: QueryResult<unknown> }) {
   if (failure === undefined) return null;
   return (
@@ -117,15 +120,18 @@ export function Staleness({ of: { failure, at } }: { readonly of: QueryResult<un
 
 interface ReadProps<Value> {
   readonly path: string;
-  /** Name of the thing that a whole page is about. */
+  /**
+   * What the page is about, such as "message". If it is set, a not-found notice is shown when the indexer has no such
+   * object.
+   */
   readonly what?: string;
-  /** Shown in the place of a thing that the index does not have. */
+  /** Shown instead of the not-found notice when the indexer does not have the object. */
   readonly otherwise?: ComponentChildren;
   readonly everyMs?: (value: Value | undefined) => number;
   readonly children: (value: Value) => ComponentChildren;
 }
 
-/** Shows an answer of the index and keeps it fresh. */
+/** Fetches a path of the indexer's API, renders the response with `children`, and keeps it up to date. */
 export function Read<Value>({ path, what, otherwise, everyMs, children }: ReadProps<Value>) {
   const query = useApi<Value>(path, everyMs);
   const { value, failure } = query;

@@ -1,6 +1,6 @@
 import { t } from "../../ui/language";
 
-/** Powers of each role of `deploy/roles/roles.ts`, in words for holders. */
+/** User-facing descriptions of what each role in `deploy/roles/roles.ts` can do. */
 export const ROLE_DESCRIPTIONS: Readonly<Record<string, string>> = {
   ADMIN: t("Can grant and revoke every other role, and change its delay."),
   LANE_ADMIN: t("Can open lanes to other chains, and set their fees and limits."),

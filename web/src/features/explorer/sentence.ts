@@ -8,10 +8,10 @@ import { SENTENCES, ZERO_ADDRESS, findSentence } from "./sentences";
 import { formatName } from "../../chain/deployedApps";
 import { loadExtensions } from "./extensions";
 
-/** Lists what the network's applications add to the explorer. */
+/** Returns the explorer extensions provided by the optional applications that are deployed on this network. */
 export const explorerExtensions = loadExtensions((app) => app.explorer?.());
 
-/** Change of a balance by a transaction of layer 2. */
+/** A balance change caused by a layer 2 transaction. */
 interface Gain {
   readonly owner: string;
   readonly asset: number;
@@ -20,7 +20,7 @@ interface Gain {
 
 const gainsIn = ({ args }: IndexedEvent): readonly Gain[] => (Array.isArray(args.gains) ? (args.gains as Gain[]) : []);
 
-/** Formats what a transaction of layer 2 did to an owner's balances. */
+/** Formats the changes that a layer 2 transaction made to the balances of `owner`, as signed amounts. */
 export const gainsOf = (event: IndexedEvent, owner: string): string =>
   gainsIn(event)
     .filter((gain) => isSameAddress(gain.owner, owner))
@@ -29,8 +29,8 @@ export const gainsOf = (event: IndexedEvent, owner: string): string =>
 
 /**
  * Describes an event in one sentence.
- * @param who Shows an address, with its name if it is one of the site's contracts.
- * @param tokenOf Finds tokens that the site does not list.
+ * @param who Renders an address. Receives the contract name if the address is one of the site's contracts.
+ * @param tokenOf Looks up a token's metadata. Override it to resolve tokens that the site does not list.
  */
 export function sentenceOf<Part>(
   event: IndexedEvent,

@@ -27,7 +27,10 @@ function variantOf({ from, to, size, first, last }: IndexedEvent["args"]): Varia
   return first !== undefined && first === last ? "single" : undefined;
 }
 
-/** Finds the most specific sentence for an event: that of its contract first, and that of its variant if it has one. */
+/**
+ * Finds the most specific sentence template for an event. A contract-specific key (`Contract.Event`) takes precedence
+ * over the plain event name. For each of those keys, the event's variant is tried first.
+ */
 export function findSentence(
   tables: readonly Readonly<Record<string, string>>[],
   { contract, name, args }: Pick<IndexedEvent, "contract" | "name" | "args">,
@@ -37,8 +40,9 @@ export function findSentence(
 }
 
 /**
- * One sentence for each event, by its name or by `Contract.name`. A placeholder names an argument, and after `_` its unit
- * (`sentence.ts`). A transaction of layer 2 also has `signer`, `receiver`, and the `asset` of its balances.
+ * Sentence templates that describe events, keyed by `Event` or `Contract.Event`. A placeholder has the form
+ * `{argument}` or `{argument_unit}`, and the units are defined in `sentence.ts`. Templates for layer 2 transactions can
+ * also use `signer`, `receiver` and `asset` (the asset whose balances changed).
  */
 export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   "Layer2.Transfer": "{signer} sent {amount_asset} to {receiver}",

@@ -7,7 +7,10 @@ import type { TableProps } from "./TableChat";
 const tableChat = async () => (await import("./TableChat")).TableChat;
 const turningOn = async () => (await import("./TableChat")).TurningOn;
 
-/** The way to a table's talk. It loads nothing for a player who has not turned chat on. */
+/**
+ * Button that opens the chat at a game table. If the player has not enabled chat, no chat code is loaded until the
+ * button is pressed.
+ */
 export function ChatButton(props: TableProps) {
   if (chatNote() !== null) return <Lazy isQuiet load={tableChat} props={props} />;
   const show = () => showSheet(t("Chat"), (done) => <Lazy load={turningOn} props={{ done }} />).catch(() => undefined);

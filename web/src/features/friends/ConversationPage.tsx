@@ -16,17 +16,23 @@ import { currentChat, markRead } from "./session";
 import { editTeam } from "./teamSheet";
 import { deployedApps } from "../../chain/deployedApps";
 
-/** The only texts that become links: an invitation to a table of this site, whose page shows the stake, and a poll. */
+/**
+ * Matches the path of an invitation to a table on this site. The table's page shows the wager. Invitations and polls
+ * are the only message texts that are rendered as links.
+ */
 const INVITATION = /^\/play\/[\w-]+\?room=[\w-]{1,64}&table=\d+-\d+-\d+$/;
 
 const chatExtensions = () => deployedApps().flatMap(({ chat }) => chat ?? []);
 
-/** The messages with a friend or a team. @param id An address, a team's id, or the key of a friend without a profile. */
+/**
+ * Shows the conversation with a friend or a team.
+ * @param id A friend's address, a team ID, or the chat key of a friend who has no profile.
+ */
 export function ConversationPage({ id }: { readonly id: string }) {
   const [chat, isAccount] = [currentChat(), /^0x[0-9a-f]{40}$/i.test(id)];
   if (!isAccount && !/^[0-9a-f]{64}(-[0-9a-f]{8})?$/.test(id)) return <NoSuchPage />;
   const team = chat?.teamOf(id);
-  // The last one: a friend who has a new key was added again.
+  // Use the last match, because a friend who changed chat keys is listed again under the new key.
   const friend = chat?.lists.entries.friends.findLast((key) =>
     [key, chat.accounts.get(key)].includes(id.toLowerCase()),
   );

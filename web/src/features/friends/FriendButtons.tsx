@@ -5,7 +5,10 @@ import { isSameAddress } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { explained } from "./errorMessages";
 
-/** The buttons on a player's page. The code of chat is loaded when one is pressed. */
+/**
+ * The "Add friend" and "Write a message" buttons on a player's profile page. The chat code is loaded only when one of
+ * them is pressed.
+ */
 export function FriendButtons({ owner }: { readonly owner: string }) {
   const [{ route }, href] = [useLocation(), `/friends/${owner}`];
   const add = async (): Promise<void> => {

@@ -13,7 +13,7 @@ import { currentChat, markRead, secrets, unread } from "./session";
 import { editTeam } from "./teamSheet";
 import { explained } from "./errorMessages";
 
-/** The player's requests, friends and teams. */
+/** Page that lists the player's friend requests, friends and teams. */
 export const FriendsPage = () => (
   <div class="column friends">
     <Title text={t("Friends")} back="/account" />
@@ -36,7 +36,8 @@ function Requests() {
   const requests = chat?.requests ?? [];
   useEffect(() => markRead(requests));
   if (chat === undefined || requests.length === 0) return null;
-  // The text stays hidden: a stranger shows nothing but an account. The oldest come first, so that no button moves.
+  // A request's text is not shown, so an unknown sender can display nothing but their account. The oldest requests come
+  // first, so new ones do not shift the buttons.
   return (
     <Section title={t("Friend requests")}>
       <ul class="rows">

@@ -4,7 +4,10 @@ import { Row } from "../../ui/parts";
 import { Act, Person, stateText } from "./parts";
 import { currentChat } from "./session";
 
-/** Sends the link of a waiting table to friends and teams. */
+/**
+ * Lists the player's friends and teams, each with a button that sends them the link to a table that is waiting for
+ * players.
+ */
 export function InviteFriends({ link }: { readonly link: string }) {
   const [chat, invited] = [currentChat(), useSignal<readonly string[]>([])];
   if (chat === undefined) return null;

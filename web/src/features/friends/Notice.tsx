@@ -3,7 +3,10 @@ import { useLocation } from "preact-iso/router";
 import { plural } from "../../ui/language";
 import { unread } from "./session";
 
-/** Tells of new messages on any page, and keeps the player online. */
+/**
+ * Shows a notification of unread chat messages on any page. Loading this component also connects the chat, so the
+ * player appears online.
+ */
 export function Notice() {
   const [count, { path }] = [unread.value.length, useLocation()];
   return (

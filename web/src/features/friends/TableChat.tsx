@@ -12,13 +12,13 @@ import { Act, Person, WithChat, Write } from "./parts";
 import { currentChat, lineTakers } from "./session";
 
 export interface TableProps {
-  /** The table's name. */
+  /** Name that identifies the game table. */
   readonly table: string;
-  /** Owners in lower case. */
+  /** Lowercase addresses of the players at the table. */
   readonly owners: readonly string[];
 }
 
-/** Time for which a line stands above the table. */
+/** How long the latest chat message stays visible above the table. */
 const LINE_MS = 6_000;
 const MESSAGES: Readonly<Record<Phrase, string>> = {
   ...{ hello: t("Hello!"), luck: t("Good luck!"), nice: t("Nice move!") },
@@ -32,7 +32,7 @@ const Said = ({ line: { account, phrase, text } }: { readonly line: Line }) => (
   </>
 );
 
-/** Turns chat on in a sheet. */
+/** Sheet content that prompts the player to enable chat, and calls `done` once chat is ready. */
 export const TurningOn = ({ done }: { done(): void }) => <WithChat>{() => <Done done={done} />}</WithChat>;
 
 function Done({ done }: { done(): void }) {
@@ -40,7 +40,10 @@ function Done({ done }: { done(): void }) {
   return null;
 }
 
-/** The button for a table's talk, and its last line for a moment. A board is told nothing of it. */
+/**
+ * Shows the chat button at a game table, and briefly displays the latest message. No chat data is passed to the game's
+ * board.
+ */
 export function TableChat({ table, owners }: TableProps) {
   const own = remembered.value?.address.toLowerCase() ?? "";
   const others = owners.filter((owner) => owner !== own);
@@ -62,7 +65,7 @@ export function TableChat({ table, owners }: TableProps) {
     const timer = setTimeout(() => (faded.value = last), LINE_MS);
     return () => clearTimeout(timer);
   }, [last]);
-  // A modal sheet makes the board inert, so that it cannot take the keys that are typed.
+  // A modal sheet makes the game board inert, so the board cannot capture keystrokes meant for the chat.
   const show = () =>
     showSheet(t("Chat"), (done) => (
       <WithChat>{(chat) => talk && <Talk {...{ chat, talk, revision, done }} />}</WithChat>

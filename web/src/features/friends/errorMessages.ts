@@ -16,7 +16,7 @@ const SENTENCES: Readonly<Record<ChatError["code"], string>> = {
   REJECTED: t("The chat server rejected the request. Check your device’s clock and reload the page."),
 };
 
-/** Returns an action that explains the errors of chat. */
+/** Wraps an action so that a `ChatError` is rethrown as a `UserFacingError` with a readable message. */
 export const explained = (action: () => Promise<unknown>) => async (): Promise<void> => {
   await action().catch((cause: unknown) => {
     throw cause instanceof ChatError ? new UserFacingError(cause.code, SENTENCES[cause.code], { cause }) : cause;

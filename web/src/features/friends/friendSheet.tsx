@@ -4,7 +4,10 @@ import { Act, Person } from "./parts";
 import { requireChat } from "./turnOn";
 import { explained } from "./errorMessages";
 
-/** Asks for a friend, and sends it a message. Rejects with `CANCELLED`. */
+/**
+ * Prompts the player to choose a friend, and sends `text` to that friend. Rejects with `CANCELLED` if the player
+ * dismisses the prompt.
+ */
 export const sendToFriend = (title: string, note: string, text: string): Promise<void> =>
   explained(async () => {
     const chat = await requireChat();

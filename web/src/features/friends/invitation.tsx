@@ -7,7 +7,10 @@ import { server } from "../../chain/networkState";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
 
-/** Asks for a free table of at most so many players, and returns the path of its invitation. Rejects with `CANCELLED`. */
+/**
+ * Prompts the player to choose a table with no wager and at most `players` seats, and returns the path of its
+ * invitation link. Rejects with `CANCELLED` if the player dismisses the prompt.
+ */
 export async function chooseTable(players: number): Promise<string> {
   const tables = (await ask<HostedGame[]>(server, "/games")).flatMap((game) =>
     game.manifest.tables

@@ -19,7 +19,10 @@ export interface ChatProps {
   readonly chat: Chat;
 }
 
-/** Shows its content once chat is on. After a lost connection the content stays, with what was typed. */
+/**
+ * Renders its children once chat is enabled and connected. They stay mounted if the connection drops, so typed text is
+ * not lost.
+ */
 export function WithChat({ children }: { readonly children: (chat: Chat) => ComponentChildren }) {
   const [chat, loaded] = [currentChat(), useRef<Chat | undefined>(undefined)];
   if (readyNetwork() === undefined) return <Starting />;
@@ -33,7 +36,10 @@ export function WithChat({ children }: { readonly children: (chat: Chat) => Comp
   );
 }
 
-/** The failure of turning chat on outlives the form, which is gone while the page connects. */
+/**
+ * The error from the last attempt to enable chat. It is stored outside the form, because the form is unmounted while
+ * the chat connects.
+ */
 const failure = signal<string | undefined>(undefined);
 
 function TurnOn() {
@@ -52,13 +58,13 @@ function TurnOn() {
   );
 }
 
-/** The account behind a chat key. */
+/** Shows the name of the account that a chat key belongs to. */
 export function Person({ of }: { readonly of: string }) {
   const account = currentChat()?.accounts.get(of);
   return account === undefined ? <span>{t("Unknown player")}</span> : <AccountName address={account} />;
 }
 
-/** A button for one action of chat. */
+/** A button that runs a chat action and shows a readable message if it fails. */
 export const Act = ({ label, action }: { readonly label: string; readonly action: () => Promise<unknown> }) => (
   <ActionForm label={label} action={explained(action)} />
 );
@@ -68,7 +74,7 @@ interface WriteProps {
   send(text: string): Promise<unknown>;
 }
 
-/** A field for a message. Its text stays if sending fails. */
+/** Input field for a chat message. The text is preserved if sending fails. */
 export function Write({ max, send }: WriteProps) {
   const [typed, { isBusy, problem, run }] = [useSignal(""), useAction()];
   const submit = (event: Event): void => {
@@ -76,7 +82,7 @@ export function Write({ max, send }: WriteProps) {
     const text = typed.value;
     const sending = async (): Promise<void> => {
       await send(text.trim());
-      // The player may have typed on meanwhile.
+      // Remove only the sent text, because the player may have kept typing.
       if (typed.value.startsWith(text)) typed.value = typed.value.slice(text.length);
     };
     run(explained(sending));
@@ -100,7 +106,7 @@ export function Write({ max, send }: WriteProps) {
   );
 }
 
-/** Says if a friend is online, or has not accepted. */
+/** Returns a friend's status label: online, offline, or has not accepted the friend request. */
 export function stateText(key: string): string {
   const state = currentChat()?.friendStates.get(key);
   return state === undefined

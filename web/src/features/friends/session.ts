@@ -7,7 +7,10 @@ import { remembered } from "../../account/remembered";
 import { readyNetwork, requireNetwork } from "../../chain/networkState";
 import { chatName, chatNote, keepChatNote } from "../../account/chatAccount";
 
-/** The messages that this browser has shown: all up to the number `seen`, and more in some conversations. */
+/**
+ * Tracks which chat messages this browser has displayed. Every message numbered up to `seen` is read. `upTo` holds a
+ * higher read marker for individual conversations.
+ */
 interface Read {
   readonly network?: string;
   readonly seen?: number;
@@ -15,14 +18,17 @@ interface Read {
 }
 
 export const secrets = new ProtectedStore();
-/** A new object after each change. */
+/** The active chat. The wrapper object is replaced on every change, so that subscribers are notified. */
 const current = signal<{ readonly chat?: Chat }>({});
-/** Takers of lines at tables. */
+/** Listeners for incoming chat messages at game tables. */
 export const lineTakers = new Set<(from: string, text: string) => void>();
-/** One hidden tab stays connected. More would use up the connections of a household. */
+/**
+ * A tab connects to chat if it is visible or holds the "chat" Web Lock. At most one hidden tab therefore stays
+ * connected. More would exhaust the connection limit that a household shares.
+ */
 const isWanted = { asVisible: signal(!document.hidden), asFirst: signal(false) };
 
-/** Returns the chat of the account that is signed in. A component that calls this is rendered again after each change. */
+/** Returns the chat of the signed-in account. A component that calls this re-renders whenever the chat changes. */
 export const currentChat = (): Chat | undefined => current.value.chat;
 
 function readSoFar(): Read {
@@ -30,7 +36,10 @@ function readSoFar(): Read {
   return read.network === readyNetwork()?.id ? read : {};
 }
 
-/** The messages and requests that this browser has not shown, and that the player has not answered elsewhere. */
+/**
+ * Unread messages and friend requests. A message is unread if this browser has not displayed it and the player has not
+ * replied to it, for example on another device.
+ */
 export const unread = computed((): readonly Message[] => {
   const [chat, { seen = 0, upTo = {} }] = [currentChat(), readSoFar()];
   if (chat === undefined) return [];
@@ -41,7 +50,7 @@ export const unread = computed((): readonly Message[] => {
   );
 });
 
-/** Notes that messages were shown. */
+/** Marks messages as read, and stores the read markers in this browser. */
 export function markRead(messages: readonly Message[]): void {
   const [chat, address, before] = [currentChat(), remembered.value?.address, readSoFar()];
   if (chat?.state !== "ready" || address === undefined || chatNote() === null) return;

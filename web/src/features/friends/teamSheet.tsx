@@ -8,7 +8,10 @@ import { ActionForm } from "../../chain/useAction";
 import { Person, type ChatProps } from "./parts";
 import { explained } from "./errorMessages";
 
-/** Asks for the name and the members of a new team, or of an own one. Rejects with `CANCELLED`. */
+/**
+ * Prompts for the name and members of a new team, or edits a team that the player created. Rejects with `CANCELLED` if
+ * the player dismisses the prompt.
+ */
 export const editTeam = (chat: Chat, team?: Team): Promise<void> =>
   showSheet(team ? t("Edit team") : t("Create team"), (done) => <TeamForm {...{ chat, team, done }} />);
 

@@ -17,13 +17,16 @@ import { currentChat, secrets } from "./session";
 
 const CONNECT_MS = 60_000;
 
-/** The two things that chat needs of an account's owner. Each may prompt. */
+/**
+ * The two operations that chat needs from an account's owner: providing the secret material from which the chat key is
+ * derived, and signing the binding between that key and the account. Each may prompt the user.
+ */
 interface Owner {
   material(): Promise<string>;
   readonly sign: SignBinding;
 }
 
-/** Returns the chat of the visitor, who is asked to sign in and to turn it on if that is needed. */
+/** Returns the user's connected chat, first prompting them to sign in and to enable chat if necessary. */
 export async function requireChat(): Promise<Chat> {
   const account = await signIn();
   const owner = account.wallet === undefined ? keyOwner(account) : walletOwner;
@@ -45,7 +48,10 @@ function keyOwner(account: Remembered): Owner {
   return { material, sign: async (data) => nobleSignatures.keyOf(await material()).sign(bindingDigest(data)) };
 }
 
-/** A wallet keeps its key, but gives the same signature for the same data each time (RFC 6979). */
+/**
+ * A wallet does not reveal its private key, so the chat key is derived from a signature instead. This works because
+ * signing the same data always produces the same signature (RFC 6979).
+ */
 const walletOwner: Owner = { material: () => signByWallet(secretData(requireNetwork())), sign: signByWallet };
 
 async function signByWallet(data: TypedData): Promise<string> {

@@ -27,7 +27,7 @@ export const GovernPage = () => <GovernFrame title={t("Governance")} Content={Ov
 const withStates = (site: Site, rows: readonly IndexedProposal[]) =>
   Promise.all(rows.map(async (row) => ({ ...row, state: await stateOf(site, row) })));
 
-/** Reads a page of proposals; the first one begins with those that are open, by their votes. */
+/** Fetches one page of proposals. The first page starts with the open proposals, ordered by their votes. */
 async function readLists(site: Site, query: string) {
   const [open, all] = await Promise.all([
     query === "" ? askLists<OpenProposals>(site, "/api/open-proposals") : { rows: [], more: 0 },

@@ -17,7 +17,10 @@ const PAGE_ROWS = 10;
 
 export const GrantsPage = () => <GovernFrame title={t("Governance")} Content={Grants} />;
 
-/** Reads the budget, and a page of paid grants with what each one's wallet would release. */
+/**
+ * Fetches the grant budget and one page of paid grants, including the amount that each grant's vesting wallet can
+ * release now.
+ */
 async function readGrants(site: Site, query: string) {
   const path = `/api/events${query || "?"}${query && "&"}${nameFilter("GrantPaid")}&limit=${PAGE_ROWS}`;
   const [budget, { rows, next }] = await Promise.all([

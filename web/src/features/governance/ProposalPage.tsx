@@ -29,7 +29,10 @@ type Props = SiteProps & { readonly proposal: Proposal };
 
 const CHOICES: readonly Support[] = ["for", "against", "abstain"];
 
-/** One proposal: what its calls do comes first, and its proposer's words after that. */
+/**
+ * Page for one governance proposal. It shows what the proposal's calls do first, followed by the proposer's unverified
+ * description.
+ */
 export function ProposalPage({ id }: { readonly id: string }) {
   if (!/^\d{1,78}$/.test(id)) return <NoSuchPage />;
   return <GovernFrame title={t("Proposal")} back="/govern" Content={({ site }) => <Details site={site} id={id} />} />;
@@ -44,7 +47,10 @@ async function readView(site: Site, id: string, account: string | undefined) {
   return { proposal, weight, steps };
 }
 
-/** Returns the time from which a proposal's state is another one without any event. */
+/**
+ * Returns the time at which a proposal's state next changes without an on-chain event, such as when voting starts or
+ * ends. Returns undefined if the state is final.
+ */
 function nextChange({ state, snapshot, deadline, eta, now }: Proposal): bigint | undefined {
   const expiry = (eta || deadline) + BigInt(EXPIRY_SECONDS);
   const times: Partial<Record<ProposalState, bigint>> = {

@@ -18,15 +18,24 @@ import { FIELDS, parseFields } from "./fields";
 import { governanceOf, pathOf, propose } from "./governor";
 import { Calls, GovernFrame, type SiteProps } from "./parts";
 
-/** Longest title and reasons: in any script they leave room for the calls. */
+/**
+ * Maximum combined length of a proposal's title and description. It leaves room for the proposal's calls, even if the
+ * text uses multi-byte characters.
+ */
 const MAX_CHARACTERS = 4_000;
 
-/** Puts a proposal together. `?action=Contract.function` chooses its first call, and further parameters fill it in. */
+/**
+ * The action that the proposal form selects by default. The URL parameter `?action=Contract.function` selects another
+ * one, and further parameters prefill that action's arguments.
+ */
 const GRANT: ActionName = "StakeGovernor.grant";
 
 export const ProposePage = () => <GovernFrame title={t("Create proposal")} back="/govern" Content={Composer} />;
 
-/** Adds a call. Throws UserFacingError if the governor cannot make it, or if the proposal already has it. */
+/**
+ * Returns the draft's calls with one more appended.
+ * @throws UserFacingError if the governor is not authorized to make the call, or if the proposal already contains it.
+ */
 async function withCall(
   site: Site,
   calls: readonly ProposalCall[],
@@ -72,7 +81,7 @@ function Composer({ site }: SiteProps) {
           most: MAX_CHARACTERS,
         }),
       );
-    // The day makes it another proposal than an equal one that was defeated.
+    // Append the date, so that resubmitting a defeated proposal produces a different proposal ID.
     const day = new Date(1_000 * Number(await timeOf(site.home))).toISOString().slice(0, 10);
     route(pathOf(await propose(await requireAccount(), draft.value, `${text.trim()}\n${day}`)));
   };

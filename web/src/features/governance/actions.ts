@@ -14,17 +14,20 @@ export type ActionName = {
   [Name in AppContractName]: `${Name}.${FunctionName<DeployedAbis[Name]>}`;
 }[AppContractName];
 
-/** A function that the governor may call, by `Contract.function`. */
+/** A contract function that a proposal can call, identified as `Contract.function`. */
 export interface Action {
   readonly name: string;
   readonly contract: AppContractName;
-  /** Its arguments are named as in `FIELDS`. */
+  /** The function's ABI fragment. Its argument names are keys of `FIELDS`. */
   readonly fragment: FunctionFragment;
-  /** Untranslated, with a placeholder for each argument. */
+  /** Untranslated description template, with a placeholder for each argument. */
   readonly sentence: string;
 }
 
-/** All functions of the roles that can be handed over, and grants. */
+/**
+ * Description templates for every action that a proposal can contain: grants, and all functions of the roles that the
+ * multisig can transfer to governance.
+ */
 const SENTENCES = untranslated({
   "StakeGovernor.grant(address to, uint256 cos, uint64 vesting, string purpose)":
     "Grant {cos} from the budget to {to}, {vesting}, for: {purpose}",
@@ -53,14 +56,20 @@ export const callOf = (site: Site, { contract, fragment }: Action, values: reado
   data: new Interface([fragment]).encodeFunctionData(fragment, values),
 });
 
-/** Tells an action with the values of its arguments, or with dots without them. */
+/**
+ * Describes an action with its argument values filled in. If `values` is omitted, each argument is shown as an
+ * ellipsis.
+ */
 export function sentenceOf(site: Site, { fragment, sentence }: Action, values?: readonly unknown[]): string {
   const named = Object.fromEntries(fragment.inputs.map(({ name }, at) => [name, values?.[at]]));
   const texts = Object.keys(named).map((name) => [name, values === undefined ? "…" : fieldText(site, name, named)]);
   return t(sentence, Object.fromEntries(texts));
 }
 
-/** Tells what a call does. Undefined unless it is a known action in its one encoding, without a payment. */
+/**
+ * Describes what a proposal's call does. Returns undefined unless the call is a known action, is canonically
+ * ABI-encoded and sends no value.
+ */
 export function callText(site: Site, { to, value, data }: ProposalCall): string | undefined {
   const action = ACTIONS.find(
     ({ contract, fragment }) => isSameAddress(site.contracts[contract], to) && data.startsWith(fragment.selector),

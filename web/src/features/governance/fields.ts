@@ -14,15 +14,18 @@ import {
   percentText,
 } from "../../ui/text";
 
-/** Unix seconds from which a time is as good as never: the year 5138. */
+/** Timestamps from this value on (Unix seconds, the year 5138) are displayed as "forever". */
 const NEVER = 10n ** 11n;
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** A kind of argument. */
+/** Defines how one type of proposal argument is displayed and parsed. */
 interface Kind {
   text(value: string, site: Site): string;
-  /** Throws UserFacingError. */
+  /**
+   * Parses the user's input.
+   * @throws UserFacingError if the input is invalid.
+   */
   parse(typed: string, site: Site): unknown;
   readonly options?: () => readonly (readonly [value: string, text: string])[];
 }
@@ -32,7 +35,7 @@ function matching(typed: string, pattern: RegExp, remedy: string): string {
   throw new UserFacingError("BAD_VALUE", remedy);
 }
 
-/** Like `parseAmount`, and takes 0. */
+/** Like `parseAmount`, but also accepts 0. */
 const units = (typed: string, decimals: number): bigint =>
   (typed === "" ? parseAmount : parseAmountOrZero)(typed, { symbol: "", decimals });
 const whole: Kind = { text: String, parse: (typed) => matching(typed, /^\d{1,9}$/, t("Enter a whole number.")) };
@@ -60,7 +63,7 @@ const time: Kind = {
           matching(typed, /^2\d{3}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/, t("Enter a date such as 2030-01-31.")),
         ) / 1_000,
 };
-/** Always whole, because names and short forms can be imitated. */
+/** An account argument. The full address is always displayed, because names and truncated addresses can be spoofed. */
 const account: Kind = {
   text(value, site) {
     const [name] = Object.entries(site.contracts).find(([, address]) => isSameAddress(value, address)) ?? [];
@@ -75,7 +78,7 @@ const text: Kind = {
   parse: (typed) => matching(typed, /^.{1,200}$/, t("Enter a purpose of up to 200 characters.")),
 };
 
-/** Label and kind of each argument of `ACTIONS`, by its name. */
+/** The form label and type of each argument in `ACTIONS`, keyed by argument name. */
 export const FIELDS: Readonly<Record<string, readonly [label: string, kind: Kind]>> = {
   to: [t("Address or name"), account],
   token: [t("Token address"), token],
@@ -97,7 +100,10 @@ export const FIELDS: Readonly<Record<string, readonly [label: string, kind: Kind
 export const fieldText = (site: Site, name: string, values: Values): string =>
   FIELDS[name]?.[1].text(`${values[name]}`, site) ?? "";
 
-/** Parses the typed arguments of a call, in their order. Throws UserFacingError, which names the field. */
+/**
+ * Parses the arguments that the user entered for a call, and returns their values in the same order.
+ * @throws UserFacingError if an argument is invalid. The message includes the field's label.
+ */
 export async function parseFields(site: Site, typed: Readonly<Record<string, string>>): Promise<readonly unknown[]> {
   const values: Record<string, unknown> = {};
   for (const [name, given] of Object.entries(typed)) {

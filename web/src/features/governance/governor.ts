@@ -28,17 +28,23 @@ export const pathOf = ({ id }: Key): string => `/govern/${id}`;
 
 export const stateOf = (site: Site, { id }: Key): Promise<ProposalState> => governanceOf(site).state(BigInt(id));
 
-/** A proposal as the chain has it. Times are Unix seconds. */
+/** A proposal's on-chain state. Times are Unix seconds. */
 export interface Proposal extends Key, Omit<ProposalStatus, "votes"> {
   readonly now: bigint;
-  /** Wei of COS, by `SUPPORTS`. */
+  /** Vote totals in wei of COS, in the order of `SUPPORTS`. */
   readonly votes: readonly bigint[];
   readonly rules: GovernorRules;
-  /** Undefined unless its hash is the id. A description that is not the proposer's very text is empty. */
+  /**
+   * The proposal's calls and description, as reported by the indexer. Undefined unless they hash to the proposal ID.
+   * The description is empty if it does not match the proposal's description hash.
+   */
   readonly content: ProposalContent | undefined;
 }
 
-/** Reads a proposal. Only its content is the index's, so that a wrong index can hide a call but not forge one. */
+/**
+ * Fetches a proposal. Its status comes from the chain. Only its content comes from the indexer, and that is checked
+ * against the proposal ID, so a faulty indexer can withhold the calls but cannot forge them.
+ */
 export async function readProposal(site: Site, key: Key): Promise<Proposal> {
   const given = await ask<WholeProposal>(site.server, `/api/proposals/${key.id}`);
   const [status, rules, now] = await Promise.all([
@@ -53,7 +59,10 @@ export async function readProposal(site: Site, key: Key): Promise<Proposal> {
   return { ...key, ...status, votes: SUPPORTS.map((choice) => status.votes[choice]), rules, now, content };
 }
 
-/** Reads an account's weight in a proposal's vote; before its snapshot, and without one, the present weight. */
+/**
+ * Reads an account's voting power for a proposal. Returns the current voting power if no proposal is given, or if its
+ * snapshot has not been taken yet.
+ */
 export const weightOf = (site: Site, account: string, proposal?: Key): Promise<VotingPower> =>
   governanceOf(site).votingPower(account, proposal && BigInt(proposal.id));
 
@@ -61,7 +70,10 @@ export const UNREADABLE = t(
   "This action could not be decoded. Whatever the description says, vote for it only if you have verified it yourself.",
 );
 
-/** The terms of a review, which has the calls and never the description. */
+/**
+ * Builds the terms for a transaction review. They describe the proposal's calls and never include the proposer's
+ * description.
+ */
 function effectOf(site: Site, calls: readonly ProposalCall[] | undefined): Action["terms"] {
   const texts = calls?.map((call) => callText(site, call)) ?? [undefined];
   return { effect: texts.filter(Boolean).join(" · "), ...(texts.includes(undefined) && { warning: UNREADABLE }) };
@@ -73,7 +85,10 @@ export const CHOICE_NAMES: Readonly<Record<Support, string>> = {
   abstain: t("Abstain"),
 };
 
-/** Votes with all of the holder's weight. Throws UserFacingError if that is none. */
+/**
+ * Casts a vote with all of the connected account's voting power.
+ * @throws UserFacingError if the account has no voting power.
+ */
 export async function vote(user: ConnectedAccount, proposal: Proposal, choice: Support, reason: string): Promise<void> {
   const { site, address } = user;
   const call = await governanceOf(site)
@@ -89,7 +104,10 @@ export async function vote(user: ConnectedAccount, proposal: Proposal, choice: S
   });
 }
 
-/** Returns the steps that an account can take beside voting: anybody's next one, and cancelling. */
+/**
+ * Returns the actions other than voting that an account can take on a proposal. Anyone can queue or execute it when it
+ * is ready. The guardian can cancel it, and so can the proposer while it is pending.
+ */
 export async function stepsOf(site: Site, proposal: Proposal, account?: string): Promise<readonly Action[]> {
   const { content, state, eta, now, proposer } = proposal;
   if (content === undefined || !["pending", "active", "succeeded", "queued"].includes(state)) return [];
@@ -113,7 +131,10 @@ export async function stepsOf(site: Site, proposal: Proposal, account?: string):
   );
 }
 
-/** Makes a proposal, and returns its key. Throws UserFacingError. */
+/**
+ * Submits a proposal and returns its ID.
+ * @throws UserFacingError if, for example, the account is below the proposal threshold.
+ */
 export async function propose(user: ConnectedAccount, calls: readonly ProposalCall[], text: string): Promise<Key> {
   const { site, address } = user;
   const [{ threshold }, { pledges, pool }] = await Promise.all([rulesOf(site), weightOf(site, address)]);

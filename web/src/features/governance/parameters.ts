@@ -10,24 +10,32 @@ import type { ActionName } from "./actions";
 import { t } from "../../ui/language";
 import { amountText, dayText, percentText } from "../../ui/text";
 
-/** `PHASES` of `EmissionSchedule`. */
+/** Number of issuance phases. Mirrors `PHASES` in `EmissionSchedule`. */
 const PHASES = 7n;
-/** Later than any week: the nodes' share that was decided last holds in it. */
+/**
+ * A revenue period far in the future. Querying it returns the most recently set revenue share for node stakes, even if
+ * that share has not taken effect yet.
+ */
 const LATER_EPOCH = 2n ** 64n;
 
-/** One value of a parameter. */
+/**
+ * One displayed value of a governance parameter. A parameter can have several, such as one per token or issuance phase.
+ */
 export interface Setting {
   readonly name: string;
   readonly value: string;
-  /** The fields that a proposal for it begins with; undefined if it cannot change any more. */
+  /**
+   * Values to prefill in the form for a proposal that changes this setting. Undefined if the setting can no longer be
+   * changed.
+   */
   readonly fields: Readonly<Record<string, string>> | undefined;
 }
 
 export interface Parameter {
   readonly title: string;
-  /** Name of the action that sets it. */
+  /** Name of the proposal action that changes the parameter. */
   readonly action: ActionName;
-  /** The event that tells each change, with the action's arguments first. */
+  /** The event emitted when the parameter changes. Its first arguments are those of the action. */
   readonly event: KnownEventName;
   read(site: Site): Promise<{ readonly bounds: string; readonly settings: readonly Setting[] }>;
 }
@@ -36,7 +44,7 @@ const between = (min: bigint, max: bigint): string =>
   t("From {least} to {most}.", { least: percentText(min), most: percentText(max) });
 const one = (name: string, bps: bigint): readonly Setting[] => [{ name, value: percentText(bps), fields: {} }];
 
-/** Everything that a vote can set to a value. */
+/** The protocol parameters that a governance proposal can change. */
 export const PARAMETERS: readonly Parameter[] = [
   {
     ...{ title: t("Marketplace fee"), action: "Marketplace.setFee", event: "FeeSet" },

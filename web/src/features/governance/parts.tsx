@@ -25,7 +25,7 @@ export interface SiteProps {
 
 interface FrameProps {
   readonly title: string;
-  /** Given for a page below the tabs. */
+  /** Target of the back link. Set on subpages, which do not show the governance tabs. */
   readonly back?: string;
   readonly Content: ComponentType<SiteProps>;
 }
@@ -45,7 +45,7 @@ export function GovernFrame({ Content, ...frame }: FrameProps) {
   );
 }
 
-/** Reads a value, and again after each event of the governor. */
+/** Runs a cached query, and refetches it whenever the governor contract emits an event. */
 export const useGoverned = <Value,>(
   { contracts }: Site,
   key: string,
@@ -53,7 +53,7 @@ export const useGoverned = <Value,>(
   everyMs: (value: Value | undefined) => number | undefined = () => undefined,
 ): QueryResult<Value> => useCachedQuery(key, read, { topics: [contracts.StakeGovernor], everyMs });
 
-/** Each state's name, and the word that has its colour. */
+/** The label of each proposal state, and the `Badge` keyword that determines its color. */
 const STATES: Readonly<Record<ProposalState, readonly [name: string, colour: string]>> = {
   pending: [t("voting soon"), "sent"],
   active: [t("voting open"), "open"],
@@ -71,11 +71,14 @@ export const StateBadge = ({ state }: { readonly state: ProposalState }) => (
 
 interface CallsProps extends SiteProps {
   readonly calls: readonly ProposalCall[];
-  /** False once the proposal is closed, because a simulation then says nothing about it. */
+  /**
+   * Whether to simulate the calls. False once the proposal is closed, because a simulation on the current state is then
+   * meaningless.
+   */
   readonly isSimulated: boolean;
 }
 
-/** Lists calls in plain words. */
+/** Lists a proposal's calls, each with a human-readable description. */
 export const Calls = ({ calls, ...props }: CallsProps) => (
   <ol class="calls">
     {calls.map((call, at) => (
@@ -84,7 +87,10 @@ export const Calls = ({ calls, ...props }: CallsProps) => (
   </ol>
 );
 
-/** Simulations run one after another: the index lets few of one visitor's wait. */
+/**
+ * The most recently queued simulation request. Requests are sent one at a time, because the indexer allows each client
+ * only a few pending simulations.
+ */
 let lastSimulation: Promise<unknown> = Promise.resolve();
 
 async function simulationText(site: Site, { to, data }: ProposalCall) {
@@ -121,7 +127,9 @@ function Call({ site, isSimulated, call }: Omit<CallsProps, "calls"> & { readonl
   );
 }
 
-/** Lists the sources of a weight. */
+/**
+ * Shows an account's total voting power and its sources: staked COS, the account's validator pool, and its delegations.
+ */
 export function WeightRows({
   site,
   weight: { pledges, pool, bonds, total },

@@ -3,7 +3,7 @@ import { ask } from "../../../../sdk/site/server";
 import type { WebApp } from "../../chain/webApps";
 import { plural, t } from "../../ui/language";
 
-/** Proposals, votes, parameters and grants. */
+/** Web app module for governance: proposals, votes, parameters and grants. */
 export const GOVERNANCE_APP: WebApp = {
   contract: "StakeGovernor",
   pages: {

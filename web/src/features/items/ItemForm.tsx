@@ -18,7 +18,7 @@ import type { ItemRoute } from "../../chain/webApps";
 
 type ItemProps = AccountProps & { readonly route: ItemRoute };
 
-/** The bridge's form for items. */
+/** Form for bridging game items to another chain. */
 export function ItemForm({ user, route }: ItemProps) {
   const [{ site, address }, { from, to }] = [user, route];
   const read = () => Promise.all([itemsOf(site, from, address), itemFee(route)]);
@@ -56,7 +56,7 @@ function Choice({
   const go = useLocation().route;
   const [chosen, typed] = [useSignal(items[0]?.id ?? ""), useSignal("1")];
   const receiver = useTypedAccount(user.site, user.address);
-  // If the chosen item leaves, no other takes its place.
+  // If the selected item is no longer held, do not select another one automatically.
   const item = items.find(({ id }) => id === chosen.value);
   const action = async (): Promise<void> => {
     if (item === undefined) throw new UserFacingError("NO_ITEM", t("Choose an item."));

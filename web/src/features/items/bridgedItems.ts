@@ -4,7 +4,7 @@ import type { Site } from "../../chain/site";
 import type { Position } from "../../chain/position";
 import type { ConnectedAccount } from "../../chain/transact";
 
-/** Asks the index for an account's items on other chains. */
+/** Fetches from the indexer the items that an account has bridged or holds on remote chains. */
 async function bridgedItemsOf({ server, home }: Site, account: string): Promise<BridgedItems> {
   const none = { held: [], sent: [], isComplete: !home.optional?.ItemLockbox };
   return none.isComplete
@@ -12,13 +12,19 @@ async function bridgedItemsOf({ server, home }: Site, account: string): Promise<
     : askLists<BridgedItems>({ server }, `/api/bridged-items?account=${account}`).catch(() => none);
 }
 
-/** Lists ids that an account may have on another chain. Strangers' gifts cannot push out those that it has sent itself. */
+/**
+ * Lists the IDs of items that an account may hold on a remote chain. Items that the account bridged itself come first,
+ * so unsolicited transfers cannot push them out of the list.
+ */
 export async function bridgedItemIds(site: Site, account: string): Promise<Found<string>> {
   const { sent, held, isComplete } = await bridgedItemsOf(site, account);
   return { rows: [...new Set([...sent, ...held].map(({ id }) => id))], isComplete };
 }
 
-/** Reads the holder's transfers of items. Their code is loaded only for somebody who has made some. */
+/**
+ * Reads the status of the connected account's item bridge transfers. The code for this is loaded only if the account
+ * has made such a transfer.
+ */
 export async function itemsInTransit(user: ConnectedAccount): Promise<readonly Position[]> {
   const { site, address, journal } = user;
   const { sent } = await bridgedItemsOf(site, address);

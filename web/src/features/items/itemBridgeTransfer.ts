@@ -19,7 +19,10 @@ import { requireOpenLane } from "../wallet/bridge/bridgeTransfer";
 import { messageProgress } from "../wallet/bridge/progress";
 import type { ItemRoute } from "../../chain/webApps";
 
-/** A transfer at the fee that was shown; no other one is paid. */
+/**
+ * A bridge transfer of game items. `fee` is the fee that was shown to the user, and the transaction pays exactly that
+ * amount.
+ */
 export interface ItemBridgeTransfer extends ItemRoute {
   readonly receiver: string;
   readonly id: bigint;
@@ -27,7 +30,10 @@ export interface ItemBridgeTransfer extends ItemRoute {
   readonly fee: bigint;
 }
 
-/** Both ends have the lockbox's functions for transfers. */
+/**
+ * Returns the item bridge contract on a chain, either `ItemLockbox` or `BridgedItems`. Both have the same transfer
+ * functions, so the lockbox ABI works for either.
+ */
 const endOn = (chain: Chain) =>
   new Contract(chain, chain.optional?.ItemLockbox ?? chain.optional?.BridgedItems ?? "", ITEM_LOCKBOX, [
     GAME_ASSETS,
@@ -36,7 +42,10 @@ const endOn = (chain: Chain) =>
 
 export const itemFee = ({ from, to }: ItemRoute): Promise<bigint> => endOn(from).read("fee", [to.chainId, ITEM_GAS]);
 
-/** Refuses a transfer that would not arrive now. Throws UserFacingError. */
+/**
+ * Checks that a transfer would be delivered successfully right now.
+ * @throws UserFacingError if it would not.
+ */
 async function checkItemBridgeTransfer(
   sender: string,
   { from, to, receiver, id, amount }: ItemBridgeTransfer,
@@ -63,7 +72,7 @@ async function checkItemBridgeTransfer(
   await simulate(to, { ...target.call("receiveMessage", delivery), gas: ITEM_GAS }, to.gateway).catch(
     async (error: unknown) => {
       const { code } = asReverted(error);
-      // Only the receiver's hook fails without a known error.
+      // Only the recipient's ERC-1155 hook can revert without a known error.
       const reason =
         code === "ERC1155InvalidReceiver" || code === "REVERTED"
           ? t("The recipient cannot receive items.")
@@ -73,7 +82,7 @@ async function checkItemBridgeTransfer(
   );
 }
 
-/** Sends pieces to another chain if it would accept them. */
+/** Bridges game items to another chain, after checking that the target chain would accept them. */
 export async function bridgeItem(user: ConnectedAccount, transfer: ItemBridgeTransfer): Promise<void> {
   const [{ site, address }, { from, to, receiver, id, amount, fee }] = [user, transfer];
   await checkItemBridgeTransfer(address, transfer);
@@ -96,7 +105,10 @@ export async function bridgeItem(user: ConnectedAccount, transfer: ItemBridgeTra
   });
 }
 
-/** Returns the holder's unfinished transfers and the newest one, from this browser's journal and the index's list. */
+/**
+ * Returns the connected account's unfinished item bridge transfers, plus the most recent transfer. They are collected
+ * from this browser's transaction journal and from the indexer's list.
+ */
 export function itemBridgeTransfersOf(
   user: ConnectedAccount,
   indexed: readonly SentItem[],
@@ -114,7 +126,7 @@ export function itemBridgeTransfersOf(
     );
     if (!from || !to || (age > 0 && site.finished.has(sendId))) return [];
     const placeholders = { amount: amountText(BigInt(amount), await itemUnit(site, BigInt(id))), name: to.name };
-    // The chain confirms the index's word: a transfer that is invented or reclaimed has no record.
+    // Verify the indexer's data on-chain. The bridge stores no entry for a fabricated or reclaimed transfer.
     const record = [sendId, address, to.chainId, BigInt(id), BigInt(amount)] as const;
     const [isRecorded, progress] = await Promise.all([
       endOn(from).read("isRecorded", record),

@@ -3,7 +3,7 @@ import { t } from "../../ui/language";
 
 const bridgedItems = () => import("./bridgedItems");
 
-/** The bridge for game items. */
+/** Web app module for bridging game items. */
 export const ITEMS_APP: WebApp = {
   contract: "ItemLockbox",
   wallet: {

@@ -9,18 +9,21 @@ import { momentText } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { PROVIDER_NAMES, askIdentity, prove, visitProvider } from "./identity";
 
-/** Entries of the log that the page lists; the export has all. */
+/** Number of login history entries shown on the page. The exported file contains all of them. */
 const LISTED = 20;
 
 type Shown = AccountLogins & { readonly proof: Proof };
 
-/** The service's last answer, with the signature for which it was given. */
+/** The identity service's latest response, together with the signed proof that authorized the request. */
 export const shown = signal<Shown | undefined>(undefined);
 
-/** The page of an account's logins, bindings and keys. */
+/** Page that lists an account's game logins, linked Google and Apple accounts, and device keys. */
 export const LoginsPage = () => <AccountFrame title={t("Logins")} back="/account" Content={Logins} />;
 
-/** Sends a change. A signature that has expired is forgotten, so that the page asks for a new one. */
+/**
+ * Sends an account change to the identity service and stores the updated state. If the signed proof has expired, the
+ * stored state is cleared so that the page prompts for a new signature.
+ */
 async function change(proof: Proof, asked: object = {}): Promise<void> {
   try {
     shown.value = { ...(await askIdentity<AccountLogins>("account", { proof, ...asked })), proof };
@@ -73,7 +76,7 @@ function Bindings({ bindings, proof }: Shown) {
   const offered = useCachedQuery("providers", () => askIdentity<Greeting>("challenge", {})).value?.providers ?? [];
   const providers = [...new Set([...offered, ...bindings])];
   if (providers.length === 0) return null;
-  // The first request finds an expired signature before the player leaves.
+  // Send an empty change first, to detect an expired signature before redirecting to the provider.
   const bind = (provider: (typeof providers)[number]) => change(proof).then(() => visitProvider({ provider, proof }));
   return (
     <Section title={t("Linked accounts")}>

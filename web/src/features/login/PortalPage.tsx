@@ -19,18 +19,20 @@ import { durationText, exactAmount, exactText, momentText, parseAmountOrZero } f
 import { ActionForm, Failure } from "../../chain/useAction";
 import { PROVIDER_NAMES, askIdentity, finishLogin, prove, rethrow, visitProvider, wayBack } from "./identity";
 
-/** A game's request, whose redirect its manifest names. */
+/** A game's login request, whose redirect URI is listed in the game's manifest. */
 interface Request {
   readonly game: HostedGame;
   readonly query: string;
   readonly origin: string;
-  /** Address of the key that it asks for, if any. */
+  /** Address of the key that the game wants authorized, or null if it requests only a login. */
   readonly key: string | null;
-  /** In wei. */
+  /** The wager budget requested for the key, in wei. */
   readonly budget: bigint;
 }
 
-/** The page at which a game of another origin asks for a login, and for a key with a budget. */
+/**
+ * Authorization page where a game hosted on another origin requests a login and, optionally, a key with a wager budget.
+ */
 export const PortalPage = () => (
   <SiteFrame title={t("Log in to a game")}>
     <Checked />
@@ -69,7 +71,10 @@ function Checked() {
   );
 }
 
-/** True if a page of this origin has opened this very address. Anyone can write a link with a game's name and their own key. */
+/**
+ * Returns true if the user navigated to this exact URL from a page on `origin`. The check is needed because anyone can
+ * craft a link that combines a real game's ID with their own key.
+ */
 const hasComeFrom = (origin: string): boolean =>
   `${document.referrer}/`.startsWith(`${origin}/`) &&
   performance.getEntriesByType("navigation")[0]?.name === location.href;
@@ -80,7 +85,7 @@ function Question({ request }: { readonly request: Request }) {
     askIdentity<Greeting>("challenge", { query }),
   );
   const rejection = greeting?.rejection && wayBack(query, greeting.rejection);
-  // Anyone can register a game, so only a listed one gets its visitors back unasked.
+  // Redirect automatically only for listed games, because anyone can register a game.
   useEffect(() => void (rejection && game.isListed && location.replace(rejection)), [rejection]);
   const state = new URLSearchParams(query).get("state");
   const declined = { error: "access_denied", iss: location.origin + IDENTITY_PATH, ...(state !== null && { state }) };

@@ -10,7 +10,10 @@ import { shown } from "./LoginsPage";
 
 const LOGINS_PATH = "/account/logins";
 
-/** The page to which Google and Apple send a player back. It finishes the login or the binding that this tab began. */
+/**
+ * Callback page that Google and Apple redirect the player to. It completes the login or account linking that this tab
+ * started.
+ */
 export function ReturnPage() {
   const [{ problem, run }, { route }, again] = [useAction(), useLocation(), useSignal(LOGINS_PATH)];
   const finish = async (): Promise<void> => {

@@ -31,13 +31,16 @@ const SENTENCES: Readonly<Record<string, string>> = {
   NO_FREE_SLOT: t("Your account already has the maximum of four keys. Revoke one below."),
 };
 
-/** Throws an error of a login in a player's words, and any other as it is. */
+/** Rethrows a known login error with a user-facing message. Other errors are rethrown unchanged. */
 export const rethrow = reworded(SENTENCES);
 
 export const askIdentity = <Value>(name: string, body: object): Promise<Value> =>
   ask<Value>(server, `${IDENTITY_PATH}/${name}`, body).catch(rethrow);
 
-/** Signs a login, for a game's request or for the account's page. The owner that it returns needs no second passkey. */
+/**
+ * Signs a login message, either for a game's request (`query`) or for access to the account's logins page. Also returns
+ * an `Owner` that can sign without a second passkey prompt.
+ */
 export async function prove(
   user: ConnectedAccount,
   query?: string,
@@ -56,12 +59,17 @@ export async function prove(
   return { proof: { ...fields, signature }, owner: { address, signer: () => l2Signer(user) } };
 }
 
-/** A visit to Google or Apple: for a game's request, or to bind the account of a proof. */
+/**
+ * A redirect to Google or Apple, either to log in to a game (`query`) or to link the provider's account to the address
+ * that signed `proof`.
+ */
 export type Visit = { readonly provider: ProviderName } & ({ readonly query: string } | { readonly proof: Proof });
 
 const VISIT = "provider-visit";
 
-/** Leaves for a provider. Only this tab can finish the visit. */
+/**
+ * Redirects the browser to a login provider. The flow is stored in sessionStorage, so only this tab can complete it.
+ */
 export async function visitProvider(visit: Visit): Promise<void> {
   const { url, flow } = await askIdentity<Record<"url" | "flow", string>>("provider", { provider: visit.provider });
   if (!/^https?:\/\//.test(url)) rethrow({ code: "PROVIDER_REJECTED" });
@@ -69,21 +77,24 @@ export async function visitProvider(visit: Visit): Promise<void> {
   location.assign(url);
 }
 
-/** Returns this tab's visit, once. */
+/** Returns the provider flow that this tab started and removes it from storage, so it can be used only once. */
 export function takeVisit(): (Visit & { readonly flow: string }) | null {
   const saved = sessionStorage.getItem(VISIT);
   sessionStorage.removeItem(VISIT);
   return JSON.parse(saved ?? "null") as (Visit & { readonly flow: string }) | null;
 }
 
-/** Returns the game's own redirect with the parameters of an answer. No server chooses where the player goes. */
+/**
+ * Builds the URL that returns the player to the game: the request's `redirect_uri` plus the query parameters of
+ * `response`. Only the parameters are taken from the response, so a server cannot choose the destination.
+ */
 export function wayBack(query: string, response: string): string {
   const url = new URL(`${new URLSearchParams(query).get("redirect_uri")}`);
   for (const [name, value] of new URL(response, location.href).searchParams) url.searchParams.set(name, value);
   return url.href;
 }
 
-/** Logs in by a proof or by a provider's answer, and goes back to the game. */
+/** Completes a login with either a signed proof or a provider's response, and redirects back to the game. */
 export async function finishLogin(query: string, by: object): Promise<void> {
   const { redirect } = await askIdentity<{ readonly redirect: string }>("login", { query, ...by });
   location.replace(wayBack(query, redirect));

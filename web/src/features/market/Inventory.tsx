@@ -9,12 +9,12 @@ import { Tile } from "./Tile";
 
 interface InventoryProps {
   readonly owner: string;
-  /** Default: the listed ones. */
+  /** The games whose items are shown. Defaults to the games that this site lists. */
   readonly games?: readonly HostedGame[];
   readonly actions?: (item: HeldItem, catalogueItem: CatalogueItem) => ComponentChildren;
 }
 
-/** An owner's items on layer 2; empty if there are none. */
+/** Shows an owner's items on layer 2. Renders nothing if there are none. */
 export function Inventory({ owner, games, actions }: InventoryProps) {
   const [listed = [], held = []] = [useGames().value, useItems(owner).value];
   const tiles = (games ?? listed).flatMap(catalogueOf).flatMap((catalogueItem) =>

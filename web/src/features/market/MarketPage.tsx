@@ -21,7 +21,10 @@ import { Inventory } from "./Inventory";
 import { Tile } from "./Tile";
 import { bringIn, buy, offer, offersOf, takeOut } from "./trade";
 
-/** Shop and shelf: of the listed games, or of one game by its path. */
+/**
+ * Marketplace page with items for sale and the user's inventory. It covers all listed games, or a single game if `id`
+ * is that game's path.
+ */
 export const MarketPage = ({ id }: { readonly id: string }) => (
   <SiteFrame title={t("Market")} {...(id !== "" && { back: `/play/${id}` })}>
     {id === "" && <MarketTabs />}
@@ -71,7 +74,7 @@ function Market({ games }: { readonly games: readonly HostedGame[] }) {
   );
 }
 
-/** The cheapest offer of each layer, the cheaper one first. */
+/** Shows buy buttons for an item's cheapest offer on layer 1 and on layer 2, with the cheaper of the two first. */
 function Cheapest({ catalogueItem }: { readonly catalogueItem: CatalogueItem }) {
   const { id, name } = catalogueItem;
   const { value, failure } = useCachedQuery(`offers ${id}`, () =>

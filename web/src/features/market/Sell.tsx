@@ -6,7 +6,7 @@ import { showSheet } from "../../ui/Sheet";
 import { parseAmount } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 
-/** Asks for an item's price, and hands it to `sell`. */
+/** Button that prompts for an item's price and passes it to `sell`. */
 export function Sell({ name, sell }: { readonly name: string; readonly sell: (price: bigint) => Promise<void> }) {
   const typed = useSignal("");
   const action = async (): Promise<string> => {

@@ -2,7 +2,7 @@ import "./market.css";
 import type { ComponentChildren } from "preact";
 import type { CatalogueItem } from "./catalogue";
 
-/** An item in a `<ul class="games">`. */
+/** A tile that displays one item. Render it inside a `<ul class="games">`. */
 export const Tile = ({
   catalogueItem: { picture, name, game, line },
   children,

@@ -2,7 +2,10 @@ import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import { equipmentId } from "../../../../protocol/game/assetId";
 import { fileUrl, localize } from "../../chain/games";
 
-/** An item of a game's manifest. Its id contains the game, so another game's item of the same name is not this one. */
+/**
+ * An item defined in a game's manifest. Its ID includes the game ID, so items with the same name in different games are
+ * distinct.
+ */
 export interface CatalogueItem {
   readonly id: bigint;
   readonly name: string;

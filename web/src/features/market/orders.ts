@@ -16,11 +16,13 @@ import { OFFER_SECONDS } from "./trade";
 
 const marketOf = ({ site }: ConnectedAccount) => site.client(MarketClient);
 
-/** True if an order, which is the index's word, sells this item for coins. */
+/**
+ * Returns true if an order sells this item for the native token. The order is reported by the indexer and not verified.
+ */
 export const sells = ({ order }: IndexedOrder, { id }: Pick<CatalogueItem, "id">): boolean =>
   order.side === SIDE.ask && order.id === `${id}` && order.token === ZeroAddress;
 
-/** Buys one piece on layer 1, at the price that the order has. */
+/** Fills a layer 1 sell order for one unit of an item, at the order's price. */
 export async function fill(user: ConnectedAccount, { order, signature }: IndexedOrder, name: string): Promise<void> {
   await transact(user, {
     label: t("Buy {name}", { name }),
@@ -29,7 +31,7 @@ export async function fill(user: ConnectedAccount, { order, signature }: Indexed
   });
 }
 
-/** Signs an order for one piece on layer 1, for thirty days, and hands it to the index. */
+/** Signs a layer 1 sell order for one unit of an item, valid for 30 days, and submits it to the indexer. */
 export async function list(
   user: ConnectedAccount,
   { id, name }: Pick<CatalogueItem, "id" | "name">,
@@ -70,7 +72,10 @@ export async function list(
   );
 }
 
-/** Voids an order on the chain: whoever has read it could fill it otherwise. */
+/**
+ * Cancels an order on-chain. This is necessary because anyone who has seen the signed order could otherwise still fill
+ * it.
+ */
 export async function cancel(user: ConnectedAccount, { order }: IndexedOrder, label: string): Promise<void> {
   await transact(user, { label, call: callOn(user.site.home, marketOf(user).cancel(marketOrderOf(order))) });
 }

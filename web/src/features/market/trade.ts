@@ -15,7 +15,7 @@ const BUY_SECONDS = 120;
 export const OFFER_SECONDS = 30 * 86_400;
 
 type Item = LeafNamed<"Item">;
-/** An item with an offer. */
+/** A layer 2 item that has a sell offer attached. */
 type Offered = Item & { readonly offer: NonNullable<Item["offer"]> };
 
 const marketOf = async (api: SequencerApi, id: bigint) => (await api.marketsOf(id)).find(({ asset }) => asset === 0);
@@ -23,7 +23,11 @@ const marketOf = async (api: SequencerApi, id: bigint) => (await api.marketsOf(i
 const orMaybeSent = (sending: Promise<unknown>) =>
   sending.catch((error: unknown) => Promise.reject(asMaybeSent(error)));
 
-/** Returns the offers of an item for coins that anybody may take, the cheapest first. @param now Unix seconds. */
+/**
+ * Returns an item's open layer 2 offers that are priced in the native token and not reserved for a specific buyer,
+ * cheapest first.
+ * @param now The current time in Unix seconds.
+ */
 export async function offersOf(api: SequencerApi, id: bigint, now: number): Promise<readonly Offered[]> {
   const market = await marketOf(api, id);
   const found = market ? (await firstItems((next) => api.offersOf(id, next))).rows : [];
@@ -36,7 +40,10 @@ export async function offersOf(api: SequencerApi, id: bigint, now: number): Prom
   return found.filter(isOpen).sort((a, b) => Number(a.offer.price - b.offer.price));
 }
 
-/** Buys one piece at the price that was shown; at another price nothing is paid. */
+/**
+ * Buys one unit of an item on layer 2 at the displayed price. If the price has changed, the purchase fails and nothing
+ * is paid.
+ */
 export async function buy(user: ConnectedAccount, item: Offered, name: string): Promise<void> {
   const [{ site, address, review }, { price }] = [user, item.offer];
   const richest = async () => balancesIn(await accountsOf(site, address), 0)[0];
@@ -60,7 +67,10 @@ export async function buy(user: ConnectedAccount, item: Offered, name: string): 
   );
 }
 
-/** Offers one piece for thirty days, in place of an earlier offer; with a price of 0 it only ends that. */
+/**
+ * Offers one unit of an item for sale on layer 2 for 30 days, replacing any existing offer. A price of 0 only cancels
+ * the existing offer.
+ */
 export async function offer(user: ConnectedAccount, item: Item, price: bigint, name: string): Promise<void> {
   const [{ site, review }, account] = [user, await l2Account(user, item.account)];
   const [market, until, nativeToken] = [
@@ -90,7 +100,7 @@ export async function offer(user: ConnectedAccount, item: Item, price: bigint, n
   });
 }
 
-/** Withdraws one piece to the holder's address on layer 1. */
+/** Withdraws one unit of an item from layer 2 to the connected account's address on layer 1. */
 export async function takeOut(user: ConnectedAccount, item: Item, name: string): Promise<void> {
   const { site, review, address } = user;
   const time = momentText(await after(site.server, site.network.challengeSeconds));
@@ -104,14 +114,14 @@ export async function takeOut(user: ConnectedAccount, item: Item, name: string):
   await orMaybeSent((await l2Account(user, item.account)).withdrawItem(item, 1n));
 }
 
-/** Lets a contract move the holder's items, unless it may. */
+/** Approves `operator` to transfer the connected account's items, unless it is already approved. */
 async function approveItems(user: ConnectedAccount, operator: string, label: string): Promise<void> {
   const assets = user.site.contract("GameAssets", GAME_ASSETS);
   if (await assets.read("isApprovedForAll", [user.address, operator])) return;
   await transact(user, { label, call: assets.call("setApprovalForAll", [operator, true]) });
 }
 
-/** Deposits pieces into the holder's richest account on layer 2. */
+/** Deposits items into the user's layer 2 account that has the highest native token balance. */
 export async function bringIn(user: ConnectedAccount, id: bigint, amount: bigint, name: string): Promise<void> {
   const { site, address } = user;
   const vault = vaultOf(site);

@@ -14,7 +14,10 @@ import { ActionForm, Failure } from "../../chain/useAction";
 import { parseBill, parsePayment, payBill, quoteOf, readCheckout, type Bill, type Checkout } from "./bill";
 import { DamagedLink, WashNote, useQueryText } from "./parts";
 
-/** The page that a shop's link opens. @param id The shop's address. */
+/**
+ * Checkout page that opens from a shop's payment link.
+ * @param id The shop's address.
+ */
 export function PayPage({ id }: { readonly id: string }) {
   const [site, query] = [currentSite.value, useQueryText()];
   const bill = site && parseBill(site, id, query);

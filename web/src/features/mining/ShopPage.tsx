@@ -18,14 +18,16 @@ import { readMinings } from "./mining";
 import { DamagedLink, PayTabs, useQueryText } from "./parts";
 
 const SAVED_BILLS = 10;
-/** Interval at which an open bill is read, in case the index does not tell its payment. */
+/**
+ * Polling interval for an unpaid bill, as a fallback in case the indexer does not send a notification of the payment.
+ */
 const OPEN_BILL_MS = 10_000;
 
 export const ShopPage = () => <AccountFrame title={t("Payments")} back="/wallet" Content={Shop} />;
 export const BillPage = () => <AccountFrame title={t("Your bill")} back="/pay" Content={Till} />;
 
 const keyOf = ({ site, address }: ConnectedAccount): string => `bills:${site.network.id}:${address}`;
-/** Returns the queries of the last bills that this browser has made. */
+/** Returns the URL query strings of the most recent bills created in this browser. */
 const savedBills = (user: ConnectedAccount): readonly string[] => user.store.getItem(keyOf(user))?.split(" ") ?? [];
 
 function Shop({ user }: AccountProps) {
@@ -80,7 +82,7 @@ function Till({ user }: AccountProps) {
   const [{ site, address }, query] = [user, useQueryText()];
   const [bill, link] = [parseBill(site, address, query), `${location.origin}/pay/${address}${query}`];
   if (bill === undefined) return <DamagedLink />;
-  // Bills are public, so a thief could pass off an old one as its receipt.
+  // Bills are public, so a fraudulent payer could present an old, paid bill as a receipt.
   if (bill.amount !== undefined && !savedBills(user).includes(query.slice(1)))
     return (
       <Failure
@@ -123,7 +125,7 @@ function arrivalOf({ cos }: Site, { amount }: Bill, paid: bigint): readonly [loo
   return ["bill-paid", t("Paid in full.")];
 }
 
-/** Compares a bill with what the chain has counted for it. */
+/** Shows a bill's payment status, by comparing its amount with the finalized on-chain total paid toward it. */
 function Arrival({ site, bill, everyMs }: { readonly site: Site; readonly bill: Bill; readonly everyMs: number }) {
   const result = useCachedQuery(`paid ${bill.payee} ${bill.id}`, () => paidOf(site, bill, "finalized"), {
     topics: [bill.payee],
@@ -140,7 +142,10 @@ function Arrival({ site, bill, everyMs }: { readonly site: Site; readonly bill: 
   );
 }
 
-/** The shop's history. It names no payer: thieves send dust from look-alike addresses, to be copied. */
+/**
+ * Lists the payments that the shop has received. Payers are not shown, to prevent address poisoning: attackers send
+ * dust from look-alike addresses, hoping that the user copies one.
+ */
 function Received({ user: { site, address } }: AccountProps) {
   const minAmount = useSignal("0");
   const result = useApi<Page<IndexedPayment>>(`/payments?payee=${address.toLowerCase()}&minAmount=${minAmount.value}`);

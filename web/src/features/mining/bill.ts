@@ -12,13 +12,13 @@ import { t } from "../../ui/language";
 import { amountText, exactAmount, exactText, ifValid, isSameAddress, parseAmount } from "../../ui/text";
 import { miningOn, maxMined, readMinings, type Mining } from "./mining";
 
-/** All that a payment link says. It has no name and no text, since anybody can write a link. */
+/** The contents of a payment link. A link has no name or free text, because anyone can create one. */
 export interface Bill {
   readonly payee: string;
   readonly id: string;
-  /** Wei of COS; undefined if each payer types an amount. */
+  /** The amount in wei of COS. Undefined if each payer enters an amount. */
   readonly amount: bigint | undefined;
-  /** Address of the token to mine; empty for none. */
+  /** Address of the token in which the payment earns rewards, or an empty string for none. */
   readonly token: string;
 }
 
@@ -28,13 +28,19 @@ export function parsePayment(site: Site, text: string): bigint {
   return amount;
 }
 
-/** Returns the query of a new bill's link; without an amount, that of the standing code. */
+/**
+ * Returns the URL query string for a new bill's payment link. If no amount was entered, returns the query string for
+ * the shop's reusable link, where the payer chooses the amount.
+ */
 export function newBill(site: Site, typed: string, token: string): string {
   const amount = typed.trim() && exactAmount(parsePayment(site, typed), site.cos);
   return `${new URLSearchParams({ ...(amount && { amount, bill: hexlify(randomBytes(BILL_BYTES)) }), ...(token && { token }) })}`;
 }
 
-/** Parses a link's address and query; undefined if it is damaged, or if its payee would keep the payment. */
+/**
+ * Parses the address and query string of a payment link. Returns undefined if the link is malformed, or if a payment to
+ * that address would be stuck there.
+ */
 export function parseBill(site: Site, address: string, query: string): Bill | undefined {
   const { amount, bill, token = "" } = Object.fromEntries(new URLSearchParams(query));
   return ifValid(() => {
@@ -45,21 +51,27 @@ export function parseBill(site: Site, address: string, query: string): Bill | un
   });
 }
 
-/** Reads from the chain what a bill's payee has got. A shop waits for a final block; a payer must see its own payment at once. */
+/**
+ * Reads from the chain how much a bill's payee has received for it. A shop should use the `finalized` block. A payer
+ * uses `latest`, to see their own payment immediately.
+ */
 export async function paidOf(site: Site, { payee, id }: Bill, block: "latest" | "finalized"): Promise<bigint> {
   const { to, data } = miningOn(site).call("paidOf", [payee, id]);
   return BigInt(await site.home.rpc("eth_call", { to, data }, block));
 }
 
-/** A bill with what the chain says of it. */
+/** A bill together with its on-chain state. */
 export interface Checkout extends Bill {
-  /** ENS form of the name that the payee shows; empty for none. */
+  /** The payee's primary name in ENS form, or an empty string if it has none. */
   readonly name: string;
-  /** Warning of an older name that looks like it. */
+  /** A warning to display if the payee's name resembles an older name. */
   readonly likeness: string | undefined;
   readonly paid: bigint;
   readonly commissionBps: bigint;
-  /** Undefined unless the link's token is listed, and has something to mine. */
+  /**
+   * The reward campaign for this payment. Undefined unless the site lists the link's token and the campaign has rewards
+   * left.
+   */
   readonly mining: Mining | undefined;
 }
 
@@ -76,7 +88,7 @@ export async function readCheckout(site: Site, bill: Bill): Promise<Checkout> {
   return { ...bill, name, paid, commissionBps, mining, likeness: name ? await likenessOf(site, name) : undefined };
 }
 
-/** Returns a payment's commission, and in words the most that its payer mines. */
+/** Returns a payment's commission and the formatted maximum reward that the payer can earn. */
 export function quoteOf({ mining, commissionBps }: Checkout, amount: bigint): { commission: bigint; mined?: string } {
   if (mining === undefined) return { commission: 0n };
   const points = (amount * commissionBps) / 20_000n;

@@ -15,7 +15,10 @@ import { exactText } from "../../ui/text";
 type Settled = Returned<ConsumptionMiningAbi, "settle">;
 type Campaign = Settled["campaign"];
 
-/** A listed token's programme and one account in it, as `IConsumptionMining` describes them. */
+/**
+ * The payment reward campaign of a listed token, and one account's position in it. See `IConsumptionMining` for the
+ * fields.
+ */
 export interface Mining {
   readonly token: Token;
   readonly campaign: Campaign;
@@ -25,7 +28,10 @@ export interface Mining {
 export const miningOn = ({ home }: Site) =>
   new Contract(home, home.optional?.ConsumptionMining ?? ZeroAddress, CONSUMPTION_MINING, [QSC]);
 
-/** Reads the programmes of the site's listed tokens. No other token is ever shown, or paid a commission. */
+/**
+ * Reads the reward campaigns of the tokens that the site lists. The app never shows a campaign, or pays a commission,
+ * for any other token.
+ */
 export async function readMinings(site: Site, user = ZeroAddress): Promise<readonly Mining[]> {
   const read = async (token: Token): Promise<Mining[]> => {
     try {
@@ -40,7 +46,10 @@ export async function readMinings(site: Site, user = ZeroAddress): Promise<reado
   return (await Promise.all(tokens.map(read))).flat();
 }
 
-/** Returns the tokens that some of today's points give if no more payments come. @param added Points not yet counted. */
+/**
+ * Returns the reward that `own` points earn today, assuming that no further payments are made.
+ * @param added Points that are not yet included in the campaign's total.
+ */
 export function maxMined({ points, ceiling, dailyIssue, unmined }: Campaign, own: bigint, added = 0n): bigint {
   const all = points + added;
   const issue = [(all * ceiling) / 10n ** 18n, dailyIssue, unmined].reduce((a, b) => (a < b ? a : b));
@@ -60,7 +69,10 @@ export async function lock(user: ConnectedAccount, token: Token, amount: bigint)
   return label;
 }
 
-/** Takes mined or locked tokens out. If the token takes a fee, the review says so. */
+/**
+ * Claims reward tokens or withdraws locked tokens. If the token charges a transfer fee, the transaction review warns
+ * about it.
+ */
 async function takeOut(
   user: ConnectedAccount,
   label: string,

@@ -3,7 +3,7 @@ import { t } from "../../ui/language";
 
 const shop = () => import("./ShopPage");
 
-/** Bills for shops, and rewards for paying them. */
+/** Web app module for shop bills and the rewards for paying them. */
 export const MINING_APP: WebApp = {
   contract: "ConsumptionMining",
   pages: {

@@ -4,7 +4,7 @@ import { NAME_SERVICE } from "./names/nameService";
 
 const savingsWatch = () => import("./savings/SavingsWatch");
 
-/** Account names and savings. */
+/** Web app module for account names and savings accounts. */
 export const PEOPLE_APP: WebApp = {
   contract: "Names",
   pages: {

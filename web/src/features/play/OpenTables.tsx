@@ -4,13 +4,13 @@ import { Lazy } from "../../ui/Lazy";
 import { doubtedTables } from "./signedSeats";
 import { backdropPath } from "./tablePaths";
 
-/** Each one takes two topics of the page's socket. */
+/** Maximum number of open tables to show. Each uses two subscription topics on the page's WebSocket. */
 const MAX_TABLES = 3;
 
 const openTable = async () => (await import("./table/OpenTable")).OpenTable;
 const hiddenTable = async () => (await import("./table/OpenTable")).HiddenTable;
 
-/** The tables at which the account has a seat, but for the one that is shown. */
+/** Shows a reminder for each table where the account has a seat, except the table that is currently displayed. */
 export function OpenTables() {
   const { path, query } = useLocation();
   const shown = Number.parseInt((backdropPath() ? query.sit : /^\/table\/(.*)/.exec(path)?.[1]) ?? "");

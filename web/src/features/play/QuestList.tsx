@@ -13,16 +13,16 @@ import { countsUntil, isOpen, questsPath } from "./quests";
 
 interface QuestListProps {
   readonly game: HostedGame;
-  /** In lower case; undefined for a visitor. */
+  /** The player's lowercase address, or undefined if nobody is signed in. */
   readonly owner: string | undefined;
 }
 
-/** An end that is further away is not shown. */
+/** A quest's deadline is not shown if it is further in the future than this. */
 const FAR_SECONDS = 366 * 86_400;
 
 const has = (bits: string | undefined, bit: number): boolean => ((BigInt(bits ?? 0) >> BigInt(bit)) & 1n) === 1n;
 
-/** A game's quests and achievements with a player's progress; empty if it has none. */
+/** Lists a game's quests and achievements with a player's progress. Renders nothing if the game has none. */
 export const QuestList = (props: QuestListProps) =>
   props.game.manifest.items.length + props.game.manifest.achievements.length > 0 ? <Rows {...props} /> : null;
 

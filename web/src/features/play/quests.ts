@@ -7,19 +7,25 @@ import { ask, chainSeconds, type ServerError } from "../../../../sdk/site/server
 import { requireNetwork, server } from "../../chain/networkState";
 import { t } from "../../ui/language";
 
-/** Quests for which one table is counted. */
+/** Maximum number of quests that a single game session is submitted for. */
 const MAX_COUNTED = 5;
 
 export const questsPath = (gameId: number, player: string | undefined): string =>
   `/games/${gameId}/quests${player === undefined ? "" : `?player=${player}`}`;
 
-/** Returns the last Unix second in which a game counts: its batch must be final before the quest ends. */
+/**
+ * Returns the latest time, in Unix seconds, at which a game still counts toward a quest. This is one challenge period
+ * before the quest ends, because the game's batch must be final by then.
+ */
 export const countsUntil = ({ until }: IndexedQuest): number => until - requireNetwork().challengeSeconds;
 
 export const isOpen = (quest: IndexedQuest): boolean =>
   quest.left > 0 && countsUntil(quest) > chainSeconds(requireNetwork());
 
-/** Asks the sponsor to count the player's table for the game's quests. Returns a sentence if it will not. */
+/**
+ * Requests that the sponsor count the player's current table toward the game's quests. Returns an error message if the
+ * request fails.
+ */
 export function useCounting(
   game: HostedGame,
   { index, players }: L2Session,

@@ -2,16 +2,25 @@ import type { TableSettings } from "../../../../protocol/api/lobby";
 
 const KEY = "signed-seats";
 const MAX_SEATS = 50;
-/** Time for which the posted batches are searched for a seat that the sequencer has denied. */
+/**
+ * How long to keep searching the posted batches for a seat that the player signed for but the sequencer does not
+ * report.
+ */
 const DOUBT_MS = 86_400_000;
 
-/** A seat that this browser has signed for, with the terms that the player saw. */
+/** A seat that this browser has signed for, with the table settings that the player agreed to. */
 export interface SignedSeat extends Pick<TableSettings, "stake" | "moveSeconds"> {
-  /** As `tableName` gives it. */
+  /** The table's name, as returned by `tableName`. */
   readonly table: string;
-  /** Unix milliseconds of the signature, while it is not known whether a protected game has begun. */
+  /**
+   * When the seat was signed for, in Unix milliseconds. Set only for a protected table, and only until the game is
+   * known to have started.
+   */
   readonly doubtedSince?: number | undefined;
-  /** CID of the board with which the table has begun: a new manifest must not change it. */
+  /**
+   * CID of the board that the game started with. It is stored so that a manifest update cannot replace the board during
+   * the game.
+   */
   readonly board?: string;
 }
 
@@ -26,6 +35,8 @@ export function keepSeat(seat: SignedSeat): void {
   );
 }
 
-/** Returns the names of the tables that may run although the sequencer has not said so. */
+/**
+ * Returns the names of tables whose games may be running even though the sequencer has not confirmed that they started.
+ */
 export const doubtedTables = (): readonly string[] =>
   all().flatMap(({ table, doubtedSince = 0 }) => (Date.now() < doubtedSince + DOUBT_MS ? [table] : []));

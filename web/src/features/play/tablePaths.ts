@@ -4,9 +4,9 @@ import { deployedApps } from "../../chain/deployedApps";
 export const backdropPath = (): string | undefined =>
   deployedApps().flatMap(({ tableBackdrop }) => tableBackdrop?.(location) ?? [])[0];
 
-/** Returns the page of a table at which the player sits down. */
+/** Returns the URL path at which a player takes a seat at the given table. */
 export const tablePath = (name: string): string =>
   backdropPath() ? `${backdropPath()}&sit=${name}` : `/table/${name}`;
 
-/** Returns the page to which a player goes from a game's table. */
+/** Returns the URL path that a player returns to after leaving one of a game's tables. */
 export const backPath = ({ path }: { readonly path: string }): string => backdropPath() ?? `/play/${path}`;

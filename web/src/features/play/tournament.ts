@@ -3,10 +3,10 @@ import type { Tournament } from "../../../../protocol/api/siteNetwork";
 import { chainSeconds } from "../../../../sdk/site/server";
 import { readyNetwork } from "../../chain/networkState";
 
-/** Time for which a tournament's points are shown after its end. */
+/** How long a tournament's scores remain visible after it ends. */
 const SHOWN_SECONDS = 86_400;
 
-/** The game in whose tournament this tab plays. Its player is paired again after each table. */
+/** ID of the game whose tournament this tab has joined. The player is automatically matched again after each game. */
 export const joinedGame = signal<number | undefined>(undefined);
 
 /** Returns a game's running or next tournament, or else one that has just ended. */

@@ -13,7 +13,7 @@ import { ownItem } from "../../account/items";
 import { keepSeat } from "./signedSeats";
 import { tablePath } from "./tablePaths";
 
-/** Waits in the lobby while the page is shown, and goes to the table. */
+/** Runs matchmaking while the component is mounted, and navigates to the table once a match is found. */
 export function useSeeking() {
   const [{ route }, attempt] = [useLocation(), useAction()];
   const [stage, activeTicket] = [
@@ -23,7 +23,10 @@ export function useSeeking() {
   const ended = useRef(new AbortController());
   const cancel = (): void => ended.current.abort();
   useEffect(() => cancel, []);
-  /** @param itemId The item that the player shows; 0 for none. */
+  /**
+   * Starts matchmaking.
+   * @param itemId The item that the player brings to the table, or 0 for none.
+   */
   const seek = (ticket: MatchmakingTicket, itemId = 0n): void =>
     attempt.run(async () => {
       const { signal } = (ended.current = new AbortController());

@@ -7,7 +7,10 @@ import { ActionForm } from "../../chain/useAction";
 import { Secrecy } from "./parts";
 import { createPoll } from "./polls";
 
-/** The form for a poll. The query's `members` fill it in, and a `team` gets the poll's link. */
+/**
+ * Page for creating a poll. The URL parameter `members` prefills the member list. If the parameter `team` is set, the
+ * poll's link is sent to that team's chat.
+ */
 export const NewPollPage = () => <AccountFrame title={t("New poll")} back="/polls" Content={NewPoll} />;
 
 function NewPoll({ user }: AccountProps) {
@@ -20,7 +23,7 @@ function NewPoll({ user }: AccountProps) {
       choices: choices.value.split("\n").filter((line) => line.trim() !== ""),
       members: members.value.split(/[\s,，]+/).filter(Boolean),
     });
-    // The members also find it in their lists.
+    // A failure is only logged, because members also see the poll in their own lists.
     if (query.team) tellTeam(query.team, `${location.origin}/polls/${pollId}`).catch(console.warn);
     route(`/polls/${pollId}`, true);
   };

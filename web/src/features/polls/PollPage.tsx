@@ -36,7 +36,7 @@ export function PollPage({ id }: { readonly id: string }) {
 }
 
 function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string }) {
-  // No event tells that a stage's time is over.
+  // Refetch periodically, because no event is emitted when a stage's deadline passes.
   const everyMs = (poll?: Poll | null) => (poll?.stage === "ended" ? undefined : MINUTE_MS);
   const query = useCachedQuery(`poll ${pollId}`, () => readPoll(site, pollId), { topics: [pollId], everyMs });
   const [poll, user] = [query.value, connectedAccount.value];

@@ -51,7 +51,7 @@ function List({ user, list }: AccountProps & { readonly list: PollList }) {
       <ul class="rows">
         {page?.rows.map(({ pollId, creator, question, stage }) => {
           const by = t("Poll by {creator}", { creator: accountText(creator) });
-          // A stranger's text is shown only to a reader who asks for it.
+          // Hide the question of a poll from an unknown creator until the user opens that poll.
           const [title, detail] = list === "strangers" ? [by] : [question, by];
           const link = (
             <a href={`/polls/${pollId}`}>

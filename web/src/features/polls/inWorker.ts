@@ -1,6 +1,9 @@
 import type { RingWork } from "./ringWork";
 
-/** Runs one computation in a worker of its own, which ends with it, and with it its copy of the secret. */
+/**
+ * Runs one computation in a dedicated Web Worker. The worker is terminated afterwards, which also discards its copy of
+ * the secret.
+ */
 function inWorker<Result>(...job: readonly [name: keyof RingWork, ...args: unknown[]]): Promise<Result> {
   const worker = new Worker(new URL("./ring.worker.ts", import.meta.url), { type: "module" });
   return new Promise<Result>((resolve, reject) => {

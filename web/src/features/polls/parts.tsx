@@ -11,7 +11,7 @@ const STAGE_BADGES: Readonly<Record<Stage, { readonly word: string; readonly tex
 
 export const StageBadge = ({ stage }: { readonly stage: Stage }) => <Badge {...STAGE_BADGES[stage]} />;
 
-/** Says what a poll hides, and what it does not. */
+/** Explains what a poll keeps private, and the limits of that privacy. */
 export const Secrecy = () => (
   <Section title={t("What stays secret")}>
     <p>{t("The chain does not reveal which member cast which vote. This privacy has limits:")}</p>

@@ -8,10 +8,10 @@ import { transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { exactText, isSameAddress } from "../../ui/text";
 
-/** The prepayment is enough at so many times the present price of gas. */
+/** Safety factor for the gas prepayment, which covers gas prices up to this multiple of the current price. */
 const PRICE_MARGIN = 2n;
 
-/** A poll as the chain has it. */
+/** A poll's on-chain state. */
 export interface Poll extends format.PollPlace {
   readonly stage: format.Stage;
   readonly creator: string;
@@ -25,7 +25,7 @@ export interface Poll extends format.PollPlace {
   readonly funds: bigint;
 }
 
-/** A new poll as it was typed. Members are names or addresses. */
+/** The user's input for a new poll. Members are given as names or addresses. */
 export interface Draft {
   readonly question: string;
   readonly choices: readonly string[];
@@ -34,14 +34,16 @@ export interface Draft {
 
 export const pollsOf = (site: Site) => site.contract("Polls", POLLS);
 
-/** Returns an account's seat; -1 if it is no member. */
+/** Returns an account's index in the poll's member list, or -1 if it is not a member. */
 export const seatOf = ({ members }: Poll, account: string): number =>
   members.findIndex(({ address }) => isSameAddress(address, account));
 
 export const readStage = async (site: Site, pollId: string): Promise<format.Stage> =>
   format.STAGES[Number(await pollsOf(site).read("stageOf", [pollId]))] as format.Stage;
 
-/** Reads a poll; null if there is none, or if its texts are not UTF-8. */
+/**
+ * Reads a poll from the chain. Returns null if it does not exist, or if its question or choices are not valid UTF-8.
+ */
 export async function readPoll(site: Site, pollId: string): Promise<Poll | null> {
   const contract = pollsOf(site);
   const [poll, stage] = await Promise.all([contract.read("pollOf", [pollId]), readStage(site, pollId)]);
@@ -59,12 +61,15 @@ export async function readPoll(site: Site, pollId: string): Promise<Poll | null>
       ring: [...poll.ring].map(({ x, y }) => ({ x, y })),
     };
   } catch {
-    // ethers throws at the use of a text that it could not decode.
+    // ethers throws when a string that it could not decode is accessed.
     return null;
   }
 }
 
-/** Creates a poll, prepays its members' gas, and returns its id. Throws UserFacingError. */
+/**
+ * Creates a poll, prepays its members' gas, and returns its ID.
+ * @throws UserFacingError if the question, choices or members are invalid.
+ */
 export async function createPoll(user: ConnectedAccount, draft: Draft): Promise<string> {
   const { site, address } = user;
   const [texts, members] = [textsOf(draft), await membersOf(site, draft.members)];

@@ -1,7 +1,10 @@
 import type { Ballot, PollPlace } from "../../../../protocol/apps/polls/polls";
 import { proveKey, ringSecretOf, signBallot, type RingPoll } from "../../../../protocol/apps/polls/ringSignature";
 
-/** The computations on the curve. A page runs them in `ring.worker.ts`. */
+/**
+ * The elliptic curve computations for polls: proving ownership of a voting key, and ring-signing a ballot. The web app
+ * runs them in `ring.worker.ts`.
+ */
 export const RING_WORK = {
   key: async (material: string, poll: PollPlace, member: string) =>
     proveKey(ringSecretOf(material, poll), poll, member),

@@ -11,22 +11,37 @@ import { t } from "../../ui/language";
 import { pollsOf, readPoll, seatOf, type Poll } from "./polls";
 import type { RingWork } from "./ringWork";
 
-/** A member, with the ways to its secret and to the curve. */
+/**
+ * A poll member, with access to the secret that their voting key is derived from, and to the ring signature
+ * computations.
+ */
 export interface Voter {
   readonly user: ConnectedAccount;
   readonly secret: OwnerSecret;
   readonly work: RingWork;
 }
 
-/** Code of each failure after which only the member's own transaction helps, or waiting. */
+/**
+ * Error code for any failure of the site's keeper to submit a transaction. The member can then only send the
+ * transaction themselves or try again later.
+ */
 export const NO_KEEPER = "NO_KEEPER";
 
-/** The keeper answers when the transaction is mined, after those that came before it. */
+/**
+ * Timeout for keeper requests. The keeper responds only after the transaction is mined, and it processes earlier
+ * requests first.
+ */
 const KEEPER_MS = 120_000;
-/** Pauses before each reading of the counts: the pages' endpoint may be behind the keeper's. */
+/**
+ * Delay before each attempt to read the vote counts. Retries are needed because the web app's RPC node may lag behind
+ * the keeper's.
+ */
 const RECOUNTS_MS = [0, 500, 1_500];
 
-/** The contract's errors that the keeper passes on, and that the member's own transaction would meet as well. */
+/**
+ * Contract errors that the keeper forwards. The member's own transaction would revert with the same error, so there is
+ * no point in sending one.
+ */
 const REVERTS: readonly UserFacingErrorCode[] = ["TagUsed", "SeatNotOpen", "WrongPollStage"];
 const REJECTIONS: Sentences = {
   OVERTAKEN: t("This stage of the poll has ended."),
@@ -39,7 +54,7 @@ const KEEPER_FAILURES: Readonly<Record<string, string>> = {
 };
 
 async function askKeeper<Value>({ server }: Site, path: string, body?: object): Promise<Value> {
-  // A login's cookie would name the voter.
+  // Omit cookies, because a login cookie would identify the voter.
   const own = { credentials: "omit", signal: AbortSignal.timeout(KEEPER_MS) };
   const fetcher: Fetch = (url, init) => server.fetcher(url, { ...init, ...own });
   return ask<Value>({ ...server, fetcher }, KEEPER_PATH + path, body).catch((cause: ServerError): never => {
@@ -56,7 +71,11 @@ async function askKeeper<Value>({ server }: Site, path: string, body?: object): 
 const payeeOf = async (site: Site): Promise<string> => (await askKeeper<{ payee: string }>(site, "")).payee;
 const handOver = (site: Site, { data }: Call): Promise<unknown> => askKeeper(site, "/polls", { data });
 
-/** Registers the voter's key, through the keeper; if that fails, by a transaction of its own. Throws UserFacingError. */
+/**
+ * Registers the member's voting key through the keeper. If the keeper is unavailable, the member sends the transaction
+ * instead.
+ * @throws UserFacingError if the registration fails.
+ */
 export async function takePart({ user, secret, work }: Voter, poll: Poll): Promise<void> {
   const { site, address } = user;
   const proven = await work.key(await secret.material(pollSecretData(poll)), poll, address);
@@ -76,11 +95,17 @@ export async function takePart({ user, secret, work }: Voter, poll: Poll): Promi
 
 const noteName = ({ address }: ConnectedAccount, pollId: string): string => `voted:${pollId}:${address}`;
 
-/** True if this browser knows that the holder has voted. It keeps no choice, and asks nobody for the tag. */
+/**
+ * Returns true if this browser has recorded that the connected account voted. The choice is not stored, and the voter's
+ * ring signature tag is never looked up on a server.
+ */
 export const hasVoted = (user: ConnectedAccount, pollId: string): boolean =>
   user.store.getItem(noteName(user, pollId)) !== null;
 
-/** Throws `NOT_COUNTED` unless a choice has gained a vote. Reading the whole poll tells the site nothing. */
+/**
+ * Throws `NOT_COUNTED` unless the vote count of `choice` has increased. It reads the whole poll, so the request reveals
+ * nothing about the vote to the site.
+ */
 async function requireCounted(site: Site, { pollId, choices }: Poll, choice: number): Promise<void> {
   for (const pauseMs of RECOUNTS_MS) {
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
@@ -89,11 +114,15 @@ async function requireCounted(site: Site, { pollId, choices }: Poll, choice: num
   throw new UserFacingError("NOT_COUNTED", t("Your vote has not appeared yet. Send it again, or try another site."));
 }
 
-/** Votes through the keeper; or, `inPublic`, by a transaction of the voter's. Throws UserFacingError. */
+/**
+ * Casts a vote anonymously through the keeper. If `inPublic` is set, the voter sends the transaction instead, which
+ * makes the choice public.
+ * @throws UserFacingError if the vote fails.
+ */
 export async function vote(voter: Voter, { pollId }: Poll, choice: number, inPublic = false): Promise<void> {
   const { user, secret, work } = voter;
   const { site, address, store } = user;
-  // Read anew: the ring and the stage that the page shows may be of two blocks.
+  // Refetch the poll, because the displayed ring and stage may have been read at different blocks.
   const [poll, payee] = await Promise.all([readPoll(site, pollId), inPublic ? address : payeeOf(site)]);
   if (poll === null) throw new ServerError("RPC_UNAVAILABLE");
   const ballot = await work.ballot(await secret.material(pollSecretData(poll)), poll, { choice, payee });

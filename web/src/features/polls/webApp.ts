@@ -1,7 +1,7 @@
 import type { WebApp } from "../../chain/webApps";
 import { t } from "../../ui/language";
 
-/** Secret polls. */
+/** Web app module for secret polls. */
 export const POLLS_APP: WebApp = {
   contract: "Polls",
   pages: {

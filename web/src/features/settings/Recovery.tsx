@@ -15,7 +15,10 @@ import { WalletPicker } from "../../account/wallets/WalletPicker";
 import { WordList } from "../../account/WordList";
 import { t } from "../../ui/language";
 
-/** The recovery sheet of an account without a wallet, and the move from it to one. */
+/**
+ * Settings for an account that has no external wallet. Lets the user view and print the recovery phrase, or move all
+ * assets to a wallet.
+ */
 export function Recovery({ site, account }: { readonly site: Site; readonly account: Remembered }) {
   const words = useSignal<string | undefined>(undefined);
   const show = async (): Promise<void> => void (words.value = await ownWords(account).words());
@@ -74,7 +77,7 @@ async function move(site: Site, account: Remembered, to: string): Promise<string
     to,
     when: t("Immediately. Each on-chain transfer costs gas."),
   });
-  // One prompt for all signatures.
+  // Unlock the key once, so that all transfers need only one prompt.
   const secret = await ownWords(account).unlock();
   const wallet = keyWallet(site, { address, unlock: async () => secret });
   const from = connectAccount(site, { address, wallet }, localStorage, NO_REVIEW);

@@ -18,7 +18,10 @@ import { routesOf } from "../wallet/bridge/progress";
 import { offerFor, swap, warningOf, type Offer } from "./swap";
 
 const SLIPPAGES = [50, 100, 300, 1_000].map((bps) => [`${bps}`, percentText(bps)] as const);
-/** Gas whose price Max leaves of the coin: for this swap, and a few more transactions. */
+/**
+ * Amount of gas that the Max button reserves when selling the native token. It covers this swap and a few more
+ * transactions.
+ */
 const RESERVED_GAS = 2_000_000n;
 
 export const SwapPage = () => <AccountFrame title={t("Swap")} back="/wallet" Content={Swap} />;
@@ -54,7 +57,7 @@ function Swap({ user }: AccountProps) {
   );
 }
 
-/** Reads a balance, and the part of it that Max offers. */
+/** Reads an account's token balance, and the amount that the Max button fills in after reserving gas. */
 async function readHeld(token: Token, account: string): Promise<{ readonly held: bigint; readonly max: bigint }> {
   const held = await balanceOf(token, account);
   const reserved = token.address === ZeroAddress ? RESERVED_GAS * BigInt(await token.chain.rpc("eth_gasPrice")) : 0n;
@@ -85,7 +88,7 @@ function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">)
     const [before, target] = [await balanceOf(to, address), place.value];
     const minOut = await swap(user, shown, BigInt(slippage.value));
     if (target === site.home.name) return label;
-    // An endpoint may be behind, or silent, although the swap is made.
+    // The swap succeeded, but the RPC node may be lagging or unavailable.
     const gained = (await balanceOf(to, address).catch(() => 0n)) - before;
     const form = { to: target, token: to.symbol, amount: exactAmount(gained > minOut ? gained : minOut, to) };
     if (location.pathname === "/swap") go(`/wallet/bridge?${new URLSearchParams({ from: site.home.name, ...form })}`);

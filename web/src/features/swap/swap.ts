@@ -17,7 +17,7 @@ import { requireFunds, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { amountText, exactText, percentText } from "../../ui/text";
 
-/** A quote with its tokens. */
+/** A swap quote together with its input and output tokens. */
 export interface Offer extends SwapQuote {
   readonly from: Token;
   readonly to: Token;
@@ -42,7 +42,7 @@ export async function offerFor(site: Site, from: Token, to: Token, amount: bigin
   return { ...quote, from, to };
 }
 
-/** Warns of a swap that is large for its pools. */
+/** Returns a warning if the swap has a high price impact. */
 export const warningOf = ({ impactBps }: SwapQuote): string | undefined =>
   impactBps > HIGH_IMPACT_BPS
     ? t("High price impact: you would lose {impact} compared with the pool price. Try a smaller amount.", {
@@ -50,7 +50,7 @@ export const warningOf = ({ impactBps }: SwapQuote): string | undefined =>
       })
     : undefined;
 
-/** Tries the first and the last transfer by themselves, because the router hides a token's reason. */
+/** Simulates the swap's first and last token transfers separately, because the router hides a token's revert reason. */
 async function requireMovable({ from, to, pools, amountIn, amountOut }: Offer, account: string): Promise<void> {
   const move = async (
     { chain, address }: Token,
@@ -65,7 +65,10 @@ async function requireMovable({ from, to, pools, amountIn, amountOut }: Offer, a
   });
 }
 
-/** Refuses an offer that the pools or the tokens would not keep now. */
+/**
+ * Throws if the swap would fail now, because the balance is too low, the price has moved or a token blocks the
+ * transfer.
+ */
 async function requireOpen(
   { site, address }: ConnectedAccount,
   { from, to, amountIn }: Offer,
@@ -81,7 +84,11 @@ async function requireOpen(
   await requireMovable(now, address);
 }
 
-/** Swaps at the offer that was shown, less the tolerance at most. Returns the least output. Throws UserFacingError. */
+/**
+ * Executes a swap at the displayed quote, allowing up to `slippageBps` of slippage.
+ * @returns The minimum output amount.
+ * @throws UserFacingError if the swap fails.
+ */
 export async function swap(user: ConnectedAccount, offer: Offer, slippageBps: bigint): Promise<bigint> {
   const [{ site, address }, { from, to, amountIn: amount }] = [user, offer];
   const [minOut, warning] = [minAmountOut(offer.amountOut, slippageBps), warningOf(offer)];

@@ -1,7 +1,7 @@
 import type { WebApp } from "../../chain/webApps";
 import { t } from "../../ui/language";
 
-/** Token swaps through an external exchange. */
+/** Web app module for token swaps through an external decentralized exchange. */
 export const SWAP_APP: WebApp = {
   contract: "SwapRouter",
   pages: {

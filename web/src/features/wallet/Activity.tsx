@@ -8,14 +8,19 @@ import { isSameAddress, momentText } from "../../ui/text";
 import { t, withoutGaps } from "../../ui/language";
 
 const [READ, SHOWN] = [100, 12];
-/** Events that tell a holder nothing beside the others of their transaction, or are too many. */
+/**
+ * Events that are hidden from the activity list, because they are too frequent or add nothing to the other events of
+ * their transaction.
+ */
 const LEFT_OUT = /^(SessionMove|MoveMade|Approval|DelegateVotesChanged|MessageSent|OpenBalance|ExitFilled)$/;
-/** Events that stand for their transaction only if it has no other. */
+/** Low-priority events, which represent their transaction only if it has no other event. */
 const LESSER = /^(Transfer|DelegateChanged)$/;
-/** Events that say more than the transfer which follows them. */
+/** High-priority events, which are more informative than the transfer event that follows them. */
 const GREATER = /^ItemRe(ceived|claimed)$/;
 
-/** Tells what a table meant for the holder, where the explorer's sentence names nobody. */
+/**
+ * Describes a table event from the user's point of view, for cases where the explorer's description mentions no player.
+ */
 function ownSentence(event: IndexedEvent, address: string): string | undefined {
   const [{ name, args }, table] = [event, event.args.session];
   if (/^Session(Open|Join)$/.test(name) && isSameAddress((args.seats as string[] | undefined)?.at(-1), address))
@@ -26,7 +31,7 @@ function ownSentence(event: IndexedEvent, address: string): string | undefined {
 const pageOf = ({ chainId, transaction, args: { sessionId } }: IndexedEvent): string =>
   chainId === 0 && sessionId ? `/explorer/sessions/${sessionId}` : `/explorer/transactions/${transaction}`;
 
-/** Lists the holder's newest transactions, each by its most telling event. */
+/** Lists the connected account's most recent transactions, each described by its most informative event. */
 export function Activity({ user: { site, address } }: AccountProps) {
   const { value } = useCachedQuery(`activity ${address}`, () => eventsOf(site, address, undefined, 1, READ), {
     topics: [address],
@@ -38,7 +43,8 @@ export function Activity({ user: { site, address } }: AccountProps) {
       continue;
     events.set(event.transaction, event);
   }
-  // Other parties have no address here: thieves send dust from look-alike ones, to be copied from a history.
+  // Hide other parties' addresses to prevent address poisoning, where attackers send dust from look-alike addresses to
+  // get them copied.
   const who = (party: string, contract?: string): string =>
     isSameAddress(party, address) ? t("you") : (contract ?? t("another account"));
   return (

@@ -16,7 +16,7 @@ import { ActionForm } from "../../chain/useAction";
 import { DepositForm } from "./DepositForm";
 import { t } from "../../ui/language";
 
-/** No event tells that coins have arrived at an address. */
+/** Polling interval for the account's balance. Polling is needed because native token transfers emit no event. */
 const ARRIVAL_MS = 8_000;
 
 export const AddPage = () => <AccountFrame title={t("Deposit")} back="/wallet" Content={Add} />;

@@ -21,7 +21,7 @@ function CashOut({ user }: AccountProps) {
   return <div class="column">{token && <CashOutForm user={user} token={token} />}</div>;
 }
 
-/** The way out of layer 2. */
+/** Form for withdrawing from layer 2. */
 export function CashOutForm({ user, token }: AccountProps & { readonly token: Token }) {
   const { site, address } = user;
   const [typed, receiver, { route }] = [useSignal(""), useTypedAccount(site, address), useLocation()];

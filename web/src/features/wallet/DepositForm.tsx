@@ -12,16 +12,16 @@ import { ActionForm } from "../../chain/useAction";
 import { deposit, depositFee } from "../../chain/layer2";
 import { t } from "../../ui/language";
 
-/** Gas that Max leaves behind: for this deposit, and for a few later transactions. */
+/** Amount of gas that the Max button reserves, to pay for this deposit and a few later transactions. */
 const RESERVED_GAS = 1_000_000n;
 
 interface DepositProps extends AccountProps {
   readonly token: Token;
-  /** Owner of the account on layer 2. */
+  /** Owner of the layer 2 account that receives the deposit. Defaults to the connected account. */
   readonly receiver?: string;
 }
 
-/** The way into layer 2. */
+/** Form for depositing to layer 2. */
 export function DepositForm({ user, token, receiver = user.address }: DepositProps) {
   const { site, address } = user;
   const [typed, { route }] = [useSignal(""), useLocation()];

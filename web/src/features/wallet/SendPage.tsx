@@ -19,7 +19,7 @@ function Send({ user }: AccountProps) {
   const [chosen, receiver, typed] = [useSignal(""), useTypedAccount(user.site), useSignal("")];
   const ages = places.map((place) => <Age key={place.name} of={place} source={place.name} />);
   if (places.some(({ value, failure }) => (value ?? failure) === undefined)) return <Skeleton />;
-  // A choice stays when its balance is gone, so that the form never turns to another asset by itself.
+  // Keep the selected asset even if its balance drops to zero, so that the form never switches assets automatically.
   const held = places
     .flatMap(({ value }) => value?.rows ?? [])
     .filter((each) => each.amount || each.key === chosen.value);

@@ -19,9 +19,9 @@ import { useAssets } from "./useAssets";
 import { t } from "../../ui/language";
 import { appsOn, menuLinks } from "../../chain/webApps";
 
-/** Time for which the lists wait for each other, so that they appear at once. */
+/** Maximum time to wait for all of the page's queries, so that their results appear together. */
 const TIMEOUT_MS = 4_000;
-/** Longest delay of a timer. */
+/** Maximum delay that `setTimeout` supports. */
 const MAX_MS = 2 ** 31 - 1;
 
 type NamedQueryResult = QueryResult<Found<unknown>> & { readonly name: string };
@@ -32,7 +32,7 @@ const extensionsOf = ({ site }: ConnectedAccount) => appsOn(site.home).flatMap((
 
 export const WalletPage = () => <AccountFrame title={t("Wallet")} Content={Wallet} />;
 
-/** Adds up amounts by their symbols, and leaves out those of zero. */
+/** Sums amounts by token symbol, omitting zero amounts. */
 function sumsOf(amounts: readonly (Amount | undefined)[]): readonly Amount[] {
   const sums = new Map<string, Amount>();
   for (const each of amounts) {
@@ -41,7 +41,10 @@ function sumsOf(amounts: readonly (Amount | undefined)[]): readonly Amount[] {
   return [...sums.values()];
 }
 
-/** Returns the milliseconds until positions change without an event. */
+/**
+ * Returns the milliseconds until the positions should be refetched, to pick up changes that emit no event, such as a
+ * lock expiring. Returns undefined if no such change is expected.
+ */
 function nextChange(found: Found<Position> | undefined): number | undefined {
   if (found?.rows.some(({ isMoving }) => isMoving)) return SOON_MS;
   const ends = found?.rows.flatMap(({ lock, action }) => (lock && !action ? [Number(lock.until)] : [])) ?? [];
@@ -49,7 +52,10 @@ function nextChange(found: Found<Position> | undefined): number | undefined {
   return ms > MAX_MS ? undefined : Math.max(ms, SOON_MS);
 }
 
-/** Reads what is on its way or owed, each source by itself: a silent one hides nothing of the others. */
+/**
+ * Reads the funds that are in transit or owed to the account. Each source is queried separately, so one that is
+ * unavailable does not hide the others.
+ */
 function useWaiting(user: ConnectedAccount) {
   const { site, address } = user;
   const whole = async (rows: Promise<readonly Position[]>) => ({ rows: await rows, isComplete: true });
@@ -67,7 +73,7 @@ function useWaiting(user: ConnectedAccount) {
   }));
 }
 
-/** Reads the funds that the account keeps in applications. */
+/** Reads the account's balances in optional applications, such as savings. */
 function useAppBalances(user: ConnectedAccount) {
   return extensionsOf(user)
     .flatMap(({ balance }) => balance ?? [])
@@ -151,7 +157,10 @@ function Actions({ user }: AccountProps) {
   );
 }
 
-/** Leads on from coins that an exchange has paid, which cannot be played with yet. */
+/**
+ * Prompts the user to deposit to layer 2 when they have native tokens on the home chain, for example from an exchange,
+ * but too few on layer 2 to play.
+ */
 function Arrived({ user, places }: AccountProps & { readonly places: ReturnType<typeof useAssets> }) {
   const nativeToken = nativeTokenOf(user.site.home);
   const [ready, home] = places.map(
@@ -169,7 +178,7 @@ function Arrived({ user, places }: AccountProps & { readonly places: ReturnType<
   );
 }
 
-/** Formats the sum in the home chain's coin, and the sums of all else. */
+/** Returns two formatted strings: the total in the home chain's native token, and the totals of all other assets. */
 function split({ site }: ConnectedAccount, amounts: readonly (Amount | undefined)[]): readonly [string, string] {
   const [sums, nativeToken] = [sumsOf(amounts), nativeTokenOf(site.home)];
   const others = sums
@@ -183,7 +192,7 @@ function split({ site }: ConnectedAccount, amounts: readonly (Amount | undefined
 
 interface BalanceProps extends AccountProps {
   readonly title: ComponentChildren;
-  /** Undefined while they are not known. */
+  /** Undefined while the amounts are loading or unavailable. */
   readonly amounts: readonly (Amount | undefined)[] | undefined;
 }
 

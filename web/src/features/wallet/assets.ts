@@ -13,22 +13,28 @@ import { gasOf, transact, type Action, type ConnectedAccount } from "../../chain
 import { t } from "../../ui/language";
 import { remoteItemsOn } from "../../chain/webApps";
 
-/** Pages of the index that are searched for items; strangers can send any number. */
+/**
+ * Maximum number of indexer result pages to search for item transfers. A limit is needed because anyone can send an
+ * account any number of items.
+ */
 const PAGES = 4;
-/** Most items that are read, the newest first. */
+/** Maximum number of items to read, starting with the newest. */
 const MAX_ITEMS = 100;
 
-/** A coin, a token or an item that an account has in one place. */
+/** An account's balance of the native token, an ERC-20 token or a game item, on one chain or on layer 2. */
 export interface WalletAsset extends Unit {
   readonly key: string;
-  /** Name of the chain, or of layer 2. */
+  /** Display name of the chain, or of layer 2, where the asset is held. */
   readonly place: string;
   readonly amount: bigint;
-  /** The part that can be sent: not frozen, bound or worn. */
+  /** The transferable part of `amount`, which excludes anything frozen, bound to the account or equipped. */
   readonly free: bigint;
-  /** True for the coin that pays for sending the others. */
+  /** True for the native token, which pays the gas for sending the other assets. */
   readonly paysGas?: boolean;
-  /** Sends an amount; `all` leaves only what the sending itself may cost. */
+  /**
+   * Sends an amount of the asset. Passing `all` sends the whole transferable balance, except for any amount needed to
+   * pay for the transfer itself.
+   */
   send(user: ConnectedAccount, to: string, amount: bigint | "all"): Promise<unknown>;
 }
 
@@ -39,14 +45,14 @@ const paymentOf = (amount: bigint, unit: Unit, to: string, { name }: Chain): Omi
 
 async function requireReceiver(site: Site, chain: Chain, to: string): Promise<void> {
   for (const origin of site.chains) {
-    // A silent chain must not stop payments on another one.
+    // An unavailable chain must not block payments on another chain.
     await requireOnBoth(origin, chain, to).catch((error: unknown) => {
       if (error instanceof UserFacingError) throw error;
     });
   }
 }
 
-/** Returns an account's coins, listed tokens and items on a chain. */
+/** Returns an account's native token, listed token and item balances on a chain. */
 export async function assetsOn(site: Site, chain: Chain, account: string): Promise<Found<WalletAsset>> {
   const tokens = site.tokensOn(chain).map(async (token): Promise<WalletAsset> => {
     const { symbol, decimals, address, exchange } = token;
@@ -65,7 +71,7 @@ export async function assetsOn(site: Site, chain: Chain, account: string): Promi
           balanceOf(token, account),
           gasOf(chain, { ...payment, value: 1n }, account),
         ]);
-        // Twice the fee, because the price may rise until it is signed.
+        // Reserve twice the fee, because the gas price may rise before signing.
         if (held > 2n * fee && held - 2n * fee < value) value = held - 2n * fee;
       }
       const call = paysGas ? { ...payment, value } : contract.call("transfer", [to, value]);
@@ -79,12 +85,12 @@ export async function assetsOn(site: Site, chain: Chain, account: string): Promi
 
 const isNumber = (text: string): boolean => /^\d+$/.test(text);
 
-/** Returns the ids of the items that an account has had on layer 1, by the index's word. */
+/** Returns the IDs of the items that an account has held on layer 1, as reported by the indexer. */
 export async function itemIdsOf(site: Site, account: string): Promise<Found<string>> {
   const found = await Promise.all(
     (["TransferSingle", "TransferBatch"] as const).map((name) => eventsOf(site, account, name, PAGES)),
   );
-  // The index leaves out long lists, which any stranger can cause.
+  // The indexer omits long ID lists, and anyone can cause one with a large batch transfer.
   const named = found.flatMap(({ rows }) =>
     rows.flatMap(({ name, args }) => (name === "TransferBatch" ? args.ids : args.id)),
   );

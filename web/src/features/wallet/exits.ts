@@ -15,17 +15,25 @@ import { t } from "../../ui/language";
 
 const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((total, amount) => total + amount, 0n);
 
-/** Returns the wei of the largest withdrawal that the sponsor pays at once; zero if it does not answer. */
+/**
+ * Returns the largest amount, in wei, that the sponsor will pay out as a fast withdrawal. Returns 0 if the sponsor is
+ * unavailable.
+ */
 export const maxInstantWithdrawal = ({ server }: Site): Promise<bigint> =>
   askSponsor<FastWithdrawalLimit>(server, "fast-withdrawals")
     .then(({ max }) => BigInt(max))
     .catch(() => 0n);
 
-/** The fee for an advance, which is paid only if one is made. */
+/**
+ * Returns the fast withdrawal fee for an amount. The fee is charged only if the withdrawal is actually filled early.
+ */
 const feeOf = ({ network }: Site, { asset }: Token, amount: bigint): bigint =>
   asset === 0 ? exitFee(amount, BigInt(network.exitFee)) : 0n;
 
-/** Says what arrives of withdrawals, when, and at what cost. @param max As `maxInstantWithdrawal` gives it. */
+/**
+ * Describes the amount received, the timing and the fee of a withdrawal that consists of one or more parts.
+ * @param max The fast withdrawal limit, as returned by `maxInstantWithdrawal`.
+ */
 export function exitTerms(site: Site, token: Token, parts: readonly bigint[], max: bigint) {
   const [amount, fees] = [sum(parts), parts.map((part) => feeOf(site, token, part))];
   const [fee, time] = [
@@ -60,7 +68,11 @@ async function reviewExit(
   });
 }
 
-/** Withdraws to the home chain, after a review. Throws `FORCED` if the sequencer has not taken it and the sponsor has. */
+/**
+ * Withdraws from layer 2 to the home chain, after the user has reviewed the terms.
+ * @throws UserFacingError `FORCED` if the sequencer did not accept the withdrawal and the sponsor is forcing it through
+ * layer 1 instead.
+ */
 export async function cashOut(user: ConnectedAccount, token: Token, amount: bigint, to: string): Promise<void> {
   const { site } = user;
   const [parts, max] = await Promise.all([takeFrom(user, token, amount), maxInstantWithdrawal(site)]);
@@ -98,8 +110,9 @@ const isSponsored = ({ server }: Site, signed: string): Promise<boolean> =>
   );
 
 /**
- * Withdraws the largest balance of the last posted batch without asking the sequencer. The sponsor queues it on layer 1;
- * if it will not, the holder does.
+ * Forces a withdrawal without the sequencer's cooperation. It withdraws the user's largest balance as of the last
+ * posted batch. The sponsor adds the transaction to the L1 queue. If the sponsor declines, the connected account does
+ * so at its own cost.
  */
 export async function forceOut(user: ConnectedAccount, token: Token, to: string): Promise<void> {
   const { site, address } = user;
@@ -120,7 +133,7 @@ export async function forceOut(user: ConnectedAccount, token: Token, to: string)
   const signed = hexlify(await account.signOnly(withdrawal, { asset }));
   const rejection = await askToForce(site.server, signed).catch(({ code }: { readonly code: string }) => code);
   if (rejection === undefined) return;
-  // A second entry for the same nonce would cost its price, and do nothing.
+  // A second L1 queue entry with the same nonce would cost a fee and have no effect.
   if (rejection === "FORCE_ALREADY_PENDING" || rejection === "NOT_APPLICABLE")
     throw new UserFacingError(rejection, t("You have an earlier transaction pending. Try again after the next batch."));
   const price = PRICE_MARGIN * (await rollupOf(site).read("forcePrice", [signed]));

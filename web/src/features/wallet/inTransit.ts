@@ -13,12 +13,15 @@ import { itemName } from "../../chain/itemName";
 import { sequencerOf, unitOf, vaultOf } from "../../chain/layer2";
 import { t } from "../../ui/language";
 
-/** Time after its batch in which an exit's advance is expected. */
+/** A fast withdrawal is expected to be filled within this time after its batch is posted. */
 const FILL_SECONDS = 120n;
 
 type AnyExit = LeafNamed<"Exit" | "ItemExit">;
 
-/** Returns the holder's deposits that layer 2 has not credited, and the exits that layer 1 has not paid. */
+/**
+ * Returns the connected account's deposits that layer 2 has not credited yet, and its withdrawals that layer 1 has not
+ * paid out yet.
+ */
 export async function inTransit(user: ConnectedAccount): Promise<readonly Position[]> {
   const { site, address, journal } = user;
   const api = sequencerOf(site);
@@ -57,20 +60,23 @@ async function exitPosition(user: ConnectedAccount, exit: AnyExit): Promise<read
     return site.awaited.has(exit.index) ? [{ ...names, state: await paidState(site, exit) }] : [];
   site.awaited.add(exit.index);
   const progress = await exitState(user, exit, amount);
-  // Refused until the exit is posted.
+  // The sponsor rejects this request until the withdrawal is in a posted batch.
   if (exit.kind === "Exit" && exit.asset === 0)
     askSponsor(site.server, "claims", { leaf: exit.index }).catch(() => undefined);
   return [{ ...names, ...progress, holds: isSameAddress(exit.receiver, address) ? holds : undefined }];
 }
 
-/** The vault keeps coins that their receiver does not accept. */
+/**
+ * Returns the status text for a withdrawal that was paid out. If the recipient rejected the native token transfer, the
+ * vault holds the funds until the recipient withdraws them.
+ */
 async function paidState(site: Site, exit: AnyExit): Promise<string> {
   const isNative = exit.kind === "Exit" && exit.asset === 0;
   if (!isNative || (await vaultOf(site).read("owed", [exit.receiver, ZeroAddress])) === 0n) return t("Paid");
   return t("The recipient rejected the payment and must withdraw it from the vault.");
 }
 
-/** True if layer 1 has paid an exit's receiver, by a claim or by an advance. */
+/** Returns true if a withdrawal has been paid out on layer 1, either by a claim or as a fast withdrawal. */
 async function isPaid(site: Site, exit: AnyExit): Promise<boolean> {
   const id = exit.kind === "Exit" ? keccak256(exitBytes(exit)) : exit.index;
   if (site.finished.has(id)) return true;
@@ -89,7 +95,7 @@ async function exitState(
   const api = sequencerOf(site);
   const { index: leaf, receiver } = exit;
   const final = await api.proof(leaf, "final");
-  // The vault pays what the proof's leaf says, whichever exit it is shown for.
+  // Check that the proof is for this withdrawal, because the vault pays out whatever the proven leaf specifies.
   if (final !== undefined && (exit.kind !== "Exit" || final.leaf === exitBytes(exit))) {
     const action = {
       label: t("Claim {amount}", { amount }),
@@ -97,7 +103,7 @@ async function exitState(
     };
     return { state: t("Ready to claim. It can be paid only to {receiver}.", { receiver }), action };
   }
-  // Proofs are of the newest batch: the first one seen gives the date.
+  // Proofs always refer to the newest batch, so store the posting time from the first proof seen.
   const key = `exit:${site.network.id}:${leaf}`;
   const postedAt = store.getItem(key) ?? (await api.proof(leaf, "posted"))?.batch.postedAt;
   if (postedAt === undefined) return { state: t("Processing. You can close this page."), isMoving: true };

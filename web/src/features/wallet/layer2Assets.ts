@@ -24,7 +24,7 @@ import { t } from "../../ui/language";
 
 const place = t("Layer 2");
 
-/** Returns an account's coins, listed tokens and items on layer 2. */
+/** Returns an account's native token, listed token and item balances on layer 2. */
 export async function assetsOnLayer2(site: Site, account: string): Promise<Found<WalletAsset>> {
   const { rows: accounts, isComplete } = await findAccounts(site, account);
   const held = await Promise.all(
@@ -70,7 +70,10 @@ async function pay(user: ConnectedAccount, token: Token, receiver: string, amoun
   });
 }
 
-/** A transfer carries about ten digits: an amount with more takes a further one. */
+/**
+ * Splits an amount into parts that a layer 2 transfer can encode. A transfer has about ten significant digits, so a
+ * more precise amount needs additional transfers.
+ */
 function payableParts(part: Balance): readonly Balance[] {
   const amount = payable(part.amount);
   return amount === 0n ? [] : [{ ...part, amount }, ...payableParts({ ...part, amount: part.amount - amount })];

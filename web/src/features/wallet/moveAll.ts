@@ -5,8 +5,11 @@ import type { ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 
 /**
- * Sends all that an account has in one place to another account, and returns what stays behind, in words. The coin for
- * gas goes last, and stays while anything else may: nothing could follow without it.
+ * Sends all of an account's assets on one chain, or on layer 2, to another account. Returns descriptions of whatever
+ * could not be sent.
+ *
+ * The native token is sent last, and only if nothing else may have been left behind, because later transfers would need
+ * it for gas.
  */
 export async function moveAll(
   from: ConnectedAccount,

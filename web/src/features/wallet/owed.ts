@@ -7,7 +7,7 @@ import { nativeTokenOf, type Site, type Token } from "../../chain/site";
 import { amountText } from "../../ui/text";
 import { t } from "../../ui/language";
 
-/** Returns what contracts on a chain keep for an account until it withdraws. */
+/** Returns the funds that contracts on a chain owe to an account and hold until it withdraws them. */
 export async function owedOn(site: Site, chain: Chain, account: string): Promise<readonly Position[]> {
   const [nativeToken, all, { contracts }] = [[nativeTokenOf(chain)], site.tokensOn(chain), site];
   const payers: (readonly [address: string, tokens: readonly Token[], reason: string])[] = [
@@ -25,7 +25,7 @@ export async function owedOn(site: Site, chain: Chain, account: string): Promise
   }
   const amounts = gather(payers, ([address, tokens, state]) =>
     gather(tokens, async (token) => {
-      // All have the same functions of `Payouts` as the vault.
+      // The vault's ABI works for all of these contracts, because they share the `Payouts` functions.
       const payer = new Contract(chain, address, ROLLUP_VAULT);
       const amount = await payer.read("owed", [account, token.address]);
       const title = t("{amount} on {name}", { amount: amountText(amount, token), name: chain.name });

@@ -3,7 +3,10 @@ import type { Found } from "../../chain/events";
 import type { Site } from "../../chain/site";
 import { t } from "../../ui/language";
 
-/** A chain, or layer 2. Each is read by itself, so that a silent one hides nothing of the others. */
+/**
+ * A location where an account can hold assets: a chain, or layer 2. Each is queried separately, so one that is
+ * unavailable does not hide the others.
+ */
 export interface Place {
   readonly name: string;
   readonly isLayer2?: true;

@@ -2,7 +2,7 @@ import type { ConnectedAccount } from "../../chain/transact";
 import { useCachedQuery } from "../../chain/queries";
 import { placesOf } from "./places";
 
-/** Follows what a holder has in each place. */
+/** Queries the connected account's assets on each chain and on layer 2, and keeps the results up to date. */
 export const useAssets = ({ site, address }: ConnectedAccount) =>
   placesOf(site).map((place) => ({
     ...place,

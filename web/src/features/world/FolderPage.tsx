@@ -8,10 +8,13 @@ import { WorldView } from "./WorldView";
 
 /* The page of `world.html#servers=https://one,https://other&at=x,y`. It visits and talks: passkeys need a domain. */
 
-/** No stream tells a folder's page of changes. */
+/** Polling interval for changes to the world. This standalone page has no event stream to notify it of updates. */
 const REFRESH_MS = 61_000;
 
-/** Returns the origins in a list; none if one of them is no web address. */
+/**
+ * Parses a list of URLs, separated by commas or whitespace, and returns their origins. Returns an empty array if any
+ * entry is not an HTTP or HTTPS URL.
+ */
 function originsIn(text: string): readonly string[] {
   const given = text.split(/[\s,]+/).filter(Boolean);
   return given.every((each) => /^https?:\/\//.test(each) && URL.canParse(each))

@@ -5,7 +5,7 @@ import { t } from "../../ui/language";
 import { around, distance, isClaimable, isPlaza, keyOf, readGrid, type Cell, type Grid } from "./land/grid";
 import type { World } from "./world";
 
-/** Parcels from the map's middle to its edge; the list of places reaches farther. */
+/** Radius of the map in parcels, from its center to its edge. The list of places covers a larger area. */
 const RADIUS = 5;
 const MAX_PLACES = 100;
 
@@ -24,7 +24,10 @@ function kindOf(grid: Grid, cell: Cell): keyof typeof KINDS {
   return parcel ? "claimed" : isClaimable(grid, cell) ? "free" : "wild";
 }
 
-/** The parcels around the visitor, and a list of places. A press travels there. */
+/**
+ * Shows a map of the parcels around the visitor and a list of named or for-sale parcels. Selecting one teleports the
+ * visitor there.
+ */
 export function LandMap({ world, onTravel }: { readonly world: World; readonly onTravel: () => void }) {
   const [here, grid] = [world.land.here.value, useSignal<Grid | undefined>(undefined)];
   useEffect(() => {
@@ -52,7 +55,7 @@ export function LandMap({ world, onTravel }: { readonly world: World; readonly o
               data-kind={kindOf(known, cell)}
               aria-current={distance(cell, here) === 0 ? "location" : undefined}
               aria-label={`${cell.x}, ${cell.y}: ${nameOf(cell) ?? KINDS[kindOf(known, cell)]}`}
-              // A keyboard steps to a neighbour, or takes the list.
+              // Only adjacent parcels are tab stops. Keyboard users reach others through the list.
               tabIndex={distance(cell, here) === 1 ? 0 : -1}
               onClick={go(cell)}
             />

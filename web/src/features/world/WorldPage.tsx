@@ -14,16 +14,19 @@ import { isClaimable, keyOf, parseCell } from "./land/grid";
 import { World, type TableSpot } from "./world";
 import { WorldView } from "./WorldView";
 
-/** Least time between two readings of the grid for strangers' events. */
+/** Minimum interval between grid refreshes triggered by events, which anyone can cause. */
 const REFRESH_MS = 1_000;
 
-// Whatever signs is loaded at its first use.
+// Code that signs transactions is loaded lazily, on first use.
 const deeds = () => import("./deeds/parcel");
 const builder = async () => (await import("./deeds/Builder")).Builder;
 const seat = async () => (await import("./deeds/Seat")).Seat;
 const table = async () => (await import("../play/table/TablePage")).TablePage;
 
-/** `/world?at=x,y`; with `sit` a table is open over it. */
+/**
+ * The 3D world page, at `/world?at=x,y`. If the URL has a `sit` parameter, that game table is displayed on top of the
+ * world.
+ */
 export function WorldPage() {
   const network = readyNetwork();
   if (network !== undefined) return <Visit key={network.id} contract={network.onchain?.contracts.World} />;
@@ -50,7 +53,8 @@ function Visit({ contract }: { readonly contract: string | undefined }) {
       timer = undefined;
       void world.land.refresh();
     };
-    // A sale is no event of the world's contract, but names its two accounts.
+    // Also subscribe to the account, because a parcel sale emits no `World` event but does mention the buyer and
+    // seller.
     const ends = [contract, account].map(
       (topic) => topic && onChange(topic, () => (timer ??= setTimeout(refresh, REFRESH_MS))),
     );

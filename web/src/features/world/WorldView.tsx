@@ -10,9 +10,9 @@ import type { World } from "./world";
 
 interface WorldViewProps {
   readonly world: World;
-  /** Stands beside the parcel's name. */
+  /** Rendered next to the parcel's name. */
   readonly menu: ComponentChildren;
-  /** The things that can be done here. */
+  /** Buttons for the actions that are available on the current parcel. */
   readonly children: ComponentChildren;
 }
 
@@ -20,7 +20,7 @@ const isNight = (): boolean =>
   (document.documentElement.style.colorScheme || (matchMedia("(prefers-color-scheme: dark)").matches && "dark")) ===
   "dark";
 
-/** The town with its controls; without WebGL, its map. */
+/** Renders the 3D town and its controls. Falls back to the 2D map if WebGL is unavailable. */
 export function WorldView({ world, menu, children }: WorldViewProps) {
   const [canvas, isFlat, showsMap] = [useRef<HTMLCanvasElement>(null), useSignal(false), useSignal(false)];
   useEffect(() => {
@@ -74,10 +74,13 @@ export function WorldView({ world, menu, children }: WorldViewProps) {
   );
 }
 
-/** Interval at which a request that has failed is made again. */
+/** Interval at which failed requests are retried. */
 const RETRY_MS = 10_000;
 
-/** Connects a visit to its canvas and to the relay. Returns the function that ends it. */
+/**
+ * Starts rendering the world on a canvas and connects to the Nostr relay for presence and chat. Returns a cleanup
+ * function.
+ */
 function open(world: World, canvas: HTMLCanvasElement): () => void {
   const { land, onMove, gameName } = world;
   let [town, isOpen]: [Town | undefined, boolean] = [undefined, true];
@@ -91,7 +94,7 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
   world.town.value = town;
   const ends = [() => land.close(), () => town?.close()];
   let [isShown, isBusy] = [false, false];
-  // Signs need the games' names, and the first parcels come before the relay's code.
+  // Load game names first, because table signs need them. Load the chat code only after the first parcel.
   const complete = async (): Promise<void> => {
     if (!world.hasGames) await world.readGames();
     if (isOpen && !isShown) ends.push(effect(() => town?.show(world.contents.value)));
@@ -129,7 +132,7 @@ function VrButton({ town }: { readonly town: Town | undefined }) {
       () => undefined,
     );
   }, []);
-  // A refusal is the visitor's own, in the browser's window.
+  // Errors are ignored, because a rejection means that the visitor declined the browser's VR prompt.
   return town && isSupported.value ? (
     <button onClick={() => town.enterVr().catch(() => undefined)}>{t("Enter VR")}</button>
   ) : null;

@@ -15,7 +15,7 @@ import type { Cell } from "./land/grid";
 export const worldOf = (site: Site) => site.contract("World", WORLD, GAME_ASSETS);
 export const assetsOf = (site: Site) => site.contract("GameAssets", GAME_ASSETS);
 
-/** Reads a parcel's id in `GameAssets`, and its scene. */
+/** Reads a parcel's token ID in `GameAssets`, and the digest and size of its scene file. */
 export async function parcelOn(site: Site, { x, y }: Cell) {
   const [land, [digest, size, serial]] = await Promise.all([
     site.constant(worldOf(site), "LAND"),
@@ -24,7 +24,7 @@ export async function parcelOn(site: Site, { x, y }: Cell) {
   return { id: land + serial, digest, size: Number(size) };
 }
 
-/** Throws `BLOCKED` for a parcel or a work that an arbiter has blocked. */
+/** Throws `BLOCKED` if the arbiter has blocked the given parcel or creation. */
 export async function requireUnblocked(site: Site, id: bigint): Promise<void> {
   const [until, now] = await Promise.all([
     site.contract("Files", FILES).read("blockedUntil", [toBeHex(id, 32)]),
@@ -33,7 +33,11 @@ export async function requireUnblocked(site: Site, id: bigint): Promise<void> {
   if (until > now) throw new UserFacingError("BLOCKED", t("This content was blocked after a complaint."));
 }
 
-/** Buys one piece of a work, for at most the price that the review shows, and that a button has `shown`. */
+/**
+ * Buys one unit of a creation, paying no more than the price in the transaction review.
+ * @param shown The price that was displayed on the buy button, if any. The purchase is rejected if the on-chain price
+ * is higher.
+ */
 export async function buyCreation(user: ConnectedAccount, id: bigint, name: string, shown?: bigint): Promise<void> {
   const { site } = user;
   const [, price] = await worldOf(site).read("creationOf", [id]);

@@ -6,7 +6,10 @@ import type { ExplorerExtension } from "../../chain/webApps";
 import { t, untranslated } from "../../ui/language";
 import type { EventSentences } from "../explorer/sentences";
 
-/** Names a parcel by the coordinates at which it was claimed. Land is the first item of the world's game. */
+/**
+ * Returns a parcel's display name, based on the coordinates in its claim event, or undefined if the item is not a
+ * parcel. Land is item number 1 of the world's game.
+ */
 async function itemName(server: Server, id: bigint): Promise<string | undefined> {
   const item = readAssetId(id);
   if (!item?.unique || item.number !== 1n) return undefined;

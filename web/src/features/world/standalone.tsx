@@ -4,7 +4,8 @@ import { setLanguage } from "../../ui/language";
 import shared from "../../ui/zh.json";
 import own from "./zh.json";
 
-// Entry point of `world.html`, which runs from a folder. The texts come first: modules translate their tables when they load.
+// Entry point of `world.html`, the standalone viewer that runs from a local folder. The language is set before the page
+// is imported, because modules translate their strings at load time.
 if (navigator.language.startsWith("zh")) {
   setLanguage("zh-Hans", { ...shared, ...own });
   document.documentElement.lang = "zh-Hans";

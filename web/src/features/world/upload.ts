@@ -10,7 +10,10 @@ const REASONS: Readonly<Record<string, string>> = {
   BLOCKED: t("This content was blocked after a complaint."),
 };
 
-/** Uploads the files that a parcel or a work names, which the browser keeps until then. */
+/**
+ * Uploads the files that a parcel or creation references. The caller keeps them stored in the browser until the upload
+ * succeeds.
+ */
 export const upload = (files: readonly Uint8Array[], namedBy: NamedBy): Promise<void> =>
   uploadFiles(server.origin, files, namedBy).catch(({ code }: ServerError) => {
     const why = REASONS[code] ?? t("The upload failed.");

@@ -1,7 +1,7 @@
 import type { WebApp } from "../../chain/webApps";
 import { t } from "../../ui/language";
 
-/** The 3D world, with its land, files and complaints. */
+/** Web app module for the 3D world, including land, file storage and complaints. */
 export const WORLD_APP: WebApp = {
   contract: "World",
   pages: {

@@ -10,14 +10,14 @@ import type { Talk } from "./talk/talk";
 import type { Town } from "./view/town";
 
 const PLAZA: Cell = { x: 0, y: 0 };
-/** Places of the plaza's tables, which the first listed games get. */
+/** Positions of the tables on the central plaza. They are assigned to the first listed games. */
 const PLAZA_TABLES = [
   [-4.6, 3.2],
   [4.6, 3.2],
   [-4.6, -3.2],
   [4.6, -3.2],
 ] as const;
-/** Metres within which a visitor can sit down. */
+/** Maximum distance in metres from which a visitor can sit down at a table. */
 const REACH_METRES = 3.5;
 const GAMES_BYTES = 2_000_000;
 
@@ -28,24 +28,24 @@ const gamesSchema = v.array(
 
 export interface TableSpot {
   readonly game: number;
-  /** The name under which its players meet in the lobby. */
+  /** Name of the matchmaking room in which this table's players meet. */
   readonly room: string;
 }
 
-/** The state of a visit, with or without a view in 3D. */
+/** The state of a visit to the world. It works with or without the 3D view. */
 export class World {
   readonly land: Land;
-  /** Names of the listed games, by their numbers. */
+  /** Names of the listed games, keyed by game ID. */
   readonly games = signal<ReadonlyMap<number, string>>(new Map());
   hasGames = false;
-  /** Undefined without WebGL. */
+  /** The 3D view. Undefined if WebGL is unavailable. */
   readonly town = signal<Town | undefined>(undefined);
   readonly pose = signal<Pose>([0, 0, 0, 0]);
-  /** Undefined until its code is loaded. */
+  /** Chat and presence. Undefined until their code has been loaded. */
   readonly talk = signal<Talk | undefined>(undefined);
-  /** The parcel that the visitor is building, in the place of its published content. */
+  /** The draft of the parcel that the visitor is editing. It is displayed instead of the parcel's published content. */
   readonly draft = signal<Content | undefined>(undefined);
-  /** Keys of the parcels that this device could not draw. */
+  /** Keys of the parcels that are hidden because this device was too slow to render them. */
   private readonly slow = signal<ReadonlySet<string>>(new Set());
   private readonly stand = new WeakMap<Content, Content>();
 
@@ -55,7 +55,7 @@ export class World {
     return { cell: PLAZA, scene: { name: t("The plaza"), models: [], tables } };
   });
 
-  /** The parcels as they are shown, by `keyOf`. */
+  /** The content to display for each parcel, keyed by `keyOf`. It includes the plaza and the current draft. */
   readonly contents = computed((): ReadonlyMap<string, Content> => {
     const all = new Map(this.land.contents.value);
     for (const own of [this.plaza.value, this.draft.value]) if (own) all.set(keyOf(own.cell), own);
@@ -71,7 +71,9 @@ export class World {
   /** The content of the parcel on which the visitor stands. */
   readonly content = computed(() => this.contents.value.get(keyOf(this.land.here.value)));
 
-  /** All tables of that parcel, and the number of the one within reach, or -1. */
+  /**
+   * The game tables on the current parcel. `nearTable` is the index of the one within reach, or -1 if there is none.
+   */
   readonly tables = computed((): readonly TableSpot[] =>
     (this.content.value?.scene?.tables ?? []).map(({ game }, at) => ({
       game,
@@ -86,7 +88,10 @@ export class World {
     return metres.indexOf(Math.min(REACH_METRES, ...metres));
   });
 
-  /** @param origins Hosts, in the order in which they are asked. */
+  /**
+   * Starts a visit at the parcel `start`.
+   * @param origins Origins of the file servers, in the order in which they are tried.
+   */
   constructor(origins: readonly string[], start: Cell) {
     this.land = new Land(origins, start);
     this.travel(start);

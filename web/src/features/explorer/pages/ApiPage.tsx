@@ -9,7 +9,7 @@ import { rich, t } from "../../../ui/language";
 
 const SHOWN_CHARACTERS = 20_000;
 
-/** The parts of OpenAPI that are shown. */
+/** The fields of an OpenAPI operation that this page shows. */
 interface Operation {
   readonly summary: string;
   readonly parameters: readonly {

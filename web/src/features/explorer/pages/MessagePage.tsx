@@ -15,7 +15,10 @@ import { Signers, Timeline } from "../Timeline";
 import { momentText } from "../../../ui/text";
 import { rich, t } from "../../../ui/language";
 
-/** No event tells that a message was seen or signed. */
+/**
+ * Returns the polling interval for a message. Polling is fast until the message is acknowledged, because no event is
+ * emitted when it is first seen or signed.
+ */
 const whileOpen = (message: WholeMessage | undefined): number => (message?.acknowledged ? MINUTE_MS : SOON_MS);
 
 const REASONS: Readonly<Record<NonNullable<Diagnosis["waiting"]>["reason"], (chain: string) => string>> = {
@@ -64,7 +67,7 @@ function Message({ message }: Pick<MessageProps, "message">) {
   const { nameOf, tokenOf } = useKnown();
   const { id, source, target, status, transfer, sender, acknowledged } = message;
   const query = useApi<Diagnosis>(`/messages/${id}/diagnosis`, () => whileOpen(message));
-  // The two answers may be of different moments.
+  // The message and its diagnosis are fetched separately, so ignore a waiting reason for a different stage.
   const leg = acknowledged ? undefined : message.delivered ? "result" : "message";
   const diagnosis = query.value && {
     ...query.value,

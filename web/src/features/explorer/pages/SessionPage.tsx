@@ -13,7 +13,7 @@ import { Title } from "../../../ui/parts";
 import { t } from "../../../ui/language";
 
 interface ToldGame extends PlayedGame {
-  /** Undefined if this site has no board for the game. */
+  /** The game as this site hosts it, or undefined if this site has no board for it. */
   readonly info: HostedGame | undefined;
 }
 

@@ -6,7 +6,7 @@ import { Address, Ago, At, Status, Details, Link, Read, Staleness, type WithId }
 import { Section, Title } from "../../../ui/parts";
 import { t } from "../../../ui/language";
 
-/** Words for the registry's `Offence`, in its order. */
+/** Descriptions of the values of the validator registry's `Offence` enum, in enum order. */
 const OFFENCES = [
   t("signed two different sequences of messages"),
   t("signed two different sequences of acknowledgments"),
@@ -18,7 +18,7 @@ const OFFENCES = [
   t("certified an invalid batch"),
 ];
 
-/** Words for the fields of headers, signer sets and certificates. */
+/** Labels for the fields of lane headers, signer sets and batch certificates. */
 const FIELDS: Readonly<Record<string, string>> = {
   source: t("Source chain"),
   sourceBlock: t("Source block"),

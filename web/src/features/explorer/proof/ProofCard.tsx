@@ -8,7 +8,7 @@ import { Section } from "../../../ui/parts";
 import type { WorkerMessage } from "./proofWorker";
 import { NO_TRUST, loadTrust, saveTrust } from "./trustMemory";
 
-/** Explorers of different companies, by chain id. */
+/** Block explorers run by independent companies, keyed by chain ID. */
 const PLACES: Readonly<Record<number, readonly string[]>> = {
   56: ["bscscan.com", "bsctrace.com"],
   97: ["testnet.bscscan.com", "testnet.bsctrace.com"],
@@ -18,19 +18,19 @@ interface ProofProps {
   readonly label: string;
   readonly worker: () => Worker;
   readonly subject: unknown;
-  /** Sentence for a proof that succeeds. */
+  /** The message to show if verification succeeds. */
   readonly proven: string;
   readonly children: ComponentChildren;
 }
 
 interface Run {
-  /** The subject as it was when the proof began. */
+  /** The JSON of the object being verified, as it was when verification started. */
   readonly of: string;
   readonly findings: readonly Finding[];
   readonly end?: { readonly verdict: Verdict; readonly ms: number; readonly trust: Trust };
 }
 
-/** Runs a proof in a worker, and shows what it has checked and what it had to trust. */
+/** Verifies an object in a web worker, and shows which facts were checked and which had to be trusted. */
 export function Proof({ label, worker, subject, proven, children }: ProofProps) {
   const run = useSignal<Run | undefined>(undefined);
   const running = useRef<Worker | undefined>(undefined);
@@ -63,7 +63,7 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
       site: { chainId, rollup, chains: onchain?.chains ?? [] },
     });
   };
-  /** Proves again, from validators whose hash the visitor has compared. */
+  /** Verifies again, after the user has confirmed the validator set's block hash against independent sources. */
   const compared = (chainId: number): void => {
     const trust = run.value?.end?.trust;
     const set = trust?.validators[chainId];
@@ -121,7 +121,9 @@ function sentenceOf(verdict: Verdict, proven: string): string {
 }
 
 interface Comparing {
-  /** Undefined while a comparison would change nothing. */
+  /**
+   * Called when the user confirms a chain's block hash. It is undefined if a confirmation would not change the result.
+   */
   readonly compared: ((chainId: number) => void) | undefined;
 }
 

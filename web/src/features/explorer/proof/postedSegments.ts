@@ -17,7 +17,10 @@ import { plural, t } from "../../../ui/language";
 
 const notPosted = (): string => t("These are not the transactions that were posted.");
 
-/** Returns the segments of a proven batch, from the server's data if the batch commits to it. */
+/**
+ * Returns the segments of a verified batch. They come from the server, and are checked against the batch's data
+ * commitment.
+ */
 export function postedSegments(
   { report }: Pick<Prover, "report">,
   crypto: LedgerCrypto,

@@ -2,7 +2,7 @@ import type * as z from "zod";
 import type { ListedChain } from "../../../../../protocol/api/onchainConfig";
 import { t } from "../../../ui/language";
 
-/** Parts of a proof; a lie is named by the part that finds it. */
+/** The stages of verification. A `Lie` identifies the stage that detected it. */
 export type Part =
   | "format"
   | "subject"
@@ -17,7 +17,7 @@ export type Part =
   | "blob"
   | "inputs";
 
-/** Something that the server said is false. */
+/** Thrown when data from the server is proven to be false. */
 export class Lie extends Error {
   constructor(
     readonly part: Part,
@@ -27,14 +27,17 @@ export class Lie extends Error {
   }
 }
 
-/** Something that a proof needs is not to be had. */
+/** Thrown when data needed for verification is unavailable. */
 export class Unavailable extends Error {}
 
 export function check(isTrue: boolean, part: Part, otherwise: string): asserts isTrue {
   if (!isTrue) throw new Lie(part, otherwise);
 }
 
-/** Parses an answer of the server. Throws Lie. */
+/**
+ * Validates a server response against a schema.
+ * @throws Lie if the response does not match the schema.
+ */
 export function parsed<Value>(schema: z.ZodType<Value>, response: unknown): Value {
   const { success, data, error } = schema.safeParse(response);
   if (success) return data;
@@ -44,36 +47,45 @@ export function parsed<Value>(schema: z.ZodType<Value>, response: unknown): Valu
   );
 }
 
-/** A header that announces BSC's validators, with its time in Unix seconds. */
+/** A trusted BSC block header that announces a validator set. `time` is in Unix seconds. */
 export interface TrustedValidators {
   readonly number: number;
   readonly hash: string;
   readonly time: number;
-  /** True if a person has compared its hash elsewhere, or that of a set which it follows from. */
+  /**
+   * True if the user has confirmed this header's hash against an independent source, or the hash of an earlier
+   * validator set from which this one follows.
+   */
   readonly isCompared: boolean;
 }
 
-/** A signer set, and a time at which it was current. */
+/** A trusted signer set, and a time at which it was the current set. */
 export interface TrustedSigners {
   readonly epoch: number;
   readonly signers: readonly string[];
   readonly time: number;
 }
 
-/** Sets that a browser has trusted, by chain id. */
+/** The validator sets and signer sets that this browser trusts, keyed by chain ID. */
 export interface Trust {
   readonly validators: Record<number, TrustedValidators>;
   readonly signers: Record<number, TrustedSigners>;
 }
 
-/** Age up to which a set is trusted: BSC's validators can take their stake out after seven days. */
+/**
+ * Maximum age at which a stored set is still trusted. It is shorter than the seven days after which BSC's validators
+ * can withdraw their stake.
+ */
 const TRUST_SECONDS = 5 * 86_400;
 
 export const isFresh = ({ time }: { readonly time: number }, now: number): boolean => now - time <= TRUST_SECONDS;
 
-/** A line of a proof's report. */
+/** One line of a verification report. */
 export type Finding =
-  /** `checked` was proven; `trusted` was not; `progress` is replaced by the next line. */
+  /**
+   * A `checked` fact was proven, and a `trusted` fact was assumed without proof. A `progress` line is replaced by the
+   * next line.
+   */
   | { readonly kind: "checked" | "trusted" | "progress"; readonly text: string }
   /** The validators that the proof started from. */
   | {
@@ -84,25 +96,31 @@ export type Finding =
       readonly set: TrustedValidators;
     };
 
-/** The chains and contracts that proofs are about. They come from the site's description, never from the index. */
+/**
+ * The chains and contracts that verification applies to. They come from the site's configuration, never from the
+ * indexer.
+ */
 export interface ProofSubjects {
-  /** Id of the home chain. */
+  /** Chain ID of the home chain. */
   readonly chainId: number;
   readonly rollup: string;
   readonly chains: readonly Pick<ListedChain, "chainId" | "name" | "gateway">[];
 }
 
-/** Everything that a proof uses. No answer is believed. */
+/** The context in which verification runs. No server response is trusted without being checked. */
 export interface Prover {
   readonly site: ProofSubjects;
-  /** Asks the index's API; with a body by POST. Throws Unavailable. */
+  /**
+   * Sends a request to the indexer's API, using POST if there is a body.
+   * @throws Unavailable if the request fails.
+   */
   readonly ask: (path: string, body?: object) => Promise<unknown>;
   /** Waits for about one block. */
   readonly pause: () => Promise<void>;
   readonly report: (finding: Finding) => void;
-  /** The proof adds the sets that it reaches. */
+  /** The trusted validator and signer sets. Verification updates them with the newer sets that it reaches. */
   readonly trust: Trust;
-  /** Unix seconds by this device's clock. */
+  /** The current time according to this device's clock, in Unix seconds. */
   readonly now: number;
 }
 
@@ -114,7 +132,10 @@ export type Verdict =
   | { readonly kind: "lie"; readonly part: Part; readonly text: string }
   | { readonly kind: "unavailable"; readonly text: string };
 
-/** Runs a proof. An answer that makes it throw proves nothing either way. */
+/**
+ * Runs a verification and converts errors to verdicts. A `Lie` gives the verdict `lie`. Any other error, such as one
+ * caused by an unreadable response, proves nothing and gives `unavailable`.
+ */
 export async function verdictOf(prove: () => Promise<Verdict>): Promise<Verdict> {
   try {
     return await prove();

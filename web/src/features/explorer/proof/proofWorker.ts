@@ -4,7 +4,10 @@ import { serverProver } from "./serverProver";
 
 export type WorkerMessage = { readonly finding: Finding } | { readonly verdict: Verdict; readonly trust: Trust };
 
-/** Makes this worker run the proof that its page asks for. */
+/**
+ * Sets up the current web worker to run `prove` when the page requests it, and to post the findings and the verdict
+ * back.
+ */
 export function serveProof<Subject>(prove: (prover: Prover, subject: Subject) => Promise<Verdict>): void {
   const tell = (message: WorkerMessage): void => postMessage(message);
   addEventListener(

@@ -35,7 +35,10 @@ import { t } from "../../../ui/language";
 
 type End = Awaited<ReturnType<typeof endOf>>;
 
-/** Checks a message as the index shows it against both chains: its content, its signatures and its result. */
+/**
+ * Verifies a cross-chain message, as the indexer reports it, against both chains. It checks the message's content, its
+ * signatures and its delivery result.
+ */
 export function proveMessage(prover: Prover, shown: WholeMessage): Promise<Verdict> {
   return verdictOf(async () => {
     const message = parsed(wholeMessageSchema, shown);
@@ -86,7 +89,10 @@ export function proveMessage(prover: Prover, shown: WholeMessage): Promise<Verdi
   });
 }
 
-/** Proves a gateway's lane to another, with its checkpoint after message `seq`. */
+/**
+ * Reads a gateway's lane state for another chain using storage proofs, together with the first hash chain checkpoint
+ * that covers message `seq`.
+ */
 async function endOf(chain: ProvenChain, other: ProvenChain, checkpoints: bigint, seq: number) {
   const remote = BigInt(other.chainId);
   const slots = [
@@ -102,7 +108,7 @@ async function endOf(chain: ProvenChain, other: ProvenChain, checkpoints: bigint
   return { ...chain, lane: readLaneState(lane), checkpoint: checkpoint === 0n ? undefined : wordToHex(checkpoint) };
 }
 
-/** Accumulators after each of some leaves. */
+/** Extends a hash chain with each leaf in turn, and returns the hash chain head after each one. */
 function accumulate(before: string, leaves: readonly string[]): string[] {
   let acc = before;
   return leaves.map((leaf) => (acc = extend(acc, leaf)));
@@ -141,7 +147,10 @@ function proveSent(
   return accs;
 }
 
-/** Proves the signers of an epoch in a gateway's storage; empty if it never had that epoch. */
+/**
+ * Reads an epoch's signers from a gateway using storage proofs. Returns an empty list if the gateway never had that
+ * epoch.
+ */
 async function signersAt(chain: ProvenChain, epoch: bigint): Promise<readonly string[]> {
   const [record = 0n] = await chain.storage(chain.gateway, [epochSlot(epoch)]);
   return record === 0n
@@ -161,7 +170,7 @@ async function proveSigned(prover: Prover, signed: SignedHeader, source: End, ta
       epoch: header.epoch,
     }),
   );
-  // The registry's chain has every epoch; another may have skipped it, or not have it yet.
+  // The chain with the validator registry has every epoch. A remote chain may have skipped this one or not have it yet.
   check(
     isSame(there) || (there.length === 0 && !target.hasRegistry),
     "signer set",
@@ -208,7 +217,10 @@ async function proveSigned(prover: Prover, signed: SignedHeader, source: End, ta
   });
 }
 
-/** Links the signers of a chain without votes to those that this browser has trusted. */
+/**
+ * For a chain without verifiable validator votes, checks that a signer set follows from the one that this browser
+ * already trusts.
+ */
 async function followEpochs(
   prover: Prover,
   { chainId, name, gateway, lane, time }: End,

@@ -9,25 +9,26 @@ import { Lie, Unavailable, check, parsed, type Prover } from "./proof";
 import { votedHeader } from "./votedHeader";
 import { t } from "../../../ui/language";
 
-/** Pauses for which a block that is not there yet is awaited. */
+/** Maximum number of times to pause while waiting for a block that is not available yet. */
 const PAUSES = 40;
 
 /**
- * Age in seconds from which a block is refused: since then a message may have arrived, or a batch been dropped. Votes make
- * a block final in seconds; other chains take up to half an hour.
+ * Maximum age of a block used for verification, in seconds. An older block is rejected, because a message may have
+ * arrived or a batch may have been dropped since. Chains with validator votes finalize a block in seconds, while others
+ * take up to half an hour.
  */
 const OLD_SECONDS = { withVotes: 600, without: 3_600 } as const;
 
 const nodes = z.array(z.string().regex(/^0x[0-9a-f]*$/i));
 const proofSchema = z.object({ accountProof: nodes, storageProof: z.array(z.object({ proof: nodes })) });
-/** Hashing a header checks each of its fields. */
+/** A loose schema for a block header. It is sufficient because hashing the header verifies each of its fields. */
 const headerSchema = z.record(z.string(), z.unknown()).nullable();
 
 /** A chain's state at one block; each value is proven against that block's header. */
 export interface ProvenChain extends Anchor {
-  /** Unix seconds of the block. */
+  /** The block's timestamp, in Unix seconds. */
   readonly time: number;
-  /** True if its block does not rest on the server's word. */
+  /** True if the block itself was verified, and not merely reported by the server. */
   readonly isProven: boolean;
   storage(account: string, slots: readonly string[]): Promise<readonly bigint[]>;
   code(account: string): Promise<string>;
@@ -35,7 +36,10 @@ export interface ProvenChain extends Anchor {
 
 const quantity = (number: number): string => `0x${number.toString(16)}`;
 
-/** Proves an anchor's block by its validators' votes, or reports that the chain has none. */
+/**
+ * Verifies the block that an `Anchor` refers to against its validators' votes, and returns a reader for its proven
+ * state. If the chain has no such votes, it reports the block as an unverified assumption.
+ */
 export async function proveChain(prover: Prover, given: Anchor): Promise<ProvenChain> {
   const anchor = ownAnchor(prover, given);
   const { chainId, name, block, votes } = anchor;
@@ -101,7 +105,10 @@ export async function proveChain(prover: Prover, given: Anchor): Promise<ProvenC
   };
 }
 
-/** Reports that only the server names a block, whose header must at least have its hash. */
+/**
+ * Accepts a block that only the server vouches for. It checks that the header matches its hash, and reports the block
+ * as unverified.
+ */
 function takeAtWord(prover: Prover, { name, block }: Anchor, header: RpcHeader): void {
   check(
     hashesTo(header, String(header.hash)),
@@ -117,7 +124,10 @@ function takeAtWord(prover: Prover, { name, block }: Anchor, header: RpcHeader):
   });
 }
 
-/** Takes only block and votes from the index, and the rest from the site's description. */
+/**
+ * Rebuilds an `Anchor` so that only its block number and votes come from the indexer. The other fields come from the
+ * site's configuration.
+ */
 function ownAnchor({ site }: Prover, { chainId, gateway, block, votes }: Anchor): Anchor {
   const chain = site.chains.find((each) => each.chainId === chainId);
   check(
@@ -144,8 +154,9 @@ function requireRecent({ now }: Prover, { name, block, votes }: Anchor, time: nu
 }
 
 /**
- * Asks for hints and proves their chains. Following validators over days takes longer than nodes keep a state, so it
- * asks again after that.
+ * Fetches verification data ("hints") from the indexer and verifies the chains that it refers to. Catching up on days
+ * of validator set changes takes longer than nodes keep a block's state, so in that case it fetches fresh data
+ * afterwards and verifies again.
  */
 export async function withChains<Hints>(
   prover: Prover,
@@ -155,7 +166,8 @@ export async function withChains<Hints>(
 ) {
   const prove = (hints: Hints, by: Prover) => {
     const anchors = anchorsOf(hints);
-    // Each proof of a chain replaces its trusted validators, and only those of one are shown for comparison.
+    // Verifying a chain twice would replace its trusted validators, and only one of the two sets is shown for
+    // confirmation.
     const areDistinct = new Set(anchors.map(({ chainId }) => chainId)).size === anchors.length;
     check(areDistinct, "subject", t("The server returned the same chain twice."));
     return Promise.all(anchors.map((anchor) => proveChain(by, anchor)));

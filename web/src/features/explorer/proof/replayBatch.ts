@@ -23,15 +23,18 @@ import { Lie, check, parsed, verdictOf, type Prover, type Verdict } from "./proo
 import { withChains, type ProvenChain } from "./provenChain";
 import { t } from "../../../ui/language";
 
-/** The parts of a batch's page that are checked. */
+/** The details on the explorer's batch page that are verified against the replayed batch. */
 export type ShownBatch = Pick<IndexedBatch, "hash" | "number" | "execution">;
 
 const shownSchema = batchSchema.pick({ hash: true, number: true, execution: true });
 
-/** Reads a proven word of the rollup's storage. */
+/** Reads one 32-byte slot of the rollup contract's storage, verified with a storage proof. */
 type WordAt = (slot: string) => Promise<bigint>;
 
-/** Executes a batch again, from inputs that are proven in layer 1's storage, and compares each state that it claims. */
+/**
+ * Re-executes a batch in the browser and compares the result with every state that the batch claims. The server
+ * supplies the inputs, which are verified against layer 1 storage proofs.
+ */
 export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict> {
   return verdictOf(async () => {
     const { report, site } = prover;
@@ -66,7 +69,7 @@ export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict>
         name: chain.name,
       }),
     });
-    // After the last read of the chain: blobs take long on a phone, and nodes keep few states.
+    // Do this after all chain reads. Blobs are slow on a phone, and RPC nodes retain only recent state.
     const segments = postedSegments(prover, crypto, batch, hints);
     const context = contextOf(crypto, { chainId: BigInt(chain.chainId), rollup: hints.rollup }, batch, movesHalt);
     let count = 0;
@@ -143,7 +146,10 @@ async function createCrypto(): Promise<LedgerCrypto> {
   };
 }
 
-/** Parses a batch. Its hash takes only 64 bits of a number, so more are refused. */
+/**
+ * Parses a batch from the server's JSON. The batch hash covers only the low 64 bits of each number, so values outside
+ * that range are rejected.
+ */
 function batchOf({ state, mode, ...json }: Replay["batch"]): Batch {
   const u64 = (value: string | number): bigint => {
     check(BigInt.asUintN(64, BigInt(value)) === BigInt(value), "batch", t("A value in the batch is out of range."));
@@ -182,7 +188,10 @@ async function entriesOf(hints: Replay, parent: Batch, batch: Batch, wordAt: Wor
   return entries.map((entry) => decodeL1QueueEntry(entry) as L1QueueEntry);
 }
 
-/** Twin of `Rollup.movesHaltAt`. */
+/**
+ * Returns the halt of game moves that applies to a batch with the given time. Mirrors `Rollup.movesHaltAt`, reading
+ * from verified storage.
+ */
 async function haltAt(time: bigint, wordAt: WordAt): Promise<Halt> {
   const slot = wordToHex(ROLLUP_SLOT._halts);
   for (let count = await wordAt(slot); count > 0n; count--) {
@@ -193,7 +202,10 @@ async function haltAt(time: bigint, wordAt: WordAt): Promise<Halt> {
   return NO_HALT;
 }
 
-/** Proves the code of all games before the execution, which may take longer than nodes keep a state. */
+/**
+ * Fetches and verifies the rules bytecode of every game in the inputs. This is done before execution, because execution
+ * may take longer than RPC nodes retain a block's state.
+ */
 async function rulesOf(
   chain: ProvenChain,
   inputs: readonly (L1QueueEntry | ReturnType<typeof decodeLeaf>)[],

@@ -3,15 +3,18 @@ import { Unavailable, type Prover } from "./proof";
 import { t } from "../../../ui/language";
 
 const PAUSE_MS = 250;
-/** Attempts of a request that the server finds too many. */
+/** Maximum number of attempts for a request that the server rejects as rate limited or busy. */
 const ATTEMPTS = 80;
 
-/** Time for the data of a batch: a full one has megabytes, which a phone does not load in the usual ten seconds. */
+/**
+ * Timeout for downloading a batch's replay data. A full batch is several megabytes, which a phone cannot download
+ * within the default ten seconds.
+ */
 const REPLAY_MS = 120_000;
 
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
 
-/** A prover that reads from the pages' server. */
+/** Creates a prover that fetches its data from the indexer API of the web server, retrying when it is rate limited. */
 export function serverProver({ origin, fetcher }: Server, parts: Pick<Prover, "site" | "trust" | "report">): Prover {
   const fetchWithLongTimeout: Server["fetcher"] = (url, init) =>
     fetcher(url, { ...init, signal: AbortSignal.timeout(REPLAY_MS) });

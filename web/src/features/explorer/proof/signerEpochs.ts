@@ -7,15 +7,16 @@ import { t } from "../../../ui/language";
 
 type SignerSet = Pick<TrustedSigners, "epoch" | "signers">;
 
-/** Counts the members of a set that made one of the signatures. */
+/** Counts how many of `members` produced one of the given signatures over `digest`. */
 export function countSigners(members: readonly string[], digest: string, signatures: readonly string[]): number {
   const signers = new Set(signatures.map((signature) => recoverByNoble(digest, signature)));
   return members.filter((member) => signers.has(member)).length;
 }
 
 /**
- * Follows a gateway's signers from a trusted set to a later epoch, by bisection: a set counts if two thirds of the
- * trusted one signed it; otherwise the one in the middle is tried first.
+ * Verifies a gateway's signer rotations, from a trusted signer set up to the epoch `goal`, using bisection. A later set
+ * becomes trusted if two thirds of the currently trusted set signed it. Otherwise, the epoch halfway between the two is
+ * tried first.
  */
 export async function followSigners(
   { ask }: Pick<Prover, "ask">,

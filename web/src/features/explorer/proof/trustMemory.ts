@@ -4,13 +4,16 @@ import type { Trust } from "./proof";
 
 export const NO_TRUST: Trust = { validators: {}, signers: {} };
 
-/** Each run of a local network has new chains under the same ids. */
+/**
+ * Returns the localStorage key for the trusted sets. Local networks get a key per run, because each run creates new
+ * chains with the same chain IDs.
+ */
 function key(): string {
   const network = readyNetwork();
   return network && isLocalChain(BigInt(network.chainId)) ? `trust ${network.id}` : "trust";
 }
 
-/** Returns the validators and signers that this browser has trusted. */
+/** Returns the validator sets and gateway signer sets that this browser trusted in earlier verifications. */
 export function loadTrust(): Trust {
   try {
     return { ...NO_TRUST, ...(JSON.parse(localStorage.getItem(key()) ?? "{}") as Partial<Trust>) };

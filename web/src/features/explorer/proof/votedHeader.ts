@@ -14,8 +14,9 @@ type HeaderAt = (number: number) => Promise<RpcHeader>;
 type VotedAnchor = Anchor & { readonly votes: NonNullable<Anchor["votes"]> };
 
 /**
- * Returns an anchor's header, proven final by its validators. Starts from the set that this browser trusted within five
- * days, and otherwise from the one that the server names.
+ * Returns the header of the anchor block (the block that proofs are checked against), after verifying that the chain's
+ * validators finalized it. Verification starts from the validator set stored in this browser if that set is at most
+ * five days old. Otherwise, it starts from the set that the server reports.
  */
 export async function votedHeader(prover: Prover, anchor: VotedAnchor, headerAt: HeaderAt): Promise<RpcHeader> {
   try {
@@ -66,7 +67,7 @@ async function follow(
   );
   const [header, carrier] = await withCarrier(block);
   await byLaterVotes([header, carrier], headerAt, (...proof) => finality.prove(...proof));
-  // A time in the future would never grow old.
+  // Cap the timestamp, because a set dated in the future would never expire.
   trust.validators[chainId] = { ...set, time: Math.min(set.time, now, known?.hash === set.hash ? known.time : now) };
   report({
     kind: "checked",
@@ -75,7 +76,9 @@ async function follow(
   return header;
 }
 
-/** Parses a set once, however many epochs announce it. */
+/**
+ * Returns a BLS key parser that caches its results, so a validator set that appears in many epochs is parsed only once.
+ */
 function cachedKeys(): ParseBlsKeys {
   const sets = new Map<string, BlsKeys>();
   return (keys) => {

@@ -1,4 +1,5 @@
 import * as z from "zod";
 
-// Each schema would probe for `eval`, which the content security policy reports. Import this before any schema.
+// By default, Zod probes whether `eval` is available, which triggers a content security policy violation report. This
+// disables the probe. Import this module before defining any schema.
 z.config({ jitless: true });

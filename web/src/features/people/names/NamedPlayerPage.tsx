@@ -9,7 +9,7 @@ import { useCachedQuery } from "../../../chain/queries";
 import { t } from "../../../ui/language";
 import { Empty, Pending, Skeleton, Title } from "../../../ui/parts";
 
-/** The page of the player who holds a name, by the chain's word. */
+/** Shows the profile page of the player who owns a name. The owner is read from the chain. */
 export function NamedPlayerPage({ id }: { readonly id: string }) {
   const [name, site] = [ensName(id.replace("%40", "@")), currentSite.value];
   if (name === undefined) return <NoSuchPage />;

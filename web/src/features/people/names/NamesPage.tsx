@@ -22,7 +22,7 @@ import { TYPING_MS } from "../../../account/AccountField";
 import { noteName } from "../../../account/knownNames";
 import { begunPurchase, buyName, priceOf, primaryOf, showName, takeFreeName } from "./takeName";
 
-/** The market's page on which names are taken, bought and chosen. */
+/** Marketplace page where users claim free names, buy names and choose their primary name. */
 export function NamesPage() {
   const site = currentSite.value;
   return (
@@ -69,13 +69,13 @@ function Names({ site }: { readonly site: Site }) {
 
 interface OfferProps {
   readonly site: Site;
-  /** The domain in which the visitor may take a free name. */
+  /** The domain under which the user can claim a free name, if any. */
   readonly free: string | undefined;
-  /** ENS form of the name that the visitor shows. */
+  /** The user's primary name in ENS form. */
   readonly shown: string | undefined;
 }
 
-/** Lists the names that a text may mean, or says why it is none. */
+/** Lists the names that match the search text, or explains why the text is not a valid name. */
 function Offers({ text, ...offer }: OfferProps & { readonly text: string }) {
   let name: string;
   try {
@@ -163,7 +163,10 @@ function Held({ user, name, shown }: AccountProps & Pick<OfferProps, "shown"> & 
   );
 }
 
-/** Lists the account's names, the shown one first. Strangers can give it any number, so the field finds each one too. */
+/**
+ * Lists the account's names, with the primary name first. Anyone can transfer any number of names to an account, so the
+ * list may be incomplete. Every name can also be found through the search field.
+ */
 function Own({ user, shown }: AccountProps & { readonly shown: string }) {
   const query = useApi<Page<IndexedName>>(`/players/${user.address.toLowerCase()}/names`);
   const names = [...new Set([shown, ...(query.value?.rows ?? []).map(({ name }) => name)])].filter(Boolean);

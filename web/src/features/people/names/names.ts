@@ -33,20 +33,23 @@ function requireLabel(label: string): void {
   );
 }
 
-/** Returns the ENS form of a typed name. Throws UserFacingError `NOT_A_NAME`. */
+/**
+ * Converts a name that the user entered to its ENS form, such as `alice.cos`.
+ * @throws UserFacingError `NOT_A_NAME` if the name is invalid.
+ */
 export function parseName(text: string): string {
   const labels = labelsOf(text);
   labels.forEach(requireLabel);
   return [...labels, "cos"].join(".");
 }
 
-/** Reads the holder of an ENS form from the chain; undefined for a free name. */
+/** Reads the owner of a name, given in ENS form, from the chain. Returns undefined if the name is not registered. */
 export async function holderOfName(site: Site, name: string): Promise<string | undefined> {
   const holder = await site.contract("Names", NAME_LOOKUP).read("addr", [nodeOf(name)]);
   return holder === ZeroAddress ? undefined : holder;
 }
 
-/** Returns a warning if the index knows an older name that looks like this one, or does not answer. */
+/** Returns a warning if the indexer reports an older name that resembles this one, or if the indexer is unavailable. */
 export async function likenessOf({ server }: Site, name: string): Promise<string | undefined> {
   const found = await ask<IndexedName>(server, `/api/names/${name}`).catch(() => undefined);
   if (found === undefined) return t("Could not check for look-alike names. Check the spelling carefully.");

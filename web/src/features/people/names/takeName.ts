@@ -18,7 +18,10 @@ import { exactText } from "../../../ui/text";
 
 const POLL_MS = 1_000;
 const MAX_POLLS = 120;
-/** Time for which a consent counts, and which a commitment must have left. */
+/**
+ * How long a signed consent for a free name stays valid. Also the minimum remaining lifetime that a purchase commitment
+ * needs in order to be reused.
+ */
 const MARGIN_SECONDS = 3_600n;
 
 const TAKEN = t("Somebody has this name. Choose another.");
@@ -29,7 +32,7 @@ const REJECTIONS: Sentences = {
   BAD_CONSENT: t("This site cannot verify your wallet’s signature. Buy a name instead."),
 };
 
-/** A purchase from its commitment on. */
+/** A name purchase in progress, with the secret of its commit-reveal commitment. */
 interface Purchase {
   readonly label: string;
   readonly secret: string;
@@ -38,15 +41,18 @@ interface Purchase {
 const namesOn = (site: Site) => site.contract("Names", NAMES, COS_TOKEN);
 const keyOf = ({ site, address }: ConnectedAccount): string => `name-purchase:${site.network.id}:${address}`;
 
-/** Returns the purchase that this browser has begun for an account, and not finished. */
+/** Returns the name purchase that this browser has started for an account but not completed, if any. */
 export const begunPurchase = (user: ConnectedAccount): Purchase | undefined =>
   (JSON.parse(user.store.getItem(keyOf(user)) ?? "null") as Purchase | null) ?? undefined;
 
-/** Returns a label's price in wei of COS. It asks for another label of that length, so that no endpoint learns this one. */
+/**
+ * Returns a label's price in wei of COS. It queries a dummy label of the same length, so that the RPC provider does not
+ * learn the real one.
+ */
 export const priceOf = (site: Site, label: string): Promise<bigint> =>
   site.constant(namesOn(site), "priceOf", "a".repeat(label.length));
 
-/** Reads the ENS form of the name that an account shows; empty for none. */
+/** Reads an account's primary name in ENS form. Returns an empty string if it has none. */
 export const primaryOf = (site: Site, account: string): Promise<string> => namesOn(site).read("primaryOf", [account]);
 
 async function until(isDone: () => Promise<boolean>): Promise<void> {
@@ -58,8 +64,9 @@ async function until(isDone: () => Promise<boolean>): Promise<void> {
 }
 
 /**
- * Buys a label: commits, waits, and pays. The secret is stored first, so that another call goes on where this one was.
- * @param onWait Called when the commitment is mined and too young.
+ * Buys a name using commit-reveal: sends a commitment, waits until it is old enough, then pays and registers. The
+ * secret is stored first, so calling this again resumes an interrupted purchase.
+ * @param onWait Called while waiting for the commitment to reach its minimum age.
  */
 export async function buyName(user: ConnectedAccount, label: string, onWait: () => void): Promise<void> {
   const { site, address, store } = user;
@@ -80,7 +87,7 @@ export async function buyName(user: ConnectedAccount, label: string, onWait: () 
   const committedAt = (secret: string) => names.read("committedAt", [nameCommitment(label, address, secret)]);
   const begun = begunPurchase(user);
   const since = begun?.label === label ? await committedAt(begun.secret) : undefined;
-  // A commitment that is not mined yet keeps its secret.
+  // Reuse the secret of a commitment that has not been mined yet.
   const isUsable = since === 0n || (since !== undefined && now + MARGIN_SECONDS < since + max);
   const secret = begun && isUsable ? begun.secret : hexlify(randomBytes(32));
   if (!isUsable || since === 0n) {
@@ -101,7 +108,11 @@ export async function buyName(user: ConnectedAccount, label: string, onWait: () 
   store.setItem(keyOf(user), "null");
 }
 
-/** Has the site's sponsor give an ENS form below its domain, which the account then shows. */
+/**
+ * Claims a free name under the domain of the site's sponsor, which registers it for the user. The name becomes the
+ * account's primary name.
+ * @param name The name in ENS form.
+ */
 export async function takeFreeName(user: ConnectedAccount, name: string): Promise<void> {
   const { site, address } = user;
   const deadline = Number((await timeOf(site.home)) + MARGIN_SECONDS);
@@ -116,7 +127,7 @@ export async function takeFreeName(user: ConnectedAccount, name: string): Promis
   });
 }
 
-/** Chooses the ENS form that an account shows, or none. */
+/** Sets the account's primary name, given in ENS form, or clears it if `name` is undefined. */
 export async function showName(user: ConnectedAccount, name: string | undefined, label: string): Promise<void> {
   const call = namesOn(user.site).call("setPrimary", [name === undefined ? ZeroHash : nodeOf(name)]);
   await transact(user, { label, call });

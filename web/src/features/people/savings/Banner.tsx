@@ -11,7 +11,7 @@ import { t } from "../../../ui/language";
 interface BannerProps {
   readonly account: string;
   readonly safe: string;
-  /** Numbers of the payments that the account has found right. */
+  /** IDs of the scheduled payments that the user has marked as recognized. */
   readonly known: readonly number[];
 }
 
@@ -23,7 +23,7 @@ export const recoveryText = ({ readyAt }: Waiting): string =>
     ? t("A recovery partner has proposed a new key.")
     : t("The recovery partners can replace the key from {time}.", { time: momentText(readyAt) });
 
-/** Warns an owner of all that waits in one Safe. */
+/** Banner that warns an owner of a savings Safe about its pending scheduled transactions and recovery votes. */
 export function Banner({ account, safe, known }: BannerProps) {
   const site = currentSite.value as Site;
   const { value: waiting } = useCachedQuery(`waiting in ${safe}`, () => readWaiting(site, safe), { topics: [safe] });

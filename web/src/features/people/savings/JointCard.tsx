@@ -13,7 +13,10 @@ export const CopyLink = ({ path }: { readonly path: string }) => (
   />
 );
 
-/** A joint action from a link: what it does, who has signed, and the next step. */
+/**
+ * Shows a Safe transaction that all owners must sign, decoded from a shared link: what it does, whose signatures are
+ * missing, and a button to sign or execute it.
+ */
 export function JointCard({ user, savings, query }: SavingsProps & { readonly query: string }) {
   const [{ route }, path] = [useLocation(), `/wallet/savings/${savings.safe}`];
   const joint = useMemo((): Joint | string => {

@@ -13,7 +13,7 @@ import { t } from "../../../ui/language";
 export const DAY = 86_400;
 const DELAYS = [0, 3_600, DAY, 3 * DAY, 7 * DAY, 30 * DAY];
 const IDLE_TIMES = [30 * DAY, 90 * DAY, 365 * DAY];
-/** A day's allowance of new savings: a tenth of a coin. */
+/** Default daily spending limit of a new savings account: 0.1 of the native token. */
 const ALLOWANCE = 10n ** 17n;
 
 export const durations = (all: readonly number[]) =>
@@ -21,13 +21,13 @@ export const durations = (all: readonly number[]) =>
 
 interface RulesProps {
   readonly site: Site;
-  /** Absent for new savings. */
+  /** The savings account being edited. Omitted when setting up a new one. */
   readonly of?: Savings;
   readonly label: string;
   readonly submit: (change: Change) => Promise<string | void>;
 }
 
-/** The form for partners, allowances and waiting times. */
+/** Form for a savings account's recovery partners, daily spending limits, payment delay and inactivity period. */
 export function RulesForm({ site, of, label, submit }: RulesProps) {
   const { delaySeconds = DAY, idleSeconds = 30 * DAY } = of ?? {};
   const partners = [useTypedAccount(site), useTypedAccount(site), useTypedAccount(site)];

@@ -33,7 +33,8 @@ async function read({ site, address }: ConnectedAccount, safe: string) {
     watchedBy(address),
     saverOf(address).catch(() => undefined),
   ]);
-  // The index's word is enough for warnings, but not for money: anybody can make a Safe with this key and a back door.
+  // Trust the indexer for alerts but not for deposits, because anyone can create a backdoored Safe with this key as an
+  // owner.
   const isAccepted = watched.includes(safe) && (savings?.key !== address || safe in notesOf(address));
   return { savings, watched, isAccepted, isLocalOnly: saver?.accepted.includes(safe) === false };
 }
@@ -42,7 +43,7 @@ function Safe({ user, safe }: AccountProps & { readonly safe: string }) {
   const [{ site, address }, [, query = ""]] = [user, useLocation().url.split(/[?#]/)];
   const result = useCachedQuery(`savings ${safe} ${address}`, () => read(user, safe), {
     topics: [safe],
-    // No event tells that a plan or a recovery has become due.
+    // Poll, because no event is emitted when a scheduled transaction or a recovery becomes due.
     everyMs: (last) => (last?.savings?.scheduledTxs.length || last?.savings?.readyAt ? 2 * MINUTE_MS : undefined),
   });
   if (result.value === undefined) return <Pending of={result} source={site.home.name} />;
@@ -104,7 +105,11 @@ function Accept({ user: { address }, savings, count }: SavingsProps & { readonly
   );
 }
 
-/** Records the acceptance on the chain. A partner's only call for that ends all payments, so none may wait. */
+/**
+ * Lets an owner record on-chain that they accept a savings account, so that they get alerts on all devices. A recovery
+ * partner can only do this by calling `cancelAll`, which cancels all scheduled payments, so partners are offered it
+ * only when nothing is pending.
+ */
 function Everywhere({ user: { site, address }, savings: { safe, key, scheduledTxs, hasMore } }: SavingsProps) {
   const call = moduleOf(site).call(key === address ? "checkIn" : "cancelAll", [safe]);
   const isPossible = key === address || (scheduledTxs.length === 0 && !hasMore);

@@ -17,7 +17,9 @@ import { t } from "../../../ui/language";
 
 export const SavingsPage = () => <AccountFrame title={t("Savings")} back="/wallet" Content={List} />;
 
-/** Finds an account's savings, and accepts those that it has set up on another device. */
+/**
+ * Finds an account's savings Safes. Those that the account set up itself on another device are accepted automatically.
+ */
 async function find({ site, address }: ConnectedAccount) {
   const ownedOf = (safes: readonly string[]) =>
     gather(safes, async (safe) => {

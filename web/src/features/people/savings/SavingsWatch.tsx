@@ -3,7 +3,10 @@ import { notesOf, watchedBy } from "./watched";
 import type { Amount } from "../../../chain/position";
 import type { ConnectedAccount } from "../../../chain/transact";
 
-/** The warnings of savings above every page. Their code is loaded only for an account that watches some. */
+/**
+ * Shows the savings alert banners at the top of every page. The banner code is loaded only if the account watches at
+ * least one Safe.
+ */
 export function SavingsWatch({ account }: { readonly account: string }) {
   const { value } = useCachedQuery(`watched ${account}`, async () => {
     const safes = await watchedBy(account);
@@ -14,7 +17,10 @@ export function SavingsWatch({ account }: { readonly account: string }) {
   return <>{value}</>;
 }
 
-/** Reads an account's own savings. Their code is loaded only for an account that has some. */
+/**
+ * Reads the balances of the connected account's own savings. The savings code is loaded only if the account watches at
+ * least one Safe.
+ */
 export async function readSaved({ site, address }: ConnectedAccount): Promise<readonly Amount[]> {
   const safes = await watchedBy(address);
   return safes.length === 0 ? [] : (await import("./savings")).savedBy(site, address, safes);

@@ -8,7 +8,9 @@ import { moduleOf, type ScheduledTx } from "./savings";
 import { note, notesOf } from "./watched";
 import { t } from "../../../ui/language";
 
-/** The plans and the recovery that wait, each with what the account can do about it. */
+/**
+ * Lists a savings account's scheduled transactions and pending recovery, each with the actions available to the user.
+ */
 export function WaitingList(props: SavingsProps) {
   const { site, address } = props.user;
   const { safe, key, owners, scheduledTxs, hasMore, votes } = props.savings;

@@ -20,7 +20,10 @@ import { moduleOf, type Holding, type Savings } from "./savings";
 import { requireKeys } from "./setUp";
 import { t } from "../../../ui/language";
 
-/** Time by which the calendar reminds before the key counts as lost. */
+/**
+ * How far ahead of the inactivity deadline the calendar reminder is set. After that deadline, recovery partners can
+ * start replacing the key.
+ */
 const REMINDER_SECONDS = 3 * DAY;
 
 export interface SavingsProps extends AccountProps {
@@ -34,7 +37,7 @@ export const Folded = ({ title, children }: { readonly title: string; readonly c
   </details>
 );
 
-/** Returns a function that leads to the link of a joint action. */
+/** Returns a function that validates a change and navigates to the link where all owners can sign it. */
 function useProposal({ user, savings }: SavingsProps) {
   const { route } = useLocation();
   return async (change: Change): Promise<void> => {
@@ -44,7 +47,10 @@ function useProposal({ user, savings }: SavingsProps) {
   };
 }
 
-/** All that an owner can begin. Nothing is put into savings that the account has not accepted. */
+/**
+ * The forms for every action that an owner of a savings account can start. The deposit form is hidden until the user
+ * has accepted the savings account.
+ */
 export function Forms({ isAccepted, ...props }: SavingsProps & { readonly isAccepted: boolean }) {
   const [{ site, address }, { savings }, propose] = [props.user, props, useProposal(props)];
   const isKey = address === savings.key;
@@ -93,7 +99,7 @@ function PutIn({ user, savings }: SavingsProps) {
     const call = { ...callOf({ token, to, amount }), chainId: site.home.chainId };
     return (await transact(user, { label, call, terms: { leaves: exactText(amount, token), to } })).label;
   };
-  // The key keeps a hundredth of a coin: it pays the gas of all that it does here.
+  // Leave 0.01 of the native token with the main key, which pays the gas for all its savings transactions.
   const max = token.address === ZeroAddress && held !== undefined ? held - 10n ** 16n : held;
   return (
     <Folded title={t("Deposit to savings")}>
@@ -151,7 +157,7 @@ function Pay(props: SavingsProps) {
   );
 }
 
-/** A field for a new key, and a function that resolves it. */
+/** Returns an input field for a new main key, and a function that resolves the input to a validated address. */
 function useNewKey({ user: { site } }: SavingsProps, label: string) {
   const typed = useTypedAccount(site);
   const resolve = async (): Promise<string> => {

@@ -16,7 +16,7 @@ const MAX_PARTNERS = 3;
 const MAX_ALLOWANCE = 2n ** 112n - 1n;
 const TYPES = { SafeTx: typedFields(SAFE_TX) };
 
-/** The things that all owners want to change; the absent ones stay. */
+/** A change to a savings account that all owners must sign. Omitted fields are left unchanged. */
 export interface Change {
   readonly key?: string | undefined;
   readonly partners?: readonly string[] | undefined;
@@ -26,14 +26,17 @@ export interface Change {
   readonly payment?: Payment | undefined;
 }
 
-/** A call of the Safe, with the sentence that is made from the same values. */
+/** A call that the Safe makes, together with a description generated from the same values. */
 export interface Step extends SafeCall {
   readonly text: string;
 }
 
 type State = Pick<Savings, "safe" | "key" | "owners" | "threshold" | "delaySeconds" | "idleSeconds" | "holdings">;
 
-/** Returns the calls that change the owners. All owners must sign after each. */
+/**
+ * Returns the Safe calls that change the owners. Each call that adds or removes an owner sets the threshold so that all
+ * owners must sign.
+ */
 function ownerSteps({ safe, key: old, ...state }: State, { key = old, ...change }: Change): Step[] {
   const [owners, steps] = [[...state.owners], [] as Step[]];
   const partners = change.partners ?? owners.filter((owner) => owner !== old);
@@ -67,7 +70,10 @@ function ownerSteps({ safe, key: old, ...state }: State, { key = old, ...change 
   return steps;
 }
 
-/** Returns the calls of a change. Throws UserFacingError. */
+/**
+ * Returns the Safe calls that implement a change.
+ * @throws UserFacingError if the change is invalid or changes nothing.
+ */
 export function stepsOf(site: Site, state: State, change: Change): readonly Step[] {
   const { key = state.key, delaySeconds = state.delaySeconds, idleSeconds = state.idleSeconds, payment } = change;
   const steps = ownerSteps(state, change);
@@ -82,7 +88,7 @@ export function stepsOf(site: Site, state: State, change: Change): readonly Step
       value: 0n,
       data: SAVINGS_MODULE.encodeFunctionData(method, args),
     });
-  // It also voids a thief's plans, and lets the index find new owners.
+  // `configure` also cancels any transactions that a thief scheduled, and lets the indexer discover new owners.
   if (steps.length > 0 || delaySeconds !== state.delaySeconds || idleSeconds !== state.idleSeconds) {
     const text = t(
       "Larger payments are delayed by {delay}. Partners can replace a key that is inactive for {idle}. All scheduled transactions are cancelled.",
@@ -107,13 +113,16 @@ export function stepsOf(site: Site, state: State, change: Change): readonly Step
   return steps;
 }
 
-/** Formats a duration without rounding: a link may name any. */
+/** Formats a duration without rounding, because a shared link can specify any number of seconds. */
 export const exactDuration = (seconds: number): string =>
   seconds % 86_400 === 0 || seconds === 3_600
     ? durationText(seconds)
     : plural(seconds, "{count} second", "{count} seconds");
 
-/** Writes a change as the query of a link. It has no calls: each reader makes them from what it is shown. */
+/**
+ * Encodes a change as the query string of a shareable link. The link contains no calldata. Each signer's browser builds
+ * the calls from the same values that it displays.
+ */
 export function queryOf({ nonce }: Pick<Savings, "nonce">, change: Change): string {
   const { key, partners, delaySeconds, idleSeconds, allowances = [], payment } = change;
   const fields = [
@@ -157,7 +166,11 @@ function changeIn(site: Site, query: URLSearchParams): Change {
 
 export type Joint = ReturnType<typeof jointOf>;
 
-/** Reads a link's query, and keeps the owners' signatures that fit it. Throws UserFacingError. */
+/**
+ * Builds the Safe transaction that a link's query string describes, and keeps only the signatures that owners made for
+ * that transaction.
+ * @throws UserFacingError if the link is outdated or invalid.
+ */
 export function jointOf(site: Site, savings: Savings, text: string) {
   const query = new URLSearchParams(text);
   if (query.get("nonce") !== `${savings.nonce}`)
@@ -188,7 +201,10 @@ export function jointOf(site: Site, savings: Savings, text: string) {
 
 export const effectOf = (steps: readonly Step[]): string => steps.map(({ text }) => text).join(" ");
 
-/** Has the holder sign; returns the query with all signatures so far. */
+/**
+ * Prompts the connected account to sign the Safe transaction. Returns the link's query string with all signatures
+ * collected so far.
+ */
 export async function signJoint(user: ConnectedAccount, joint: Joint): Promise<string> {
   const { savings, steps, transaction: message, hash, signatures, unsigned } = joint;
   await user.review({ title: t("Sign"), effect: effectOf(steps) });
@@ -204,7 +220,7 @@ export async function signJoint(user: ConnectedAccount, joint: Joint): Promise<s
   return [unsigned, ...[...signatures.values(), own].map((each) => `signed=${each}`)].join("&");
 }
 
-/** Sends a joint action that lacks no signature but the sender's own. */
+/** Executes a Safe transaction. Every owner other than the sender must already have signed it. */
 export function sendJoint(user: ConnectedAccount, { savings, steps, transaction, signatures }: Joint) {
   const data = executionOf(transaction, savings.owners, signatures);
   const call = { chainId: user.site.home.chainId, to: savings.safe, data };

@@ -10,14 +10,23 @@ import type { Site, Token } from "../../../chain/site";
 import { balanceOf } from "../../../chain/spend";
 import { ifValid } from "../../../ui/text";
 
-/** Newest plans that are asked of the chain, whatever the index says. */
+/**
+ * Number of most recent scheduled transactions that are always read from the chain, regardless of what the indexer
+ * reports.
+ */
 const NEWEST_TXS = 8;
-/** Most plans that are taken from the index. */
+/** Maximum number of scheduled transactions accepted from the indexer. */
 const INDEXED_TXS = 20;
-/** Slot of the module's `_scheduledTxs`. No view has a plan's hash. */
+/**
+ * Storage slot of `_scheduledTxs` in the savings module. It is read directly, because no view function returns a
+ * scheduled transaction's hash.
+ */
 const SCHEDULED_TXS_SLOT = 2;
 
-/** An open plan, as the chain has it. Its call is the index's, and absent unless it fits the chain's hash. */
+/**
+ * A pending scheduled transaction, as stored on-chain. `call` comes from the indexer and is omitted unless it matches
+ * the on-chain hash.
+ */
 export interface ScheduledTx
   extends Pick<IndexedScheduledTx, "call">, Partial<Pick<IndexedScheduledTx, "administers" | "everySeconds">> {
   readonly txId: number;
@@ -25,23 +34,31 @@ export interface ScheduledTx
   readonly runs: number;
 }
 
-/** The owners and rules of savings, and all that waits in them. Addresses have their checksums; times are Unix seconds. */
+/**
+ * A savings account's owners, settings and pending activity. Addresses are checksummed, and timestamps are Unix
+ * seconds.
+ */
 export interface Waiting {
   readonly safe: string;
   readonly key: string;
-  /** Key and partners, in the order of the Safe's list. */
+  /** The main key and the recovery partners, in the order of the Safe's owner list. */
   readonly owners: readonly string[];
   readonly partners: readonly string[];
   readonly delaySeconds: number;
   readonly idleSeconds: number;
   readonly activeAt: number;
-  /** Those that administer first, then the newest. */
+  /**
+   * Pending scheduled transactions. Those that change the Safe's settings come first, followed by the others from
+   * newest to oldest.
+   */
   readonly scheduledTxs: readonly ScheduledTx[];
-  /** True if there may be more plans. */
+  /** True if there may be more scheduled transactions than are listed. */
   readonly hasMore: boolean;
-  /** The new keys that partners have named. */
+  /** The new main keys that recovery partners have proposed. */
   readonly votes: readonly { readonly partner: string; readonly newOwner: string }[];
-  /** Time from which the new key can take over; 0 unless all partners agree. */
+  /**
+   * The time from which the recovery can be completed. It is 0 unless all recovery partners have proposed the same key.
+   */
   readonly readyAt: number;
 }
 
@@ -53,7 +70,7 @@ export interface Holding {
 }
 
 export interface Savings extends Waiting {
-  /** The coin comes first. */
+  /** Balance and daily limit for each token, starting with the native token. */
   readonly holdings: readonly Holding[];
   readonly threshold: number;
   readonly nonce: bigint;
@@ -63,7 +80,10 @@ export interface Savings extends Waiting {
 export const moduleOf = (site: Site) => site.contract("SavingsModule", SAVINGS_MODULE);
 export const safeAt = (site: Site, address: string) => new Contract(site.home, address, SAFE);
 
-/** Reads what waits in savings; null unless the address is a genuine Safe with the module, and has a key. */
+/**
+ * Reads a savings account's owners, settings and pending activity. Returns null unless the address is a genuine Safe
+ * with the savings module enabled and a main key that is one of its owners.
+ */
 export async function readWaiting(site: Site, address: string): Promise<Waiting | null> {
   const [safe, module, { rpc }] = [getAddress(address), moduleOf(site), site.home];
   const chain = {
@@ -119,7 +139,10 @@ async function scheduledTxsOf(
 const hashOf = (types: readonly string[], ...values: unknown[]): string =>
   keccak256(AbiCoder.defaultAbiCoder().encode(types, values));
 
-/** Reads a plan's two words from the module's storage, and keeps the index's call if it is the scheduled one. */
+/**
+ * Reads a scheduled transaction's two storage slots from the savings module. The call reported by the indexer is
+ * included only if it matches the stored hash.
+ */
 async function storedScheduledTx({ home, contracts }: Site, safe: string, txId: number, call: ScheduledTx["call"]) {
   const slot = BigInt(hashOf(["uint64", "bytes32"], txId, hashOf(["address", "uint256"], safe, SCHEDULED_TXS_SLOT)));
   const wordAt = async (at: bigint): Promise<bigint> =>
@@ -133,7 +156,11 @@ async function storedScheduledTx({ home, contracts }: Site, safe: string, txId: 
   };
 }
 
-/** Returns the plans to warn of; undefined if nothing waits, or may wait. @param known Payments that were found right. */
+/**
+ * Returns the scheduled transactions to warn about, or undefined if no warning is needed. The result is an empty array
+ * if the only reason to warn is a recovery vote or a possibly incomplete list.
+ * @param known IDs of the payments that the user has marked as recognized.
+ */
 export function warningsOf(
   { scheduledTxs, votes, hasMore }: Waiting,
   known: readonly number[],
@@ -142,7 +169,7 @@ export function warningsOf(
   return unknown.length + votes.length > 0 || hasMore ? unknown : undefined;
 }
 
-/** Like `readWaiting`, with balances and allowances. */
+/** Like `readWaiting`, but also reads the Safe's balances, daily limits, threshold and nonce. */
 export async function readSavings(site: Site, address: string): Promise<Savings | null> {
   const waiting = await readWaiting(site, address);
   if (waiting === null) return null;
@@ -163,7 +190,7 @@ export async function readSavings(site: Site, address: string): Promise<Savings 
   return { ...waiting, holdings, threshold: Number(threshold), nonce, now: Number(now) };
 }
 
-/** Returns what an account has in those of the Safes whose key it is. */
+/** Returns the balances of those Safes in `safes` whose main key is `account`. */
 export function savedBy(site: Site, account: string, safes: readonly string[]): Promise<readonly Amount[]> {
   return gather(safes, async (safe) => {
     const savings = await readSavings(site, safe);

@@ -9,7 +9,10 @@ import { amountText, durationText, exactText, ifValid, isSameAddress, momentText
 import { moduleOf, type Holding, type ScheduledTx, type Savings, type Waiting } from "./savings";
 import { t } from "../../../ui/language";
 
-/** Gas that a tip pays for: twice the limit of a keeper's run, so that it is enough at twice the price. */
+/**
+ * Amount of gas that a keeper's tip pays for. It is twice the keeper's gas limit for one execution, so the tip is still
+ * sufficient if the gas price doubles.
+ */
 const TIP_GAS = 500_000n;
 
 export interface Payment {
@@ -19,7 +22,7 @@ export interface Payment {
 }
 
 export interface Timing {
-  /** Unix seconds; 0: as soon as possible. */
+  /** Earliest execution time in Unix seconds, or 0 for as soon as possible. */
   readonly notBefore: number;
   readonly everySeconds: number;
   readonly runs: number;
@@ -32,7 +35,10 @@ export const callOf = ({ token, to, amount }: Payment): SafeCall =>
     ? { to, value: amount, data: "0x" }
     : { to: token.address, value: 0n, data: COS_TOKEN.encodeFunctionData("transfer", [to, amount]) };
 
-/** Returns the key's transaction for a payment: at once if it is within today's allowance, else as a plan. */
+/**
+ * Builds the main key's transaction for a payment from savings. A one-time payment without a start date is sent
+ * immediately if it fits within today's remaining limit. Any other payment is scheduled.
+ */
 export async function paying(site: Site, savings: Savings, payment: Payment, timing = ONCE): Promise<Action> {
   const [{ safe, holdings, now, delaySeconds }, { token, to, amount }] = [savings, payment];
   const { notBefore, everySeconds, runs } = timing;
@@ -50,7 +56,7 @@ export async function paying(site: Site, savings: Savings, payment: Payment, tim
     return { label: t("Pay {amount} to {to}", names), call, terms: { ...terms, when: t("Immediately") } };
   }
   const [call, wanted] = [callOf(payment), TIP_GAS * BigInt(await site.home.rpc("eth_gasPrice"))];
-  // A tip that the Safe cannot pay would fail the run.
+  // Omit the tip if the Safe cannot afford it, because execution would then revert.
   const tip = (holdings[0] as Holding).amount < call.value + wanted ? 0n : wanted;
   return {
     label: t("Schedule {amount} to {to}", names),
@@ -82,9 +88,11 @@ export const timesOf = ({ dueAt, everySeconds = 0, runs }: Omit<ScheduledTx, "tx
       });
 
 /**
- * Returns the plans by which the key removes partners without them. Each names the same predecessor in the Safe's
- * list, so they run in this order only, and all owners that are left must sign after each. Partners behind the key
- * take a second round, if some stand before it.
+ * Returns the actions that schedule the removal of recovery partners without their signatures.
+ *
+ * Each removal specifies the same predecessor in the Safe's linked list of owners, so the removals can only execute in
+ * this order. Each also sets the threshold to the number of remaining owners. If some partners come before the main key
+ * in the list, only those are removed, and the partners after it need a second round.
  */
 export function goingAlone(site: Site, { safe, key, owners }: Waiting): readonly Action[] {
   const at = owners.indexOf(key);
@@ -99,7 +107,10 @@ export function goingAlone(site: Site, { safe, key, owners }: Waiting): readonly
   });
 }
 
-/** Tells what a plan does, by its call alone. @param who Shows an address. */
+/**
+ * Describes what a scheduled transaction does, based only on its call.
+ * @param who Formats an address for display.
+ */
 export function scheduledTxText(
   site: Site,
   safe: string,
@@ -128,7 +139,10 @@ export function scheduledTxText(
   });
 }
 
-/** Tells a plan's times, and its tip, by which a thief can take coins too. */
+/**
+ * Describes a scheduled transaction's timing and its tip. The tip is shown because a thief could also use it to drain
+ * the native token.
+ */
 export const scheduledTxTerms = (site: Site, scheduledTx: ScheduledTx): string =>
   scheduledTx.call === undefined || scheduledTx.call.tip === "0"
     ? timesOf(scheduledTx)

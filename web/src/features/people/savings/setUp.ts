@@ -9,11 +9,17 @@ import { effectOf, stepsOf, type Change } from "./joint";
 import { moduleOf, safeAt } from "./savings";
 import { t } from "../../../ui/language";
 
-/** The first salt. Safe's own app counts from 0, for Safes that are no savings. */
+/**
+ * First salt nonce for creating savings Safes. It avoids the nonces of the official Safe app, which counts up from 0
+ * for ordinary Safes.
+ */
 const SALT = BigInt(id("COS GameNet savings"));
-/** Savings that one key can set up. */
+/** Maximum number of savings accounts that one key can set up. */
 const MAX_OWN = 8;
-/** More gas than all transactions take. None can be estimated before the one ahead of it. */
+/**
+ * Upper bound on the total gas of the setup transactions. They cannot be estimated in advance, because each depends on
+ * the previous one.
+ */
 const SETUP_GAS = 1_000_000n;
 
 const initializerOf = (key: string): string =>
@@ -28,7 +34,11 @@ const initializerOf = (key: string): string =>
     ZeroAddress,
   ]);
 
-/** Returns the Safes that begin with `key` as their only owner, whether they exist or not. Throws UserFacingError `NO_SAFE`. */
+/**
+ * Returns the CREATE2 addresses of the savings Safes that have `key` as their only initial owner, whether or not they
+ * are deployed yet.
+ * @throws UserFacingError `NO_SAFE` if the Safe contracts are not deployed on the home chain.
+ */
 export async function ownSafes(site: Site, key: string) {
   const { home } = site;
   if ((await Promise.all(Object.values(SAFE_CONTRACTS).map((each) => isContract(home, each)))).includes(false)) {
@@ -47,7 +57,10 @@ export async function ownSafes(site: Site, key: string) {
   return Promise.all(Array.from({ length: MAX_OWN }, (_, count) => safeOf(SALT + BigInt(count))));
 }
 
-/** Refuses contracts as owners: these pages take only a key's signature. */
+/**
+ * Throws if any of the accounts is a contract. The web app supports only EOA signatures from the owners of a savings
+ * Safe.
+ */
 export async function requireKeys({ home }: Site, accounts: readonly string[]): Promise<void> {
   for (const account of accounts) {
     if (await isContract(home, account))
@@ -59,8 +72,9 @@ export async function requireKeys({ home }: Site, accounts: readonly string[]): 
 }
 
 /**
- * Creates a Safe, and then gives it the module, the partners and the rules in one transaction. Returns its address.
- * After an interruption it goes on with the same Safe.
+ * Sets up a savings account and returns its address. It deploys a Safe, then enables the savings module, adds the
+ * recovery partners and applies the limits in a single transaction. After an interruption, calling it again continues
+ * with the same Safe.
  */
 export async function setUp(user: ConnectedAccount, change: Change): Promise<string> {
   const { site, address: key } = user;
@@ -99,7 +113,8 @@ export async function setUp(user: ConnectedAccount, change: Change): Promise<str
     await transact(reviewed, { label, call });
   }
   await transact(reviewed, { label, call: { chainId: home.chainId, to: safe, data } });
-  // The key's first call makes the index warn it on every device. The savings stand without it, and their page offers it again.
+  // The first check-in enables alerts on all devices through the indexer. It is optional, and the savings page offers
+  // it again if it fails.
   await transact(reviewed, { label, call: moduleOf(site).call("checkIn", [safe]) }).catch(() => undefined);
   return safe;
 }

@@ -2,16 +2,21 @@ import type { Saver } from "../../../../../protocol/apps/people/savingsApi";
 import { ask } from "../../../../../sdk/site/server";
 import { readyNetwork, server } from "../../../chain/networkState";
 
-/** Each one takes a topic of the page's socket. */
+/**
+ * Maximum number of Safes that an account can get alerts for. Each uses one subscription topic on the page's WebSocket.
+ */
 export const MAX_WATCHED = 8;
-/** Note of a Safe that the account wants no warnings of. */
+/** Marks a Safe for which the user has turned off alerts. */
 export const IGNORED = null;
 
 type Note = readonly number[] | typeof IGNORED;
 
 const keyOf = (account: string): string => `savings ${readyNetwork()?.id} ${account.toLowerCase()}`;
 
-/** Returns the Safes that an account has accepted in this browser, in lowercase, each with the plans that it has found right. */
+/**
+ * Returns this browser's stored alert settings for an account, keyed by lowercase Safe address. Each value is either
+ * `IGNORED`, or the IDs of the scheduled transactions that the user has marked as recognized.
+ */
 export const notesOf = (account: string): Readonly<Record<string, Note>> =>
   JSON.parse(localStorage.getItem(keyOf(account)) ?? "{}") as Record<string, Note>;
 
@@ -20,7 +25,10 @@ export const note = (account: string, safe: string, known: Note): void =>
 
 export const saverOf = (account: string): Promise<Saver> => ask(server, `/api/savers/${account.toLowerCase()}`);
 
-/** Returns the Safes that an account has accepted, here or by a transaction. Being named an owner is not enough. */
+/**
+ * Returns the Safes that an account has accepted, either in this browser or with an on-chain transaction. Merely being
+ * added as an owner does not count.
+ */
 export async function watchedBy(account: string): Promise<readonly string[]> {
   const onChain = await saverOf(account)
     .then(({ accepted }) => accepted.filter((safe) => /^0x[0-9a-f]{40}$/.test(safe)))

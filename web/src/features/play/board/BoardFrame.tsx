@@ -6,7 +6,8 @@ import type { Play, Position } from "../../../../../sdk/board/host";
 import { language } from "../../../ui/settings";
 import { t } from "../../../ui/language";
 
-// The server's policy cannot name a path without knowing the public host name. This one narrows it.
+// The server's content security policy cannot restrict frames to a path, because the server does not know its public
+// host name. This additional policy limits frames to `/boards/`.
 document.head.append(
   Object.assign(document.createElement("meta"), {
     httpEquiv: "content-security-policy",
@@ -15,17 +16,17 @@ document.head.append(
 );
 
 interface BoardFrameProps {
-  /** CID of the board. */
+  /** CID of the game's board, the user interface that is loaded into the iframe. */
   readonly board: string;
   readonly position: Position | undefined;
-  /** The position before it, for a board that has not shown that one. */
+  /** The position before `position`. It is sent first, in case the board has not displayed it yet. */
   readonly earlier?: Position | undefined;
   readonly play?: Play;
-  /** True for a hidden board that plays its seat by itself. */
+  /** True for a hidden board that plays its seat automatically, as a bot. */
   readonly isBot?: boolean;
 }
 
-/** A game's board in its sandbox. */
+/** Renders a game's board in a sandboxed iframe. */
 export function BoardFrame({ board, position, earlier, play, isBot = false }: BoardFrameProps) {
   const [box, framed, latest] = [
     useRef<HTMLDivElement>(null),
@@ -58,7 +59,7 @@ export function BoardFrame({ board, position, earlier, play, isBot = false }: Bo
   );
 }
 
-/** Stands below each board that takes input. */
+/** Phishing warning that is displayed below every board that accepts input. */
 export const BoardNotice = () => (
   <small>{t("Games run their developer’s code. Never enter your recovery phrase here.")}</small>
 );

@@ -7,7 +7,10 @@ import { rulesOfCode } from "../../../../../sdk/rules/ruleBook";
 import { t } from "../../../ui/language";
 import { BoardFrame, BoardNotice } from "./BoardFrame";
 
-/** A game against the board's own program, run in the page by the deployed rules. */
+/**
+ * Practice game against the bot that is built into the game's board. It runs locally in the browser, using the game's
+ * deployed rules bytecode.
+ */
 export function Practice({ game }: { readonly game: GameWithRules }) {
   const count = useSignal(0);
   return (
@@ -58,7 +61,7 @@ function Round({ game: { code, callGas, manifest }, again }: { readonly game: Ga
   );
 }
 
-/** On a phone, the result and its button are above the screen while the board is played. */
+/** Scrolls the result and its "Again" button into view. On a phone, they are above the visible area during play. */
 const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: "nearest" });
 
 function ending([own = 0, ...others]: readonly number[]): string {

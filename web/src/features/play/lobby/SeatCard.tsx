@@ -17,7 +17,10 @@ import { joinedGame, tournamentOf } from "../tournament";
 import { useSeeking } from "../useSeeking";
 import { Waiting } from "./Waiting";
 
-/** The choice of a table, and the wait for it. With `room` and `table` in the page's query it is an invitation. */
+/**
+ * Lets the player choose table settings, then shows the matchmaking status. If the URL has `room` and `table`
+ * parameters, it shows an invitation to that table instead.
+ */
 export function SeatCard({ game }: { readonly game: HostedGame }) {
   const { room, table = "" } = useLocation().query;
   const sizes = game.manifest.tables.map(({ seats }) => `${seats}`);
@@ -25,7 +28,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
   const chosen = useSignal(table);
   const item = useSignal("0");
   const [offered, seeking, waiting] = [useOffered(game, Number(seats.value)), useSeeking(), useWaiting(game.id)];
-  // The clock runs from the last seat on.
+  // Preload the table page, because the move clock starts as soon as the last seat is taken.
   useEffect(() => void (seeking.stage && import("../table/TablePage").catch(() => undefined)), [seeking.stage]);
   const settings = offered?.find((each) => keyOf(each) === chosen.value) ?? (room ? undefined : offered?.[0]);
   const { ticket, stage, isBusy } = seeking;
@@ -126,7 +129,7 @@ function Equip({ game, value }: { readonly game: HostedGame; readonly value: Sig
 interface PillsProps {
   readonly label: string;
   readonly value: Signal<string>;
-  /** Default: the value. */
+  /** The option to show as selected. Defaults to the current value of `value`. */
   readonly selected?: string | undefined;
   readonly of: readonly (readonly [value: string, label: string])[];
 }

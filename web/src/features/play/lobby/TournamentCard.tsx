@@ -6,7 +6,7 @@ import { momentText } from "../../../ui/text";
 import { PlayerLink } from "../../../account/PlayerLink";
 import { tournamentOf } from "../tournament";
 
-/** A game's tournament with its points; empty without one. */
+/** Shows a game's tournament and its scores. Renders nothing if the game has no tournament. */
 export function TournamentCard({ gameId }: { readonly gameId: number }) {
   const found = tournamentOf(gameId);
   if (found === undefined) return null;

@@ -8,7 +8,10 @@ import type { Seeking } from "../useSeeking";
 
 const inviteFriends = async () => (await import("../../friends/InviteFriends")).InviteFriends;
 
-/** Shows a wish that waits. @param link Its invitation, if it has one. */
+/**
+ * Shows the status of a pending matchmaking ticket.
+ * @param link The ticket's invitation link, if it has one.
+ */
 export function Waiting({
   seeking: { stage, ticket, cancel },
   link,

@@ -15,7 +15,7 @@ import { PlayerLink } from "../../../account/PlayerLink";
 import { QuestList } from "../QuestList";
 import { RulesList } from "../RulesList";
 
-/** Page of one game: the way to a table, practice, rules and ranking. */
+/** Page for a single game, with matchmaking, a practice board, the rules and the ranking. */
 export function GamePage({ id }: { readonly id: string }) {
   const query = useGame(id);
   const game = query.value;

@@ -17,7 +17,7 @@ import { placeOf } from "../table/format";
 
 const friendButtons = async () => (await import("../../friends/FriendButtons")).FriendButtons;
 
-/** A player's ratings, items, quests and games. */
+/** Profile page that shows a player's ratings, items, quests and game history. */
 export const PlayerPage = ({ id }: { readonly id: string }) =>
   /^0x[0-9a-f]{40}$/i.test(id) ? <Profile owner={id.toLowerCase()} /> : <NoSuchPage />;
 

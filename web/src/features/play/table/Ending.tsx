@@ -16,9 +16,9 @@ import { backPath } from "../tablePaths";
 import { sound } from "./attention";
 import { placeOf } from "./format";
 
-/** Interval at which the others' wish for a rematch is looked for, and the time for which that goes on. */
+/** How often to poll for the other players' rematch requests, and how long to keep polling. */
 const REMATCH_MS = { every: 6_000, max: 180_000 } as const;
-/** Time for which a tournament's player sees a result before the next pairing. */
+/** How long a tournament player sees a game's result before being matched again. */
 const RESULT_MS = 4_000;
 
 interface EndingProps {
@@ -26,11 +26,11 @@ interface EndingProps {
   readonly result: Pick<GameResult, "table" | "sessionId" | "seats" | "shares" | "stake" | "paid" | "moveSeconds">;
   readonly seat: number | undefined;
   readonly isPaid: boolean;
-  /** True if the game has ended on this page. */
+  /** True if the game ended while this page was open. */
   readonly isFresh?: boolean;
 }
 
-/** The result with what was paid, and the ways on. */
+/** Shows a game's result and payout, with buttons for a rematch, a new game and the replay. */
 export function Ending({ game, result, seat, isPaid, isFresh = false }: EndingProps) {
   const { shares, seats, paid, stake, sessionId } = result;
   const place = seat === undefined ? undefined : placeOf(shares, seat);

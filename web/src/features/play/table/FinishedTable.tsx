@@ -9,10 +9,13 @@ import { Ending } from "./Ending";
 import { TableFrame } from "./TableFrame";
 import { showMenu } from "./tableMenu";
 
-/** Interval at which a result is looked for that is not posted yet. */
+/** Polling interval for a game result that has not been posted to layer 1 yet. */
 const POSTED_MS = 8_000;
 
-/** The result of a table, for ever. @param name As `tableName` gives it, or a leaf. */
+/**
+ * Shows the result of a finished table, which remains available permanently.
+ * @param name The table's name as returned by `tableName`, or its leaf index.
+ */
 export function FinishedTable({ name }: { readonly name: string }) {
   const { value, failure } = useApi<GameResult>(`/results/${name.includes("-") ? name : `${name}-0`}`, (found) =>
     found ? undefined : POSTED_MS,

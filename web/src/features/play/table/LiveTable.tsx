@@ -29,18 +29,18 @@ import { showMenu } from "./tableMenu";
 import { useTable } from "./useTable";
 import { turnOf } from "./format";
 
-/** Time in which a new table takes no input: a tap in it was meant for what stood there before. */
+/** How long a newly opened table ignores input. A tap during this time was probably meant for the previous screen. */
 const GREETING_MS = 1_200;
 
 interface LiveTableProps {
   readonly game: GameWithRules;
-  /** The session when the page opened. */
+  /** The game session as it was when the page opened. */
   readonly session: L2Session;
   /** Undefined for a spectator. */
   readonly playerAccount: PlayerAccount | undefined;
 }
 
-/** A table from its first move to its payment. */
+/** Shows a live game table, from the first move until the pot is paid out. */
 export function LiveTable({ game, session: first, playerAccount }: LiveTableProps) {
   const { table, view, problem } = useTable(game, first, playerAccount);
   const { session = first, seat, position, due = [], phase } = view ?? {};
@@ -51,7 +51,7 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
   hasRun.current ||= phase === "playing";
   useEffect(() => playerAccount && sound("begin"), []);
   useTurnAlert(isArmed && position?.canPlay === true && due.includes(seat ?? -1), localize(game.manifest).name);
-  // A paid table opens as a running one until its last batch is posted.
+  // A table that is already paid out still opens as a live one until its last batch is posted.
   if (phase === "gone") return <FinishedTable name={tableName(first)} />;
   const others = session.players
     .filter(({ account }) => account !== playerAccount?.account.index)
@@ -110,7 +110,10 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
   );
 }
 
-/** Returns the board with which this browser has begun a table. With a stake it is one that the operator has listed. */
+/**
+ * Returns the CID of the board to use for a table, and stores it so that it stays the same for the whole game. A table
+ * with a wager uses the board that the site's operator has listed, if there is one.
+ */
 function boardOf(session: L2Session, { manifest, listedBoard }: GameWithRules): string {
   const [table, { moveSeconds }] = [tableName(session), session];
   const seat = signedSeat(table) ?? { table, stake: `${session.stake}`, moveSeconds };
@@ -133,7 +136,10 @@ function resign(table: Table): void {
   );
 }
 
-/** Says that the sequencer is silent or contradicts the blockchain, or that another device has the seat. */
+/**
+ * Shows a warning if the sequencer is unavailable or contradicts the posted batches, or if another device has taken
+ * over the seat.
+ */
 function Trouble({ view, table }: { readonly view: TableView; readonly table: Table | undefined }) {
   const { unavailableSince, differs, isSending, forcing, delay, rejection, isElsewhere, phase, session } = view;
   return (

@@ -14,7 +14,7 @@ import { useTurnAlert } from "./attention";
 import { Clock } from "./Clock";
 import { useTable } from "./useTable";
 
-/** A line on each page for a table at which the account sits. */
+/** Reminder, shown on every page, of a table where the account has a seat. */
 export function OpenTable({ index }: { readonly index: number }) {
   const { value } = useCachedQuery(`open table ${index}`, async () => {
     const session = await apiOf(server).session(index);
@@ -27,7 +27,10 @@ export function OpenTable({ index }: { readonly index: number }) {
   );
 }
 
-/** The same for a table that the sequencer denies, once a batch shows that it runs. */
+/**
+ * Like `OpenTable`, but for a table that the sequencer does not report. It appears once a posted batch shows that the
+ * game is running.
+ */
 export function HiddenTable({ name }: { readonly name: string }) {
   const index = Number.parseInt(name);
   const read = async () => {

@@ -19,17 +19,17 @@ interface TableFrameProps {
   readonly owners: readonly string[];
   readonly seat: number | undefined;
   readonly stake: bigint;
-  /** The seats whose clocks run, and their deadline. */
+  /** The seats that must move now, and their deadline. */
   readonly turn?: { readonly due: readonly number[]; readonly deadline: bigint };
   readonly menu: () => void;
-  /** Stands at the player's own seat. */
+  /** Rendered in the player's own seat row. */
   readonly chat?: ComponentChildren;
   readonly board: ComponentChildren;
-  /** Stands below the player's own seat. */
+  /** Rendered below the player's own seat. */
   readonly children: ComponentChildren;
 }
 
-/** A table, which fills the screen: the others above the board, and the player below it. */
+/** Full-screen layout of a game table, with the opponents above the board and the player below it. */
 export function TableFrame({ game, owners, seat, stake, turn, menu, chat, board, children }: TableFrameProps) {
   const { name } = localize(game.manifest);
   useEffect(() => void (document.title = `${name} · COS GameNet`), [name]);

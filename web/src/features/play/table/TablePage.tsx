@@ -29,13 +29,20 @@ interface Found {
   readonly playerAccount: PlayerAccount | undefined;
 }
 
-/** The states of a table's page. `locked`: another device has the seat; `elsewhere`: another tab. */
+/**
+ * The states of the table page. In `locked`, another device controls the player's seat. In `elsewhere`, another tab
+ * does.
+ */
 type Scene =
   | { readonly kind: "loading" | "over" | "foreign" }
   | ({ readonly kind: "live" | "locked" | "elsewhere" } & Found)
   | { readonly kind: "failed"; readonly why: string };
 
-/** @param id Name of a table (`tableName`), or a leaf for whichever table is there now. */
+/**
+ * Page for playing at or watching a table.
+ * @param id A table name as returned by `tableName`, or a leaf index to show whichever table currently occupies that
+ * leaf.
+ */
 export function TablePage({ id }: { readonly id: string }) {
   if (!/^\d{1,10}(-\w{1,13})?$/.test(id)) return <NoSuchPage />;
   const ready = readyNetwork();
@@ -91,13 +98,13 @@ function AtTable({ name }: { readonly name: string }) {
   }
 }
 
-/** Reads a table, and decides what this visitor can do there. */
+/** Fetches a table and determines what the current user can do at it. */
 async function sceneOf(name: string): Promise<Scene> {
   const [index, posted] = [Number.parseInt(name), new PostedApi(server)];
   const told = await apiOf(server)
     .session(index)
     .catch((error: unknown) => ({ error }));
-  // A sequencer that is silent, or denies a table that runs in the posted batches, does not keep its players away.
+  // Fall back to the posted batches, so that a sequencer that is down or hides the table cannot lock players out.
   const isTold = told !== undefined && !("error" in told);
   const session = isTold
     ? told
@@ -113,7 +120,7 @@ async function sceneOf(name: string): Promise<Scene> {
   if (game === undefined || session.game.asset !== 0) return { kind: "foreign" };
   const found = await seatedIn(game, session, isTold ? undefined : posted);
   if (found.kind === "live" && found.playerAccount !== undefined) return found;
-  // Nor does one that denies a seat for which this browser has signed.
+  // Also check the posted batches if the sequencer does not report a seat that this browser signed for.
   const whole =
     signedSeat(name) &&
     (await posted.table(session).then(
@@ -132,7 +139,7 @@ async function seatedIn(game: GameWithRules, session: L2Session, reader: PostedA
   return { kind, game, session, playerAccount };
 }
 
-/** Keeps a table's scene, and locks the player's seat for this tab. */
+/** Tracks the state of the table page, and locks the player's seat so that only this tab can play it. */
 function useScene(name: string) {
   const scene = useSignal<Scene>({ kind: "loading" });
   const [lock, isShown] = [useRef<SeatLock | undefined>(undefined), useRef(true)];

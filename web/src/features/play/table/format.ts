@@ -3,7 +3,7 @@ import { chainSeconds } from "../../../../../sdk/site/server";
 import { requireNetwork } from "../../../chain/networkState";
 import { t } from "../../../ui/language";
 
-/** Reasons why a move waits, by layer 2's code. */
+/** User-facing reasons why a move is delayed, keyed by layer 2 error code. */
 const DELAYS: Readonly<Record<string, string>> = {
   RATE_LIMITED: t("you are moving faster than the game server allows"),
   BUSY: t("the game server is busy"),
@@ -25,7 +25,7 @@ export function placeOf(shares: readonly number[], seat: number): "won" | "drawn
   return own === best ? "drawn" : own > best ? "won" : "lost";
 }
 
-/** Says whose move it is, or why the player's move waits. */
+/** Returns the status text for a table: whose turn it is, or why the player's move is delayed. */
 export function turnOf({
   isSending,
   delay,

@@ -1,11 +1,14 @@
-/** Lock of a seat, so that only one tab plays from it: two tabs signing for one account would use the same nonces. */
+/**
+ * A lock that ensures that only one tab plays a seat. Two tabs that sign for the same account would use the same
+ * nonces.
+ */
 export interface SeatLock {
   /** Resolves when another tab has taken over the seat. */
   readonly lost: Promise<void>;
   release(): void;
 }
 
-/** Locks the seat; undefined if another tab has it and `takeOver` is not set. */
+/** Acquires the lock for a seat. Returns undefined if another tab holds it and `takeOver` is not set. */
 export async function lockSeat(name: string, takeOver = false): Promise<SeatLock | undefined> {
   return new Promise((resolve) => {
     let release = (): void => undefined;

@@ -7,7 +7,10 @@ import { clockText } from "../../../chain/tableSettings";
 import { RulesList } from "../RulesList";
 import { isMuted, mute } from "./attention";
 
-/** Shows a table's rules and settings. @param reload Loads the board anew. */
+/**
+ * Opens a sheet with a table's rules and settings.
+ * @param reload Callback that reloads the board.
+ */
 export function showMenu(
   { manifest }: HostedGame,
   settings: Parameters<typeof clockText>[0],

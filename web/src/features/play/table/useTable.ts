@@ -15,7 +15,9 @@ import { requireNetwork, server } from "../../../chain/networkState";
 import { formatError } from "../../../chain/errorMessages";
 import { signedSeat } from "../signedSeats";
 
-/** Follows a table while a component is shown; without a guest, as a spectator. */
+/**
+ * Tracks a table's state while the component is mounted. If `player` is undefined, it follows the table as a spectator.
+ */
 export function useTable({ code, callGas }: GameWithRules, session: SessionId, player: PlayerAccount | undefined) {
   const [view, problem] = [useSignal<TableView | undefined>(undefined), useSignal<string | undefined>(undefined)];
   const table = useRef<Table | undefined>(undefined);
@@ -36,7 +38,7 @@ export function useTable({ code, callGas }: GameWithRules, session: SessionId, p
         onView: (now) => (view.value = now),
       });
       table.current = own;
-      // Polls at once after the device wakes up or is online again.
+      // Poll immediately when the device wakes up or comes back online.
       const poll = (): void => own.poll();
       for (const event of ["online", "pageshow"]) addEventListener(event, poll, { signal });
       document.addEventListener("visibilitychange", poll, { signal });

@@ -24,14 +24,17 @@ import { remoteItemsOn, type ItemRoute } from "../../../chain/webApps";
 
 const LAYER2 = t("Layer 2");
 
-/** A token's way between two places, which are named as the visitor reads them. */
+/**
+ * A direction in which a token can be transferred, between two chains or between the home chain and layer 2. `from` and
+ * `to` are display names.
+ */
 interface Way {
   readonly from: string;
   readonly to: string;
   readonly token: Token;
-  /** Absent for the ways into and out of layer 2. */
+  /** The token's bridge route. Omitted for items, and for layer 2 deposits and withdrawals. */
   readonly route?: Route;
-  /** Set for items; `token` then only names them. */
+  /** The bridge route for game items. If it is set, `token` only provides the label "Items". */
   readonly items?: ItemRoute;
 }
 
@@ -74,10 +77,11 @@ const optionsOf = (names: readonly string[]) => [...new Set(names)].map((name) =
 
 function Bridge({ user }: AccountProps) {
   const ways = waysOf(user.site);
-  // A link may fill in all but the receiver.
+  // URL parameters can prefill every field except the recipient.
   const { query } = useLocation();
   const [from, to, symbol] = [useSignal(query.from ?? ""), useSignal(query.to ?? ""), useSignal(query.token ?? "")];
-  // Each choice narrows the next one, and one that has become impossible gives way to the first that is left.
+  // Each selection filters the options of the next. A selection that is no longer available resets to the first
+  // remaining option.
   const narrow = (some: readonly Way[], choice: typeof from, nameOf: (way: Way) => string): readonly Way[] => {
     if (!some.map(nameOf).includes(choice.value)) choice.value = nameOf(some[0] as Way);
     return some.filter((way) => nameOf(way) === choice.value);
@@ -166,7 +170,10 @@ function BridgeForm({ user, route, name }: AccountProps & { readonly route: Rout
   );
 }
 
-/** Tries a crossing on both chains. Returns the outcome in words, and the price at which it would arrive. */
+/**
+ * Simulates a bridge transfer on both chains. Returns a message that describes the outcome and, on success, the price
+ * at which the transfer would be delivered.
+ */
 async function simulateBridgeTransfer(
   sender: string,
   transfer: BridgeTransfer,

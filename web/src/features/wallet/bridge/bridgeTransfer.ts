@@ -53,7 +53,10 @@ export async function checkBridgeTransfer(sender: string, transfer: BridgeTransf
   return price.gasLimit === gasLimit ? { gasLimit, fee } : price;
 }
 
-/** Throws if no message would be delivered now, or if the receiver does not exist on the target chain. */
+/**
+ * Throws if the lane between two chains cannot deliver messages right now, or if the recipient does not exist on the
+ * target chain.
+ */
 export async function requireOpenLane(from: Chain, to: Chain, receiver: string): Promise<void> {
   await gatewayOf(from).requireOpenLane(gatewayOf(to), receiver).catch(rewordedLaneError(to));
 }
@@ -76,7 +79,10 @@ async function rethrowDeliveryError(transfer: BridgeTransfer, error: unknown): P
   );
 }
 
-/** Says when the target's next limit begins, if the present one never admits the amount: a new link has none. */
+/**
+ * If the amount exceeds the full capacity of the target chain's current inbound limit, returns a message that says when
+ * the next scheduled limit takes effect. This happens with a newly linked token, which has no capacity yet.
+ */
 async function waitingLimit({ from, to, amount }: BridgeTransfer): Promise<string | undefined> {
   const { capacity, next } = await bridgeOf(to).inboundLimit(BigInt(from.chain.chainId));
   if (next === undefined || amount <= capacity) return undefined;
@@ -86,7 +92,10 @@ async function waitingLimit({ from, to, amount }: BridgeTransfer): Promise<strin
   });
 }
 
-/** Sends tokens to another chain if both ends would accept them; returns the id of the message. */
+/**
+ * Bridges tokens to another chain, after checking that both chains would accept the transfer. Returns the ID of the
+ * cross-chain message.
+ */
 export async function bridgeToken(user: ConnectedAccount, transfer: BridgeTransfer): Promise<string> {
   const { gasLimit } = await checkBridgeTransfer(user.address, transfer);
   if (gasLimit !== transfer.gasLimit) {

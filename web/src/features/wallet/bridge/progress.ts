@@ -12,9 +12,9 @@ import { amountText, isSameAddress } from "../../../ui/text";
 import type { ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";
 
-/** Pages of the index that are searched for exchanges. */
+/** Maximum number of indexer result pages to search for bridge transfers. */
 const PAGES = 2;
-/** Newest exchanges that are listed even when they are finished. */
+/** Number of most recent bridge transfers that stay listed after they have finished. */
 const SHOWN = 1;
 
 /** A token, and its counterpart on another chain. */
@@ -38,7 +38,7 @@ interface Sent {
   readonly emitter: string;
   readonly id: string;
   readonly amount: bigint;
-  /** The receiver's interoperable address. */
+  /** The recipient, encoded as an interoperable address (ERC-7930). */
   readonly to: string;
 }
 
@@ -50,7 +50,10 @@ export function sentBy({ tokens }: Site, entry: Entry): readonly Sent[] {
   });
 }
 
-/** Returns the holder's unfinished exchanges and the newest ones, also those from other browsers. */
+/**
+ * Returns the connected account's unfinished bridge transfers and its most recent ones, including transfers sent from
+ * other browsers.
+ */
 export async function bridgeTransfersOf({ site, address, journal }: ConnectedAccount): Promise<Found<Position>> {
   const indexed = await eventsOf(site, address, "Exchanged", PAGES);
   const known = indexed.rows
@@ -95,7 +98,9 @@ type Progress = Pick<Position, "state" | "action" | "isMoving"> & {
   readonly isDelivered?: true;
 };
 
-/** Reads a message's state from the chains; undefined if it has failed. */
+/**
+ * Reads a cross-chain message's status from the source and target chains. Returns undefined if the message has failed.
+ */
 export async function messageProgress(from: Chain, to: Chain, id: string): Promise<Progress | undefined> {
   const status = await gatewayOf(from).progress(id, gatewayOf(to));
   if (status === "succeeded") return { state: t("Arrived."), isFinished: true };
@@ -109,7 +114,10 @@ export async function messageProgress(from: Chain, to: Chain, id: string): Promi
   return undefined;
 }
 
-/** Reads an exchange's state from the chains. */
+/**
+ * Reads a bridge transfer's status from the source and target chains. For a failed transfer, the result includes an
+ * action to reclaim the tokens, unless they were already reclaimed.
+ */
 export async function progressOf({ from, to }: Route, id: string): Promise<Progress> {
   const progress = await messageProgress(from.chain, to.chain, id);
   if (progress !== undefined) return progress;

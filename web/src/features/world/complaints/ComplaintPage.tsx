@@ -19,7 +19,9 @@ import { accountText } from "../../../account/knownNames";
 
 type Props = Arbitration & { readonly complaint: IndexedComplaint };
 
-/** One complaint: its subject, reason and answers, and what can be done about it now. */
+/**
+ * Page for one complaint. It shows the subject, the reason, the responses and the actions that are currently available.
+ */
 export const ComplaintPage = ({ id }: { readonly id: string }) =>
   /^[1-9]\d{0,14}$/.test(id) ? (
     <ComplaintsFrame title={t("Complaint {id}", { id })} back="/complaints">
@@ -73,7 +75,8 @@ function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }
 
 function Subject({ complaint, rules }: Props) {
   const { subject, parcel, isCreation, blockedUntil } = complaint;
-  // The contract has only the digest, and a CID also tells whether the file has one block.
+  // The contract stores only the digest. A CID also encodes whether the file fits in one block, so show both
+  // candidates.
   const [small, large] = [1, BLOCK_BYTES + 1].map((size) => {
     const { cid } = fileAt(subject, size);
     return (

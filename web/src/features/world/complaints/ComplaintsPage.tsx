@@ -17,7 +17,10 @@ import { ActionForm } from "../../../chain/useAction";
 import { blockText, filesOf, stageOf, statementOf, subjectName, useFiles } from "./arbitration";
 import { ComplaintsFrame, StageBadge, type Arbitration } from "./parts";
 
-/** The form for a complaint or an appeal, which `?subject=` fills in, and all complaints. */
+/**
+ * Page with the form for filing a complaint or an appeal, and the list of all complaints. The URL parameter `subject`
+ * prefills the form.
+ */
 export function ComplaintsPage() {
   const { subject = "" } = useLocation().query;
   return (

@@ -18,8 +18,9 @@ import { requireSubject } from "./subject";
 type Ruling = readonly [caption: string, upheld: boolean, until: bigint];
 
 /**
- * Lists what the arbiter can decide. A block's end counts from the first second for a ruling: the owners of a Safe, who
- * sign on different days, then see one and the same call.
+ * Lists the rulings that the arbiter can choose from. A block's duration is counted from `start`, the earliest time at
+ * which a ruling is allowed, rather than from now. If the arbiter is a Safe, owners who sign on different days
+ * therefore produce identical calldata.
  */
 function rulingsFrom(start: bigint, isBlocked: boolean): Readonly<Record<string, Ruling>> {
   const block = (days: bigint): Ruling => {
@@ -35,7 +36,10 @@ function rulingsFrom(start: bigint, isBlocked: boolean): Readonly<Record<string,
   };
 }
 
-/** The arbiter's form; everybody else sees who the arbiter is. */
+/**
+ * Form with which the arbiter rules on a complaint. Other users see who the arbiter is, or a link to propose a ruling
+ * if governance holds that role.
+ */
 export function RulingForm({ site, rules, complaint }: Arbitration & { readonly complaint: IndexedComplaint }) {
   const [user, choice] = [connectedAccount.value, useSignal("")];
   const home = useApi<Roles[]>("/roles").value?.find(({ chainId }) => chainId === site.home.chainId);

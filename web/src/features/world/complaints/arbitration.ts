@@ -9,12 +9,12 @@ import { MINUTE_MS, useCachedQuery, type QueryResult } from "../../../chain/quer
 import { t } from "../../../ui/language";
 import { momentText } from "../../../ui/text";
 
-/** The end of a block that has none. */
+/** The `until` timestamp that makes a block permanent (the maximum uint64). */
 export const FOR_EVER = 2n ** 64n - 1n;
-/** Unix seconds from which an end is as good as none: the year 5138. */
+/** A block that ends at or after this time (Unix seconds, the year 5138) is displayed as permanent. */
 const NEVER = 1e11;
 
-/** The rules of `Files`, and the chain's time. Durations are seconds. */
+/** The complaint parameters of the `Files` contract, and the chain's current time. Durations are in seconds. */
 export interface Rules {
   readonly fee: bigint;
   readonly responseSeconds: number;
@@ -46,7 +46,7 @@ async function readRules(site: Site): Promise<Rules> {
 export const useRules = (site: Site): QueryResult<Rules> =>
   useCachedQuery("arbitration", () => readRules(site), { everyMs: () => MINUTE_MS });
 
-/** Reads a path of the index, and again after each event of `Files`. */
+/** Queries an indexer API path, and refetches it whenever the `Files` contract emits an event. */
 export const useFiles = <Value>(site: Site, path: string): QueryResult<Value> =>
   useCachedQuery(path, () => ask<Value>(site.server, `/api${path}`), { topics: [site.contracts.Files] });
 
@@ -75,7 +75,10 @@ export function subjectName({ parcel, isCreation }: IndexedComplaint): string {
 export const blockText = (until: number): string =>
   until >= NEVER ? t("It is blocked permanently.") : t("It is blocked until {time}.", { time: momentText(until) });
 
-/** Returns a typed reason or answer. Throws UserFacingError if it is empty or too long. */
+/**
+ * Trims and validates the text of a complaint's reason or of a response.
+ * @throws UserFacingError if the text is empty or too long.
+ */
 export function statementOf(typed: string, { maxBytes: max }: Rules): string {
   const text = typed.trim();
   const bytes = new TextEncoder().encode(text).length;

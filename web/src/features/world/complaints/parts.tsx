@@ -12,7 +12,10 @@ export interface Arbitration {
 
 type Content = (arbitration: Arbitration) => ComponentChildren;
 
-/** The frame of both pages; it shows its content once the contract's rules are read. */
+/**
+ * Shared layout of the two complaint pages. It renders its children once the complaint parameters have been read from
+ * the contract.
+ */
 export function ComplaintsFrame({ children, ...frame }: { title: string; back?: string; children: Content }) {
   return (
     <SiteFrame {...frame}>{currentSite.value && <WithRules site={currentSite.value} content={children} />}</SiteFrame>
@@ -29,7 +32,7 @@ function WithRules({ site, content }: { readonly site: Site; readonly content: C
   );
 }
 
-/** The badges' colours, by the words that have them. */
+/** Maps a complaint stage to the `Badge` keyword that determines its color. */
 const COLOURS: Partial<Record<Stage, string>> = { responses: "open", ruling: "sent", overdue: "late" };
 
 export const StageBadge = ({ stage }: { readonly stage: Stage }) => (

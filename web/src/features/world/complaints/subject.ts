@@ -5,7 +5,10 @@ import type { Site } from "../../../chain/site";
 import { t } from "../../../ui/language";
 import { parcelOn } from "../contracts";
 
-/** Throws `SUBJECT_MISMATCH` unless the chain's complaint is about what the index has shown: a ruling names only its number. */
+/**
+ * Throws `SUBJECT_MISMATCH` unless the on-chain complaint has the subject that the indexer reported. The check is
+ * needed because a ruling transaction specifies only the complaint's ID.
+ */
 export async function requireSubject(
   site: Site,
   { id, subject, parcel }: Pick<IndexedComplaint, "id" | "subject" | "parcel">,

@@ -27,7 +27,7 @@ import { accountText } from "../../../account/knownNames";
 
 export const KINDS = { model: t("Model"), wearable: t("Wearable"), ticket: t("Ticket") };
 
-/** The works that anybody has published, and the account's own. */
+/** Page that lists the creations for sale, and those that the connected account has published or holds. */
 export const CreationsPage = () => (
   <SiteFrame title={t("Creations")} back="/world">
     <p>
@@ -105,7 +105,8 @@ function Tile({
   const left = BigInt(cap) - BigInt(sold);
   const buy = async (): Promise<string> => {
     const pay = (user: ConnectedAccount) => buyCreation(user, BigInt(id), name, BigInt(price));
-    // A locked work is paid once its key host has answered; any other once its file has come.
+    // Pay for a locked creation only after its key server responds, and for any other only after its file has
+    // downloaded.
     if (model) await (await import("./tokenGate")).modelOf(undefined, model, pay);
     if (!model?.lock) await pay(await requireAccount());
     return t("{name} is yours", { name });
@@ -148,7 +149,10 @@ function Tile({
   );
 }
 
-/** The work's picture; without one, a small model is drawn. */
+/**
+ * Shows a creation's picture. If it has none, a preview is rendered from its model, provided that the model is small
+ * and not locked.
+ */
 function Picture({
   site,
   listed: {
@@ -168,7 +172,7 @@ function Picture({
     if (model === undefined || model.lock) return undefined;
     if (model.size > WEARABLE.BYTES) return undefined;
     const bytes = await fetchFile({ origins: [site.server.origin] }, model);
-    // As few triangles as a wearable has: a list must not stall.
+    // Apply the triangle limit of wearables, so that previews cannot freeze the list.
     return (await import("../view/picture")).pictureOf(
       readModels([{ bytes }], { ...UNPLACED, TRIANGLES: WEARABLE.TRIANGLES }),
     );

@@ -16,12 +16,14 @@ import { assetsOf, worldOf } from "../contracts";
 import type { Limits } from "../models/readModels";
 import { ContentError } from "../models/contentError";
 
-/** A work with its metadata. */
+/** A creation as reported by the indexer, together with its parsed metadata. */
 export interface ListedCreation extends IndexedCreation {
   readonly creation: UserCreation;
 }
 
-/** Adds the metadata, and leaves out what is blocked or has none. */
+/**
+ * Downloads and attaches each creation's metadata. Creations that are blocked or have no valid metadata are omitted.
+ */
 export async function withMetadata(
   { server }: Site,
   rows: readonly IndexedCreation[],
@@ -30,7 +32,7 @@ export async function withMetadata(
     const cid = row.isBlocked ? undefined : cidIn(row.uri);
     const bytes = cid && (await fetchBlock({ origins: [server.origin] }, cid, MAX_BYTES.json).catch(() => undefined));
     const creation = bytes && parseFile(userCreationSchema, bytes);
-    // A buyer must be able to open what it buys.
+    // Omit a creation whose model is missing or locked to a different item, because a buyer could not open it.
     const isWhole =
       creation && (creation.kind === "ticket" || (creation.model && (creation.model.lock?.item ?? row.id) === row.id));
     return creation && isWhole ? [{ ...row, creation }] : [];
@@ -38,13 +40,13 @@ export async function withMetadata(
   return (await Promise.all(rows.map(read))).flat();
 }
 
-/** Reads a work; undefined for any other item. */
+/** Fetches a creation and its metadata by item ID. Returns undefined if the item is not a creation. */
 export async function readCreation(site: Site, id: string): Promise<ListedCreation | undefined> {
   const row = await ask<IndexedCreation>(site.server, `/api/creations/${id}`).catch(() => undefined);
   return (await withMetadata(site, row ? [row] : []))[0];
 }
 
-/** Returns the ids of an account's items on both layers. */
+/** Returns the IDs of the items that the connected account holds on layer 1 or layer 2. */
 export async function heldItems({ site, address }: ConnectedAccount): Promise<readonly string[]> {
   const named = (await itemIdsOf(site, address)).rows;
   const [amounts, inPlay] = await Promise.all([
@@ -54,7 +56,7 @@ export async function heldItems({ site, address }: ConnectedAccount): Promise<re
   return [...new Set([...named.filter((_, at) => amounts[at] !== 0n), ...inPlay.map(({ id }) => `${id}`)])];
 }
 
-/** Reads the works that the account has made or holds. */
+/** Queries the creations that the connected account has published or holds. */
 export function useOwnCreations(): readonly (ListedCreation & { readonly isHeld: boolean })[] {
   const user = connectedAccount.value;
   const owner = user?.address.toLowerCase();
@@ -83,7 +85,10 @@ export function useOwnCreations(): readonly (ListedCreation & { readonly isHeld:
   return useCachedQuery(`works of ${owner}`, read, { topics: [owner] }).value ?? [];
 }
 
-/** Reads a file that the visitor has chosen, unless it is too large. Throws ContentError. */
+/**
+ * Reads a file that the user selected.
+ * @throws ContentError if the file exceeds the size limit.
+ */
 export async function chosenBytes(file: File, { BYTES }: Limits): Promise<Uint8Array> {
   if (file.size > BYTES) throw new ContentError("BYTES", BYTES);
   return new Uint8Array(await file.arrayBuffer());

@@ -27,10 +27,13 @@ export interface NewCreation extends Pick<UserCreation, "kind" | "name" | "descr
   readonly price: bigint;
 }
 
-/** The files of a work from before its transaction until a host has them. @property files Metadata first. */
+/**
+ * A creation's files, stored in this browser from before its publish transaction until a file server has received them.
+ * The first entry of `files` is the metadata.
+ */
 interface Unsent {
   readonly name: string;
-  /** The id that it has unless somebody else publishes first. */
+  /** The item ID that the creation will get, unless someone else publishes first. */
   readonly expected: bigint;
   readonly isLocked: boolean;
   readonly uri: string;
@@ -44,14 +47,14 @@ const keyOf = ({ site, address }: ConnectedAccount): string => `work ${site.netw
 export const unsentOf = async (user: ConnectedAccount): Promise<readonly Unsent[]> =>
   (await get<readonly Unsent[]>(keyOf(user)).catch(() => undefined)) ?? [];
 
-/** Keeps a work's files in this browser, or forgets them. */
+/** Stores a creation's files in this browser if `isSaved` is true, and removes them otherwise. */
 export const keepFiles = (user: ConnectedAccount, creation: Unsent, isSaved: boolean): Promise<void> =>
   update<readonly Unsent[]>(keyOf(user), (all = []) => [
     ...all.filter(({ uri }) => uri !== creation.uri),
     ...(isSaved ? [creation] : []),
   ]).catch(() => undefined);
 
-/** Finds a work on the chain, uploads its files, and then forgets them. */
+/** Looks up a published creation's item ID, uploads its files, and then removes them from this browser. */
 export async function sendFiles(user: ConnectedAccount, creation: Unsent): Promise<void> {
   const { site, address } = user;
   const isIt = async (id: bigint): Promise<boolean> =>
@@ -64,7 +67,8 @@ export async function sendFiles(user: ConnectedAccount, creation: Unsent): Promi
       throw new UserFacingError("NOT_YET", t("The creation is not on-chain yet. Try again in a moment."));
     id = BigInt(found.id);
   }
-  // The holders of that other work would get the key. Without its files no page offers this one.
+  // If another creation took the ID, its holders would get the decryption key. Skip the upload, so this one is never
+  // listed.
   const isOutrun = creation.isLocked && id !== creation.expected;
   if (!isOutrun) await upload(creation.files, { creation: id });
   await keepFiles(user, creation, false);
@@ -77,11 +81,11 @@ export async function sendFiles(user: ConnectedAccount, creation: Unsent): Promi
     );
 }
 
-/** Publishes a work, and uploads its files. */
+/** Publishes a creation on-chain and uploads its files. */
 export async function publishCreation(user: ConnectedAccount, given: NewCreation): Promise<void> {
   const [{ site, address }, { kind, name, description, cap, bound, royaltyBps, price }] = [user, given];
   const [world, terms] = [worldOf(site), [cap, bound, royaltyBps, price] as const];
-  // A work that is its own ticket must name its id before it has one.
+  // Simulate the call to predict the item ID, because a locked model must be encrypted for that ID before publishing.
   const expected = await world.read("publish", ["", ...terms], address);
   const locked = given.isLocked && given.model ? await lockWith(`${expected}`, given.model) : undefined;
   const drawn = given.picture === undefined ? undefined : decodeBase64(given.picture.split(",")[1] ?? "");

@@ -16,7 +16,10 @@ import { readCreation } from "./creations";
 import type { World } from "../world";
 import { assetsOf, buyCreation } from "../contracts";
 
-/** Times that a key host is asked after a purchase, and the pause between two: its endpoint may be a block behind. */
+/**
+ * Maximum number of key requests, and the delay between them. Retries are needed after a purchase, because the key
+ * server's RPC node may be a block behind.
+ */
 const [ASKINGS, PAUSE_MS] = [8, 2_000];
 
 const UNAVAILABLE = t("The key server is not responding. Try again later. You keep any ticket that you bought.");
@@ -30,7 +33,10 @@ function throwExplained(error: unknown): never {
   throw error instanceof RelayError ? new UserFacingError(error.code, MESSAGES[error.code] ?? UNAVAILABLE) : error;
 }
 
-/** Uses the page's visit, or one that nobody sees. */
+/**
+ * Runs `use` with the page's existing relay session. If there is none, opens a temporary session that other visitors
+ * cannot see.
+ */
 async function withVisit<Result>(given: Visit | undefined, use: (visit: Visit) => Promise<Result>): Promise<Result> {
   const ignore = (): void => undefined;
   const visit = given ?? joinRelay(server.origin, { onNear: ignore, onChat: ignore, onState: ignore });
@@ -39,11 +45,14 @@ async function withVisit<Result>(given: Visit | undefined, use: (visit: Visit) =
     .finally(() => given ?? visit.close());
 }
 
-/** Lets the holder sign for a visit's key, once. */
+/**
+ * Prompts the connected account to sign a proof that a relay session's key belongs to it. This is needed only once per
+ * session.
+ */
 export const vouch = (visit: Visit, user: ConnectedAccount): Promise<void> =>
   visit.vouch(user.address, (data) => signTyped(user, user.site.home, data)).catch(throwExplained);
 
-/** Encrypts a model for the holders of an item, with this site's key host. */
+/** Encrypts a model so that only holders of `item` can get its decryption key from this site's key server. */
 export async function lockWith(item: string, plain: Uint8Array): Promise<{ bytes: Uint8Array; lock: Lock }> {
   const lock = { item, keyServer: (await relayInfo(server.origin).catch(throwExplained)).keyServer };
   return { bytes: await lockFile(plain, lock), lock };
@@ -53,8 +62,9 @@ const download = (model: Model): Promise<Uint8Array> =>
   fetchFile({ origins: [server.origin] }, model).catch((error: unknown) => Promise.reject(asContentError(error)));
 
 /**
- * Returns a model's GLB file, opened if it is locked. @param buy Gets the ticket. It is called only after the key host has
- * read the lock, and has said that nothing but this ticket is missing.
+ * Downloads a model's GLB file, and decrypts it if it is locked.
+ * @param buy Buys the ticket that unlocks the model. It is called only after the key server has validated the lock and
+ * reported that the ticket is the only thing missing.
  */
 export async function modelOf(
   given: Visit | undefined,
@@ -71,7 +81,7 @@ export async function modelOf(
         return await unlockFile(file, await visit.keyOf(lock, file));
       } catch (error) {
         if (asked === ASKINGS || (error as RelayError).code !== "NOT_HELD") throw error;
-        // The key host may not have seen an earlier purchase yet.
+        // Check the on-chain balance, because the key server may not have seen an earlier purchase yet.
         if (
           asked === 1 &&
           buy &&
@@ -84,7 +94,10 @@ export async function modelOf(
   });
 }
 
-/** Opens the models that a ticket locks on the visitor's parcel, and buys the ticket if the account has none. */
+/**
+ * Decrypts the models on the current parcel that are locked with a ticket, buying the ticket first if the account does
+ * not hold one.
+ */
 export async function enter({ land, content, talk }: World, { item }: Lock): Promise<string> {
   const cell = land.here.value;
   const models = content.value?.locked?.filter(({ lock }) => lock?.item === item) ?? [];

@@ -18,10 +18,13 @@ interface BuilderProps {
   readonly onEnd: () => void;
 }
 
-/** The piece that a tap moves: a model's number, or a table's below zero, counted from -1. */
+/**
+ * The selected object, which a tap on the parcel moves. A value of 0 or more is a model's index. Negative values select
+ * tables: -1 is the first, -2 the second, and so on.
+ */
 type Chosen = Signal<number | undefined>;
 
-/** Building inside the world: choose a piece, tap to move it, publish. */
+/** In-world parcel editor. The user chooses objects, taps to position them, and publishes the result. */
 export function Builder({ world, onEnd }: BuilderProps) {
   const draft = useSignal<Draft | undefined>(undefined);
   const problem = useSignal<string | undefined>(undefined);
@@ -121,7 +124,7 @@ interface SelectedObjectProps extends Pick<BuilderProps, "world"> {
   readonly run: (action: () => Promise<void>) => void;
 }
 
-/** The choice of a placed piece, and what can be done to it. */
+/** Dropdown for selecting a placed object, with buttons to rotate, resize, lock or remove it. */
 function SelectedObject({ world, draft, chosen, tickets, run }: SelectedObjectProps) {
   const [{ models, tables }, at] = [draft.scene.value, chosen.value];
   if (models.length + tables.length === 0) return <p>{t("Choose an object, then tap the parcel to move it.")}</p>;

@@ -12,14 +12,20 @@ import { modelOf } from "../creations/tokenGate";
 interface PaletteProps {
   readonly world: World;
   readonly creations: readonly ListedCreation[];
-  /** @param creation The file as hosts have it, if it is a work. */
+  /**
+   * Called when the user chooses a model.
+   * @param creation If the model belongs to a creation, a reference to its file as stored on the file servers.
+   */
   readonly onModel: (read: () => Promise<Uint8Array>, creation?: Model) => void;
   readonly onTable: (game: number) => void;
 }
 
 const NAMES = Object.keys(KIT) as readonly KitName[];
 
-/** The pieces to build with: the kit, the account's works, a file of one's own, and tables. */
+/**
+ * Lists the objects that can be placed on a parcel: built-in models, the account's creations, an imported GLB file, and
+ * game tables.
+ */
 export function Palette({ world, creations, onModel, onTable }: PaletteProps) {
   const pictures = useSignal<readonly (string | undefined)[]>([]);
   const take = (file: File | undefined): void => file && onModel(() => chosenBytes(file, PARCEL));

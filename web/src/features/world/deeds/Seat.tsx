@@ -13,7 +13,10 @@ interface SeatProps {
   readonly onEnd: () => void;
 }
 
-/** The wait at a table of the world. It is free and as small as its game allows, so all who sit down want the same. */
+/**
+ * Matchmaking panel for a game table in the world. These tables always have no wager and the game's minimum number of
+ * seats, so everyone who sits down requests the same settings.
+ */
 export function Seat({ spot, onEnd }: SeatProps) {
   const { value: game, failure } = useGame(spot.game);
   return (

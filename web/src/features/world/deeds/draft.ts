@@ -25,7 +25,10 @@ import { upload } from "../upload";
 
 export type Placing = Scene["models"][number];
 
-/** A file that hosts may lack: as they get it, and as it is drawn. The two differ if it is locked. */
+/**
+ * A draft's file that may not have been uploaded yet. `stored` is what file servers receive, and `plain` is what is
+ * rendered. They differ if the model is locked (encrypted).
+ */
 export interface OwnFile {
   readonly stored: Uint8Array;
   readonly plain: Uint8Array;
@@ -37,18 +40,20 @@ interface SavedDraft {
 }
 
 const HALF = PARCEL_METRES / 2;
-/** Metres that a model keeps from the parcel's edge, for the rounding of its place. */
+/** Minimum distance in metres between a model and the parcel's edge, to allow for the rounding of its position. */
 const MARGIN = 0.02;
 const between = (min: number, value: number, max: number): number =>
   Math.round(100 * Math.max(min, Math.min(max, value))) / 100;
 
-/** A table's place: its stools stay on the parcel. */
+/** Clamps a table's position so that its stools stay inside the parcel. */
 export const tableAt = (x: number, z: number): [number, number] => [
   between(1.7 - HALF, x, HALF - 1.7),
   between(1 - HALF, z, HALF - 1),
 ];
 
-/** Moves a model so that it stands on the ground inside the parcel, with its middle as near to a point as it gets. */
+/**
+ * Positions a model on the ground and inside the parcel, with its center as close as possible to the point (`x`, `z`).
+ */
 export function fit(model: Placing, bytes: Uint8Array | undefined, x?: number, z?: number): Placing {
   if (bytes === undefined)
     return {
@@ -63,7 +68,10 @@ export function fit(model: Placing, bytes: Uint8Array | undefined, x?: number, z
   return { ...model, at: [along("x", x, model.at[0]), between(0, -min.y, 32), along("z", z, model.at[2])] };
 }
 
-/** A parcel that is being built. It is kept in this browser until a host has all of it: the chain has only its hash. */
+/**
+ * An unpublished edit of a parcel. It is stored in this browser until a file server has received all of its files,
+ * because the chain stores only the scene's hash.
+ */
 export class Draft {
   readonly scene;
   private readonly files = new Map<string, OwnFile>();
@@ -80,8 +88,9 @@ export class Draft {
   }
 
   /**
-   * Goes on with the draft of the parcel on which the visitor stands, or begins with what is published there. Throws
-   * ServerError if that cannot be read: an empty draft would replace it.
+   * Resumes the saved draft of the current parcel, or starts a new one from the parcel's published scene.
+   * @throws ServerError if the published scene cannot be downloaded. Starting with an empty draft in that case would
+   * overwrite it.
    */
   static async open(world: World, network: string, isEmpty = false): Promise<Draft> {
     const cell = world.land.here.value;
@@ -102,7 +111,7 @@ export class Draft {
     return draft;
   }
 
-  /** Takes a file in, and returns its name. */
+  /** Adds a file to the draft, and returns its file ID (CID and size). */
   add(file: OwnFile): Model {
     const id = fileIdOf(file.stored);
     this.files.set(fileKey(id), file);
@@ -110,13 +119,18 @@ export class Draft {
     return id;
   }
 
-  /** Places a GLB file, made smaller if it is too large. Throws ContentError. @param creation Keeps its lock, or anybody could download it. */
+  /**
+   * Places a GLB model on the parcel, scaling it down if it is too large.
+   * @param creation The model's file reference, if it belongs to a creation. Its lock is preserved, because anyone
+   * could otherwise download the decrypted file.
+   * @throws ContentError if the model is invalid or exceeds the parcel's limits.
+   */
   async place(bytes: Uint8Array, creation?: Model): Promise<void> {
     const size = boundsOf(readModels([{ bytes }], UNPLACED)).getSize(new Vector3());
     const excess = Math.max(size.x / PARCEL_METRES, size.z / PARCEL_METRES, size.y / PARCEL.box.max.y);
     const scale = excess > 0.99 ? { scale: Number((0.6 / excess).toPrecision(3)) } : {};
     const { models } = this.scene.value;
-    // On a spiral, so that a new piece is not hidden in the last one.
+    // Place models along a spiral, so that a new one is not hidden inside the previous one.
     const [angle, metres] = [2.4 * models.length, models.length === 0 ? 0 : 6];
     if (creation) this.world.land.given.set(fileKey(creation), bytes);
     const model: Placing = {
@@ -128,7 +142,10 @@ export class Draft {
     await this.change({ models: [...models, fit(model, bytes, metres * Math.sin(angle), metres * Math.cos(angle))] });
   }
 
-  /** Shows and keeps a change, if the visitors' reader accepts it. Throws ContentError and UserFacingError. */
+  /**
+   * Validates a change with the same scene reader that visitors use, then displays and saves it.
+   * @throws ContentError or UserFacingError if the resulting scene is invalid or exceeds the limits.
+   */
   async change(changed: Partial<Scene>): Promise<void> {
     const scene = { ...this.scene.value, ...changed };
     if (
@@ -146,14 +163,17 @@ export class Draft {
     if (!this.isOpen) return;
     [this.scene.value, this.world.draft.value] = [scene, { cell: this.cell, ...built }];
     const used = new Set(scene.models.map(fileKey));
-    // Without storage, as in some private windows, the draft lasts as long as the page.
+    // If storage is unavailable, as in some private windows, the draft lasts only until the page is closed.
     await set(this.name, {
       scene,
       files: new Map([...this.files].filter(([key]) => used.has(key))),
     } satisfies SavedDraft).catch(() => undefined);
   }
 
-  /** Names the scene on the chain unless it is named there, and uploads its files. It may be repeated. */
+  /**
+   * Stores the scene's digest on-chain, unless it is already there, and uploads the scene's files. It is safe to call
+   * again after a failure.
+   */
   async publish(user: ConnectedAccount): Promise<void> {
     await this.change({});
     const [{ site }, { x, y }, scene] = [user, this.cell, this.scene.value];

@@ -20,7 +20,10 @@ import { vouch } from "../creations/tokenGate";
 import { asksOf, parcelName } from "./parcel";
 import { accountText } from "../../../account/knownNames";
 
-/** Shows the visitor's looks, the parcel's holder, and the world's other pages. */
+/**
+ * Opens the world menu, which shows the parcel's owner, the visitor's avatar settings and links to the other world
+ * pages.
+ */
 export const showMenu = (world: World): Promise<void> =>
   showSheet(world.placeName(), (done) => (
     <QueryClientProvider client={queries}>

@@ -24,12 +24,12 @@ export async function claim({ land }: World): Promise<string> {
   return t("{name} is yours", { name });
 }
 
-/** Reads the open orders that sell an item for coins, the cheapest first. */
+/** Fetches the open orders that sell an item for the native token, cheapest first. */
 export async function asksOf(site: Site, id: bigint): Promise<readonly IndexedOrder[]> {
   return (await ask<IndexedOrder[]>(site.server, `/api/items/${id}/orders`)).filter((order) => sells(order, { id }));
 }
 
-/** Buys the parcel on which the visitor stands from its holder. */
+/** Buys the parcel on which the visitor is standing, by filling its owner's cheapest sell order. */
 export async function buyParcel({ land }: World): Promise<string> {
   const cell = land.here.value;
   const user = await requireAccount();

@@ -14,7 +14,10 @@ import { ActionForm } from "../../../chain/useAction";
 import { unpinFile, pinFile, readStorage, sizeText, type Storage } from "./listedFiles";
 import "./files.css";
 
-/** Newest files whose hosts are asked for at once. */
+/**
+ * Number of newest files whose availability on file servers is checked automatically. Older files are checked on
+ * request.
+ */
 const OPEN = 3;
 
 const privateFiles = () => import("./privateFiles");
@@ -109,7 +112,7 @@ interface FileProps extends AccountProps {
   readonly file: FileId;
 }
 
-/** The buttons of a file that begins as a private one does. */
+/** Shows buttons to open and share a file, if its first bytes mark it as a private (encrypted) file. */
 function Private({ user, file }: FileProps) {
   const { value } = useCachedQuery(`start ${file.cid}`, async () => {
     const response = await fetch(`/files/${file.cid}`, { headers: { range: `bytes=0-${PRIVATE_MARK.length - 1}` } });

@@ -10,14 +10,20 @@ import { UserFacingError, dynamicCode } from "../../../ui/userFacingError";
 import { transact, type ConnectedAccount } from "../../../chain/transact";
 import { t } from "../../../ui/language";
 
-/** Pages of an account's files that are read. */
+/** Maximum number of indexer result pages to read when listing an account's files. */
 const PAGES = 10;
 
 export interface Storage {
-  /** Bytes that the pledge gives, and that the files take. */
+  /**
+   * `space` is the storage quota that the account's stake provides, and `used` is how much of it the files take, both
+   * in bytes.
+   */
   readonly space: number;
   readonly used: number;
-  /** In the order of their listing. Hosts keep none that is beyond the space. */
+  /**
+   * The account's files, in the order in which they were pinned. `isBeyond` marks those that exceed the quota, which
+   * file servers do not retain.
+   */
   readonly files: readonly (FileId & { readonly isBeyond: boolean })[];
   readonly isComplete: boolean;
 }
@@ -42,7 +48,10 @@ export async function readStorage({ site, address }: ConnectedAccount): Promise<
   return { space, used, files, isComplete: next === undefined };
 }
 
-/** Lists a file, unless the account has, and uploads it. Throws UserFacingError. */
+/**
+ * Pins a file on-chain, unless the account has already pinned it, and uploads it.
+ * @throws UserFacingError if the file's size is invalid, the quota is exceeded or the upload fails.
+ */
 export async function pinFile(user: ConnectedAccount, file: File, { space, used }: Storage): Promise<void> {
   const [{ site, address }, { size }] = [user, file];
   if (size === 0 || size > MAX_FILE_BYTES)

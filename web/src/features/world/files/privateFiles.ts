@@ -7,7 +7,10 @@ import { t } from "../../../ui/language";
 import { download, opened, save } from "../../attachments/saveFile";
 import { sharingText } from "../../attachments/sharedFile";
 
-/** Returns the data whose signature gives a wallet's keys of files. Never change it: they could not be opened. */
+/**
+ * Returns the EIP-712 data that a wallet signs to derive its file encryption keys. Never change this data, because
+ * existing private files could no longer be decrypted.
+ */
 const secretData = ({ site }: ConnectedAccount) => ({
   domain: {
     name: "COS GameNet files",
@@ -19,7 +22,10 @@ const secretData = ({ site }: ConnectedAccount) => ({
   message: { warning: "This signature opens all your private files. Give it only to the site that keeps them." },
 });
 
-/** Returns a file as its hosts will have it. Throws UserFacingError. */
+/**
+ * Encrypts a file and its name, and returns the result to upload to the file servers.
+ * @throws UserFacingError if the file is too large, or if the wallet's signatures are not deterministic.
+ */
 export async function encrypted(user: ConnectedAccount, file: File): Promise<File> {
   if (file.size + MAX_ADDED_BYTES > MAX_FILE_BYTES)
     throw new UserFacingError("BAD_FILE", t("A private file must be slightly smaller than 64 MiB."));
@@ -34,7 +40,10 @@ export async function encrypted(user: ConnectedAccount, file: File): Promise<Fil
   return new File([bytes as Uint8Array<ArrayBuffer>], "");
 }
 
-/** The key counts only if it opens the file: a stranger's file could begin with the salt of another one. */
+/**
+ * Downloads and decrypts one of the user's private files. The key is returned only if decryption succeeds, because an
+ * attacker's file could copy the salt of another file in order to obtain that file's key.
+ */
 async function openOwn(user: ConnectedAccount, file: FileId) {
   const material = await currentSecret(user).material(secretData(user));
   const bytes = await download(file);
@@ -44,7 +53,10 @@ async function openOwn(user: ConnectedAccount, file: FileId) {
 
 export const saveOwn = async (user: ConnectedAccount, file: FileId): Promise<void> => save(await openOwn(user, file));
 
-/** Asks for a friend, and sends it the file's key. Rejects with `CANCELLED`. */
+/**
+ * Prompts the user to choose a friend, and sends that friend the file's decryption key. Rejects with `CANCELLED` if the
+ * user dismisses the prompt.
+ */
 export async function share(user: ConnectedAccount, file: FileId): Promise<void> {
   const { key, name } = await openOwn(user, file);
   const { sendToFriend } = await import("../../friends/friendSheet");

@@ -10,7 +10,7 @@ export interface Cell {
   readonly y: number;
 }
 
-/** More than the longest entry of a grid. */
+/** Upper bound on the size of one parcel's entry in a grid response. */
 const PARCEL_BYTES = 1_000;
 
 export const keyOf = ({ x, y }: Cell): string => `${x},${y}`;
@@ -23,13 +23,16 @@ export const cellAt = ({ x, z }: { readonly x: number; readonly z: number }): Ce
   y: within(z / PITCH_METRES),
 });
 
-/** Reads `x,y`; any other text is the plaza. */
+/** Parses coordinates in the form `x,y`. Any other input returns the central plaza at 0,0. */
 export function parseCell(text: string | null | undefined): Cell {
   const [, x = 0, y = 0] = /^(-?\d{1,3}),(-?\d{1,3})$/.exec(text ?? "") ?? [];
   return { x: within(Number(x)), y: within(Number(y)) };
 }
 
-/** Returns the world's parcels in a square, row by row. */
+/**
+ * Returns the parcels in the square of the given radius around a parcel, row by row. Coordinates outside the world are
+ * omitted.
+ */
 export function around({ x, y }: Cell, radius: number): Cell[] {
   const steps = Array.from({ length: 2 * radius + 1 }, (_, at) => at - radius);
   return steps
@@ -39,10 +42,10 @@ export function around({ x, y }: Cell, radius: number): Cell[] {
 
 export const distance = (one: Cell, other: Cell): number => Math.hypot(one.x - other.x, one.y - other.y);
 
-/** Claimed parcels by `keyOf`. */
+/** Claimed parcels, keyed by `keyOf`. */
 export type Grid = ReadonlyMap<string, GridParcel>;
 
-/** True for a free parcel that shares a side with a claimed one, or with the plaza. */
+/** Returns true if a parcel is unclaimed and shares a side with a claimed parcel or with the plaza. */
 export function isClaimable(grid: Grid, cell: Cell): boolean {
   const isTaken = (each: Cell): boolean => isPlaza(each) || grid.has(keyOf(each));
   return !isTaken(cell) && around(cell, 1).some((each) => distance(each, cell) === 1 && isTaken(each));
@@ -58,7 +61,10 @@ const gridSchema = v.array(
   }),
 );
 
-/** Reads a path from the first host whose answer fits the schema; undefined if there is none. */
+/**
+ * Requests a path from each file server in turn, and returns the first response that matches the schema. Returns
+ * undefined if there is none.
+ */
 export async function askFileServers<Value>(
   origins: readonly string[],
   path: string,
@@ -78,7 +84,10 @@ export async function askFileServers<Value>(
   return undefined;
 }
 
-/** Reads a square of the grid; undefined if no host answers. It is a host's word. */
+/**
+ * Fetches the claimed parcels in a square around the given coordinates. Returns undefined if no file server responds.
+ * The data is reported by the server and not verified.
+ */
 export async function readGrid(origins: readonly string[], { x, y }: Cell, radius: number): Promise<Grid | undefined> {
   const max = PARCEL_BYTES * (2 * radius + 1) ** 2;
   const parcels = await askFileServers(origins, `/grid?x=${x}&y=${y}&radius=${radius}`, max, gridSchema);

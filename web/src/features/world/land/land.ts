@@ -6,11 +6,17 @@ import { ContentError, asContentError } from "../models/contentError";
 import { around, distance, keyOf, readGrid, type Cell, type Grid } from "./grid";
 import { fileKey, readScene, type Built } from "./readScene";
 
-/** Parcels from the visitor's to the farthest one that is loaded. */
+/** View distance in parcels. Parcels further from the visitor are not loaded. */
 const SIGHT = 2;
-/** Parcels that load at once. With more, a slow connection would miss every host's time limit. */
+/**
+ * Maximum number of parcels that load concurrently. With more, downloads on a slow connection would time out on every
+ * file server.
+ */
 const AT_ONCE = 3;
-/** Pauses before a missing file is asked for again: a builder uploads just after its transaction. */
+/**
+ * Delays between retries for a missing file. A file can be missing briefly, because a builder uploads it only after the
+ * transaction that references it.
+ */
 const RETRY_MS = [1_000, 2_000, 4_000, 8_000, 30_000, 60_000];
 
 /** A parcel's content, or the reason why it is empty. */
@@ -22,31 +28,37 @@ export interface Content extends Partial<Built> {
 interface Wanted {
   readonly cell: Cell;
   readonly file: FileId;
-  /** Keys of the files that it has asked for. */
+  /** The `fileKey` of every file that this parcel has requested. */
   readonly uses: Set<string>;
   isBegun: boolean;
   tries: number;
 }
 
-/** The parcels around a visitor, from hosts that are not trusted. It draws nothing. */
+/** Loads the parcels around a visitor from untrusted file servers. It does no rendering. */
 export class Land {
   readonly here;
-  /** Undefined until a host has answered for the parcels around `here`. */
+  /** The claimed parcels around `here`. Undefined until a file server has responded. */
   readonly grid = signal<Grid | undefined>(undefined);
   readonly isUnavailable = signal(false);
-  /** Contents by `keyOf`. */
+  /** The content of each loaded parcel, keyed by `keyOf`. */
   readonly contents = signal<ReadonlyMap<string, Content>>(new Map());
-  /** GLB files by `fileKey` that no host gives as they are: opened ones, and a builder's own. */
+  /**
+   * GLB files that cannot be downloaded in usable form, keyed by `fileKey`. These are decrypted models and the
+   * builder's own files.
+   */
   readonly given = new Map<string, Uint8Array>();
   private readonly wanted = new Map<string, Wanted>();
   private readonly files = new Map<string, Promise<Uint8Array>>();
   private readonly ended = new AbortController();
   private loading = 0;
   private readings = 0;
-  /** The newest reading of the grid that has ended. Strangers can begin new ones faster than they end. */
+  /**
+   * Sequence number of the newest grid request that has completed. Responses are compared with this rather than with
+   * the newest request started, because other users' events can trigger requests faster than they complete.
+   */
   private applied = 0;
   private onLoaded = (): void => undefined;
-  /** Resolves once a parcel is loaded, or it is known that none is near. */
+  /** Resolves once the first parcel has loaded, or once it is known that there is nothing to load nearby. */
   readonly firstLoaded = new Promise<void>((resolve) => (this.onLoaded = resolve));
 
   constructor(
@@ -65,7 +77,7 @@ export class Land {
     void this.refresh();
   }
 
-  /** Reads the grid again, loads what is new, and frees what is out of sight. */
+  /** Refetches the grid, loads new or changed parcels, and releases those that are out of view. */
   async refresh(): Promise<void> {
     const [here, reading] = [this.here.peek(), ++this.readings];
     const grid = await readGrid(this.origins, here, SIGHT);
@@ -91,14 +103,17 @@ export class Land {
     this.loadNext();
   }
 
-  /** Reads a parcel again, as after one of its models was opened. */
+  /** Loads a parcel again, for example after one of its models was decrypted. */
   reload(cell: Cell): void {
     const known = this.wanted.get(keyOf(cell));
     if (known) this.wanted.set(keyOf(cell), { ...known, isBegun: false });
     this.loadNext();
   }
 
-  /** Downloads a file, once for all parcels in sight. Throws ServerError. */
+  /**
+   * Downloads a file. The download is shared by all parcels in view that use the file.
+   * @throws ServerError if the download fails.
+   */
   download(file: FileId): Promise<Uint8Array> {
     const key = fileKey(file);
     const found = this.files.get(key) ?? fetchFile({ origins: this.origins, signal: this.ended.signal }, file);
@@ -107,7 +122,7 @@ export class Land {
     return found;
   }
 
-  /** Returns a model's GLB file; undefined while it is locked. */
+  /** Returns a model's GLB file, or undefined if the model is locked and has not been decrypted. */
   readonly load = async (model: Model): Promise<Uint8Array | undefined> =>
     this.given.get(fileKey(model)) ?? (model.lock ? undefined : this.download(model));
 

@@ -5,7 +5,10 @@ import { ContentError } from "../models/contentError";
 
 type Placing = Scene["models"][number];
 
-/** Key of a file. Its CID alone is none: a stranger may name a popular model with a false size. */
+/**
+ * Returns the cache key of a file. It includes the size as well as the CID, because an attacker could reference a
+ * popular model with a false size and break it for other parcels.
+ */
 export const fileKey = ({ cid, size }: Model): string => `${cid} ${size}`;
 
 export const matrixOf = ({ at, turn, scale = 1 }: Pick<Placing, "at" | "turn" | "scale">): Matrix4 =>
@@ -14,7 +17,7 @@ export const matrixOf = ({ at, turn, scale = 1 }: Pick<Placing, "at" | "turn" | 
     .scale(new Vector3().setScalar(scale))
     .setPosition(...at);
 
-/** A scene with its triangles. */
+/** A scene together with the geometry parsed from its models. */
 export interface Built {
   readonly scene: Scene;
   readonly parts: readonly Part[];
@@ -23,8 +26,9 @@ export interface Built {
 }
 
 /**
- * Reads a scene's models within a parcel's limits. Throws ContentError, and what `load` throws.
- * @param load Returns a model's GLB file; undefined while it is locked.
+ * Loads and parses a scene's models, enforcing the limits for a parcel.
+ * @param load Returns a model's GLB file, or undefined if the model is locked.
+ * @throws ContentError if a model is invalid or a limit is exceeded. Errors from `load` are passed on.
  */
 export async function readScene(scene: Scene, load: (model: Model) => Promise<Uint8Array | undefined>): Promise<Built> {
   const models = new Map(scene.models.map((model) => [fileKey(model), model]));

@@ -20,7 +20,7 @@ const REASONS = untranslated({
 });
 export type RejectionCode = keyof typeof REASONS;
 
-/** Thrown for content that is not shown. Its message is the reason, in the visitor's language. */
+/** Thrown when user content cannot be displayed. The message gives the reason in the visitor's language. */
 export class ContentError extends UserFacingError {
   constructor(
     override readonly code: RejectionCode,
@@ -30,7 +30,7 @@ export class ContentError extends UserFacingError {
   }
 }
 
-/** Names the reason of a failure to download or read content. */
+/** Converts a download or parsing error to a `ContentError`. Unrecognized errors become `FILE_MISSING`. */
 export function asContentError(error: unknown): ContentError {
   if (error instanceof ContentError) return error;
   const code = `${(error as { readonly code?: unknown } | undefined)?.code}`;

@@ -1,15 +1,21 @@
-/** A colour as `0xrrggbb`; with `GLOW` added it needs no light. */
+/** A color as `0xrrggbb`. Adding `GLOW` makes it emissive, so that it is visible without lighting. */
 type Paint = number;
 export const GLOW = 0x1000000;
-/** "glTF". */
+/** The GLB magic number, which is "glTF" in ASCII. */
 export const MAGIC = 0x46546c67;
 
 type Point = readonly [x: number, y: number, z: number];
 const ORIGIN: Point = [0, 0, 0];
 
-/** Adds shapes to a model, in metres. Each stands on `at`, but a ball has its centre there. */
+/**
+ * Adds shapes to a model, with dimensions in metres. `at` is the center of a shape's base, except for a ball, where it
+ * is the ball's center.
+ */
 export interface Pen {
-  /** @param tilt Radians, about the axis from north to south through `at`. */
+  /**
+   * Adds a box.
+   * @param tilt Rotation in radians around the north-south axis through `at`.
+   */
   box(paint: Paint, size: Point, at?: Point, tilt?: number): void;
   drum(paint: Paint, size: readonly [top: number, bottom: number, height: number], at?: Point, sides?: number): void;
   ball(paint: Paint, radius: number, at: Point): void;
@@ -17,7 +23,10 @@ export interface Pen {
   gable(paint: Paint, size: Point, at: Point): void;
 }
 
-/** Returns the corners of the triangles that an outline of radii and heights, from below, makes when it is turned. */
+/**
+ * Revolves an outline around the vertical axis, and returns the vertices of the resulting triangles. The outline is a
+ * list of radius and height pairs, from bottom to top.
+ */
 function lathe(outline: readonly (readonly [radius: number, y: number])[], sides: number): Point[] {
   const corner = (ring: number, side: number): Point => {
     const [[radius, y] = [0, 0], angle] = [outline[ring], (Math.PI * (2 * side + 1)) / sides];
@@ -41,7 +50,8 @@ const prism = (top: number, bottom: number, height: number, sides: number): Poin
 export function drawGlb(draw: (pen: Pen) => void): Uint8Array {
   const groups = new Map<Paint, number[]>();
   const add = (paint: Paint, corners: readonly Point[], at = ORIGIN): void => {
-    // Engines differ in the last digits of a sine, and a model should have one CID.
+    // Round coordinates so that a model has the same CID everywhere. JavaScript engines differ in the last digits of
+    // `Math.sin`.
     const moved = corners.flatMap((corner) =>
       corner.map((value, axis) => Math.round(1_024 * (value + (at[axis] as number))) / 1_024 || 0),
     );
@@ -73,7 +83,7 @@ export function drawGlb(draw: (pen: Pen) => void): Uint8Array {
   return fileOf([...groups]);
 }
 
-/** Turns a channel of sRGB into glTF's linear light. */
+/** Converts an 8-bit sRGB channel to the linear color value that glTF uses. */
 const linear = (byte: number): number => Number(((byte / 255) ** 2.2).toFixed(3));
 
 function fileOf(groups: readonly (readonly [Paint, corners: number[]])[]): Uint8Array {
@@ -100,7 +110,7 @@ function fileOf(groups: readonly (readonly [Paint, corners: number[]])[]): Uint8
   return packGlb(json, new Uint8Array(binary.buffer));
 }
 
-/** Joins a glTF's JSON, in ASCII, and its buffer. */
+/** Packs a glTF JSON document, which must be ASCII, and its binary buffer into a GLB file. */
 export function packGlb(json: string, binary: Uint8Array): Uint8Array {
   const [text, rest] = [json.length, binary.length].map((length) => 4 * Math.ceil(length / 4)) as [number, number];
   const file = new Uint8Array(28 + text + rest);

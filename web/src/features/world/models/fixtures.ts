@@ -33,7 +33,7 @@ export const TABLE = drawGlb(({ drum, box }) => {
   }
 });
 
-/** Stands in the place of a locked model. */
+/** Placeholder that is displayed instead of a locked model. */
 export const PADLOCK = drawGlb(({ box, drum }) => {
   drum(STONE, [0.7, 0.9, 0.6], [0, 0, 0], 8);
   box(GOLD, [1.2, 1, 0.5], [0, 0.6, 0]);
@@ -44,7 +44,7 @@ export const PADLOCK = drawGlb(({ box, drum }) => {
 
 export const HEAD_TOP = 1.8;
 
-/** A visitor who looks north. */
+/** Returns the GLB model of a visitor's avatar in the given color, facing north. */
 export const figureIn = (paint: number): Uint8Array =>
   drawGlb(({ drum, ball, box }) => {
     drum(paint, [0.22, 0.38, 0.95], [0, 0.22, 0]);

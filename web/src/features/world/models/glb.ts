@@ -12,7 +12,9 @@ export interface Primitive {
   readonly mode?: number;
 }
 
-/** The shape of a valid file. A stranger's may have any other, so each use of it may throw. */
+/**
+ * The structure of a valid glTF document. An untrusted file may not match it, so any access to these fields can throw.
+ */
 interface Gltf {
   readonly extensionsRequired?: readonly string[];
   readonly scene?: number;
@@ -43,7 +45,7 @@ interface Gltf {
 /** Returns one component of an accessor's element. */
 export type Values = (element: number, component: number) => number;
 
-/** Reader, bytes and highest value of each type of component. */
+/** For each glTF component type: the `DataView` getter, the size in bytes, and the divisor for normalized values. */
 const COMPONENTS: Readonly<
   Record<number, readonly ["getUint8" | "getUint16" | "getUint32" | "getFloat32", number, number]>
 > = {
@@ -54,20 +56,29 @@ const COMPONENTS: Readonly<
 };
 const WIDTHS = new Map([2, 3, 4].map((width) => [`VEC${width}`, width]));
 
-/** Returns a count of the file. Arithmetic on a long list in its place would turn that into text, each time. */
+/**
+ * Checks that a value from the file is a non-negative integer, and returns it. A malicious file could supply a long
+ * array instead, which JavaScript would convert to a string on every arithmetic operation.
+ */
 export function natural(value: number): number {
   if (!Number.isSafeInteger(value) || value < 0) throw new ContentError("NOT_GLB");
   return value;
 }
 
-/** Returns an entry that the file names. */
+/**
+ * Returns the list entry at an index taken from the file.
+ * @throws ContentError `NOT_GLB` if the index is invalid.
+ */
 export function entry<Value>(list: Readonly<Record<number, Value>> | undefined, index: number | undefined): Value {
   const found = Number.isInteger(index) ? list?.[index as number] : undefined;
   if (found === undefined) throw new ContentError("NOT_GLB");
   return found;
 }
 
-/** A GLB file. Values are read where they are, so no number in the file allocates memory. */
+/**
+ * A parsed GLB file. Values are read in place from its buffer, so no count or length in the file can trigger a large
+ * allocation.
+ */
 export class Glb {
   readonly json: Gltf;
   private readonly binary: Uint8Array;
@@ -91,7 +102,7 @@ export class Glb {
     return (element, component) => view[get](first + element * step + component * size, true) / divisor;
   }
 
-  /** Returns a PNG or JPEG, after its header has shown that it is small enough to decode. */
+  /** Returns an embedded PNG or JPEG image, after checking in its header that neither side exceeds `maxSide` pixels. */
   image(index: number, maxSide: number): Uint8Array {
     const view = this.view(entry(this.json.images, index).bufferView);
     if (!sidesOf(view)?.every((side) => side > 0 && side <= maxSide)) throw new ContentError("IMAGE", maxSide);
@@ -109,13 +120,16 @@ export class Glb {
   }
 }
 
-/** Reads the size in the header of a PNG or a JPEG. May throw a RangeError. */
+/**
+ * Reads the pixel dimensions from a PNG or JPEG header. Returns undefined for other formats, and may throw a RangeError
+ * if the data is truncated.
+ */
 export function sidesOf(image: DataView): readonly number[] | undefined {
-  // PNG's signature, and its chunk IHDR.
+  // Check for the PNG signature, followed by the IHDR chunk.
   if (image.getUint32(0) === 0x89504e47 && image.getUint32(12) === 0x49484452)
     return [image.getUint32(16), image.getUint32(20)];
   if (image.getUint16(0) !== 0xffd8) return undefined;
-  // JPEG: tables, comments and application data may stand before the frame, baseline or progressive.
+  // JPEG: skip tables, comments and application data until the baseline or progressive frame header.
   for (let at = 2; ; at += 2 + image.getUint16(at + 2)) {
     const marker = image.getUint16(at);
     if (marker === 0xffc0 || marker === 0xffc2) return [image.getUint16(at + 5), image.getUint16(at + 7)];

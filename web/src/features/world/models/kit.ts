@@ -119,7 +119,7 @@ export const KIT_NAMES: Readonly<Record<KitName, string>> = untranslated({
   wall: "Wall",
 });
 
-/** GLB files by their names. */
+/** The built-in models as GLB files, keyed by name. */
 export const KIT = Object.fromEntries(
   Object.entries(DRAWINGS).map(([name, draw]) => [name, drawGlb(draw)]),
 ) as Readonly<Record<KitName, Uint8Array>>;

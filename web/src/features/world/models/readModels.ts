@@ -3,12 +3,15 @@ import { MAX_BYTES, PARCEL_METRES } from "../../../../../protocol/apps/world/sce
 import { Glb, entry, natural, type Primitive } from "./glb";
 import { ContentError } from "./contentError";
 
-/** Limits for a group of models together, counted on their vertices after placing. */
+/**
+ * Limits that apply to a group of models as a whole. Geometry is measured on the vertices after the models have been
+ * positioned and scaled.
+ */
 export interface Limits {
   readonly BYTES: number;
   readonly TRIANGLES: number;
   readonly NODES: number;
-  /** Square metres. */
+  /** Maximum total surface area, in square metres. */
   readonly AREA: number;
   readonly IMAGES: number;
   readonly imageSide: number;
@@ -22,30 +25,36 @@ export const PARCEL: Limits = {
   ...{ BYTES: MAX_BYTES.models, TRIANGLES: 20_000, NODES: 2_000, AREA: 8_000, IMAGES: 4, imageSide: 1_024 },
   box: boxOf(PARCEL_METRES / 2, -1, 32),
 };
-/** A wearable's origin is the top of the head. */
+/** Limits for a wearable model. Its origin is the top of the avatar's head. */
 export const WEARABLE: Limits = {
   ...{ BYTES: 262_144, TRIANGLES: 2_000, NODES: 50, AREA: 10, IMAGES: 1, imageSide: 256 },
   box: boxOf(0.5, -0.5, 0.5),
 };
-/** The limits of a parcel's model before it has a place and a scale. */
+/** Limits for a parcel's model that has not been positioned and scaled yet. */
 export const UNPLACED: Limits = { ...PARCEL, AREA: Infinity, box: boxOf(1e5, -1e5, 1e5) };
 
-/** Triangles that share an image and a kind of light: three numbers for each corner, and two in `uv`. */
+/**
+ * A group of triangles that share a texture and a lighting mode. Each vertex has three numbers in `position`, `normal`
+ * and `color`, and two in `uv`.
+ */
 export interface Part<Numbers = Float32Array> extends Readonly<
   Record<"position" | "normal" | "color" | "uv", Numbers>
 > {
   readonly image: Uint8Array | undefined;
-  /** True if it needs no light. */
+  /** True if the part is emissive, so that it is visible without lighting. */
   readonly glows: boolean;
 }
 
 export interface Placed {
-  /** A GLB file. The same array counts once in bytes and images. */
+  /** A GLB file. If the same array is placed several times, it counts only once toward the byte and image limits. */
   readonly bytes: Uint8Array;
   readonly place?: Matrix4;
 }
 
-/** Reads the still triangles, colours and base-colour images of GLB files. Throws ContentError. */
+/**
+ * Extracts the static triangles, colors and base color textures from GLB files.
+ * @throws ContentError if a file is invalid or a limit is exceeded.
+ */
 export function readModels(models: readonly Placed[], limits: Limits): readonly Part[] {
   const [reader, files] = [new Reader(limits), new Map<Uint8Array, Glb>()];
   try {
@@ -96,7 +105,7 @@ class Reader {
 
   private addPrimitive(glb: Glb, { attributes, indices, material, mode = 4 }: Primitive, matrix: Matrix4): void {
     this.spend("NODES", 1);
-    // Points, lines and strips.
+    // Skip points, lines and strips. Only triangle lists (mode 4) are supported.
     if (mode !== 4) return;
     const { part, tint } = this.lookOf(glb, material);
     const count = Math.floor(natural(entry(glb.json.accessors, indices ?? attributes.POSITION).count) / 3);
@@ -106,7 +115,7 @@ class Reader {
     );
     const [positions, turn] = [glb.values(attributes.POSITION), new Matrix3().getNormalMatrix(matrix)];
     const [triangle, normal, { box }] = [new Triangle(), new Vector3(), this.limits];
-    // A mirror turns a triangle's back to the front.
+    // A mirroring transform flips the winding order, so swap two vertices to restore it.
     const order = matrix.determinant() < 0 ? [0, 2, 1] : [0, 1, 2];
     for (let first = 0; first < 3 * count; first += 3) {
       const corners = order.map((corner) => index?.(first + corner, 0) ?? first + corner);
@@ -131,7 +140,7 @@ class Reader {
   private lookOf(glb: Glb, index: number | undefined): { part: Part<number[]>; tint: readonly number[] } {
     const material = index === undefined ? {} : entry(glb.json.materials, index);
     const { baseColorFactor = [1, 1, 1], baseColorTexture } = material.pbrMetallicRoughness ?? {};
-    // With an image of its own, only parts of a material would glow.
+    // Ignore emission if there is an emissive texture, because only parts of such a material should glow.
     const glow = numbers((material.emissiveTexture ? undefined : material.emissiveFactor) ?? [0, 0, 0], 3);
     const glows = glow.some((value) => value > 0);
     const source = baseColorTexture && entry(glb.json.textures, baseColorTexture.index).source;

@@ -41,7 +41,7 @@ export function ChatForm({ talk }: { readonly talk: Conversation }) {
     if (typed.value.trim() === "" || !isConnected) return;
     void talk.say(typed.value.trim());
     typed.value = "";
-    // The keys walk again.
+    // Release focus, so that the keyboard controls the avatar again.
     (document.activeElement as HTMLElement | null)?.blur();
   };
   const hint = count === 0 ? t("No one is nearby") : t("Say something to {count} nearby", { count });

@@ -11,31 +11,37 @@ import { ChatForm, ChatLog, type Line } from "./Chat";
 import { readWearable } from "./wearable";
 import { accountText } from "../../../account/knownNames";
 
-/** Lines that are shown, and the time for which each is. */
+/** Maximum number of chat lines on screen, and how long each stays visible. */
 const [MAX_LINES, LINE_MS] = [4, 30_000];
-/** Least time between two requests for one visitor's wearable: the relay answers few. */
+/** Minimum interval between lookups of the same visitor's wearable, because the relay rate-limits these requests. */
 const LOOK_UP_MS = 15_000;
-/** Wearables that are kept. A visitor who changes its own all the time fills only one place. */
+/**
+ * Maximum number of cached wearables. The cache has one entry per visitor, so a visitor who keeps changing wearables
+ * cannot fill it.
+ */
 const MAX_WORN = 64;
 
-/** The visit in which one talks. */
+/** The parts of the world's state that chat and presence depend on. */
 interface Surroundings {
   readonly land: Land;
   readonly pose: ReadonlySignal<Pose>;
   readonly town: ReadonlySignal<Town | undefined>;
 }
 
-/** The account that a visitor shows, and the item that it wears. */
+/** The account that a visitor reveals to others, and the item that their avatar wears. */
 export type Shown = Pick<Visitor, "account" | "wears">;
 
-/** Returns the first host that runs a relay, or else the first one, which may come back. */
+/**
+ * Returns the first origin that runs a Nostr relay. If none responds, returns the first origin, in case it comes back
+ * online.
+ */
 export async function relayAmong(origins: readonly string[]): Promise<string> {
   for (const origin of origins.length > 1 ? origins : [])
     if (await relayInfo(origin).catch(() => undefined)) return origin;
   return origins[0] as string;
 }
 
-/** The other visitors of a visit, and what they say. */
+/** Manages presence and chat in the world: the nearby visitors, their avatars and their messages. */
 export class Talk {
   readonly visit: Visit;
   readonly others = signal<readonly Visitor[]>([]);
@@ -43,7 +49,7 @@ export class Talk {
   readonly isConnected = signal(false);
   readonly shown = signal<Shown>({});
   private readonly muted = new Set<string>();
-  /** Each visitor's wearable; `loading` until it may be looked up again. */
+  /** Each visitor's cached wearable. `loading` stays true until another lookup is allowed for that visitor. */
   private readonly worn = new Map<
     string,
     { readonly wears: string; parts?: readonly Part[] | undefined; loading: boolean }
@@ -83,7 +89,10 @@ export class Talk {
       this.hear({ key: this.visit.key }, t("(Some people did not receive that. Wait a moment.)"));
   }
 
-  /** Hides a visitor's words for the rest of the visit, also under a new key if it shows its account. */
+  /**
+   * Hides a visitor's messages for the rest of the session. If the visitor has revealed their account, the mute also
+   * applies to any new key that they use with it.
+   */
   mute(key: string): void {
     this.muted.add(key).add(this.others.peek().find((each) => each.key === key)?.account ?? key);
     this.lines.value = this.lines.peek().filter((line) => line.key !== key);

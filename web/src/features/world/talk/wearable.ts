@@ -10,7 +10,10 @@ const itemSchema = v.object({
 });
 const manifestSchema = v.object({ items: v.array(v.object({ ...itemSchema.entries, number: whole() })) });
 
-/** Reads what an item's URI names as a wearable: a work, or an item of a game's manifest. Undefined if it names none. */
+/**
+ * Loads the wearable that an item's URI points to, which is either a creation or an item in a game's manifest. Returns
+ * undefined if the URI does not point to a valid wearable.
+ */
 export async function readWearable(
   servers: FileServers,
   uri: string,

@@ -1,9 +1,11 @@
 import { Vector2 } from "three";
 
-/** Pixels that a finger may move in a tap. */
+/** A pointer that moves less than this many pixels counts as a tap rather than a drag. */
 const TAP_PIXELS = 8;
 const RADIANS_PER_PIXEL = 1 / 200;
-/** A thumbstick rests within this, and turns by one step beyond that. */
+/**
+ * VR thumbstick settings. `rest` is the dead zone. Pushing the stick beyond `turn` triggers one snap turn of `radians`.
+ */
 const STICK = { rest: 0.15, turn: 0.7, radians: Math.PI / 6 } as const;
 
 const KEYS = {
@@ -18,15 +20,18 @@ const KEYS = {
   ],
 } as const;
 
-/** Keys, a pointer and thumbsticks. */
+/** Handles movement and camera input from the keyboard, the pointer and VR thumbsticks. */
 export class Controls {
-  /** The view's direction in radians: against the clock from north, and downwards. */
+  /** View direction in radians. `yaw` is counterclockwise from north, and `pitch` is positive downwards. */
   yaw = 0;
   pitch = 0.16;
   private readonly keys = new Set<string>();
   private isTurning = false;
 
-  /** @param onTap Gets a point of the canvas, from -1 to 1 in both directions. */
+  /**
+   * Starts listening for input, until `signal` aborts.
+   * @param onTap Receives the tapped point in normalized device coordinates, from -1 to 1 on both axes.
+   */
   constructor(canvas: HTMLCanvasElement, onChange: () => void, onTap: (point: Vector2) => void, signal: AbortSignal) {
     const options = { signal };
     const press = (event: KeyboardEvent): void => {
@@ -70,7 +75,10 @@ export class Controls {
     return this.keys.size > 0;
   }
 
-  /** Turns the view, and returns the wish to walk: to the right and backwards, of a length of at most 1. */
+  /**
+   * Applies any turning input to the view, and returns the movement input as a vector of length at most 1. Its x axis
+   * points right, and its y axis points backwards.
+   */
   read(seconds: number, session: XRSession | null): Vector2 {
     const axis = (name: keyof typeof KEYS): number => {
       const [plus, minus] = KEYS[name].map((codes) => Number(codes.some((code) => this.keys.has(code))));
@@ -81,7 +89,7 @@ export class Controls {
       return new Vector2(axes?.[2] ?? 0, axes?.[3] ?? 0);
     };
     const [walk, turn] = [stick("left"), stick("right").x];
-    // In steps, because a smooth turn makes people sick.
+    // Use snap turning, because smooth turning causes motion sickness in VR.
     if (Math.abs(turn) > STICK.turn && !this.isTurning) this.yaw -= Math.sign(turn) * STICK.radians;
     this.isTurning = Math.abs(turn) > (this.isTurning ? STICK.rest : STICK.turn);
     this.yaw += 2 * seconds * axis("left");

@@ -3,18 +3,18 @@ import { HEAD_TOP, figureIn } from "../models/fixtures";
 import type { Part } from "../models/readModels";
 import { fixture, free, label, meshesOf } from "./meshes";
 
-/** The looks of a visitor. */
+/** The appearance of a visitor's avatar. */
 export interface Looks {
-  /** Chooses the colour. */
+  /** The visitor's key, which determines the avatar's color. */
   readonly key: string;
   readonly name?: string | undefined;
   readonly words?: string | undefined;
   readonly wearable?: readonly Part[] | undefined;
 }
 
-/** A visitor's body. */
+/** A visitor's 3D avatar. */
 export class Figure extends Group {
-  /** The place that it walks to. */
+  /** The position that the avatar is moving toward. */
   readonly goal = new Vector3();
   private readonly worn = new Map<keyof Looks, { readonly value: unknown; readonly object: Object3D | undefined }>();
 
@@ -32,7 +32,7 @@ export class Figure extends Group {
     this.put("wearable", wearable, (parts) => meshesOf(parts, this.onChange).translateY(HEAD_TOP));
   }
 
-  /** Moves towards its goal. Returns false if it is there. */
+  /** Moves the avatar toward `goal`. Returns false if it was already there. */
   follow(seconds: number): boolean {
     const left = this.position.distanceTo(this.goal);
     this.position.lerp(this.goal, left > 10 || left < 0.02 ? 1 : Math.min(1, 10 * seconds));
@@ -44,7 +44,7 @@ export class Figure extends Group {
     if (before?.value === value) return;
     free(before?.object);
     const object = value === undefined ? undefined : make(value);
-    // Shadows are drawn only when the parcels change.
+    // Avatars cast no shadows, because the shadow map is updated only when the parcels change.
     object?.traverse((each) => (each.castShadow = false));
     if (object) this.add(object);
     this.worn.set(slot, { value, object });

@@ -20,7 +20,10 @@ const LABEL = { pixels: 64, metres: 0.6, font: '600 32px "Bricolage Grotesque Va
 const LABEL_LETTERS = 60;
 const PHONE_SIDE = 512;
 
-/** Makes meshes. An image that does not decode leaves its part in plain colours. @param onImage Is told of each later image. */
+/**
+ * Creates three.js meshes from model parts. A part whose texture fails to decode is drawn with its vertex colors only.
+ * @param onImage Called for each textured part, once its image has loaded or failed.
+ */
 export function meshesOf(parts: readonly Part[], onImage: () => void = () => undefined): Group {
   const [group, textures] = [new Group(), new Map<Uint8Array, Promise<Texture | undefined>>()];
   for (const { image, glows, ...attributes } of parts) {
@@ -45,7 +48,7 @@ export function meshesOf(parts: readonly Part[], onImage: () => void = () => und
 
 async function textureOf(image: Uint8Array): Promise<Texture> {
   let bitmap = await createImageBitmap(new Blob([image as BlobPart]));
-  // At their full size the images of 25 parcels could take a gigabyte.
+  // Downscale on touch devices, because the full-size textures of 25 parcels could use a gigabyte.
   if (matchMedia("(pointer: coarse)").matches && Math.max(bitmap.width, bitmap.height) > PHONE_SIDE) {
     const whole = bitmap;
     bitmap = await createImageBitmap(whole, { resizeWidth: PHONE_SIDE, resizeHeight: PHONE_SIDE }).finally(() =>
@@ -56,7 +59,7 @@ async function textureOf(image: Uint8Array): Promise<Texture> {
   return Object.assign(new Texture(bitmap), settings);
 }
 
-/** Makes the meshes of one of the page's own models. */
+/** Creates the meshes for one of the app's built-in models. */
 export const fixture = (bytes: Uint8Array): Group => meshesOf(readModels([{ bytes }], UNPLACED));
 
 export function painted(width: number, height: number, paint: (pen: CanvasRenderingContext2D) => void): CanvasTexture {
@@ -65,7 +68,7 @@ export function painted(width: number, height: number, paint: (pen: CanvasRender
   return Object.assign(new CanvasTexture(canvas), { colorSpace: SRGBColorSpace });
 }
 
-/** Makes a sign that faces the visitor, at a height. */
+/** Creates a text label that always faces the camera, at the given height. */
 export function label(words: string, height: number, fill = "#fffdf7", ink = "#14211f"): Sprite {
   const letters = [...words];
   const text = letters.length > LABEL_LETTERS ? `${letters.slice(0, LABEL_LETTERS).join("")}…` : words;
@@ -83,12 +86,12 @@ export function label(words: string, height: number, fill = "#fffdf7", ink = "#1
   return sprite.translateY(height);
 }
 
-/** Takes an object out of the scene, and frees its memory in the GPU. */
+/** Removes an object from the scene and releases its GPU memory. */
 export function free(object: Object3D | undefined): void {
   object?.removeFromParent().traverse((each) => {
     if (!(each instanceof Mesh || each instanceof Sprite)) return;
     const material = each.material as MeshBasicMaterial;
-    // All sprites share one geometry.
+    // Do not dispose of a sprite's geometry, because all sprites share it.
     if (each instanceof Mesh) (each.geometry as BufferGeometry).dispose();
     if (material.map?.image instanceof ImageBitmap) material.map.image.close();
     material.map?.dispose();

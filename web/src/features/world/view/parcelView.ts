@@ -8,7 +8,9 @@ import { fixture, label, meshesOf } from "./meshes";
 
 /** The meshes and signs of a parcel. */
 export class ParcelView extends Group {
-  /** The meshes that stop a walker. Tables and padlocks are none: they may reach into the street. */
+  /**
+   * The meshes that avatars collide with. Tables and padlocks are excluded, because they may extend into the street.
+   */
   readonly solids: Object3D[];
 
   constructor(
@@ -29,7 +31,7 @@ export class ParcelView extends Group {
           .translateZ(z),
       );
     for (const { game, at } of scene?.tables ?? []) put(TABLE, ...at, gameName(game), "#b53c0c");
-    // One for each ticket, and few: each has a sign.
+    // Show one padlock per ticket and at most four, because each needs its own label.
     const doors = new Map(locked.map(({ lock, at }) => [lock?.item, at]));
     for (const [x, , z] of [...doors.values()].slice(0, 4)) put(PADLOCK, x, z, t("Ticket required"), "#0f4c46");
     if (problem) this.add(label(problem.message, 2));

@@ -4,10 +4,10 @@ import { free, meshesOf } from "./meshes";
 
 const [WIDTH, HEIGHT, DEGREES] = [360, 240, 25];
 
-/** One for all pictures: browsers allow few. */
+/** One renderer is shared by all pictures, because browsers limit the number of WebGL contexts. */
 let renderer: WebGLRenderer | undefined;
 
-/** Draws a model as a PNG in a data URL; undefined without WebGL. */
+/** Renders a model to a PNG data URL. Returns undefined if WebGL is unavailable. */
 export async function pictureOf(parts: readonly Part[]): Promise<string | undefined> {
   const scene = new Scene();
   await new Promise<void>((resolve) => {

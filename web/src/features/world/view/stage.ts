@@ -36,16 +36,18 @@ const NIGHT = {
   below: 0xd9906a,
   light: 0.45,
 };
-/** Parcels along a side of the ground, which moves with the visitor. */
+/** Side length of the ground plane, in parcels. The plane moves with the visitor. */
 const GROUND_PARCELS = 11;
 const MAX_PIXELS = { gpu: 4_000_000, processor: 250_000 } as const;
 
-/** Renderer, camera, sky, light and ground. */
+/** Sets up the three.js renderer, camera, sky, lighting and ground. */
 export class Stage {
   readonly renderer: WebGLRenderer;
   readonly scene = new Scene();
   readonly camera = new PerspectiveCamera(55, 1, 0.2, 300);
-  /** Carries the camera, which a headset moves by itself. */
+  /**
+   * Parent object of the camera. The app moves this rig, because in VR the headset controls the camera's own transform.
+   */
   readonly rig = new Group().add(this.camera);
   private readonly backdrop = new Group();
 
@@ -66,7 +68,7 @@ export class Stage {
     this.scene.add(this.rig, this.backdrop, new HemisphereLight(colours.above, colours.below, 2 * colours.light));
   }
 
-  /** Moves sky, ground and sun to a parcel, and has the shadows drawn again. */
+  /** Centers the sky, ground and sun on a parcel, and schedules a shadow map update. */
   centreOn({ x, y }: Cell): void {
     this.backdrop.position.set(x * PITCH_METRES, 0, y * PITCH_METRES);
     this.renderer.shadowMap.needsUpdate = true;
@@ -83,14 +85,14 @@ export class Stage {
     void this.renderer.xr.getSession()?.end();
     free(this.scene);
     this.renderer.dispose();
-    // Browsers allow few contexts, and free one only when it is collected.
+    // Release the WebGL context now. Browsers allow only a few, and otherwise free one only on garbage collection.
     this.renderer.forceContextLoss();
   }
 }
 
 let isAccelerated: boolean | undefined;
 
-/** False if the browser draws on the processor. */
+/** Returns false if the browser uses software rendering. */
 function hasGpu(): boolean {
   if (isAccelerated !== undefined) return isAccelerated;
   const probe = document.createElement("canvas").getContext("webgl2", { failIfMajorPerformanceCaveat: true });

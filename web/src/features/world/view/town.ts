@@ -12,26 +12,32 @@ import { UP, Walker } from "./walker";
 import { Watchdog } from "./watchdog";
 
 const METRES_PER_SECOND = 7;
-/** The camera's distance from a walker and from a parcel that is being built, and the height of the point that it looks at. */
+/**
+ * Camera settings in metres: its distance behind the avatar, its distance from a parcel that is being edited, and the
+ * height of the point that it looks at.
+ */
 const CAMERA = { behind: 7.5, overview: 24, eyes: 2.4 } as const;
-/** Frames that the loop goes on after a drawing: browsers queue a few, and only then show that the GPU is slow. */
+/**
+ * Number of frames for which the animation loop keeps running after the last render. Browsers queue a few frames, so a
+ * slow GPU only becomes measurable after them.
+ */
 const TRAILING_FRAMES = 4;
 
 export interface TownEvents {
   onMove(pose: Pose): void;
-  /** This device cannot draw the view; that parcel is the nearest one with models. */
+  /** Called when this device is too slow to render the view. `cell` is the nearest parcel that has models. */
   onOverload(cell: Cell): void;
   gameName(id: number): string;
 }
 
-/** A parcel that is being built: the camera circles it, and taps are the builder's. */
+/** A parcel that is being edited. The camera orbits it, and taps go to the editor instead of moving the avatar. */
 export interface Workshop {
   readonly cell: Cell;
-  /** Gets metres east and south of the parcel's centre. */
+  /** Called with the tapped position, in metres east and south of the parcel's center. */
   onTap(x: number, z: number): void;
 }
 
-/** The town in 3D. It draws only when something has changed. */
+/** The 3D view of the town. It renders only when something has changed. */
 export class Town {
   private readonly stage: Stage;
   private readonly controls: Controls;
@@ -44,7 +50,7 @@ export class Town {
   private workshop: Workshop | undefined;
   private goal: Vector3 | undefined;
   private isStale = false;
-  /** Frames until the loop rests; 0 while it does. */
+  /** Number of frames left until the animation loop stops. It is 0 while the loop is stopped. */
   private awake = 0;
   private lastFrame = 0;
 
@@ -72,7 +78,7 @@ export class Town {
     signal.addEventListener("abort", () => sizes.disconnect());
     this.stage.renderer.xr.addEventListener("sessionend", resize);
     document.addEventListener("visibilitychange", () => this.watchdog.reset(), { signal });
-    // A phone also takes the context of a tab that is out of sight.
+    // Ignore context loss in a hidden tab, because phones also reclaim the WebGL contexts of background tabs.
     canvas.addEventListener("webglcontextlost", () => document.hidden || this.blame(), { signal });
     canvas.addEventListener("webglcontextrestored", () => this.recentre(), { signal });
   }
@@ -84,7 +90,7 @@ export class Town {
     this.recentre();
   }
 
-  /** Shows these parcels, and frees all others. */
+  /** Displays the given parcels, and releases all others. */
   show(contents: ReadonlyMap<string, Content>): void {
     const gone = [...this.parcels].filter(([key, view]) => contents.get(key) !== view.content);
     for (const [key] of gone) this.parcels.delete(key);
@@ -98,7 +104,7 @@ export class Town {
     if (gone.length + added.length > 0) this.recentre();
   }
 
-  /** Shows the visitor, and these others. */
+  /** Updates the avatars of the local visitor and of the other visitors. */
   people(own: Looks, others: readonly (Looks & { readonly pose: Pose })[]): void {
     this.me.dress(own);
     for (const [key, figure] of this.others) {
@@ -125,7 +131,7 @@ export class Town {
   build(workshop: Workshop | undefined): void {
     const cell = (workshop ?? this.workshop)?.cell;
     [this.workshop, this.controls.pitch] = [workshop, workshop ? 0.75 : 0.16];
-    // A new wall could stand where the builder does.
+    // Move the avatar to the street, because a new wall could be placed at its position.
     if (cell) this.arriveAt(cell);
   }
 
@@ -196,7 +202,7 @@ export class Town {
     this.redraw();
   }
 
-  /** Puts the camera behind the walker, but before any wall. */
+  /** Positions the camera behind the avatar, moving it closer if a wall is in the way. */
   private aim(): void {
     const [{ rig, camera, renderer }, { yaw, pitch }, cell] = [this.stage, this.controls, this.workshop?.cell];
     rig.position.copy(cell ? new Vector3(cell.x, 0, cell.y).multiplyScalar(PITCH_METRES) : this.walker.position);
@@ -217,7 +223,7 @@ export class Town {
   private tap(point: Vector2): void {
     const [caster, { position }] = [new Raycaster(), this.walker];
     caster.setFromCamera(point, this.stage.camera);
-    // A tap into the sky walks that way.
+    // If the tap misses the ground, walk in that direction.
     const target =
       caster.ray.intersectPlane(new Plane(UP, -position.y), new Vector3()) ??
       caster.ray.at(2 * PITCH_METRES, new Vector3());

@@ -4,27 +4,29 @@ import type { Cell } from "../land/grid";
 
 export const UP = new Vector3(0, 1, 0);
 const DOWN = new Vector3(0, -1, 0);
-/** Metres: the highest stair, and the distance that a walker keeps from walls. */
+/** The maximum step height, and the distance that an avatar keeps from walls, in metres. */
 const [KNEE, RADIUS] = [0.5, 0.4];
 const BORDER = (EDGE + 0.5) * PITCH_METRES;
 
-/** A visitor's feet. Walls stop them, stairs and floors carry them. */
+/** Handles an avatar's movement and collisions. Walls block it, and it follows the height of stairs and floors. */
 export class Walker {
   readonly position = new Vector3();
-  /** Radians against the clock from north. */
+  /** Direction that the avatar faces, in radians counterclockwise from north. */
   heading = 0;
   private readonly ray = new Raycaster();
 
   /** @param solidsAt Returns the meshes of the parcel at a point. */
   constructor(private readonly solidsAt: (point: Vector3) => Object3D[]) {}
 
-  /** Goes to the street south of a parcel, where nobody can build. */
+  /** Teleports to the street south of a parcel, where nobody can build. */
   arriveAt({ x, y }: Cell): void {
     this.position.set(x * PITCH_METRES, 0, (y + 0.45) * PITCH_METRES);
     this.heading = 0;
   }
 
-  /** Takes a level step, along a wall if one is in its way. Returns false if it gets nowhere. */
+  /**
+   * Moves by a horizontal step, sliding along a wall if one is in the way. Returns false if no movement is possible.
+   */
   step(wanted: Vector3): boolean {
     const knee = this.position.clone().addScaledVector(UP, KNEE);
     const isOpen = (way: Vector3): boolean => {
@@ -40,7 +42,10 @@ export class Walker {
     return true;
   }
 
-  /** Returns the metres to the first solid thing in a direction; undefined if there is none within `far`. */
+  /**
+   * Returns the distance in metres to the first solid object in a direction, or undefined if there is none within
+   * `far`.
+   */
   reach(from: Vector3, direction: Vector3, far: number): number | undefined {
     const solids = new Set([from, from.clone().addScaledVector(direction, far)].flatMap(this.solidsAt));
     Object.assign(this.ray, { far }).set(from, direction);

@@ -1,22 +1,28 @@
-/** A frame that takes longer is slow. */
+/** A frame that takes longer than this counts as slow. */
 const SLOW_MS = 500;
 
-/** Notices two slow frames in a row: triangles within all limits can still be stacked in front of the camera. */
+/**
+ * Detects two consecutive slow frames. Models that are within all limits can still overload the GPU, by stacking many
+ * triangles in front of the camera.
+ */
 export class Watchdog {
   private drawnAt: number | undefined;
   private slow = 0;
 
-  /** Notes that a frame is drawn now, in milliseconds. */
+  /** Records that a frame was rendered at the time `now`, in milliseconds. */
   drew(now: number): void {
     this.drawnAt = now;
   }
 
-  /** Forgets the last frame: a hidden tab gets no next one. */
+  /**
+   * Discards the last frame's timing. A hidden tab receives no animation frames, so the gap would otherwise count as a
+   * slow frame.
+   */
   reset(): void {
     [this.drawnAt, this.slow] = [undefined, 0];
   }
 
-  /** Notes that the browser is ready for a frame. True if the last two that were drawn were slow. */
+  /** Call this at the start of each animation frame. Returns true if the last two rendered frames were both slow. */
   barks(now: number): boolean {
     if (this.drawnAt === undefined) return false;
     this.slow = now - this.drawnAt > SLOW_MS ? this.slow + 1 : 0;
