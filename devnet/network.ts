@@ -215,7 +215,7 @@ async function startProcesses(
     const sequencer = await track(startSequencer(options, home, operators));
     await launched(sequencer.url, home);
     onProgress(
-      `layer 2: sequencer ${sequencer.url}; the relayers certify its batches, and the first one challenges them`,
+      `layer 2: sequencer ${sequencer.url}. All relayers certify its batches, and the first is also the challenger.`,
     );
     return sequencer;
   };
@@ -285,7 +285,7 @@ async function deployBoth(
       .then(() => (layer2 ? payBond(homeDeployment, home.account(ACCOUNTS.sequencer)) : undefined)),
     openLane(remoteOptions, await laneTo(homeDeployment, home.node.chainId)).then(() => handOver(remoteOptions)),
   ]);
-  onProgress("remote: contracts deployed; lanes open both ways; the deployer has no roles left");
+  onProgress("remote: contracts deployed, lanes opened in both directions, deployer roles handed over");
   return { home: { ...home, deployment: homeDeployment }, remote: { ...remote, deployment: remoteDeployment } };
 }
 

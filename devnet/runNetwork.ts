@@ -65,9 +65,7 @@ export async function runNetwork({ once, name, front, onReady }: RunOptions, sig
     else {
       const seeds = LOCAL_APPLICATIONS.map(({ name }) => seed(name));
       for (const work of [...seeds, stockShop(), runBots(webApp, signal)])
-        work.catch(
-          (error: unknown) => signal.aborted || say(`some examples or the programs have failed: ${String(error)}`),
-        );
+        work.catch((error: unknown) => signal.aborted || say(`example data or bots failed: ${String(error)}`));
       await runLive(network, webApp, tokens, signal);
     }
   } finally {
@@ -88,7 +86,7 @@ async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens
   const layer2 = playOnLayer2(network, webApp.url, say, signal);
   layer2.catch(() => undefined);
   await playBotMatch(webApp.url);
-  say("pages: two guests have played a game");
+  say("web app: two players finished a game");
   const web = { firstByteMs: Math.round(webApp.respondedAt - performance.timeOrigin), games: 1 };
   const settled = (): boolean => exchanges.every(({ status }) => status === "acknowledged" || status === "failed");
 
@@ -96,18 +94,18 @@ async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens
     exchanges.push(await exchange(tokens.gold, home, remote, network));
   }
   exchanges.push(await exchange(tokens.frost, home, remote, network));
-  say(`sent: ${exchanges.length} exchanges from home, the last one to a paused counterpart`);
-  await observer.until(settled, "every exchange from home acknowledged", TIMEOUT_MS, signal);
+  say(`sent: ${exchanges.length} bridge transfers to the remote chain, the last one of a token that is paused there`);
+  await observer.until(settled, "acknowledgments of all transfers to the remote chain", TIMEOUT_MS, signal);
 
   for (let count = 0; count < ROUND.fromRemote; count++) {
     exchanges.push(await exchange(tokens.gold, remote, home, network));
   }
-  say(`sent: ${ROUND.fromRemote} exchanges back from away`);
-  await observer.until(settled, "every exchange from away acknowledged", TIMEOUT_MS, signal);
+  say(`sent: ${ROUND.fromRemote} bridge transfers back to the home chain`);
+  await observer.until(settled, "acknowledgments of all transfers to the home chain", TIMEOUT_MS, signal);
 
   for (const failed of exchanges.filter(({ status }) => status === "failed")) {
     await reclaim(tokens.frost, failed, network);
-    say(`reclaimed: ${failed.symbol} of message ${failed.seq}`);
+    say(`reclaimed: ${failed.symbol} from the failed transfer in message ${failed.seq}`);
   }
 
   const supply = await supplies.poll();
@@ -116,21 +114,21 @@ async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens
     exchanges.map(({ sendId }) => sendId),
     signal,
   );
-  say(`explorer: ${explored.messages} messages found through the API, and the first one proven`);
+  say(`explorer: found ${explored.messages} messages through the indexer API and verified the first one`);
   const held = await holdAsNewcomer(webApp.url, layer2);
-  say("pages: a newcomer has pledged, delegated and bridged, and has taken everything out two years later");
+  say("web app: a new user staked, delegated and bridged, then withdrew everything two simulated years later");
   const l2 = await layer2;
   const summary = { ...summarize(exchanges, observer.deliveries), l2, web: { ...web, ...explored, ...held } };
   const problems = [
-    ...(held.bridged === 2 && held.withdrawn === 1 ? [] : ["the newcomer's node or COS did not come back"]),
-    ...(l2.exits === 1 ? [] : ["the winner of layer 2 was not paid what left it"]),
-    ...(l2.certified > 0 ? [] : ["no batch of layer 2 was certified"]),
-    ...(summary.executed === ROUND.fromHome + ROUND.fromRemote ? [] : ["not every exchange executed"]),
-    ...(summary.failed === 1 && summary.reclaimed === 1 ? [] : ["the failing exchange was not reclaimed once"]),
+    ...(held.bridged === 2 && held.withdrawn === 1 ? [] : ["the new user's stake or COS was not returned"]),
+    ...(l2.exits === 1 ? [] : ["the winner's withdrawal from layer 2 was not paid in full"]),
+    ...(l2.certified > 0 ? [] : ["no layer 2 batch was certified"]),
+    ...(summary.executed === ROUND.fromHome + ROUND.fromRemote ? [] : ["some bridge transfers were not executed"]),
+    ...(summary.failed === 1 && summary.reclaimed === 1 ? [] : ["expected one failed and reclaimed transfer"]),
     ...(supply.unchanged ? [] : [`the supply changed: ${supply.lines.join("; ")}`]),
     ...(observer.deliveries.every(({ signatures, members }) => 3 * signatures >= 2 * members)
       ? []
-      : ["a delivery had fewer signatures than two thirds"]),
+      : ["a delivery was signed by fewer than two thirds of the validators"]),
   ];
   for (const problem of problems) say(`problem: ${problem}`);
   for (const line of supply.lines) say(`supply: ${line}`);
@@ -144,7 +142,7 @@ async function runLive(network: LocalNetwork, webApp: Front, tokens: LocalTokens
   const exchanges: Exchange[] = [];
   const observer = new Observer(network, exchanges);
   const supplies = await SupplyObserver.start(network, [tokens.gold, tokens.frost]);
-  let activity = "a game begins";
+  let activity = "starting a game";
   const restsFrom = performance.now() + OPENING_MS;
   /** Repeats an action and ignores failures. They happen on a busy machine, and must not stop the network. */
   const repeat = async (
@@ -153,7 +151,7 @@ async function runLive(network: LocalNetwork, webApp: Front, tokens: LocalTokens
   ): Promise<void> => {
     for (let count = 1; !signal.aborted; count++) {
       await action(count).catch((error: unknown) => {
-        activity = `one round of the traffic failed, and the next one follows: ${String(error)}`;
+        activity = `a round of demo traffic failed, continuing with the next one: ${String(error)}`;
       });
       await delay(performance.now() < restsFrom ? opening : resting, undefined, { signal }).catch(() => undefined);
     }

@@ -30,7 +30,7 @@ runAndExit(async (signal) => {
   const quit = (): never => process.exit(INTERRUPTED);
   signal.addEventListener("abort", quit);
   const front = await startFront();
-  say(`Open ${front.url} to play: in this browser, and in a private window as somebody else`);
+  say(`Open ${front.url} to play. Use a private window to join as a second player.`);
   // Loading the remaining modules takes a moment, so the URL is printed first.
   const { runNetwork } = await import("./runNetwork");
   try {

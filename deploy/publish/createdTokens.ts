@@ -94,7 +94,7 @@ function paramsIn(
       const [params, code] = QSC_FACTORY.decodeFunctionData("createQSC", `0x${data.slice(at)}`);
       if (fits(params, code)) return params;
     } catch {
-      // The same four bytes by chance.
+      // The selector's four bytes appeared here by chance and do not start a `createQSC` call, so keep searching.
     }
   }
   return undefined;

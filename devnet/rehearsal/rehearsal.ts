@@ -35,7 +35,7 @@ async function runChain(signal: AbortSignal): Promise<void> {
 
   const started = startBscNode({ blockTime: BLOCK_SECONDS, port, chainId });
   const { endpoint, node, stop } = await started.catch((error: NodeJS.ErrnoException) => {
-    throw error.code === "EADDRINUSE" ? new Error(`port ${port} is in use: name another one by --port`) : error;
+    throw error.code === "EADDRINUSE" ? new Error(`port ${port} is in use. Set another with --port.`) : error;
   });
   const [deployer, guardian] = [Wallet.createRandom(), Wallet.createRandom()];
   await node.rpc("anvil_autoImpersonateAccount", [true]);
@@ -62,10 +62,11 @@ async function runChain(signal: AbortSignal): Promise<void> {
     ...missingSettings(network, guardian.address),
     MULTISIG: safe,
   });
-  console.log(`chain ${chainId}, as the public has it: ${endpoint.url}`);
-  console.log(`the node behind it, which sends as anybody (eth_sendTransaction) and moves its clock: ${node.url}`);
-  console.log(`a Safe: ${safe}; ${accounts.length + 2} accounts hold 1000 coins each`);
-  console.log(`in another terminal: . ${environment}`);
+  console.log(`public RPC URL of chain ${chainId}: ${endpoint.url}`);
+  console.log(`admin RPC URL, which can impersonate accounts (eth_sendTransaction) and advance time: ${node.url}`);
+  console.log(`created a Safe: ${safe}`);
+  console.log(`funded ${accounts.length + 2} accounts with 1000 native tokens each`);
+  console.log(`load the environment in another terminal: . ${environment}`);
   console.log("Ctrl-C ends it");
   await untilAborted(signal);
   // Other programs may use these ports once the chain has ended.

@@ -18,12 +18,12 @@ export async function rehearseSafe(args: string[]): Promise<void> {
   const [path, ...others] = positionals;
   const [url, days] = [process.env.REHEARSAL_NODE, Number(values.days)];
   if (path === undefined || others.length > 0 || !Number.isInteger(days)) throw new Error(USAGE);
-  if (url === undefined) throw new Error("REHEARSAL_NODE is not set: . .data/rehearsal/environment.sh");
+  if (url === undefined) throw new Error("REHEARSAL_NODE is not set. Run: . .data/rehearsal/environment.sh");
   const provider = new ReceiptProvider(url, undefined, { staticNetwork: true });
   try {
     if (days > 0) await provider.send("evm_increaseTime", [days * DAY]);
     await executeBatch(await provider.getSigner(0), path);
-    console.log(`executed ${path}, and removed it`);
+    console.log(`executed ${path} and deleted the file`);
   } finally {
     provider.destroy();
   }

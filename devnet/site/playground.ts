@@ -79,7 +79,7 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
     await placeSafeContracts((method, params) => deployed.home.node.rpc(method, params));
     await fillFaucet(deployed, tokens);
     onProgress(
-      "tokens: COS and GOLD on both chains; FROST, whose counterpart away is paused, so that an exchange fails there",
+      "tokens: COS, GOLD and FROST deployed. FROST is paused on the remote chain to show a failed bridge transfer.",
     );
     webApp.done("the contracts");
     const standIn = (name: ProviderName) => startStandIn(name, webApp.url, given.directory);
@@ -89,7 +89,7 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
     const starting = startLocalSite(deployed, tokens, { ...options, identity });
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
     const site = await starting;
-    onProgress("site: bond paid, games registered; sequencer, sponsor, index, files, relay, identity and web start");
+    onProgress("site: sequencer bond paid and games registered. Starting the sequencer, indexer and other services.");
     // Once its services are running, the site mostly waits for blocks. The relayers start during that wait.
     await site.listening();
     const [network] = await Promise.all([deployed.start(), site.ready()]);

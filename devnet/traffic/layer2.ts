@@ -89,7 +89,7 @@ async function play(
     }),
   );
   const [first, second] = players as [Player, Player];
-  say("layer 2: two players without BNB have been paid in for");
+  say("layer 2: deposited funds for two players who have no BNB on layer 1");
 
   const receipts: Receipt[] = [];
   const keep = async <Sent extends Receipt>(sent: Promise<Sent>): Promise<Sent> => {
@@ -108,15 +108,15 @@ async function play(
   receipts.push(...(await payAtOnce(api, first, second.balance)));
   const exit = await keep(first.account.withdraw({ index: first.balance, asset: ASSET.BNB }, EXIT));
   const leaf = exit.exit.index;
-  say(`layer 2: ${receipts.length} transactions without gas: a game, then payments; ${formatEther(EXIT)} BNB leave`);
+  say(`layer 2: ${receipts.length} gasless transactions (a game, payments, a ${formatEther(EXIT)} BNB withdrawal)`);
 
   await first.account.reached(exit.hash, "certified", POLL_MS, deadline);
-  say("layer 2: posted, and certified by two thirds of the validators");
+  say("layer 2: batch posted to layer 1 and certified by two thirds of the validators");
   await first.account.reached(exit.hash, "final", POLL_MS, deadline);
   const evidence = await proofOf(api, leaf, deadline);
   await client.claimExit(alice, evidence);
   const paid = await home.provider.getBalance(first.wallet.address);
-  say(`layer 2: final; the winner has ${formatEther(paid)} BNB on layer 1`);
+  say(`layer 2: batch is final, and the winner received ${formatEther(paid)} BNB on layer 1`);
   return summarize(network, receipts, paid === EXIT ? 1 : 0);
 }
 
@@ -149,7 +149,7 @@ async function payAtOnce(
 export async function standOf({ sequencerUrl }: LocalNetwork): Promise<string> {
   if (sequencerUrl === undefined) return "no sequencer";
   const { pending, posted, certified, final } = await new SequencerApi(sequencerUrl, fetch).info();
-  return `batch ${pending.batch} is being filled; on layer 1 up to ${posted}, certified up to ${certified}, final up to ${final}`;
+  return `building batch ${pending.batch}, last posted ${posted}, last certified ${certified}, last final ${final}`;
 }
 
 async function gameOf(api: SequencerApi, id: bigint, signal: AbortSignal): Promise<LeafNamed<"Game">> {

@@ -45,8 +45,8 @@ export class SupplyObserver {
           token.remote.totalSupply({ blockTag: atRemote }),
         ]);
         const total = here + there + onTheWay;
-        const parts = [`${amount(here)} at home`, `${amount(there)} away`];
-        if (onTheWay > 0n) parts.push(`${amount(onTheWay)} on the way`);
+        const parts = [`${amount(here)} home`, `${amount(there)} remote`];
+        if (onTheWay > 0n) parts.push(`${amount(onTheWay)} in transit`);
         return { text: `${token.symbol} ${parts.join(" + ")} = ${amount(total)}`, unchanged: total === created };
       }),
     );

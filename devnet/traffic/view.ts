@@ -29,9 +29,9 @@ export async function renderView(
 ): Promise<string> {
   const { home, remote, relayers, sequencerUrl, environment } = network;
   const lines = [
-    `Open ${webApp} to play: in this browser, and in a private window as somebody else`,
+    `Open ${webApp} to play. Use a private window to join as a second player.`,
     "",
-    "COS GameNet · two local chains, four relayers with a quorum of two thirds, layer 2",
+    "COS GameNet · two local chains, four relayers with a two-thirds quorum, layer 2",
     "",
   ];
   for (const [chain, other] of [
@@ -45,19 +45,19 @@ export async function renderView(
   const summary = summarize(exchanges, deliveries);
   lines.push(
     "",
-    `endpoints  ${endpoints.join("  ")}`,
+    `URLs       ${endpoints.join("  ")}`,
     `relayers   ${relayers.map(({ url }) => url.replace("http://", "")).join("  ")}  (/metrics /ready /health)`,
     ...renderDeliveries(deliveries.length, summary),
-    `exchanges  ${summary.sent} sent, ${summary.executed} executed, ${summary.failed} failed, ${summary.reclaimed} reclaimed`,
+    `transfers  ${summary.sent} sent, ${summary.executed} executed, ${summary.failed} failed, ${summary.reclaimed} reclaimed`,
     ...supplies.map((supply, index) => `${(index === 0 ? "supply" : "").padEnd(11)}${supply}`),
     ...layer2.map((line, index) => `${(index === 0 ? "layer 2" : "").padEnd(11)}${line}`),
     "",
     ...exchanges.slice(-RECENT).map(renderExchange),
     "",
     `In another terminal, from this folder:  . ${relative(process.cwd(), environment).replaceAll(sep, "/")}`,
-    "and tasks find the home chain and layer 2 by --network localhost, the other chain by --network custom",
+    "Then run tasks with --network localhost (home chain and layer 2) or --network custom (remote chain).",
     "",
-    "… sent  → executed  ✓ acknowledged  ✗ failed on the target  ↩ reclaimed on the source      Ctrl-C stops",
+    "… sent  → executed  ✓ acknowledged  ✗ failed on the target  ↩ reclaimed on the source      Ctrl-C to stop",
   );
   return lines.join("\n");
 }
@@ -66,7 +66,7 @@ function renderDeliveries(count: number, summary: ReturnType<typeof summarize>):
   if (count === 0) return ["deliveries none yet"];
   const { quorum, gasPerMessage, latencyMs } = summary;
   return [
-    `deliveries ${count}, each with ${quorum} signatures or more, ${gasPerMessage} gas a message`,
+    `deliveries ${count}, each with at least ${quorum} signatures, ${gasPerMessage} gas per message`,
     `latency    p50 ${latencyMs.p50} ms, p95 ${latencyMs.p95} ms from inclusion to delivery`,
   ];
 }
@@ -77,7 +77,7 @@ async function renderChain(chain: LocalChain, other: LocalChain): Promise<string
     chain.provider.getBlock("finalized"),
     chain.deployment.gateway.laneState(other.node.chainId),
   ]);
-  const name = `${chain.name.padEnd(5)}${`${chain.program}, chain ${chain.node.chainId}`.padEnd(27)}`;
+  const name = `${chain.name.padEnd(7)}${`${chain.program}, chain ${chain.node.chainId}`.padEnd(27)}`;
   const blocks = `block ${latest}, final ${finalized?.number ?? 0}`.padEnd(24);
   return `${name}${blocks}outbox ${lane.outSeq}  acknowledged ${lane.ackSeq}  inbox ${lane.inSeq}`;
 }
@@ -85,5 +85,5 @@ async function renderChain(chain: LocalChain, other: LocalChain): Promise<string
 function renderExchange(exchange: Exchange): string {
   const route = `${exchange.from.name} → ${exchange.to.name}`;
   const latency = exchange.latencyMs === undefined ? "" : `${exchange.latencyMs} ms`;
-  return `${MARKS[exchange.status]} #${`${exchange.seq}`.padEnd(5)}${route.padEnd(14)}1 ${exchange.symbol.padEnd(8)}${latency}`;
+  return `${MARKS[exchange.status]} #${`${exchange.seq}`.padEnd(5)}${route.padEnd(15)}1 ${exchange.symbol.padEnd(8)}${latency}`;
 }

@@ -1,6 +1,6 @@
 import { BLOCK_BYTES } from "../files/cid";
 
-/* The HTTP interface of a host of files. */
+/* Types and helpers for the file server's HTTP API. */
 
 /**
  * Identifies what refers to a file on chain: a parcel, a creation, an account or a game. A creation is identified by

@@ -2,7 +2,7 @@ import type { ResultRecord } from "../crosschain/hashChain";
 import type { Header } from "../crosschain/header";
 import type { IndexedDelivery, SignedHeader, WholeMessage } from "./indexerApi";
 
-/* Converts messages, results and headers from the JSON of the index. */
+/* Converts cross-chain messages, acknowledgments and lane headers from the indexer's JSON format. */
 
 type JsonRecord = Pick<IndexedDelivery, "first" | "last" | "failures" | "payout">;
 

@@ -1,6 +1,9 @@
 import * as z from "zod";
 
-/* Answers of the index's API. The server describes itself by these schemas; pages import their types only. */
+/*
+ * Response schemas of the indexer's API. The server generates its API description from these schemas. The web app
+ * imports only their types.
+ */
 
 const hex = z.string().regex(/^0x[0-9a-f]*$/);
 export const address = z.string().regex(/^0x[0-9a-f]{40}$/);

@@ -46,24 +46,30 @@ export interface MatchmakingTicket extends TableSettings {
 
 export type ToLobby =
   | { readonly type: "hello" }
-  /** @property signature Of `ticketMessage`, by a session key of the account (EIP-191). */
+  /**
+   * Submits a matchmaking ticket. `signature` is an EIP-191 signature of `ticketMessage` by one of the account's
+   * session keys.
+   */
   | {
       readonly type: "ticket";
       readonly ticket: MatchmakingTicket;
       readonly account: number;
       readonly signature: string;
     }
-  /** The player has taken a seat in the session at this leaf. */
+  /** The player has taken a seat in the game session whose leaf index is `session`. */
   | { readonly type: "seated"; readonly session: number };
 
 export type FromLobby =
   | { readonly type: "challenge"; readonly challenge: string }
-  /** The wish is kept. After `open` or `join`: somebody did not sit down, so leave that table. */
+  /**
+   * The matchmaking ticket is in the queue. If this message follows `open` or `join`, another player did not take their
+   * seat, and the client should leave that table.
+   */
   | { readonly type: "waiting" }
   | { readonly type: "open"; readonly guests: readonly string[] }
   | { readonly type: "join"; readonly session: number }
   | { readonly type: "begun" }
-  /** The wish has ended. */
+  /** The matchmaking ticket was rejected or removed from the queue, for the reason in `error`. */
   | { readonly type: "rejected"; readonly error: "FORGED" | "UNDERFUNDED" | "BUSY" | "REPLACED" | "TOO_SLOW" };
 
 /**

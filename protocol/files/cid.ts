@@ -1,6 +1,9 @@
 import { bytesToHex, hexToBytes } from "../hex";
 
-/* Files under the names that IPFS gives them by its profile `unixfs-v1-2025` (IPIP-499). */
+/*
+ * Content identifiers (CIDs) for files. They match the CIDs that IPFS computes with its `unixfs-v1-2025` profile
+ * (IPIP-499).
+ */
 
 /**
  * The size of a leaf block, in bytes. A file up to this size is a single raw block. A larger file is a root block that

@@ -34,7 +34,7 @@ export type ChannelFault =
       | "SignatureBytes"
       | "NotSignedBy"
     >
-  /** The state belongs to another channel; the contract would see invalid signatures. */
+  /** The state belongs to a different channel. The contract would report this as invalid signatures. */
   | "ChannelIdMismatch";
 
 export const MIN_PARTICIPANTS = 2;

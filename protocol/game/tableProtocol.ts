@@ -1,6 +1,9 @@
 import { MAX_MOVE_BYTES } from "./gameCall";
 
-/* The messages between a board and its host, as JSON. Bytes are hex with `0x`. `sdk/BOARDS.md` explains them. */
+/*
+ * The JSON messages that a board (a game's user interface) exchanges with the host that runs it. Bytes are encoded as
+ * 0x-prefixed hex. See `sdk/BOARDS.md` for details.
+ */
 
 /**
  * A table update that the host sends to a board, from the perspective of one seat. A board may not receive every

@@ -1,7 +1,10 @@
 import { id } from "ethers";
 import { tagOf, type NostrEvent } from "./nostr";
 
-/* The stored events of friends and chat, their limits, and what an account signs for its chat key. */
+/*
+ * The stored Nostr events that implement friend lists and chat, their limits, and the message that an account signs for
+ * its chat key.
+ */
 
 /**
  * The Nostr event kinds that chat uses. One is the NIP-01 profile, three come from NIP-17 (private messages) and two

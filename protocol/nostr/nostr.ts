@@ -1,6 +1,9 @@
 import * as z from "zod/mini";
 
-/* The world's additions to Nostr: presence, the kinds of its events, and an account's voucher for a visit. */
+/*
+ * The virtual world's extensions to Nostr. They cover visitor presence, the world's event kinds, and the voucher that
+ * links a visit to an account.
+ */
 
 export const NOSTR_PATH = "/nostr";
 /** The maximum size of a WebSocket frame sent by a client, in bytes. */

@@ -29,9 +29,12 @@ export type CassiniEvent =
       readonly results: number;
       readonly headers: number;
     }
-  /** A lane that is far behind has stored the logs up to `block`, out of those up to `to`. They are not proven yet. */
+  /**
+   * A lane that is far behind its source chain has stored the logs up to block `block`, and is catching up to block
+   * `to`. These logs have not been verified against proven state yet.
+   */
   | { readonly kind: "read_ahead"; readonly lane: LaneEnds; readonly block: bigint; readonly to: bigint }
-  /** The logs do not match the proven state and are requested again. */
+  /** The fetched logs do not match the proven on-chain state, so the relayer requests them again. */
   | {
       readonly kind: "logs_rejected";
       readonly lane: LaneEnds;
@@ -40,12 +43,16 @@ export type CassiniEvent =
       readonly attempt: number;
       readonly disagreement: Disagreement;
     }
-  /** Peers are being asked for this operator's earlier signatures; nothing is signed until enough have answered. */
+  /**
+   * The relayer is fetching this validator's earlier signatures from its peers. It signs nothing until enough peers
+   * have responded.
+   */
   | { readonly kind: "recovering"; readonly lane: LaneEnds; readonly responded: number; readonly needed: number }
   | { readonly kind: "recovered"; readonly lane: LaneEnds; readonly responded: number; readonly adopted: number }
   | { readonly kind: "signed"; readonly lane: LaneEnds; readonly header: Header }
   /**
-   * This key has signed another content for the same block, sequence or acknowledgement, so this one is never signed.
+   * The relayer will never sign this lane header, because its signing key has already signed different content for the
+   * same block, sequence number or acknowledgment.
    */
   | { readonly kind: "signing_rejected"; readonly lane: LaneEnds; readonly header: Header; readonly error: unknown }
   | {
@@ -61,7 +68,9 @@ export type CassiniEvent =
       readonly peer: string;
       readonly reason: "wrong_lane" | "wrong_signature" | "malformed";
     }
-  /** One key signed two different headers. Its line in the log is evidence for `validator:slash`. */
+  /**
+   * One key signed two conflicting lane headers. This event's log line can be passed to `validator:slash` as evidence.
+   */
   | {
       readonly kind: "equivocation";
       readonly lane: LaneEnds;
@@ -77,7 +86,8 @@ export type CassiniEvent =
       readonly results: number;
     }
   /**
-   * The delivery contained messages `first … last`; another operator may have delivered the first of them meanwhile.
+   * This relayer delivered the messages `first` to `last`. Another relayer may have delivered the earliest of them in
+   * the meantime.
    */
   | {
       readonly kind: "delivered";
@@ -90,7 +100,7 @@ export type CassiniEvent =
       readonly gasUsed: bigint;
       readonly quorum: string;
     }
-  /** Another operator delivered the same messages first. */
+  /** Another relayer delivered the same messages first. */
   | { readonly kind: "overtaken"; readonly lane: LaneEnds; readonly reason: string }
   | {
       readonly kind: "delivery_failed";
@@ -99,7 +109,8 @@ export type CassiniEvent =
       readonly transactionHash?: string;
     }
   /**
-   * The target rejected every possible delivery for its current state, the smallest included, or none fits its limits.
+   * No delivery is possible in the target gateway's current state. Either the gateway rejected every candidate,
+   * including the smallest, or no candidate fits within its limits.
    */
   | {
       readonly kind: "delivery_stuck";
@@ -108,28 +119,39 @@ export type CassiniEvent =
       readonly ackSeq: bigint;
       readonly rejections: number;
     }
-  /** The registry's set became the authority's next epoch after `after`. */
+  /**
+   * The validator registry's current set was published to the home chain's gateway as the epoch that follows epoch
+   * `after`.
+   */
   | {
       readonly kind: "epoch_published";
       readonly target: Target;
       readonly after: bigint;
       readonly transactionHash: string;
     }
-  /** A standby operator took a free seat, or that of a lower-ranked one. */
+  /**
+   * A standby validator entered the active set, either by taking a free place or by replacing a lower-ranked validator.
+   */
   | {
       readonly kind: "active_set_entered";
       readonly target: Target;
       readonly operator: string;
       readonly transactionHash: string;
     }
-  /** The registry should accept a new epoch but rejects it: too few members, or the gateway refuses. */
+  /**
+   * A new epoch is due, but publishing it through the validator registry reverts, because the set has too few members
+   * or the gateway rejects it.
+   */
   | {
       readonly kind: "publication_rejected";
       readonly target: Target;
       readonly after: bigint;
       readonly reason: string;
     }
-  /** `subject` is a slot, or the closed period. */
+  /**
+   * The relayer made a successful call to the `Liveness` contract. `subject` is the period for `closePeriod`, and the
+   * liveness slot for the other calls.
+   */
   | {
       readonly kind: "liveness_called";
       readonly target: Target;
@@ -152,8 +174,9 @@ export type CassiniEvent =
       readonly transactionHash: string;
     }
   /**
-   * A gateway cannot follow. NO_QUORUM: members of its set do not sign or are gone. SET_EXPIRED, ROTATION_EXPIRED: only
-   * RECOVERY can restore it.
+   * A gateway cannot be rotated to the next signer set. `reason` is one of:
+   * - `NO_QUORUM`: members of the gateway's current set are not signing or have left.
+   * - `SET_EXPIRED` or `ROTATION_EXPIRED`: only the RECOVERY role can restore the gateway.
    */
   | {
       readonly kind: "rotation_stuck";

@@ -44,7 +44,7 @@ const gwei = z
       const wei = parseUnits(`${value}`, "gwei");
       if (wei > 0n) return wei;
     } catch {
-      // Reported below.
+      // A parsing error is reported as the validation issue below.
     }
     context.addIssue({ code: "custom", message: "Expected more than 0 gwei with at most 9 decimals" });
     return z.NEVER;

@@ -152,7 +152,7 @@ export class ChannelGuard {
       return store.channels.recordPoll(this.chain, channel, { checkAt, endedAt: undefined });
     };
     const running = this.respond(channel, signal)
-      // The block is final by then; a newer state is due on its own.
+      // The response's block is final by then. Storing a newer state schedules its own poll.
       .then(again)
       .catch(async (error: unknown) => {
         if (signal.aborted) return;

@@ -7,11 +7,11 @@ interface Of {
 export type TxManagerEvent =
   | (Of & { readonly kind: "sent" | "bumped" | "given_up"; readonly hash: string })
   | (Of & { readonly kind: "rejected"; readonly reason: string })
-  /** Someone else used the nonce: the transaction is sent again with another one. */
+  /** A transaction from another source used this nonce, so this transaction is resent with a new nonce. */
   | (Of & { readonly kind: "displaced"; readonly alert: true; readonly reason: string })
-  /** Not mined at the highest allowed price. */
+  /** The transaction has not been mined, even at the maximum allowed gas price. */
   | (Of & { readonly kind: "stuck"; readonly alert: true; readonly reason: string })
-  /** Pools ask for more than the allowed price; prices in wei per gas. */
+  /** The nodes' transaction pools require a higher gas price than the allowed maximum. Prices are in wei per gas. */
   | (Of & {
       readonly kind: "underpriced";
       readonly alert: true;
@@ -19,7 +19,7 @@ export type TxManagerEvent =
       readonly offered: bigint;
       readonly reason: string;
     })
-  /** Moved from a nonce far above all others to a missing one. */
+  /** The transaction was moved from the nonce `from`, which was far above all others, down to a missing nonce. */
   | (Of & { readonly kind: "moved"; readonly from: bigint })
   | { readonly kind: "gap_filled"; readonly nonce: bigint }
   | { readonly kind: "gap_stays"; readonly alert: true; readonly nonce: bigint; readonly reason: string }

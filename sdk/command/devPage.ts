@@ -60,7 +60,7 @@ async function show(): Promise<void> {
       seat < seats &&
       menu(box, name, [
         ["", "person"],
-        ["program", "program"],
+        ["bot", "bot"],
       ]) !== "";
     const owned = manifest.items.map((item) => [equipmentId(GAME_ID, item.number), item.name] as const);
     if (seat < seats) items.push(BigInt(owned.length > 0 && menu(box, `Item ${seat + 1}`, [[0, "none"], ...owned])));

@@ -1,7 +1,9 @@
 import { bytesToHex, hexToBytes } from "../../protocol/hex";
 import { hkdf } from "../keys/hkdf";
 
-/* Files that are encrypted before they are stored. `docs/privacy.md` has the format. Never change it. */
+/*
+ * Encrypts private files before they are stored. The format is specified in `docs/privacy.md` and must never change.
+ */
 
 type Bytes = Uint8Array<ArrayBuffer>;
 

@@ -57,7 +57,7 @@ export class PeerLink {
     if (envelope === undefined) return this.reject("", "GARBAGE");
     const end = this.ends.get(envelope.channel);
     if (end !== undefined) end.receive(envelope.body);
-    // A refusal is not answered: two peers without each other's channels would exchange refusals for ever.
+    // Never reply to a rejection, or two peers that both lack the channel would exchange rejections forever.
     else if (!isRejection(envelope.body)) this.reject(envelope.channel, "UNKNOWN_CHANNEL");
   }
 

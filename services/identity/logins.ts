@@ -162,7 +162,7 @@ export class Logins {
         timingSafeEqual(Buffer.from(nonce), Buffer.from(expected)) && this.seconds() < issuedAt + PROOF_SECONDS;
       if (isFresh && verifyMessage(loginMessage(this.deps, proof, query), signature) === address) return address;
     } catch {
-      // A malformed nonce, request or signature.
+      // The nonce, request or signature is malformed, which is reported as a bad proof below.
     }
     throw badProof();
   }

@@ -86,7 +86,7 @@ function reasonsOf(response: Awaited<ReturnType<typeof ask>>, { pid, lastEnd }: 
     const { reasons } = JSON.parse(response.text) as ReadinessReport;
     if (reasons.length > 0) return reasons.map(String);
   } catch {
-    // Reported below.
+    // An unreadable response is covered by the fallback reason below.
   }
   return ["it is not ready and reported no reason, check its log"];
 }

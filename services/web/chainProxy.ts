@@ -41,7 +41,7 @@ const call = z
     method: z.enum(METHODS, `expected one of ${METHODS.join(", ")}`),
     params: z.array(z.unknown()).max(3).default([]),
   })
-  // A call's third parameter would override state.
+  // Reject a third parameter, because `eth_call` would treat it as a state override.
   .refine(({ method, params }) => params.length < 3 || method === "eth_getStorageAt", "expected at most two params");
 const batch = z.array(call).min(1).max(MAX_BATCH);
 

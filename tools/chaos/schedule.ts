@@ -16,21 +16,22 @@ export type Disturbance =
    * previous restart.
    */
   | { readonly kind: "kill"; readonly victim: string; readonly downMs: number; readonly early: boolean }
-  /** Kills the sequencer for longer than a turn of a fast table. */
+  /** Kills the sequencer and keeps it down for longer than the turn time limit of a fast game. */
   | { readonly kind: "outage"; readonly victim: string; readonly downMs: number }
-  /** Kills the host of files while it writes the blocks of an upload. */
+  /** Kills the file server while it is writing the blocks of an upload. */
   | { readonly kind: "cutUpload"; readonly victim: string; readonly downMs: number }
-  /** Floods layer 2's queue with forced transactions. */
+  /** Floods the rollup's L1 queue with forced transactions. */
   | { readonly kind: "flood" }
-  /** Crashes layer 2's thread of a process. */
+  /** Crashes the thread that runs layer 2 in a process. */
   | { readonly kind: "threadCrash"; readonly victim: string }
   /** Pauses a process (SIGSTOP) and resumes it. */
   | { readonly kind: "halt"; readonly victim: string; readonly forMs: number }
   /**
-   * Endpoints of a process misbehave; `faults` lists the faults of each.
-   * - `lie`, `wrongNonce`, `lowPrice`: one of three, and the others are a quorum.
-   * - `slow`, `reject`, `lateReceipts`: all of them, without false answers.
-   * - `conspiracy`: two or all of the home chain's; relayers check its validators' votes and need not trust endpoints.
+   * Makes a process's RPC endpoints misbehave. `faults` lists the faults of each endpoint.
+   * - `lie`, `wrongNonce`, `lowPrice`: one of three endpoints is faulty, and the other two still form a quorum.
+   * - `slow`, `reject`, `lateReceipts`: all endpoints are faulty, but none returns incorrect data.
+   * - `conspiracy`: two or all of the home chain's endpoints are faulty. Relayers verify the votes of that chain's
+   *   validators, so they do not need to trust its endpoints.
    */
   | {
       readonly kind: "lie" | "wrongNonce" | "lowPrice" | "slow" | "reject" | "lateReceipts" | "conspiracy";
@@ -39,13 +40,16 @@ export type Disturbance =
       readonly faults: readonly (readonly PlannedFault[])[];
       readonly forMs: number;
     }
-  /** All pools of a chain reject lower tips. */
+  /** Makes all transaction pools of a chain reject transactions with a priority fee below `gwei`. */
   | { readonly kind: "highMinTip"; readonly chain: ChainName; readonly gwei: number; readonly forMs: number }
-  /** Steps the wall clock of a process, and corrects it later. */
+  /** Shifts the wall clock of a process by `byMs`, and corrects it after `forMs`. */
   | { readonly kind: "clockStep"; readonly victim: string; readonly byMs: number; readonly forMs: number }
-  /** Fills both lanes with messages and hundreds of results. */
+  /** Fills both lanes with messages and hundreds of acknowledgments. */
   | { readonly kind: "fullLanes" }
-  /** Causes a reorg of home blocks without votes; `dice` decides which of their transactions are lost or reordered. */
+  /**
+   * Causes a reorg of home chain blocks that have no finality votes. `dice` is the random seed that determines which of
+   * their transactions are dropped or reordered.
+   */
   | { readonly kind: "reorg"; readonly depth: number; readonly dice: number }
   | { readonly kind: "noBlocks"; readonly chain: ChainName; readonly forMs: number }
   /** Pauses a chain's node. */

@@ -4,7 +4,7 @@ import { GLOW, drawGlb } from "../../../web/src/features/world/models/drawGlb";
 import { CREAM, GOLD, LAMP, RUST, TEAL, WOOD } from "../../../web/src/features/world/models/fixtures";
 import { KIT, type KitName } from "../../../web/src/features/world/models/kit";
 
-/* The town of a local network. */
+/* The models and scenes of the example town in a local network's virtual world. */
 
 export const TOP_HAT = drawGlb(({ drum }) => {
   drum(0x22252e, [0.42, 0.42, 0.04], [0, -0.08, 0]);

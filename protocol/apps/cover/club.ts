@@ -1,4 +1,6 @@
-/* The rules of `Mutual` that pages and tasks show. Times are Unix seconds. */
+/*
+ * Mirrors the rules of the `Mutual` contract, for display in the web app and in Hardhat tasks. Times are Unix seconds.
+ */
 
 const DAY = 86_400n;
 /** The value of `leavesAt` for a member that has not given notice to leave. */

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { address, amount, count, time } from "../../api/indexerApi";
 
-/* The index's answer about a token's distribution. Pages import its types only. */
+/* Schemas of the indexer's response about a token distribution. The web app imports only their types. */
 
 const allocationSchema = z.object({
   label: z.string().describe("Chosen by the issuer."),

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { ATTESTATION_KINDS } from "./attestations";
 import { address, hash, pageOf, time } from "../../api/indexerApi";
 
-/* The index's answers about records. Pages import their types only. */
+/* Schemas of the indexer's responses about EAS attestations. The web app imports only their types. */
 
 export const attestationSchema = z.object({
   uid: hash.describe("The attestation's id in EAS."),

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { address, amount, count, time } from "../../api/indexerApi";
 
-/* The index's answers about governance. Pages import their types only. */
+/* Schemas of the indexer's responses about governance. The web app imports only their types. */
 
 export const proposalSchema = z
   .object({

@@ -1,7 +1,10 @@
 import * as z from "zod";
 import { address, amount, hash } from "../../api/indexerApi";
 
-/* The index's answers about items on other chains. Pages import their types only. */
+/*
+ * Schemas of the indexer's responses about items that were bridged to remote chains. The web app imports only their
+ * types.
+ */
 
 const sentItemSchema = z.object({ sendId: hash, to: address, id: amount, amount });
 export type SentItem = z.infer<typeof sentItemSchema>;

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { address, amount, place } from "../../api/indexerApi";
 
-/* The index's answers about payments in shops. Pages import their types only. */
+/* Schemas of the indexer's responses about payments in shops. The web app imports only their types. */
 
 export const minPaymentSchema = z
   .enum(["0", "1", "10", "100"], "give 0, 1, 10 or 100")

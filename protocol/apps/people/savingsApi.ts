@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { address, amount, count, time } from "../../api/indexerApi";
 
-/* The index's answers about savings. Pages import their types only. */
+/* Schemas of the indexer's responses about savings. The web app imports only their types. */
 
 export const saverSchema = z
   .object({

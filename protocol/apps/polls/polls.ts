@@ -1,7 +1,7 @@
 import { AbiCoder, ParamType, keccak256 } from "ethers";
 import { POLLS } from "../../abi/polls";
 
-/* The terms, limits and messages of secret polls. `ringSignature.ts` has the mathematics. */
+/* The parameters, limits and messages of secret polls. The cryptography is implemented in `ringSignature.ts`. */
 
 export const POLL_LIMITS = {
   ...{ minMembers: 5, maxMembers: 128, minChoices: 2, maxChoices: 8 },

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { address, hash } from "../../api/indexerApi";
 
-/* The index's answers about secret polls. Pages import their types only. */
+/* Schemas of the indexer's responses about secret polls. The web app imports only their types. */
 
 export const pollListSchema = z
   .enum(["own", "known", "strangers"], "must be own, known or strangers")

@@ -1,7 +1,10 @@
 import * as v from "valibot";
 import { CID } from "../../files/cid";
 
-/* The files that describe a parcel and a work (Cosmos Cyber Reality paper). Lengths are metres. */
+/*
+ * The file formats that describe a parcel's scene and a user's creation in the virtual world (see the Cosmos Cyber
+ * Reality paper). Lengths are in meters.
+ */
 
 /**
  * The width of a parcel, and the distance between the centers of adjacent parcels, in meters. The gap between parcels

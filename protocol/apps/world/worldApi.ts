@@ -1,7 +1,9 @@
 import * as z from "zod";
 import { address, amount, count, hash, place, time } from "../../api/indexerApi";
 
-/* The index's answers about land, works, files and complaints. Pages import their types only. */
+/*
+ * Schemas of the indexer's responses about land, creations, files and complaints. The web app imports only their types.
+ */
 
 /** The maximum length of a creation's URI that the indexer stores. */
 export const MAX_URI_CHARACTERS = 512;

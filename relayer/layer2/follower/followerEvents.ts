@@ -13,9 +13,9 @@ export type FollowerEvent =
       readonly transactions: number;
     }
   | { readonly kind: "batch_invalid"; readonly proof: InvalidSegment }
-  /** A false batch became final: it cannot be challenged any more. */
+  /** An invalid batch became final, so it can no longer be challenged. */
   | { readonly kind: "invalid_batch_final"; readonly number: bigint; readonly batchHash: string }
-  /** Layer 1 rolled back every batch after this one. */
+  /** The rollup contract on layer 1 rolled back every batch after the batch `to`. */
   | { readonly kind: "rolled_back"; readonly to: KnownBatch; readonly from: bigint }
   | {
       readonly kind: "followed";
@@ -31,7 +31,7 @@ export type FollowerEvent =
       readonly waiting: bigint;
       readonly frozen: boolean;
     }
-  /** Highest batch that is certified on chain. */
+  /** Reports the number of the highest batch that is certified on chain. */
   | { readonly kind: "certified_on_chain"; readonly number: bigint }
   | { readonly kind: "frozen"; readonly number: bigint }
   | {
@@ -46,7 +46,7 @@ export type FollowerEvent =
       readonly segment: number;
       readonly transactionHash: string;
     }
-  /** The contract rejected the proof, and not because another prover was faster. */
+  /** The contract rejected the fraud proof for a reason other than another prover submitting one first. */
   | { readonly kind: "proof_rejected"; readonly number: bigint; readonly segment: number; readonly reason: string }
   | { readonly kind: "reward_withdrawn"; readonly amount: bigint; readonly transactionHash: string }
   | { readonly kind: "freeze_sent"; readonly number: bigint; readonly transactionHash: string }

@@ -1,8 +1,13 @@
 import { damagedState } from "./damagedState";
 
 /*
- * Format: for each changed leaf, ascending, its distance from the one before, the lengths of what both values begin and
- * end with, and the rest of either value behind its length. Lengths and distances are LEB128. An empty leaf has no bytes.
+ * A compact encoding of changes to the leaves of the layer 2 state tree. Each changed leaf is encoded as follows, in
+ * ascending index order:
+ * - The difference between its index and the index of the previous changed leaf.
+ * - The lengths of the prefix and of the suffix that its old and new values have in common.
+ * - The remaining bytes of the old value and then of the new value, each preceded by their length.
+ *
+ * All numbers are encoded as LEB128. The value of an empty leaf has zero bytes.
  */
 
 type LeafValues = ReadonlyMap<number, Uint8Array | undefined>;

@@ -49,7 +49,7 @@ export interface InvalidSegment {
 
 export type Verdict =
   | { readonly kind: "applied"; readonly results: readonly SegmentResult[] }
-  /** The ledger is back at the parent. */
+  /** The batch is invalid, and the ledger has been restored to the state of the parent batch. */
   | { readonly kind: "invalid"; readonly proof: InvalidSegment };
 
 /** A leaf with its Merkle proof against a batch's state root, in the form that the rollup vault requires. */

@@ -28,9 +28,12 @@ export type SequencerEvent =
       readonly blobs: number;
       readonly transactions: number;
     }
-  /** Latest batches after a recovery, and when layer 1 shows another one. */
+  /**
+   * Reports the latest sealed batch and the latest posted batch. It is emitted after a recovery, and whenever the
+   * latest posted batch on layer 1 changes.
+   */
   | { readonly kind: "progressed"; readonly sealed: bigint; readonly posted: bigint }
-  /** Latest own batches that are certified and final on layer 1. */
+  /** Reports this sequencer's latest certified batch and its latest final batch on layer 1. */
   | { readonly kind: "confirmed"; readonly certified: bigint; readonly final: bigint }
   | { readonly kind: "blobs_proven"; readonly batch: bigint; readonly blobs: number; readonly milliseconds: number }
   | { readonly kind: "posting_rejected"; readonly batch: bigint; readonly error: string; readonly message: string }

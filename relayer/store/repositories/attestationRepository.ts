@@ -292,7 +292,7 @@ async function countUnverified(tx: Transaction<Schema>, lane: string, signer: st
     .selectFrom("headers")
     .select((select) => select.fn.countAll().as("count"))
     .where("lane", "=", lane)
-    // A literal, because SQLite uses the partial index only then.
+    // SQLite only uses the partial index if this value is a literal instead of a bound parameter.
     .where("verified", "=", sql.lit(0n))
     .where(isSignedBy(signer))
     .executeTakeFirstOrThrow();

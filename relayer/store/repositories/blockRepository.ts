@@ -277,7 +277,7 @@ export class BlockRepository {
    */
   async lastPassed(lane: LaneEnds, inSeq: bigint, ackSeq: bigint): Promise<bigint | undefined> {
     const row = await verifiedHeaders(this.db, lane)
-      // Sums, so that SQLite goes back from the newest header, and does not sort all that were passed.
+      // Adding 0 makes SQLite scan backward from the newest header, instead of sorting all processed headers.
       .where(sql`to_seq + 0`, "<=", inSeq)
       .where(sql`ack_seq + 0`, "<=", ackSeq)
       .orderBy("source_block", "desc")

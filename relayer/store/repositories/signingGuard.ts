@@ -7,7 +7,10 @@ import { RelayerError } from "../../../runtime/errors";
 import { laneId } from "./laneRepository";
 import type { Schema } from "../schema";
 
-/* Keeps this operator's key from equivocation, and finds that of others. */
+/*
+ * Prevents this validator's signing key from signing conflicting content (equivocation), and detects equivocation by
+ * other validators.
+ */
 
 export const laneTarget = (lane: LaneEnds): Target => ({ chainId: lane.targetChainId, gateway: lane.targetGateway });
 

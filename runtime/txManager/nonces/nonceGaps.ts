@@ -73,7 +73,7 @@ export class NonceGaps {
     const stored = rows.flatMap((row) =>
       row.attempts
         .filter((attempt) => attempt.nonce === nonce && (attempt.maxFeePerBlobGas === undefined || isOpen(row)))
-        // The caller of an abandoned transaction was told so: do not send it again.
+        // The caller was notified that its transaction was abandoned, so do not rebroadcast it.
         .filter(({ kind }) => kind === "noop" || row.status !== "abandoned")
         .map((attempt) => broadcastForm(row, attempt)),
     );

@@ -131,7 +131,7 @@ export class EventStore {
       .where("kind", "=", BigInt(kind));
     if (kind === CHAT_KINDS.wrap) rows = rows.where("owner", "=", reader).where("received_at", ">", this.expiry());
     else if (authors !== undefined) rows = rows.where("owner", "in", authors);
-    // Profiles are looked up, never listed.
+    // Other users' profiles can only be looked up individually, and cannot be listed.
     else if (kind !== CHAT_KINDS.profile || slots === undefined) rows = rows.where("owner", "=", reader);
     if (kind === CHAT_KINDS.blocked) rows = rows.where("owner", "=", reader);
     if (kind === CHAT_KINDS.set) {

@@ -96,7 +96,7 @@ export function formatCalls(session: Session, deploymentFile: DeploymentFile, ca
     try {
       if (known !== undefined) return `  ${formatCall(known, call).replace(/\p{C}/gu, " ")}${paying}`;
     } catch {
-      // Its arguments cannot be read: said below.
+      // The arguments cannot be decoded, so return the warning below.
     }
     return `  WARNING, a call that cannot be decoded: to ${call.to} with ${call.data}${paying}`;
   });

@@ -46,7 +46,7 @@ export async function readDatabases(processes: readonly RelayerProcess[]): Promi
         .selectFrom("transactions")
         .selectAll()
         .where("status", "in", ["reserved", "pending"])
-        // A time in the future was written while the process's clock was ahead, long before the end.
+        // A future timestamp was written while the process's clock was set ahead, long before the run ended.
         .where((is) => is.or([is("created_at", "<", now - RECENT_MS), is("created_at", ">", now)]));
       for (const { chain_id, key, status, created_at } of await unsettled.execute()) {
         open.push(`${operator} ${chain_id} ${key} ${status} since ${new Date(Number(created_at)).toISOString()}`);

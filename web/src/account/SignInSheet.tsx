@@ -55,7 +55,7 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
     <div class="stack" aria-busy={isBusy}>
       <p>{t("Already have an account? Sign in from any device.")}</p>
       {hasPasskeys() && <button onClick={() => run(find)}>{t("Use my passkey")}</button>}
-      {/* Words are never typed on a page with a board. The sheet stays open over the next page. */}
+      {/* Leave a page that embeds a game before the recovery phrase is typed. This dialog stays open meanwhile. */}
       <a
         class="button"
         role="button"

@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import { remembered } from "./remembered";
 
-/* All that the first page has of chat. */
+/* The only chat code that is included in the web app's initial page load. */
 
 /**
  * Returns the storage key for an account's chat data in this browser. It is used both for the chat key and for the read

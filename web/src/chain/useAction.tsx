@@ -83,14 +83,14 @@ export function ActionForm({ label, action, look, clears, children }: ActionProp
       }}
     >
       {children}
-      {/* The second click of a double click would meet the next action, if the first one was fast. */}
+      {/* Ignore the second click of a double click, which could trigger the next action if this one ends quickly. */}
       <button
         class={look}
         aria-disabled={isBusy}
         aria-busy={isBusy}
         onClick={(event) => event.detail > 1 && event.preventDefault()}
       >
-        {/* A browser's translation replaces text nodes, so a text that changes needs a new element. */}
+        {/* Browser page translation replaces text nodes, so the key creates a new element when the label changes. */}
         <span key={label}>{label}</span>
       </button>
       <Failure problem={problem} />

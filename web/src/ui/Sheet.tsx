@@ -15,7 +15,7 @@ export function showSheet(title: string, content: (done: () => void) => Componen
   render(
     <>
       <div class="sheet-head">
-        {/* The key that opened the sheet must not press one of its buttons. */}
+        {/* Focus the heading, so that the key press that opened the dialog cannot activate one of its buttons. */}
         <h2 tabIndex={-1} autofocus>
           {title}
         </h2>

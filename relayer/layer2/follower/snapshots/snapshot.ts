@@ -14,10 +14,15 @@ import type { KnownBatch } from "../../replica/knownBatch";
 import { MAX_ENTRY_BYTES } from "../nodeMessages";
 
 /*
- * Snapshot format: magic, u32 length and JSON of the header; then each leaf as u32 index, u16 length and bytes,
- * ascending; then each entry as u16 length and bytes; then the SHA-256 of everything before. Integers are big-endian.
- * The batch is compared with the chain before any leaf is read, and the leaves with the batch's root after the last
- * one.
+ * A snapshot of the layer 2 state consists of the following parts, in this order. Integers are big-endian.
+ * - The magic bytes.
+ * - The header, as a u32 length followed by JSON.
+ * - Each leaf in ascending index order, as a u32 index, a u16 length and the leaf's bytes.
+ * - Each L1 queue entry, as a u16 length and the entry's bytes.
+ * - The SHA-256 hash of all preceding bytes.
+ *
+ * When a snapshot is loaded, its batch is checked against the chain before any leaf is read. After the last leaf, the
+ * leaves are checked against the batch's state root.
  */
 
 const MAGIC = Buffer.from("COSL2/1\n", "latin1");

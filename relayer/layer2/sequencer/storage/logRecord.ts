@@ -6,14 +6,17 @@ import type { BatchHeader } from "../execution/engine";
  */
 export type LogRecord =
   | { readonly kind: "open"; readonly header: BatchHeader }
-  /** Number of queue entries consumed in the segment. */
+  /** The number of L1 queue entries that were consumed in the current segment. */
   | { readonly kind: "entries"; readonly count: number }
   /** A signed transaction that was applied. */
   | { readonly kind: "transaction"; readonly bytes: Uint8Array }
   /** End of a segment. */
   | { readonly kind: "cut" }
   | { readonly kind: "seal"; readonly number: bigint; readonly stateHash: Uint8Array }
-  /** An acknowledged transaction that could not be applied on another parent. */
+  /**
+   * A transaction that the sequencer had acknowledged, but could not apply when re-executing it on a different parent
+   * batch.
+   */
   | { readonly kind: "dropped"; readonly result: number; readonly bytes: Uint8Array };
 
 const TYPES = { open: 1, entries: 2, transaction: 3, cut: 4, seal: 5, dropped: 6 } as const;

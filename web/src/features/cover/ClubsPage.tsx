@@ -26,7 +26,7 @@ export function ClubsPage() {
             {t("Create a club")}
           </a>
         </p>
-        {/* Anybody can invite anybody, so only an account's own joining puts a club among its own. */}
+        {/* Anyone can send an invitation, so "Your clubs" lists only the clubs that the account has joined. */}
         {site && account && <List site={site} account={account} event="MemberJoined" title={t("Your clubs")} />}
         {site && account && <List site={site} account={account} event="MemberInvited" title={t("Club invitations")} />}
         {site && <List site={site} event="ClubCreated" title={t("Newest clubs")} />}

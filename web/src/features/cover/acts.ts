@@ -10,7 +10,10 @@ import { t } from "../../ui/language";
 import { exactText, isSameAddress, parseAmount, parseAmountOrZero } from "../../ui/text";
 import { lesser, mutualOf, type Club, type OpenClaim } from "./clubs";
 
-/* Each act shows a review, returns the words of its button, and throws UserFacingError. */
+/*
+ * The transactions of mutual cover clubs. Each action shows a transaction review and returns its button's label. It
+ * throws `UserFacingError` if it cannot proceed.
+ */
 
 async function send<Name extends FunctionName<MutualAbi>>(
   user: ConnectedAccount,

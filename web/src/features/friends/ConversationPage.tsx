@@ -80,7 +80,7 @@ function Conversation(props: ConversationProps) {
   return (
     <>
       {team === undefined && <p class="muted">{stateText(conversation)}</p>}
-      {/* Reversed, so that the browser keeps the end in sight. */}
+      {/* The log uses `column-reverse`, so that the browser stays scrolled to the newest message. */}
       <div class="chat-log" role="log" aria-label={t("Chat")} tabIndex={0}>
         <div>
           {chat.hasEarlier && <Act label={t("Load earlier messages")} action={() => chat.loadEarlier()} />}

@@ -6,7 +6,10 @@ import { keyOf, parseCell } from "./land/grid";
 import { World } from "./world";
 import { WorldView } from "./WorldView";
 
-/* The page of `world.html#servers=https://one,https://other&at=x,y`. It visits and talks: passkeys need a domain. */
+/*
+ * The standalone page at `world.html#servers=https://one,https://other&at=x,y`. It only lets users visit the world and
+ * chat, because signing in with a passkey requires a domain.
+ */
 
 /** Polling interval for changes to the world. This standalone page has no event stream to notify it of updates. */
 const REFRESH_MS = 61_000;

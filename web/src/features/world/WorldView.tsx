@@ -89,7 +89,7 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
     town.arriveAt(land.here.value);
     town.people({ key: "" }, []);
   } catch {
-    // The map stands in its place.
+    // If the 3D view cannot be created, the map is shown instead.
   }
   world.town.value = town;
   const ends = [() => land.close(), () => town?.close()];

@@ -10,7 +10,10 @@ import type { ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import type { Cell } from "./land/grid";
 
-/* A host can lie about the grid and the index about a price, so each payment reads the contracts first. */
+/*
+ * A file server can misreport the parcel grid, and the indexer can misreport a price. Every payment therefore reads the
+ * contracts first.
+ */
 
 export const worldOf = (site: Site) => site.contract("World", WORLD, GAME_ASSETS);
 export const assetsOf = (site: Site) => site.contract("GameAssets", GAME_ASSETS);

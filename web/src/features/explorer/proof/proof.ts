@@ -87,7 +87,7 @@ export type Finding =
    * next line.
    */
   | { readonly kind: "checked" | "trusted" | "progress"; readonly text: string }
-  /** The validators that the proof started from. */
+  /** The validator set that the verification started from. */
   | {
       readonly kind: "start";
       readonly chainId: number;
@@ -126,7 +126,9 @@ export interface Prover {
 
 export type Verdict =
   | { readonly kind: "true" }
-  /** All fits, but rests on a block or on validators that only the server has named. */
+  /**
+   * All checks passed, but they depend on a block or a validator set that was reported by the server and not verified.
+   */
   | { readonly kind: "consistent" }
   | { readonly kind: "false batch"; readonly segment: number; readonly isProven: boolean }
   | { readonly kind: "lie"; readonly part: Part; readonly text: string }

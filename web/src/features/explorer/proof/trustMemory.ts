@@ -26,6 +26,6 @@ export function saveTrust(trust: Trust): void {
   try {
     localStorage.setItem(key(), JSON.stringify(trust));
   } catch {
-    // Without storage each proof starts from the server's set, and says so.
+    // Without storage, each verification starts from the validator set that the server reports, and discloses that.
   }
 }

@@ -81,7 +81,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
           {t("Join tournament")}
         </button>
       )}
-      {/* Above the failure, which may come a moment later and would move it from under a finger. */}
+      {/* Keep this above the error message, which can appear late and would shift it just as the user taps. */}
       <AddFunds stake={BigInt(settings?.stake ?? 0)} />
       <Failure problem={seeking.problem} />
       <p class="muted clock-text">{settings && clockText(settings)}</p>

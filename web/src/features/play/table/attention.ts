@@ -60,6 +60,6 @@ function notify(game: string): void {
   try {
     if (Notification.permission === "granted") new Notification(t("Your move"), { body: game, tag: game });
   } catch {
-    // Phones have notifications only for service workers.
+    // Mobile browsers only allow service workers to show notifications.
   }
 }

@@ -78,7 +78,7 @@ export async function askFileServers<Value>(
         JSON.parse(new TextDecoder().decode((await readAtMost(origin + path, max, {})) as Uint8Array)),
       );
     } catch {
-      // The next host is asked.
+      // Try the next file server.
     }
   }
   return undefined;

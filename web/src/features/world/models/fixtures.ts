@@ -1,6 +1,6 @@
 import { GLOW, drawGlb } from "./drawGlb";
 
-/* Models that the page itself puts into the world. */
+/* The built-in 3D models that the web app itself places in the world. */
 
 export const [CREAM, RUST, TEAL, WOOD, GOLD, STONE, WATER] = [
   0xfff1d8, 0xd9552a, 0x1f7a70, 0x7a4f35, 0xf2b640, 0xcfc4ae, 0x5cc3d6,

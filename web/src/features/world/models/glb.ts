@@ -1,7 +1,10 @@
 import { MAGIC } from "./drawGlb";
 import { ContentError } from "./contentError";
 
-/* The container of glTF 2.0, as far as still models need it. Nothing here can follow a URI or run an extension. */
+/*
+ * Parses the binary glTF 2.0 container (GLB), with only the features that static models need. This code never follows a
+ * URI or runs an extension.
+ */
 
 const MAX_JSON_BYTES = 262_144;
 

@@ -2,7 +2,7 @@ import { untranslated } from "../../../ui/language";
 import { GLOW, drawGlb, type Pen } from "./drawGlb";
 import { CREAM, GOLD, LAMP, RUST, STONE, TEAL, WATER, WOOD } from "./fixtures";
 
-/* The models that anybody may build with. Their doors look south. */
+/* The 3D models that anyone can use to build on a parcel. Their doors face south. */
 
 const house =
   (wall: number, roof: number, floors: number) =>
