@@ -1,8 +1,13 @@
+type ErrorTable<Code extends string> = Readonly<Record<Code, readonly [means: string, remedy: string]>>;
+
+/** Infers the codes but not the texts, which would otherwise be published a second time in the declarations. */
+const errorTable = <Code extends string>(table: ErrorTable<Code>): ErrorTable<Code> => table;
+
 /**
  * Maps every SDK error code to a pair of texts: what the error means, and what to do about it. State channel peers also
  * send these codes to each other when they reject a message.
  */
-export const SDK_ERRORS = {
+export const SDK_ERRORS = /* @__PURE__ */ errorTable({
   // Rules
   RULES_MISSING: [
     "no contract is deployed at the rules address",
@@ -171,7 +176,7 @@ export const SDK_ERRORS = {
     "the account already signed transactions with later nonces, which can still be executed",
     "check whether any of them would do harm, then continue with a new L2Account",
   ],
-} as const satisfies Readonly<Record<string, readonly [means: string, remedy: string]>>;
+});
 
 /** The code of an `SdkError`. `SDK_ERRORS` lists all codes with their meanings. */
 export type SdkErrorCode = keyof typeof SDK_ERRORS;

@@ -1,5 +1,5 @@
 import { formatEther, type ErrorDescription } from "ethers";
-import { findExplanation } from "../protocol/contractErrors/explanation";
+import { findExplanation } from "../protocol/errorExplanations";
 import { CONTRACT_NAMES, interfaceOf, type ArtifactSource } from "../deploy/contracts";
 import { revertData } from "../protocol/revertData";
 import { CONTRACT_ERRORS } from "../protocol/allContractErrors";

@@ -1,4 +1,4 @@
-import type { DeployedAbis } from "../deployedAbis";
+import type { AbiName } from "../abi/abiName";
 
 /** The core contracts that the web app calls, by their names in a deployment file. Every home chain has them. */
 export const CORE_CONTRACT_NAMES = [
@@ -28,7 +28,7 @@ export const CORE_CONTRACT_NAMES = [
 export type CoreContractName = (typeof CORE_CONTRACT_NAMES)[number];
 
 /** The name of any contract that the web app can call. */
-export type AppContractName = keyof DeployedAbis;
+export type AppContractName = AbiName | CoreContractName;
 
 /**
  * The addresses of the other contracts in a deployment file, including external ones such as `EAS`. An optional

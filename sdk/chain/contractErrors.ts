@@ -2,10 +2,10 @@ import { CHANNEL_ERRORS } from "../../protocol/contractErrors/channels";
 import { GAME_ERRORS } from "../../protocol/contractErrors/games";
 import { LAYER2_ERRORS } from "../../protocol/contractErrors/layer2";
 import { TOKEN_ERRORS } from "../../protocol/contractErrors/tokens";
-import { type ErrorCatalogue, findExplanation } from "../../protocol/contractErrors/explanation";
+import { type ErrorExplanations, findExplanation } from "../../protocol/errorExplanations";
 
 /** Errors of the contracts that this SDK calls. */
-const CONTRACT_ERRORS: ErrorCatalogue = { ...GAME_ERRORS, ...CHANNEL_ERRORS, ...LAYER2_ERRORS, ...TOKEN_ERRORS };
+const CONTRACT_ERRORS: ErrorExplanations = { ...GAME_ERRORS, ...CHANNEL_ERRORS, ...LAYER2_ERRORS, ...TOKEN_ERRORS };
 
 export interface ContractErrorExplanation {
   readonly means: string;

@@ -1,5 +1,5 @@
 import type { AnyAbi, Bytes, Integer } from "../../protocol/contractAbi";
-import { findExplanation, type ErrorCatalogue } from "../../protocol/contractErrors/explanation";
+import { findExplanation, type ErrorExplanations } from "../../protocol/errorExplanations";
 import { revertData } from "../../protocol/revertData";
 import { SdkError } from "../errors";
 
@@ -46,7 +46,7 @@ export interface KnownErrors {
   /** The ABIs of the called contract, and of the contracts whose errors it passes on. */
   readonly abis: readonly AnyAbi[];
   /** The meaning and remedy of each error. */
-  readonly catalogue: ErrorCatalogue;
+  readonly catalogue: ErrorExplanations;
 }
 
 /**

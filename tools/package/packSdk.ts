@@ -28,13 +28,12 @@ const IMPORT = /(from "|import\(")(\.[^"]+)"/g;
  * comments from the type declarations.
  */
 const DOC_COMMENT = /^ *\/\*\*[\s\S]*?\*\/\n?/gm;
-/**
- * Matches the bundler's comments that give the path of a source file. They are stripped because the package does not
- * include those files.
- */
-const SOURCE_NOTE = /^\/\/ \S+\.ts\n/gm;
+/** Matches a line comment, such as the bundler's note of a source file that the package does not contain. */
+const LINE_COMMENT = /^ *\/\/ .*\n/gm;
 /** Matches indentation. It is stripped from type declarations, because editors format declarations themselves. */
 const INDENTATION = /^ +/gm;
+/** Matches consecutive private members of a declared class. The first is enough to keep the class's type nominal. */
+const PRIVATE_MEMBERS = /^(private [\w ]+\??;\n)(?:private [\w ]+\??;\n)+/gm;
 
 interface Manifest {
   readonly version: string;
@@ -81,11 +80,12 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
     external: ["node:*"],
     // Keep identifiers and line breaks, so that stack traces stay readable.
     minifySyntax: true,
+    charset: "utf8",
     metafile: true,
     logLevel: "warning",
   });
   for (const path of Object.keys(metafile.outputs)) {
-    writeFileSync(path, readFileSync(path, "utf8").replace(DOC_COMMENT, "").replace(SOURCE_NOTE, ""));
+    writeFileSync(path, readFileSync(path, "utf8").replace(DOC_COMMENT, "").replace(LINE_COMMENT, ""));
   }
   const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);
   return new Set(imports.filter(({ external }) => external === true).map(({ path }) => packageOf(path)));
@@ -128,7 +128,7 @@ function declare(entries: readonly string[]): void {
       return `${before}${module}.js"`;
     });
     mkdirSync(resolve(path, ".."), { recursive: true });
-    writeFileSync(path, text.replace(INDENTATION, ""));
+    writeFileSync(path, text.replace(INDENTATION, "").replace(PRIVATE_MEMBERS, "$1"));
   }
 }
 

@@ -43,6 +43,7 @@ export async function abiModules(
   return new Map([
     ...abis.map(([name, signatures]) => [`${camelCase(name)}.ts`, abiModule(name, signatures)] as const),
     ["all.ts", unionModule(abis.map(([name]) => name))],
+    ["abiName.ts", nameModule(abis.map(([name]) => name))],
   ]);
 }
 
@@ -81,6 +82,11 @@ function unionModule(names: readonly string[]): string {
     "export type KnownErrorName = ErrorName<KnownAbi>;",
     "",
   ].join("\n");
+}
+
+/** Returns a module with only the ABIs' names, for types that the SDK publishes without the ABIs themselves. */
+function nameModule(names: readonly string[]): string {
+  return `${[HEADER, "export type AbiName =", ...names.map((name) => `  | "${name}"`)].join("\n")};\n`;
 }
 
 /** Splits a contract name into words. For example, `COSStaking` becomes `COS` and `Staking`. */

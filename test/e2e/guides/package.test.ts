@@ -1,13 +1,16 @@
-import { copyFileSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { basename, join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect } from "chai";
 import { lastPacked } from "../../../deploy/build/packedArtifacts";
 import { createGame, openStudio, run, type Studio } from "../../support/processes/studio";
 
 const ROOT = resolve(__dirname, "../../..");
-/** Limit on the package's gzipped size without its documentation, which may be as long as it needs to be. */
-const MAX_CODE_BYTES = 138_000;
+/** The entry points for token holders. All other entry points are for games. */
+const CLIENTS: readonly string[] = ["staking", "governance", "bridge", "market"];
+/** Limits on the gzipped size without documentation, which may be as long as it needs to be. */
+const MAX_GAME_BYTES = 138_000;
+const MAX_CLIENT_BYTES = 32_000;
 /** Matches TSDoc and NatSpec comments. */
 const DOC_COMMENTS = /\/\*\*[^]*?\*\/\n?|^ *\/\/\/.*\n/gm;
 
@@ -31,6 +34,26 @@ const TEMPLATE = {
   files: ["page.ts"],
 };
 
+/** Lists the modules and declarations that these entry points load, directly or not, as absolute paths. */
+function filesOfEntries(installed: string, entries: readonly string[]): ReadonlySet<string> {
+  const roots = entries.flatMap((entry) => [`dist/${entry}.js`, `types/sdk/exports/${entry}.d.ts`]);
+  const files = new Set(roots.map((file) => join(installed, file)).filter(existsSync));
+  for (const file of files) {
+    for (const [, module] of readFileSync(file, "utf8").matchAll(/(?:from |import |import\()"(\.[^"]+)\.js"/g)) {
+      files.add(resolve(file, "..", `${module}${file.endsWith(".d.ts") ? ".d.ts" : ".js"}`));
+    }
+  }
+  return files;
+}
+
+function gzippedCodeBytes(files: readonly string[]): number {
+  const contents = files.map((file) => {
+    const bytes = readFileSync(file);
+    return /\.(d\.ts|sol)$/.test(file) ? Buffer.from(bytes.toString().replace(DOC_COMMENTS, "")) : bytes;
+  });
+  return gzipSync(Buffer.concat(contents)).length;
+}
+
 describe("The SDK's package", () => {
   let studio: Studio;
   let folder: string;
@@ -42,14 +65,17 @@ describe("The SDK's package", () => {
 
   it("is small, not counting its documentation", () => {
     const installed = join(folder, "node_modules/cos-gamenet");
-    const contents = readdirSync(installed, { recursive: true, encoding: "utf8" })
+    const files = readdirSync(installed, { recursive: true, encoding: "utf8" })
       .filter((file) => !/^node_modules|\.md$/.test(file) && statSync(join(installed, file)).isFile())
       .sort()
-      .map((file) => {
-        const bytes = readFileSync(join(installed, file));
-        return /\.(d\.ts|sol)$/.test(file) ? Buffer.from(bytes.toString().replace(DOC_COMMENTS, "")) : bytes;
-      });
-    expect(gzipSync(Buffer.concat(contents)).length).to.be.below(MAX_CODE_BYTES);
+      .map((file) => join(installed, file));
+    const gameEntries = readdirSync(join(installed, "dist"))
+      .map((file) => basename(file, ".js"))
+      .filter((name) => !name.startsWith("chunk-") && !CLIENTS.includes(name));
+    const [ofGames, ofClients] = [filesOfEntries(installed, gameEntries), filesOfEntries(installed, CLIENTS)];
+    const isOnlyForClients = (file: string): boolean => ofClients.has(file) && !ofGames.has(file);
+    expect(gzippedCodeBytes(files.filter((file) => !isOnlyForClients(file)))).to.be.below(MAX_GAME_BYTES);
+    expect(gzippedCodeBytes(files.filter(isOnlyForClients))).to.be.below(MAX_CLIENT_BYTES);
   });
 
   it("needs no other packages than those that its design gives a reason for", () => {

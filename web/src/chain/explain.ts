@@ -1,4 +1,4 @@
-import { findExplanation, type ErrorCatalogue } from "../../../protocol/contractErrors/explanation";
+import { findExplanation, type ErrorExplanations } from "../../../protocol/errorExplanations";
 import { UserFacingError } from "../ui/userFacingError";
 import { revertIn, type Reverted } from "./reverted";
 import { RpcError } from "./rpc";
@@ -12,7 +12,7 @@ const capitalized = (clause: string): string => clause.charAt(0).toUpperCase() +
  * Explains a contract's error with the catalogue's wording, which the SDK and the tasks use too. To translate an
  * explanation, add its meaning and its remedy to a `zh.json`.
  */
-export function explainRevert({ code, message }: Reverted, catalogue: ErrorCatalogue): string {
+export function explainRevert({ code, message }: Reverted, catalogue: ErrorExplanations): string {
   const explanation = findExplanation(catalogue, code);
   if (explanation === undefined) return message;
   const [means, remedy] = explanation;
