@@ -90,7 +90,7 @@ describe("A hostile sequencer, index or sponsor", () => {
       page.evaluate(`Object.assign(document.createElement("a"), { href: ${link}, download: "" }).click()`),
     ]);
     expect([download.suggestedFilename(), readFileSync(await download.path(), "utf8")]).to.deep.equal([
-      "answer.csv",
+      "response.csv",
       "a",
     ]);
   });
