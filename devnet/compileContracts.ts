@@ -13,5 +13,5 @@ export async function compileContracts(): Promise<void> {
   });
   endWithParent(child);
   const [code] = (await once(child, "exit")) as [number | null];
-  if (code !== 0) throw new Error("the contracts do not compile");
+  if (code !== 0) throw new Error("the contracts do not compile. Fix the compiler errors above and try again");
 }

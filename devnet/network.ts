@@ -255,7 +255,9 @@ async function deployBoth(
   });
   const homeDeployment = await deployChain(homeOptions);
   const registry = homeDeployment.validatorRegistry;
-  if (registry === undefined) throw new Error("the home chain has no validator registry");
+  if (registry === undefined) {
+    throw new Error("internal error: the home chain was deployed without a validator registry");
+  }
   await Promise.all([
     ...operators.map(({ index, attester, url }) =>
       registerOperator(homeDeployment, { operator: home.account(index), attester, publicUrl: url }),
@@ -304,7 +306,9 @@ async function chooseApps(
 
 /** Pays the sequencer bond from the account that was admitted as the sequencer at the handover. */
 async function payBond({ rollup }: Deployment, sequencer: Signer): Promise<void> {
-  if (rollup === undefined) throw new Error("the home chain has no rollup");
+  if (rollup === undefined) {
+    throw new Error("cannot pay the sequencer bond, because the rollup is not deployed on the home chain");
+  }
   const value = await rollup.rollup.BOND();
   await (await rollup.rollup.connect(sequencer).payBond({ value })).wait();
 }
@@ -353,7 +357,12 @@ function environmentOf(
 async function launched(url: string, { deployment }: LocalChain): Promise<void> {
   const deadline = performance.now() + SEQUENCER_START_MS;
   while (!(await fetch(`${url}/ready`)).ok || (await deployment.rollup?.rollup.head())?.number === 0n) {
-    if (performance.now() > deadline) throw new Error(`the sequencer has not launched layer 2: see ${url}/ready`);
+    if (performance.now() > deadline) {
+      throw new Error(
+        `the sequencer did not become ready and post its first batch within ${SEQUENCER_START_MS} ms. Check ` +
+          `${url}/ready for the reason`,
+      );
+    }
     await delay(SEQUENCER_LOOK_MS);
   }
 }

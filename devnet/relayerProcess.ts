@@ -108,7 +108,7 @@ async function run(
     if (ended()) throw new Error(`${name} did not start: ${readFileSync(logPath, "utf8").slice(-2_000)}`);
     if (performance.now() > deadline) {
       child.kill("SIGKILL");
-      throw new Error(`${name} is not up after ${START_TIMEOUT_MS} ms: ${logPath}`);
+      throw new Error(`${name} did not start within ${START_TIMEOUT_MS} ms and was stopped. See its log in ${logPath}`);
     }
     const up = await fetch(`${url}/health`).then(
       ({ ok }) => ok,

@@ -57,7 +57,9 @@ export async function createLocalTokens(chains: LocalChains): Promise<LocalToken
 
 async function lockCos({ home, remote, artifacts }: LocalChains): Promise<LockedToken> {
   const { token, gateway } = home.deployment;
-  if (token === undefined) throw new Error("the home chain has no COS");
+  if (token === undefined) {
+    throw new Error("cannot set up bridging for COS, because the COS token is not deployed on the home chain");
+  }
   // Use WCOS, so that the symbol COS stays available to readers who follow docs/bridge.md.
   const counterpart = await createToken(remote, BigInt(home.node.chainId), "WCOS", "Locked COS", artifacts);
   const issuer = home.account(ACCOUNTS.issuer);

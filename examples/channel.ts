@@ -69,7 +69,9 @@ async function main(): Promise<boolean> {
     const ended = Promise.all(children.map((child) => once(child, "exit")));
     await skipWindow(chain, new ChannelContract(disputed, venue, chain.provider), children);
     const codes = (await ended).map(([code]) => code as number | null);
-    if (codes.some((code) => code !== 0)) throw new Error(`the players ended with ${codes.join(" and ")}`);
+    if (codes.some((code) => code !== 0)) {
+      throw new Error(`a player process failed: the exit codes were ${codes.join(" and ")}. See the output above`);
+    }
 
     const paid = await Promise.all(
       [friendly, disputed].map((channel) => new ChannelContract(channel, venue, chain.provider).payouts()),

@@ -107,7 +107,11 @@ async function main(): Promise<void> {
   await playRound(disputed, me, 1n, 5n * STAKE, FIRST_WINS, say);
   if (me === 1) {
     const old = disputed.history.find(({ state }) => state.version === 1n);
-    if (old === undefined) throw new Error("there is no old state to cheat with");
+    if (old === undefined) {
+      throw new Error(
+        "cannot demonstrate a dispute, because version 1 of the channel state is missing from the history",
+      );
+    }
     say(`has lost, and submits the old state ${old.state.version}, from before the first move`);
     // His own guard would answer it.
     await disputed.client.abandon();

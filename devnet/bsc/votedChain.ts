@@ -74,7 +74,11 @@ export class VotedChain {
     const missing = [header];
     for (let lowest = header; !this.continues(lowest);) {
       const parent = await this.node.ask<RpcHeader | null>("eth_getBlockByHash", [lowest.parentHash, false]);
-      if (parent === null) throw new Error(`the node has no parent of block ${Number(lowest.number)}`);
+      if (parent === null) {
+        throw new Error(
+          `the local node did not return block ${lowest.parentHash}, the parent of block ${Number(lowest.number)}`,
+        );
+      }
       missing.push((lowest = parent));
     }
     return missing

@@ -78,7 +78,10 @@ export async function freePort(wanted = 0): Promise<number> {
     // Any other error at ::1 means that this machine has no IPv6.
     if ((await probe(port, "127.0.0.1")) === undefined && (await probe(port, "::1")) !== "EADDRINUSE") return port;
   }
-  throw new Error("no port of localhost is free");
+  throw new Error(
+    `cannot find a free port on localhost after trying ${PORTS.count} ports. Stop other local networks and try ` +
+      "again",
+  );
 }
 
 /** Briefly listens on a port. Returns the error code if that fails, or undefined if the port is free. */
@@ -108,7 +111,9 @@ export async function nodeRpc<Result = unknown>(
 async function untilReady(url: string, child: ChildProcess, output: () => string): Promise<void> {
   const deadline = performance.now() + START_TIMEOUT_MS;
   while (performance.now() < deadline) {
-    if (child.exitCode !== null || child.signalCode !== null) throw new Error(`the node ended: ${output()}`);
+    if (child.exitCode !== null || child.signalCode !== null) {
+      throw new Error(`the local chain node exited during startup. Its output was: ${output()}`);
+    }
     try {
       await nodeRpc(url, "eth_chainId");
       return;
@@ -117,7 +122,9 @@ async function untilReady(url: string, child: ChildProcess, output: () => string
     }
   }
   child.kill("SIGKILL");
-  throw new Error(`the node did not answer within ${START_TIMEOUT_MS} ms: ${output()}`);
+  throw new Error(
+    `the local chain node did not respond within ${START_TIMEOUT_MS} ms of starting. Its output was: ${output()}`,
+  );
 }
 
 async function start(

@@ -105,12 +105,14 @@ async function postBatch({ home }: LocalChains): Promise<void> {
 export async function until(what: string, isDone: () => Promise<boolean>, timeoutMs = TIMEOUT_MS): Promise<void> {
   const deadline = performance.now() + timeoutMs;
   while (!(await isDone())) {
-    if (performance.now() > deadline) throw new Error(`not seen within ${timeoutMs / 1_000} s: ${what}`);
+    if (performance.now() > deadline) throw new Error(`timed out after ${timeoutMs / 1_000} s waiting for: ${what}`);
     await delay(POLL_MS);
   }
 }
 
 function present<Part>(part: Part | null | undefined): Part {
-  if (part === undefined || part === null) throw new Error("the home chain is not whole");
+  if (part === undefined || part === null) {
+    throw new Error("cannot advance time, because a required contract or block is missing on the home chain");
+  }
   return part;
 }

@@ -125,7 +125,9 @@ export async function playBotMatch(origin: string): Promise<readonly string[]> {
     (view) => view?.isPaid && (2n * stake * BigInt(view.position?.shares?.[view.seat ?? 0] ?? 0)) / 10_000n - stake,
   );
   const gained = (await nativeBalances()).map((amount, at) => amount - (before[at] as bigint));
-  if (`${gained}` !== `${due}`) throw new Error(`the game paid ${gained}, and not ${due}`);
+  if (`${gained}` !== `${due}`) {
+    throw new Error(`the game's payout is wrong: the players' balances changed by ${gained} wei instead of ${due} wei`);
+  }
   return bots.map(({ address }) => address);
 }
 

@@ -34,6 +34,11 @@ export async function findAndProve(
   const prover = serverProver(server, { site, trust: { validators: {}, signers: {} }, report: () => undefined });
   const verdict = await proveMessage(prover, await ask<WholeMessage>(server, `/api/messages/${ids[0]}`));
   // The remote chain has no validator votes, so "consistent" is the best possible verdict.
-  if (verdict.kind !== "consistent") throw new Error(`message ${ids[0]} is not proven: ${JSON.stringify(verdict)}`);
+  if (verdict.kind !== "consistent") {
+    throw new Error(
+      `message ${ids[0]} could not be verified. Expected the verdict "consistent", but got ` +
+        JSON.stringify(verdict),
+    );
+  }
   return { messages, proven: true };
 }

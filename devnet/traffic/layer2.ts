@@ -141,7 +141,7 @@ async function payAtOnce(
   );
   return (await api.submit(signed)).map((result) => {
     if ("status" in result) return result;
-    throw new Error(`the sequencer refuses a payment: ${result.error}: ${result.message}`);
+    throw new Error(`the sequencer rejected a payment: ${result.error}: ${result.message}`);
   });
 }
 

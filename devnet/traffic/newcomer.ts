@@ -74,7 +74,9 @@ export async function holdAsNewcomer(origin: string, mayPassTime: Promise<unknow
 
 async function newcomer(server: Server): Promise<ConnectedAccount> {
   const network = await ask<ReadyNetwork>(server, "/network");
-  if (network.onchain === undefined) throw new Error("the network's description has no part for holders");
+  if (network.onchain === undefined) {
+    throw new Error('cannot connect an account, because the /network response has no "onchain" section');
+  }
   const site = new Site(server, network, network.onchain);
   const { address, privateKey } = Wallet.createRandom();
   await askFaucet(site, address);

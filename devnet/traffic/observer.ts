@@ -54,7 +54,7 @@ export class Observer {
     for (;;) {
       await this.poll();
       if (done()) return;
-      if (performance.now() > deadline) throw new Error(`not seen within ${timeoutMs / 1000} s: ${what}`);
+      if (performance.now() > deadline) throw new Error(`timed out after ${timeoutMs / 1000} s waiting for: ${what}`);
       await delay(100, undefined, { signal });
     }
   }
@@ -71,7 +71,9 @@ export class Observer {
         chain.provider.getTransaction(transactionHash),
         chain.provider.getTransactionReceipt(transactionHash),
       ]);
-      if (transaction === null || receipt === null) throw new Error(`${transactionHash} is gone`);
+      if (transaction === null || receipt === null) {
+        throw new Error(`the node no longer has the delivery transaction ${transactionHash} or its receipt`);
+      }
       const [packed] = GATEWAY.decodeFunctionData("deliver", transaction.data);
       const { header, signatures } = decodeDelivery(packed);
       this.deliveries.push({

@@ -70,5 +70,5 @@ function sendIdOf(qsc: ContractTypes["QSC"], receipt: ContractTransactionReceipt
     const parsed = QSC.parseLog(log);
     if (parsed?.name === "Exchanged") return parsed.args.sendId;
   }
-  throw new Error("the exchange left no event");
+  throw new Error("cannot find the bridge transfer's message ID, because its receipt has no Exchanged event");
 }

@@ -44,7 +44,11 @@ function attributesOf(attributes: readonly string[]): Pick<Message, "gasLimit" |
   let reclaimable = false;
   for (const attribute of attributes) {
     const parsed = ATTRIBUTES.parseTransaction({ data: attribute });
-    if (parsed === null) throw new RangeError(`unknown attribute ${dataSlice(attribute, 0, 4)}`);
+    if (parsed === null) {
+      throw new RangeError(
+        `a MessageSent log has an unknown attribute with the selector ${dataSlice(attribute, 0, 4)}`,
+      );
+    }
     if (parsed.name === "gasLimit") [gasLimit] = parsed.args;
     else if (parsed.name === "deadline") [deadline] = parsed.args;
     else [reclaimable] = parsed.args;
@@ -85,8 +89,12 @@ function messageOf(lane: LaneEnds, log: ChainLog): Message {
     throw new RangeError(`message ID belongs to a different gateway: ${id}`);
   }
   const recipient = parseInteroperableAddress(args.recipient);
-  if (recipient.chainId !== targetChainId)
-    throw new RangeError(`the recipient of ${id} is on chain ${recipient.chainId}`);
+  if (recipient.chainId !== targetChainId) {
+    throw new RangeError(
+      `the recipient of ${id} is on chain ${recipient.chainId}, but the message's lane leads to chain ` +
+        `${targetChainId}`,
+    );
+  }
   return {
     seq,
     sender: parseInteroperableAddress(args.sender).account,

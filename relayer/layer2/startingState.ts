@@ -67,7 +67,11 @@ export class StartingState {
     const min = saved?.journal.last.batch.number ?? 0n;
     const trusts = async (header: SnapshotHeader, limited: AbortSignal): Promise<boolean> => {
       if (header.batch.number > min) return this.trusts(header, limited);
-      throw new RelayerError("SNAPSHOT_REJECTED", `the snapshot is not newer than batch ${min}, which is known`);
+      throw new RelayerError(
+        "SNAPSHOT_REJECTED",
+        `the snapshot is not needed: it is at batch ${header.batch.number}, which is not newer than batch ${min}, ` +
+          "whose state this node already has",
+      );
     };
     const begun = await this.beginFromSnapshot(trusts, signal);
     if (begun !== undefined) return begun;

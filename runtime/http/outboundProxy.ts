@@ -34,7 +34,11 @@ export function proxyFor(url: URL, environment: NodeJS.ProcessEnv): URL | undefi
     return undefined;
   const proxy = named.includes("://") ? named : `http://${named}`;
   // Leave the value out of the error message, because it may contain a password.
-  if (!/^https?:/.test(proxy) || !URL.canParse(proxy)) throw new Error("https_proxy or http_proxy is not an HTTP URL");
+  if (!/^https?:/.test(proxy) || !URL.canParse(proxy)) {
+    throw new Error(
+      "https_proxy or http_proxy is not an HTTP URL. Set the environment variable to a URL such as http://host:3128",
+    );
+  }
   return new URL(proxy);
 }
 

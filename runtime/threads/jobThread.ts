@@ -33,7 +33,9 @@ export class JobThread<Known extends Jobs> {
     name: Name,
     ...given: Parameters<Known[Name]>
   ): Promise<ReturnType<Known[Name]>> {
-    if (this.closed) return Promise.reject(new Error(`the thread of ${this.program} is closed`));
+    if (this.closed) return Promise.reject(new Error(
+      `cannot run the job, because the worker thread of ${this.program} is closed`,
+    ));
     return new Promise((resolve, reject) => {
       this.post({ question: { name, given }, resolve: resolve as Waiting["resolve"], reject });
     });
@@ -68,7 +70,7 @@ export class JobThread<Known extends Jobs> {
       else job?.resolve(outcome.response);
     });
     worker.on("error", (error) => ended(error instanceof Error ? error : new Error(String(error))));
-    worker.on("exit", (code) => ended(new Error(`the thread of ${program} ended with code ${code}`)));
+    worker.on("exit", (code) => ended(new Error(`the worker thread of ${program} ended with code ${code}`)));
     return worker;
   }
 

@@ -18,7 +18,9 @@ export const EMPTY_BLOB: SidecarBlob = { blob: new Uint8Array(BLOB_BYTES), commi
  * Encoded here because ethers takes a third of a second per blob.
  */
 export function withSidecar(raw: string, blobs: readonly SidecarBlob[]): string {
-  if (!raw.startsWith(`0x${TYPE}`)) throw new TypeError("only a transaction of type 3 carries blobs");
+  if (!raw.startsWith(`0x${TYPE}`)) {
+    throw new TypeError("cannot attach blobs to this transaction, because it is not a blob transaction (type 3)");
+  }
   const all = (of: keyof SidecarBlob): Uint8Array[] => blobs.map((each) => each[of]);
   const signed = RLP.decode(Buffer.from(raw.slice(4), "hex"));
   return `0x${TYPE}${Buffer.from(RLP.encode([signed, all("blob"), all("commitment"), all("proof")])).toString("hex")}`;

@@ -79,7 +79,12 @@ export class ChainSource {
       const query = { address, topics, from, to, attempt: endpoints.length + index };
       responses.push({ operator, page: await this.reader.logs(query, controller.signal) });
       const agreed = responses.find(({ page }) => isAgreed(page));
-      if (agreed === undefined) throw new Error(`too few other endpoints confirm the logs from endpoint ${index + 1}`);
+      if (agreed === undefined) {
+        throw new Error(
+          `too few other endpoints confirm the logs from endpoint ${index + 1}: ${quorum} RPC providers must ` +
+            "return matching logs",
+        );
+      }
       return agreed.page;
     });
     try {

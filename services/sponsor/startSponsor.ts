@@ -136,8 +136,16 @@ async function openFollower(context: Context, reader: Reader, txManager: LeasedT
 /** Readiness check. Throws an error with the first reason why the sponsor cannot serve requests. */
 async function check({ account }: SponsorDeps, { node }: RollupRunner, onboarding: Onboarding, signal: AbortSignal) {
   if (node?.at === undefined) throw new Error("the sponsor has not synced layer 2 yet");
-  if (node.at.head.frozen) throw new Error("the rollup is frozen (docs/OPERATING.md, RollupFrozen)");
-  if (node.fraud !== undefined) throw new Error("a batch is invalid (docs/OPERATING.md, InvalidBatch)");
+  if (node.at.head.frozen) {
+    throw new Error(
+      "the sponsor cannot serve requests, because the rollup is frozen (see RollupFrozen in docs/OPERATING.md)",
+    );
+  }
+  if (node.fraud !== undefined) {
+    throw new Error(
+      "the sponsor cannot serve requests, because a posted batch is invalid (see InvalidBatch in docs/OPERATING.md)",
+    );
+  }
   const spare = await account.spare(signal);
   if (spare < 0n)
     throw new Error(`the sponsor's balance is too low: send ${account.address} more than ${formatEther(-spare)} BNB`);

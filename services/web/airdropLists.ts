@@ -16,8 +16,13 @@ export function addAirdropRoute(app: FastifyInstance, folder: string | undefined
   const listed = new Map<string, (AirdropFileEntry & { readonly root: string })[]>();
   for (const path of folder === undefined ? [] : filesIn(folder)) {
     const file = readAirdropFile(readFileSync(path, "utf8"));
-    if (file === undefined)
-      throw new RelayerError("CONFIG_INVALID", `airdrops: ${path} is not the tree file of a round`);
+    if (file === undefined) {
+      throw new RelayerError(
+        "CONFIG_INVALID",
+        `airdrops: ${path} is not the Merkle tree file of an airdrop round. Every .json file in this folder must ` +
+          "be one, so replace or remove the file",
+      );
+    }
     for (const entry of file.entries) {
       const account = entry.account.toLowerCase();
       listed.set(account, [...(listed.get(account) ?? []), { ...entry, root: file.root }]);
@@ -33,6 +38,11 @@ function filesIn(folder: string): readonly string[] {
   try {
     return readdirSync(folder).flatMap((name) => (name.endsWith(".json") ? [join(folder, name)] : []));
   } catch (cause) {
-    throw new RelayerError("CONFIG_INVALID", `airdrops: the folder ${folder} cannot be read`, { cause });
+    throw new RelayerError(
+      "CONFIG_INVALID",
+      `airdrops: the folder ${folder} cannot be read. Check that it exists and that this process has permission to ` +
+        "read it",
+      { cause },
+    );
   }
 }

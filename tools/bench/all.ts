@@ -47,7 +47,7 @@ async function main(): Promise<void> {
     if ((await runNode(program)) !== 0) failed.push(name);
     seconds[name] = Math.round(process.uptime() - started);
   }
-  if (failed.length > 0) throw new Error(`failed, see above: ${failed.join(", ")}`);
+  if (failed.length > 0) throw new Error(`these benchmarks failed (see their output above): ${failed.join(", ")}`);
   record("all", { ...origin, seconds });
 
   const rows = ROWS.map(

@@ -129,7 +129,7 @@ async function measure(load: Load): Promise<number> {
   const [code] = (await exited) as [number | null];
   await server.close();
   rmSync(folder, { recursive: true });
-  if (code !== 0) throw new Error(`the other process ended with ${code}`);
+  if (code !== 0) throw new Error(`the other player's process failed with exit code ${code}`);
   return rate;
 }
 

@@ -65,7 +65,9 @@ async function measureDelivery(
     for (let index = 0; index < count; index++) remote.send({ sender, recipient, payload: payload(length) });
     const gas = await gasOf(gateway.deliver(encodeDelivery(remote.delivery(wallets, { from }))));
     if ((await gateway.laneState(remote.chainId)).inSeq !== BigInt(remote.messages.length)) {
-      throw new Error("the batch was not delivered");
+      throw new Error(
+        `the gateway did not accept all ${count} messages of the batch, so the gas measurement is invalid`,
+      );
     }
     const [delivered] = await gateway.queryFilter(gateway.filters.BatchDelivered(), "latest");
     if (delivered?.args.failures !== 0n) throw new Error("a message failed");

@@ -95,7 +95,9 @@ async function measureLatency({ network, tokens }: Playground, from: LocalChain,
     await delay(QUIET_MS + count * BLOCK_MS);
     const { seq, sentAt } = await exchange(tokens.gold, from, to, network);
     while ((await to.deployment.gateway.laneState(from.node.chainId)).inSeq < seq) {
-      if (performance.now() > sentAt + TIMEOUT_MS) throw new Error(`message ${seq} from ${from.name} did not arrive`);
+      if (performance.now() > sentAt + TIMEOUT_MS) {
+        throw new Error(`message ${seq} from ${from.name} did not arrive on ${to.name} within ${TIMEOUT_MS} ms`);
+      }
       await delay(POLL_MS);
     }
     samples.push(Math.round(performance.now() - sentAt));

@@ -59,7 +59,12 @@ async function measure(url: string, began: number, folder: string) {
   while (!(await get<IndexedChain[]>("/chains")).every(({ read }) => read?.block === BLOCKS)) await delay(500);
   const eventsPerSecond = Math.round((BLOCKS * (PER_BLOCK + 2)) / ((performance.now() - began) / 1_000));
   const { status, acknowledged } = await get<WholeMessage>(`/messages/${idOf(MESSAGES)}`);
-  if (status !== "executed" || acknowledged === undefined) throw new Error("the last message has no result");
+  if (status !== "executed" || acknowledged === undefined) {
+    throw new Error(
+      `the indexer should report the last message as executed and acknowledged, but its status is ${status} and ` +
+        `its acknowledgment is ${acknowledged === undefined ? "missing" : "present"}`,
+    );
+  }
   const p95Ms: Record<string, number> = {};
   for (const [name, pathOf] of Object.entries(PATHS)) {
     const times: number[] = [];

@@ -6,7 +6,7 @@ export type GasReport = Readonly<Record<string, number | Readonly<Record<string,
 /** Gas of a transaction, from its receipt. */
 export async function gasOf(sent: Promise<ContractTransactionResponse>): Promise<number> {
   const receipt = await (await sent).wait();
-  if (receipt?.status !== 1) throw new Error("the transaction did not succeed");
+  if (receipt?.status !== 1) throw new Error("cannot measure gas, because the transaction reverted or has no receipt");
   return Number(receipt.gasUsed);
 }
 

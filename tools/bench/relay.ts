@@ -78,7 +78,12 @@ async function measureLoad(network: LocalNetwork, recipient: string): Promise<Lo
   let next = before + 1n;
   let failed = 0;
   for (const { args } of batches) {
-    if (args.first !== next) throw new Error(`message ${next} was expected, a batch starts at ${args.first}`);
+    if (args.first !== next) {
+      throw new Error(
+        `the delivered batches are not consecutive: expected one to start at message ${next}, but it starts at ` +
+          `${args.first}`,
+      );
+    }
     next = args.last + 1n;
     failed += [...args.failures.toString(2)].filter((bit) => bit === "1").length;
   }
@@ -135,7 +140,9 @@ async function measureLatency(network: LocalNetwork, recipient: string): Promise
 async function until(done: () => Promise<boolean>): Promise<void> {
   const deadline = performance.now() + TIMEOUT_MS;
   while (!(await done())) {
-    if (performance.now() > deadline) throw new Error(`not done within ${TIMEOUT_MS / 1000} s`);
+    if (performance.now() > deadline) {
+      throw new Error(`timed out after ${TIMEOUT_MS / 1000} s waiting for block finality or for the relayers`);
+    }
     await delay(POLL_MS);
   }
 }
@@ -160,7 +167,9 @@ async function main(): Promise<void> {
     for (let count = 0; count < LOADS; count++) {
       const load = await measureLoad(network, recipient);
       console.log(`load: ${JSON.stringify(load)}`);
-      if (load.executed !== MESSAGES) throw new Error(`${load.executed} of ${MESSAGES} messages executed`);
+      if (load.executed !== MESSAGES) {
+        throw new Error(`the load test failed: only ${load.executed} of ${MESSAGES} messages were executed`);
+      }
       loads.push(load);
     }
     const median = loads.sort((a, b) => a.seconds - b.seconds)[Math.floor(LOADS / 2)];

@@ -124,7 +124,7 @@ export class Gamers {
     }
     const ticTacToe = BigInt((await siteFacts(this.network.site, signal)).games.TicTacToe);
     const game = (await this.api.games()).find(({ gameId, asset }) => gameId === ticTacToe && asset === ASSET.BNB);
-    if (game === undefined) throw new Error("the game is not on layer 2");
+    if (game === undefined) throw new Error(`tic-tac-toe (game ${ticTacToe}) is not listed for BNB wagers on layer 2`);
     this.game = game;
     this.players = players;
   }

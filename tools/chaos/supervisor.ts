@@ -57,7 +57,12 @@ export class Supervisor {
     for (;;) {
       const missing = this.processes.filter(({ name, isRunning }) => !isRunning() || this.busy.has(name));
       if (missing.length === 0) return;
-      if (performance.now() > deadline) throw new Error(`not running: ${missing.map(({ name }) => name).join(", ")}`);
+      if (performance.now() > deadline) {
+        throw new Error(
+          `these processes are still not running after ${withinMs} ms: ` +
+            missing.map(({ name }) => name).join(", "),
+        );
+      }
       await delay(POLL_MS);
     }
   }

@@ -46,6 +46,11 @@ const MARK = /(<!-- tables of npm run coverage -->\n)[^]*(<!-- end -->)/;
 
 /** Returns the Markdown document with its coverage tables replaced by those for `snapshot`. */
 export function documented(document: string, snapshot: CoverageSnapshot): string {
-  if (!MARK.test(document)) throw new Error("the document has no place for the tables");
+  if (!MARK.test(document)) {
+    throw new Error(
+      "cannot insert the coverage tables, because the document lacks the markers " +
+        "<!-- tables of npm run coverage --> and <!-- end -->",
+    );
+  }
   return document.replace(MARK, (_, begin: string, end: string) => `${begin}\n${tables(snapshot)}\n\n${end}`);
 }

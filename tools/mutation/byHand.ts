@@ -386,7 +386,12 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
 export function handMadeOf(source: string, text: string): readonly Mutant[] {
   return (HAND_MADE[source] ?? []).map(([before, after]) => {
     const parts = text.split(before);
-    if (parts.length !== 2) throw new Error(`${source} has this ${parts.length - 1} times: ${before}`);
+    if (parts.length !== 2) {
+      throw new Error(
+        `the text that a hand-written mutant replaces must occur exactly once in ${source}, but occurs ` +
+          `${parts.length - 1} times. Update HAND_MADE for: ${before}`,
+      );
+    }
     const line = (parts[0] ?? "").split("\n").length;
     return { source, line, rule: "by hand", before, after, text: parts.join(after) };
   });

@@ -91,7 +91,12 @@ export class Judge {
     const key = JSON.stringify([trial.target.contracts, trial.file, [...(trial.titles ?? [])].sort()]);
     if (!this.#passes.has(key)) {
       const codes = this.#originals.get(trial.target) ?? compile(trial.target);
-      if (codes === undefined) throw new Error(`${trial.target.sources.join()}: does not compile without a mutant`);
+      if (codes === undefined) {
+        throw new Error(
+          `${trial.target.sources.join()}: the unmodified source does not compile. Fix it before running mutation ` +
+            "tests",
+        );
+      }
       this.#originals.set(trial.target, codes);
       const failure = await this.#run(codes, trial.file, trial.titles);
       if (failure !== undefined && trial.titles === undefined) {

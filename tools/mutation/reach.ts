@@ -82,7 +82,12 @@ export async function traceReach(
   };
   for (const target of new Set(files.map((each) => each.target))) {
     const codes = compile(target, { source, text });
-    if (codes === undefined) throw new Error(`${source} does not compile with probes; does it need "optimized"?`);
+    if (codes === undefined) {
+      throw new Error(
+        `${source} does not compile with coverage probes inserted. Its mutation target may need the "optimized" ` +
+          "option",
+      );
+    }
     for (const { file } of files.filter((each) => each.target === target)) {
       await run(codes, file, undefined, (title, ms) => {
         tests.push({ target, file, title, ms, reached });

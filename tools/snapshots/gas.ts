@@ -37,6 +37,8 @@ export async function snapshotGas(check: boolean): Promise<boolean> {
   });
   const ended = await Promise.all(runs);
   const failed = ended.find(({ status }) => status !== 0);
-  if (failed !== undefined) throw new Error(`the benchmark of ${failed.results} ended with ${failed.status}`);
+  if (failed !== undefined) {
+    throw new Error(`the gas benchmark for ${failed.results} failed with exit code ${failed.status}`);
+  }
   return ended.every(({ changed }) => changed.length === 0);
 }

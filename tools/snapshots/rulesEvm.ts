@@ -32,7 +32,12 @@ function compileRulesEvm(): Buffer {
   try {
     const compiler = require.resolve("assemblyscript/bin/asc.js");
     execFileSync(process.execPath, [compiler, SOURCE, ...OPTIONS, "-o", binary, "-t", text], { cwd: ROOT });
-    if (!readFileSync(text, "utf8").includes("br_table")) throw new Error(`${SOURCE}: run has no jump table`);
+    if (!readFileSync(text, "utf8").includes("br_table")) {
+      throw new Error(
+        `${SOURCE}: the compiled WebAssembly has no jump table (br_table), which the opcode switch in run() needs ` +
+          "to be fast",
+      );
+    }
     return readFileSync(binary);
   } finally {
     rmSync(folder, { recursive: true });

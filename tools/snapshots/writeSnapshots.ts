@@ -96,7 +96,11 @@ type View = keyof typeof VIEWS;
 
 async function snapshotVectors(check: boolean): Promise<boolean> {
   const status = await runNode(["--import", "tsx", "tools/snapshots/ledgerVectors.ts", ...(check ? ["--check"] : [])]);
-  if (status !== 0 && !check) throw new Error("the vectors could not be written");
+  if (status !== 0 && !check) {
+    throw new Error(
+      `cannot write the test vectors, because tools/snapshots/ledgerVectors.ts exited with code ${status}`,
+    );
+  }
   return status === 0;
 }
 

@@ -16,7 +16,11 @@ const TOKEN = { name: "Chaos", symbol: "CHAOS", decimals: 18 } as const;
  */
 export async function seedDistribution({ network: { home, artifacts } }: Seeding): Promise<void> {
   const { distributions, qscFactory } = home.deployment;
-  if (distributions === undefined) throw new Error("the home chain has no Distributions");
+  if (distributions === undefined) {
+    throw new Error(
+      "cannot create the sample token distribution, because Distributions is not deployed on the home chain",
+    );
+  }
   const issuer = home.account(ACCOUNTS.issuer);
   const now = (await home.provider.getBlock("latest"))?.timestamp ?? 0;
   const table: unknown = parse(await readFile(TABLE, "utf8"), { schema: "failsafe" });

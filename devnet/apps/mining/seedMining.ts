@@ -13,7 +13,11 @@ const [DAILY_ISSUE, CEILING] = [parseEther("2"), parseEther("0.02")];
 export async function seedMining({ network: { home }, tokens, fund }: Seeding): Promise<void> {
   const operator = Wallet.createRandom(home.provider);
   const mining = home.deployment.mining?.connect(operator);
-  if (mining === undefined) throw new Error("the home chain has no consumption mining");
+  if (mining === undefined) {
+    throw new Error(
+      "cannot create the sample rewards campaign, because ConsumptionMining is not deployed on the home chain",
+    );
+  }
   const [cos, gold] = [tokens.cos.home.connect(operator), tokens.gold.home.connect(operator)];
   await fund(operator.address);
   for (const send of [

@@ -64,8 +64,12 @@ export class BatchReader {
     const places: BatchPlace[] = [];
     let place = latest;
     while (!isKnown(place)) {
-      if (place.number === 0n)
-        throw new RangeError(`the rollup at ${this.rollup} does not start with batch ${place.hash}`);
+      if (place.number === 0n) {
+        throw new RangeError(
+          `the rollup at ${this.rollup} has the initial batch ${place.hash}, which this node does not know. Check ` +
+            "that the configured rollup address and the saved state belong to the same deployment",
+        );
+      }
       places.push(place);
       const known = this.parents.get(place.hash);
       if (known === undefined && places.length >= LONG_WAY) await this.postings.readAhead(place.blockNumber, signal);

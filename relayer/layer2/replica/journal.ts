@@ -45,7 +45,11 @@ function moveTo(
   { to, by, side }: { readonly to: bigint; readonly by: bigint; readonly side: "before" | "after" },
 ): void {
   const reached = journal.at(to);
-  if (reached === undefined) throw new RangeError(`the journal has no batch ${to}`);
+  if (reached === undefined) {
+    throw new RangeError(
+      `internal error: cannot move the ledger to batch ${to}, because the journal does not contain that batch`,
+    );
+  }
   const { nextLeaf, queue, gas } = reached.batch.state;
   const leaves = changedLeaves(journal.changes(by), side, (index) => ledger.bytes(index));
   ledger.revert({ leaves, nextLeaf, queue, gas });
@@ -98,7 +102,11 @@ export class MemoryJournal implements Journal {
 
   private entry(index: number): { readonly known: KnownBatch; readonly changes: Uint8Array } {
     const found = this.batches[index];
-    if (found === undefined) throw new RangeError("the journal has no such batch");
+    if (found === undefined) {
+      throw new RangeError(
+        `internal error: the journal has no batch at index ${index} (it holds ${this.batches.length} batches)`,
+      );
+    }
     return found;
   }
 }

@@ -137,12 +137,20 @@ export class Replica {
     const { batch } = posted;
     const parent = this.at;
     if (hexlify(batch.parent) !== parent.hash) {
-      throw new RangeError(`batch ${batch.number} does not follow batch ${parent.batch.number}`);
+      throw new RangeError(
+        `cannot apply batch ${batch.number}, because its parent hash is not ${parent.hash}, so it does not follow ` +
+          `batch ${parent.batch.number}, the replica's latest batch`,
+      );
     }
     const from = parent.batch.state.queue;
     const entryAt: EntryBytes = (number) => {
       const entry = inputs.entries[Number(number - from)];
-      if (entry === undefined) throw new RangeError(`entry ${number} of batch ${batch.number} was not given`);
+      if (entry === undefined) {
+        throw new RangeError(
+          `internal error: batch ${batch.number} consumes L1 queue entry ${number}, which is not among the ` +
+            `${inputs.entries.length} entries supplied with the batch`,
+        );
+      }
       return entry;
     };
     const context = this.contextOf(batch, inputs.movesHalt);
@@ -187,7 +195,11 @@ export class Replica {
   /** Rolls back every batch above `number`; throws if one of them is final. */
   rollBack(number: bigint): void {
     const first = this.final.batch.number;
-    if (number < first) throw new RangeError(`batch ${first} is final, and earlier batches are not stored`);
+    if (number < first) {
+      throw new RangeError(
+        `cannot roll back to batch ${number}, because batch ${first} is final, and earlier batches are not stored`,
+      );
+    }
     while (this.at.batch.number > number) {
       undoBatch(this.journal, this.at.batch.number, this.ledger);
       this.journal.pop();
@@ -226,7 +238,11 @@ export class Replica {
   /** Proves a leaf in the latest or the last final batch; undefined if it is empty there. */
   prove(index: number, at: "latest" | "final"): ProvenLeaf | undefined {
     const ledger = at === "latest" ? this.ledger : this.settled;
-    if (ledger === undefined) throw new RangeError("this replica has no ledger of the final state");
+    if (ledger === undefined) {
+      throw new RangeError(
+        `cannot prove leaf ${index} in the last final batch, because this replica tracks only the latest state`,
+      );
+    }
     const leaf = ledger.bytes(index);
     if (leaf === undefined) return undefined;
     const { batch, hash } = at === "latest" ? this.at : this.final;

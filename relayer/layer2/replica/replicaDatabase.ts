@@ -214,7 +214,7 @@ export class ReplicaDatabase implements PageRows {
   }
 
   private run<Result>(work: () => Result): Result {
-    if (this.isClosed) throw new Error("the state's file is closed");
+    if (this.isClosed) throw new Error("cannot use the layer 2 state database, because it has already been closed");
     // After a failure, SQLite may have ended the transaction and would then autocommit each further write.
     if (this.failure !== undefined) throw this.failure;
     try {

@@ -25,7 +25,12 @@ export async function runSegment(
   const entry = (number: bigint): L1QueueEntry => {
     const bytes = entryAt(number);
     const decoded = decodeL1QueueEntry(bytes);
-    if (decoded === undefined) throw new RangeError(`entry ${number} is malformed: layer 1 never queues it`);
+    if (decoded === undefined) {
+      throw new RangeError(
+        `L1 queue entry ${number} is malformed. The rollup contract only queues valid entries, so this node's copy ` +
+          "of the entry is wrong",
+      );
+    }
     read.push(bytes);
     return decoded;
   };

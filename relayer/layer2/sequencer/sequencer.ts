@@ -151,7 +151,11 @@ export class Sequencer {
 
   /** Throws while the sequencer is recovering, because it accepts no transactions then. */
   requireTaking(): void {
-    if (this.recovered === undefined) throw new Error("the pending state of layer 2 is being recovered");
+    if (this.recovered === undefined) {
+      throw new Error(
+        "the sequencer is not accepting transactions yet, because the pending state of layer 2 is being recovered",
+      );
+    }
   }
 
   /** Returns a sealed batch that is still in memory. */

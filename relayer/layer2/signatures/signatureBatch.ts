@@ -23,7 +23,10 @@ export function packItems(items: readonly SignatureItem[]): Uint8Array<ArrayBuff
   const packed = new Uint8Array(ITEM_BYTES * items.length);
   for (const [i, { digest, signature }] of items.entries()) {
     if (digest.length !== DIGEST_BYTES || signature.length !== ITEM_BYTES - DIGEST_BYTES) {
-      throw new RangeError(`a digest of ${digest.length} bytes with a signature of ${signature.length}`);
+      throw new RangeError(
+        `cannot verify a signature: expected a digest of ${DIGEST_BYTES} bytes and a signature of ` +
+          `${ITEM_BYTES - DIGEST_BYTES} bytes, but got ${digest.length} and ${signature.length} bytes`,
+      );
     }
     packed.set(digest, ITEM_BYTES * i);
     packed.set(signature, ITEM_BYTES * i + DIGEST_BYTES);

@@ -42,10 +42,14 @@ export class BlockData implements BodyReader, BlobReader {
         const body = await read((method, params) => endpoint.ask(method, params, abort));
         const found = body.number === number ? accept(body) : undefined;
         if (found !== undefined) return found;
-        throw new RelayerError("DATA_UNAVAILABLE", `block ${number} does not contain the expected data`, {
-          retriable: true,
-          context: { number },
-        });
+        throw new RelayerError(
+          "DATA_UNAVAILABLE",
+          `the endpoint's response for block ${number} does not contain the expected data`,
+          {
+            retriable: true,
+            context: { number },
+          },
+        );
       }, signal);
     } catch (error) {
       throw endpointsFailed(

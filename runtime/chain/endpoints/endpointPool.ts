@@ -109,11 +109,15 @@ export class Endpoint {
   private async checkChain(signal: AbortSignal): Promise<void> {
     const actual = quantity(await this.client.request("eth_chainId", [], signal), "chain id");
     if (actual !== this.chainId) {
-      throw new RelayerError("CHAIN_ID_MISMATCH", `${this.name} serves chain ${actual}, not ${this.chainId}`, {
-        retriable: true,
-        alert: true,
-        context: { endpoint: this.name, actual, expected: this.chainId },
-      });
+      throw new RelayerError(
+        "CHAIN_ID_MISMATCH",
+        `${this.name} serves chain ${actual}, not ${this.chainId}. Check its RPC URL in the configuration`,
+        {
+          retriable: true,
+          alert: true,
+          context: { endpoint: this.name, actual, expected: this.chainId },
+        },
+      );
     }
     this.chainChecked = true;
   }

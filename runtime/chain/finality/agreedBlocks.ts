@@ -121,7 +121,9 @@ export class AgreedBlocks implements FinalBlocks {
           endpoint,
           await endpoint.ask("eth_getBlockByNumber", [toQuantity(number), false], abort),
         );
-        if (header.number !== number) throw new Error(`the endpoint returned the wrong block, ${header.number}`);
+        if (header.number !== number) {
+          throw new Error(`the endpoint returned the wrong block: ${header.number} instead of ${number}`);
+        }
         const same = byHash.get(header.hash);
         if (same === undefined) byHash.set(header.hash, { header, endpoints: [endpoint] });
         else same.endpoints.push(endpoint);

@@ -166,7 +166,9 @@ export class VotedBlocks implements FinalBlocks {
     if (final === undefined || BigInt(final.number) < (this.last?.number ?? 0n)) return;
     if (final.hash === this.last?.hash) return;
     const header = endpointHeader(endpoint, await endpoint.ask("eth_getBlockByHash", [final.hash, false], signal));
-    if (header.hash !== final.hash) throw new Error(`the endpoint returned the wrong block, ${header.hash}`);
+    if (header.hash !== final.hash) {
+      throw new Error(`the endpoint returned the wrong block: ${header.hash} instead of ${final.hash}`);
+    }
     // Another endpoint may have returned a later block meanwhile.
     if (this.last !== undefined && header.number < this.last.number) return;
     // Two final blocks at the same height mean that at least a third of the validators are dishonest. Stop until an

@@ -30,7 +30,9 @@ interface Scene {
  */
 export async function end(session: Session, { rollup }: RollupContracts, replica: Replica): Promise<void> {
   const [last, next] = replica.batches;
-  if (last === undefined) throw new TypeError("a replica has a first batch");
+  if (last === undefined) {
+    throw new TypeError("internal error: the replica has no batches, but it must always hold the last final batch");
+  }
   const head = await rollup.head();
   if (!head.frozen) {
     const ignored = firstBatch({ number: 0n, timestamp: 0n });

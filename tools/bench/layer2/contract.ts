@@ -160,9 +160,13 @@ async function invalidDraft(layer2: Layer2, balances: readonly number[], transfe
   const random = new Random(transfers);
   const parts = balances.slice(0, transfers).map((from, number) => {
     const account = layer2.ledger.leaf(from);
-    if (account?.kind !== "Balance") throw new Error(`leaf ${from} is no balance`);
+    if (account?.kind !== "Balance") {
+      throw new Error(`cannot build the invalid batch, because leaf ${from} is not a Balance leaf`);
+    }
     const holder = layer2.ledger.leaf(account.account);
-    if (holder?.kind !== "Account") throw new Error(`leaf ${account.account} is no account`);
+    if (holder?.kind !== "Account") {
+      throw new Error(`cannot build the invalid batch, because leaf ${account.account} is not an Account leaf`);
+    }
     const transaction: TransactionOf<"Transfer"> = {
       kind: "Transfer",
       from,

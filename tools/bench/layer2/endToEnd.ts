@@ -103,7 +103,7 @@ async function untilStatus(url: string, holds: (status: Status) => boolean): Pro
     const status = (await response.json()) as Status;
     if (response.ok && holds(status)) return;
   }
-  throw new Error("the sequencer does not post its batches");
+  throw new Error(`the sequencer did not post its batches within ${TIMEOUT_MS} ms. Check ${url}/rollup for its status`);
 }
 
 /**
@@ -150,7 +150,7 @@ async function submitAll(url: string, bodies: readonly Uint8Array[]): Promise<nu
     const response = await fetch(url, { method: "POST", headers, body: Buffer.from(body) });
     const { results } = (await response.json()) as ApiResponse;
     for (const { batch, error } of results) {
-      if (batch === undefined) throw new Error(`a transfer was refused: ${error}`);
+      if (batch === undefined) throw new Error(`the sequencer rejected a transfer: ${error}`);
       last = Math.max(last, Number(batch));
     }
   }

@@ -100,7 +100,9 @@ function worstLoop(evm: RulesEvm): Record<string, unknown> {
   const names = Object.keys(LOOPS);
   const measured = new Set([...ENDINGS, ...names.map((name) => name.split(" ")[0])]);
   const missing = ADMITTED.filter((name) => !measured.has(name));
-  if (missing.length > 0) throw new Error(`there is no loop for ${missing.join(", ")}`);
+  if (missing.length > 0) {
+    throw new Error(`these allowed opcodes have no benchmark loop: ${missing.join(", ")}. Add them to LOOPS`);
+  }
   const hashed = new Uint8Array(32 * Math.floor(MAX_CALL_GAS / GAS_PER_HASHED_WORD));
   const codes = Object.values(LOOPS).map(([words, body]) => loopOf(words, body));
   const [nativeHashGasPerSecond, ...rates] = fastestMs([

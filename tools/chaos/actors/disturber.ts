@@ -146,7 +146,11 @@ export class Disturber {
       case "clockStep":
         return this.alone(`clock of ${disturbance.victim}`, async () => {
           const victim = this.supervisor.processes.find(({ name }) => name === disturbance.victim);
-          if (victim === undefined) throw new Error(`there is no ${disturbance.victim}`);
+          if (victim === undefined) {
+            throw new Error(
+              `cannot shift the clock of ${disturbance.victim}, because no supervised process has that name`,
+            );
+          }
           count();
           stepClock(victim.directory, disturbance.byMs);
           await wait(disturbance.forMs);
@@ -203,7 +207,7 @@ export class Disturber {
     signal: AbortSignal,
   ): Promise<void> {
     const alone = await this.supervisor.alone(disturbance.victim, async (process) => {
-      if (!process.isRunning()) throw new Error(`${process.name} does not run`);
+      if (!process.isRunning()) throw new Error(`cannot disturb ${process.name}, because it is not running`);
       const early = disturbance.kind === "halt" || disturbance.early;
       if (!early && !(await isReady(process))) throw new Error(`${process.name} is not ready yet`);
       count();
@@ -295,7 +299,7 @@ export class Disturber {
   private async alone(things: string | readonly string[], action: () => Promise<void>): Promise<void> {
     const all = [things].flat();
     const taken = all.find((thing) => this.taken.has(thing));
-    if (taken !== undefined) throw new Error(`${taken} is already disturbed`);
+    if (taken !== undefined) throw new Error(`${taken} is already affected by another disturbance`);
     for (const thing of all) this.taken.add(thing);
     try {
       await action();
@@ -361,7 +365,7 @@ export class Disturber {
     for (let number = head - depth + 1; number <= head; number++) {
       const { miner, transactions } = await blockAt(number);
       if (rosterOf(miner).offline !== OFFLINE_VALIDATORS)
-        throw new Error(`block ${number} has votes, and may be final`);
+        throw new Error(`cannot reorg block ${number}, because it has validator votes and may be final`);
       for (const { from, hash } of transactions) {
         replaced.set(from, [
           ...(replaced.get(from) ?? []),

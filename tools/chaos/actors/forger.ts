@@ -86,7 +86,9 @@ export class Forger {
     const deadline = performance.now() + TIMEOUT_MS;
     for (;;) {
       try {
-        if (!(await this.isAdmitted())) throw new Error("the second poster is not admitted yet");
+        if (!(await this.isAdmitted())) {
+          throw new Error("the account that posts invalid batches is not admitted as a poster yet");
+        }
         if ((await rollup.posterOf(this.actor.address)).bond === 0n) {
           const data = rollup.interface.encodeFunctionData("payBond");
           await this.actor.send({ to: target, data, value: await rollup.BOND() }, signal);
@@ -103,7 +105,7 @@ export class Forger {
             return;
           }
         }
-        throw new Error("a reorg undid the false batch");
+        throw new Error("a reorg removed the deliberately invalid batch from the chain");
       } catch (error) {
         if (performance.now() > deadline || signal.aborted) throw error;
         await delay(POLL_MS, undefined, { signal });
@@ -134,7 +136,9 @@ export class Forger {
     const [log] = await rollup.queryFilter(rollup.filters.BatchPosted(head.number), block, block);
     const transaction = log && (await provider.getTransaction(log.transactionHash));
     const posting = transaction && decodePosting(transaction.data);
-    if (posting === undefined || posting === null) throw new Error(`no call of batch ${head.number} was found`);
+    if (posting === undefined || posting === null) {
+      throw new Error(`cannot find or decode the transaction that posted batch ${head.number}`);
+    }
     const before = posting.claim.state;
     const { queuedAt } = await rollup.l1QueueEntryOf(before.queue);
     const now = BigInt((await provider.getBlock("latest"))?.timestamp ?? 0);

@@ -30,8 +30,11 @@ export async function readAccumulators(source: LocalChain, target: LocalChain): 
     if (event.kind === "result") found.push((resAcc = extend(resAcc, resultLeaf(event.record))));
   }
   const { outAcc, resAcc: last } = await source.deployment.gateway.laneState(lane.targetChainId);
-  if (acc !== outAcc || resAcc !== last)
-    throw new Error(`the logs of ${source.name} do not add up to its gateway's state`);
+  if (acc !== outAcc || resAcc !== last) {
+    throw new Error(
+      `the hash chains rebuilt from the logs of ${source.name} do not match outAcc and resAcc in its gateway`,
+    );
+  }
   return found;
 }
 
@@ -65,7 +68,7 @@ export async function readLane(
   const delivered = await Promise.all(
     batches.map(async ({ args: { first, last, failures }, transactionHash }) => {
       const transaction = await target.provider.getTransaction(transactionHash);
-      if (transaction === null) throw new Error(`${transactionHash} is gone`);
+      if (transaction === null) throw new Error(`the node no longer has the delivery transaction ${transactionHash}`);
       const [packed] = to.interface.decodeFunctionData("deliver", transaction.data) as unknown as [string];
       return { first, last, failures, messages: decodeDelivery(packed).messages.map(decodeMessage) };
     }),

@@ -39,7 +39,7 @@ export async function readLedger(
   const [beginning] = logs;
   const block = beginning && (await provider.getBlock(beginning.blockNumber));
   if (beginning === undefined || block === null || block === undefined)
-    throw new Error("the rollup's first block is missing");
+    throw new Error("cannot audit layer 2, because the rollup's first log or the block that contains it was not found");
   const first = firstBatch({ number: BigInt(block.number), timestamp: BigInt(block.timestamp) });
   const digests = new TransactionDigests(crypto, getBytes(await rollup.domainSeparator()));
   const rules = new RulesBookExecutor(new RuleBook(provider));
@@ -56,9 +56,13 @@ export async function readLedger(
   for (let number = 1n; number <= latest; number++) {
     const hash = await rollup.batchHashOf(number);
     const log = logs.find(({ args }) => args.batchHash === hash);
-    if (log === undefined) throw new Error(`there is no log of batch ${number}`);
+    if (log === undefined) throw new Error(`cannot find the log that posted batch ${number} with the hash ${hash}`);
     const posted = await postedBatch(log.transactionHash, number);
-    if (posted.hash !== hash) throw new Error(`batch ${number} is not what was posted`);
+    if (posted.hash !== hash) {
+      throw new Error(
+        `batch ${number} rebuilt from its transaction has the hash ${posted.hash}, but the rollup stores ${hash}`,
+      );
+    }
     canonical.push(hash);
     const from = Number(replica.at.batch.state.queue);
     const inputs = {
@@ -129,7 +133,11 @@ export async function readLedger(
     const transaction = await provider.getTransaction(transactionHash);
     const call = transaction && decodePosting(transaction.data);
     const blockOf = transaction?.blockNumber && (await provider.getBlock(transaction.blockNumber));
-    if (!transaction || !call || !blockOf) throw new Error(`${transactionHash} posts no batch`);
+    if (!transaction || !call || !blockOf) {
+      throw new Error(
+        `cannot read batch ${number}, because transaction ${transactionHash} is missing or does not post a batch`,
+      );
+    }
     const place = {
       number,
       postedAt: BigInt(blockOf.timestamp),
@@ -137,7 +145,11 @@ export async function readLedger(
       poster: transaction.from,
     };
     const posted = calldataBatch(crypto, call, place);
-    if (posted === undefined) throw new Error(`${transactionHash} posts no segments`);
+    if (posted === undefined) {
+      throw new Error(
+        `cannot read the segments of batch ${number} from the calldata of transaction ${transactionHash}`,
+      );
+    }
     return posted;
   }
 }

@@ -59,7 +59,12 @@ export class Draft implements LedgerView {
     }
     for (let index = this.first; index < this.next; index++) {
       const after = this.changed.get(index);
-      if (after === undefined) throw new TypeError(`leaf ${index} was both created and emptied by one change`);
+      if (after === undefined) {
+        throw new TypeError(
+          `internal error: leaf ${index} was both created and emptied by one state change, which the ledger does ` +
+            "not support",
+        );
+      }
       this.base.append(after);
       changes.push({ index, before: undefined, after });
     }

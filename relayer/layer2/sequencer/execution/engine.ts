@@ -169,8 +169,16 @@ export class Engine {
   }
 
   begin(header: BatchHeader): void {
-    if (this.batch !== undefined) throw new TypeError(`batch ${this.batch.header.number} is open`);
-    if (header.number !== this.number + 1n) throw new TypeError(`batch ${header.number} after ${this.number}`);
+    if (this.batch !== undefined) {
+      throw new TypeError(
+        `internal error: cannot begin batch ${header.number} while batch ${this.batch.header.number} is open`,
+      );
+    }
+    if (header.number !== this.number + 1n) {
+      throw new TypeError(
+        `internal error: cannot begin batch ${header.number}, because the next batch must be ${this.number + 1n}`,
+      );
+    }
     const queue = this.ledger.queue;
     const { time, queueTime, movesHalt } = header;
     const { digests, crypto } = this.deps;
@@ -200,10 +208,20 @@ export class Engine {
   async consume(count: number): Promise<void> {
     const batch = this.requireOpen();
     const { segment } = batch;
-    if (segment.parts.length > 0) throw new TypeError("entries come first in a segment");
+    if (segment.parts.length > 0) {
+      throw new TypeError(
+        "internal error: L1 queue entries must come first in a segment, but the current segment of batch " +
+          `${batch.header.number} already has transactions`,
+      );
+    }
     for (let i = 0; i < count; i++) {
       const bytes = batch.header.entries[Number(batch.queue - batch.before)];
-      if (bytes === undefined) throw new TypeError(`batch ${batch.header.number} has no entry ${batch.queue}`);
+      if (bytes === undefined) {
+        throw new TypeError(
+          `internal error: cannot consume L1 queue entry ${batch.queue}, because the header of batch ` +
+            `${batch.header.number} does not include it`,
+        );
+      }
       const entry = requireEntry(bytes);
       const draft = new Draft(this.ledger);
       const result = await this.drive(applyL1QueueEntry(draft, entry, batch.queue + 1n, batch.context), { used: 0n });
@@ -273,7 +291,12 @@ export class Engine {
   seal(): SealedBatch {
     const batch = this.requireOpen();
     if (batch.segment.results.length > 0 || batch.segments.length === 0) this.cut();
-    if (batch.queue !== batch.context.queueTo) throw new TypeError(`batch ${batch.header.number} leaves entries`);
+    if (batch.queue !== batch.context.queueTo) {
+      throw new TypeError(
+        `internal error: cannot seal batch ${batch.header.number}, because it has consumed the L1 queue up to ` +
+          `entry ${batch.queue} instead of ${batch.context.queueTo}`,
+      );
+    }
     this.batch = undefined;
     this.undos = batch.undos;
     this.number = batch.header.number;
@@ -292,7 +315,11 @@ export class Engine {
 
   /** Undoes the last sealed batch. Throws if a batch is currently open. */
   unseal(): void {
-    if (this.batch !== undefined) throw new TypeError(`batch ${this.batch.header.number} is open`);
+    if (this.batch !== undefined) {
+      throw new TypeError(
+        `internal error: cannot undo the last sealed batch while batch ${this.batch.header.number} is open`,
+      );
+    }
     this.revert(this.undos);
     this.undos = [];
     this.number -= 1n;

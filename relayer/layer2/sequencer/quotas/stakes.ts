@@ -75,7 +75,12 @@ export class ChainStakes implements StakeSource {
       const stake = await this.call(contracts.staking, COS_STAKING, "stakedOf", owner);
       if (stake === 0n) return 0;
       const all = await total.fresh("all");
-      if (all === undefined) throw new Error("the sum of all stakes cannot be read");
+      if (all === undefined) {
+        throw new Error(
+          `cannot calculate the stake-based quota of ${owner}, because reading totalStaked from the staking ` +
+            "contract failed",
+        );
+      }
       return Math.min(1, Number(stake) / Number(all));
     }, clock);
     this.developers = new ReadCache((gameId) => this.readDeveloper(gameId), clock);

@@ -257,8 +257,8 @@ describe("the state of a follower in a file", function () {
       () => "went on",
       (error: Error) => error.message,
     );
-    expect(await going).to.equal("the state's file is closed");
-    expect(() => file.open()).to.throw("the state's file is closed");
+    expect(await going).to.equal("cannot use the layer 2 state database, because it has already been closed");
+    expect(() => file.open()).to.throw("cannot use the layer 2 state database, because it has already been closed");
     await expectSame(reopened(fileOf()), 3n, 0n);
   });
 
