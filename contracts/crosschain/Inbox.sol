@@ -23,7 +23,8 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
     using QCPHash for Header;
     using RecipientCall for RecipientCall.Buffer;
 
-    /// @notice Maximum number of messages in one delivery. An acknowledgment's failure bitmap has one bit for each.
+    /// @notice Maximum number of messages in one delivery. The acknowledgment of a delivery has a 256-bit failure
+    /// bitmap, with one bit per message.
     uint256 public constant MAX_BATCH = 256;
     /// @dev Gas reserved in addition to a message's gas limit, for the cold account access, the calldata copy and the
     /// work after the call.
@@ -114,12 +115,13 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         return QCPHash.domainSeparator(block.chainid, address(this));
     }
 
-    /// @dev Verifies the `count` messages at offset `start`. Together with the hashes of the later messages, they must
-    /// reproduce the hash chain head in the lane header. The first message can be the next undelivered one or any
-    /// earlier one. Returns the last message's sequence number and the offset of the acknowledgments.
+    /// @dev Verifies the `count` messages at offset `start`. Appending their hashes and the hashes of the later
+    /// messages to `accBefore` must reproduce the hash chain head in the lane header. The first message can be the next
+    /// undelivered one or any earlier one. Returns the last message's sequence number and the offset of the
+    /// acknowledgments.
     ///
-    /// `accBefore` does not need to be signed. Because keccak256 is collision resistant, only one starting value can be
-    /// found that leads to the signed head in this number of steps.
+    /// `accBefore`, the hash chain head before the first message, does not need to be signed. Because keccak256 is
+    /// collision resistant, only one starting value can be found that leads to the signed head in this number of steps.
     function _acceptMessages(
         uint64 inSeq,
         bytes calldata delivery,
@@ -182,7 +184,9 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         emit BatchDelivered(delivery.source(), inSeq + 1, last, failures, delivery.payout());
     }
 
-    /// @dev Executes `count` messages from sequence `first` on; `cursor` is the offset of the delivery's first message.
+    /// @dev Executes `count` messages, starting with sequence number `first`. `cursor` is the offset of the delivery's
+    /// first message, which may have been delivered before. Returns a bitmap in which bit `i` is set if message `first
+    /// + i` failed. The hash of a failed message is stored for `retry`, unless the message is reclaimable.
     function _executeBatch(
         Lane storage lane,
         uint64 first,
@@ -190,7 +194,7 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         uint256 cursor,
         uint256 count
     ) private returns (uint256 failures) {
-        // No message is longer than the delivery; memory grows only by the bytes that a message fills.
+        // All calls reuse one calldata buffer, so memory grows only with the longest payload that is written to it.
         RecipientCall.Buffer memory buffer = RecipientCall.prepare(delivery.source());
         // The sequence number is the lowest part of a message ID, so consecutive IDs differ by one.
         uint256 receiveId = uint256(
@@ -231,7 +235,7 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
     function _requireGas(bytes calldata message, uint256 gasLimit) private view {
         uint256 required;
         unchecked {
-            // A gas limit has 32 bits.
+            // This cannot overflow, because a message's gas limit has 32 bits.
             required = (gasLimit * 64) / 63 + CALL_OVERHEAD_GAS;
         }
         if (gasleft() < required) revert InsufficientGas(message.seqOf(), gasleft(), required);

@@ -192,8 +192,9 @@ abstract contract Outbox is IOutbox, Payouts {
         }
     }
 
-    /// @dev Builds the envelope of the lane's next message. Reverts if the lane is unknown, paused or full, if the
-    /// payload length or the attributes are invalid, or if `msg.value` is not the fee.
+    /// @dev Builds the envelope (the fields other than the payload) of the lane's next message. The caller fills in the
+    /// sender and recipient. Reverts if the lane is unknown, paused or full, if the payload length or the attributes
+    /// are invalid, or if `msg.value` is not exactly the fee.
     function _admit(
         uint64 chainId,
         uint256 length,

@@ -37,8 +37,8 @@ abstract contract Quorum is IQuorum {
     uint256 public constant MAX_SIGNERS = 21;
     /// @notice Maximum time in seconds from the installation of an epoch to its expiry.
     uint64 public constant MAX_VALIDITY = 7 days;
-    /// @notice Maximum increase of the epoch number in one rotation. It keeps a malicious quorum from exhausting the
-    /// numbers.
+    /// @notice Maximum increase of the epoch number in one rotation. It prevents a malicious quorum from jumping to the
+    /// highest epoch number, after which no further rotation would be possible.
     uint64 public constant MAX_EPOCH_STEP = 1 << 32;
 
     /// @inheritdoc IQuorum
@@ -109,7 +109,7 @@ abstract contract Quorum is IQuorum {
         }
         _checkSet(rotation.signers);
 
-        // Invalidate the previous epoch now, and let the outgoing one expire after the overlap at the latest.
+        // Invalidate the epoch before the current one now. The current epoch stays valid for at most `OVERLAP` seconds.
         $.epochs[$.previous].validUntil = 0;
         Epoch storage ending = $.epochs[current];
         uint64 end = uint64(block.timestamp) + OVERLAP;
@@ -122,8 +122,9 @@ abstract contract Quorum is IQuorum {
         emit EpochRotated(rotation.epoch, rotation.validUntil, rotation.signers);
     }
 
-    /// @dev Compares the new set with the last one that was installed normally (`elected`). If it were compared with
-    /// the current set, two restorations in a row could replace every key.
+    /// @dev Installs a signer set without signatures after the current epoch has expired. The new set must share enough
+    /// keys with the set of `elected`, the last epoch that was not installed by this function. If it were compared with
+    /// the current set instead, two restorations in a row could replace every key.
     function _restoreEpoch(Rotation memory rotation) internal {
         QuorumStorage storage $ = _quorum();
         (uint64 current, uint64 elected) = ($.current, $.elected);
@@ -138,13 +139,14 @@ abstract contract Quorum is IQuorum {
         for (uint256 i = 0; i < size; ++i) {
             for (uint256 k = 0; k < known.length; ++k) if (rotation.signers[i] == known[k]) ++retained;
         }
-        // A quorum can omit `size / 3` keys. Even if all of those are shared keys, the shared keys left in the quorum
-        // must be more than a third of the `elected` set.
+        // A quorum of the new set can omit `size / 3` keys. Even if all of those are keys retained from the `elected`
+        // set, the retained keys left in the quorum must be more than a third of the `elected` set.
         uint256 needed = size / 3 + known.length / 3 + 1;
         if (retained < needed) revert TooFewSignersRetained(retained, needed);
     }
 
-    /// @dev Only the current and previous epochs can be valid, so invalidating the previous one is enough.
+    /// @dev Invalidates all epochs below `floor`, which must not exceed the current epoch. Only the current and
+    /// previous epochs can be valid, so invalidating the previous one is enough.
     function _raiseFloor(uint64 floor) internal {
         QuorumStorage storage $ = _quorum();
         if (floor > $.current) revert FloorAboveCurrent(floor, $.current);
@@ -166,7 +168,7 @@ abstract contract Quorum is IQuorum {
         if (signers >> size != 0) revert SignerBitOutOfRange(signers, size);
         uint256 needed;
         unchecked {
-            // The least k with 3k >= 2n; sizes and offsets are far below any overflow.
+            // The quorum is two thirds of the set, rounded up. Set sizes and offsets are far too small to overflow.
             needed = (2 * size + 2) / 3;
             end = offset + needed * CompactSignature.BYTES;
         }

@@ -196,7 +196,8 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
 
     /// @inheritdoc IGameAssets
     function setConsent(uint256 gameId, bool given) external {
-        // Voids older signatures, which could otherwise restore a withdrawn consent.
+        // Using a nonce invalidates the caller's pending consent signature, which could otherwise restore a revoked
+        // consent.
         _useNonce(msg.sender);
         _setConsent(msg.sender, gameId, given);
     }
@@ -358,7 +359,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
         if (from == address(0)) return;
         for (uint256 i = 0; i < ids.length; ++i) {
             uint256 id = ids[i];
-            // No overflow: at most `minted` pieces are burned, which has 128 bits.
+            // The cast and sum cannot overflow, because at most `minted` units are burned, and `minted` has 128 bits.
             if (to == address(0)) _items[id.itemOf()].burned += uint128(values[i]);
             else if (id.isBound()) revert AssetBound(id);
             if (id.isKind(Kind.Equipment)) {
@@ -392,14 +393,15 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
         uint256 left = item.cap - minted;
         if (amount > left) revert ItemCapExceeded(itemId, amount, left);
 
-        // Effect: the sum is at most the cap.
+        // Effect: the cast is safe, because the sum is at most the item's 128-bit cap.
         item.minted = uint128(minted + amount);
         if (!itemId.isUnique()) return itemId;
         firstId = itemId + minted + 1;
         if (itemId.isBound()) for (uint256 i = 0; i < amount; ++i) emit Locked(firstId + i);
     }
 
-    /// @dev Writes the minted ids and amounts into `ids` and `values` from `at` on; returns the index after them.
+    /// @dev Writes the token IDs and amounts of one item's mint into `ids` and `values`, starting at index `at`, and
+    /// returns the next free index. A stackable item takes one entry, and a unique item takes one entry per token.
     function _list(
         uint256 firstId,
         uint256 amount,
@@ -431,7 +433,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
         if (!REGISTRY.isDeveloperOrOperator(gameId, account)) revert NotAuthorizedForGame(gameId, account);
     }
 
-    /// @dev The registry reverts if the game is retired.
+    /// @dev Reverts if the game is retired. `rulesForNew` is called only because it performs this check.
     function _requireRunning(uint256 gameId) private view {
         REGISTRY.rulesForNew(gameId);
     }

@@ -24,7 +24,8 @@ contract GameEngine is IGameEngine, Payouts {
     /// @inheritdoc IGameEngine
     uint256 public constant MIN_MOVES_IN_LIFE = 100;
     uint256 private constant BPS = 10_000;
-    /// @dev Marks an invited account that has not joined. A seat is stored as its number plus 1.
+    /// @dev The value in `_seats` for an account that is invited but has not joined. For an account that has joined,
+    /// `_seats` stores its seat number plus 1. For any other account, it stores 0.
     uint8 private constant INVITED = type(uint8).max;
 
     /// @inheritdoc IGameEngine
@@ -146,7 +147,7 @@ contract GameEngine is IGameEngine, Payouts {
         uint256 deadline = session.deadline;
         if (block.timestamp <= deadline) revert MoveStillDue(block.timestamp, deadline);
 
-        // Effect: the result of a missed deadline does not depend on the time of this call.
+        // Effect: the stored deadline, not the time of this call, decides whether the rules handle the missed move.
         if (deadline < session.end) {
             bytes memory state = _states[sessionId];
             (bool ok, bytes memory next) = GameCall.expire(_rulesOf(session), state);
@@ -209,7 +210,8 @@ contract GameEngine is IGameEngine, Payouts {
         else session.deadline = uint40(Math.min(block.timestamp + session.moveSeconds, end));
     }
 
-    /// @dev Divides the stakes; the last player gets the rounding remainder.
+    /// @dev Ends the session, deducts the rake from the total wagers, and credits the rest to the players in proportion
+    /// to `shareBps`. The player in the last seat receives the rounding remainder.
     function _settle(uint256 sessionId, Session storage session, uint256[] memory shareBps) private {
         _end(session, Phase.Settled);
         address[] memory accounts = _accounts[sessionId];
@@ -230,7 +232,7 @@ contract GameEngine is IGameEngine, Payouts {
         emit SessionSettled(sessionId, payouts, rake);
     }
 
-    /// @dev Returns the stake of each player who has not left.
+    /// @dev Ends the session without a result, and credits a full refund of the wager to each player who has not left.
     function _void(uint256 sessionId, Session storage session) private {
         _end(session, Phase.Voided);
         address[] memory accounts = _accounts[sessionId];
@@ -243,7 +245,7 @@ contract GameEngine is IGameEngine, Payouts {
         session.endedAt = uint40(block.timestamp);
     }
 
-    /// @dev Gives the caller the next seat; the last seat starts the session.
+    /// @dev Assigns the next free seat to the caller. If that fills the last seat, the session starts.
     function _sit(uint256 sessionId, uint256 players) private {
         address[] storage accounts = _accounts[sessionId];
         accounts.push(msg.sender);
@@ -269,7 +271,8 @@ contract GameEngine is IGameEngine, Payouts {
         }
     }
 
-    /// @dev Takes a stake from the caller; reverts unless it arrives in full.
+    /// @dev Collects a wager from the caller, in BNB or an ERC-20 token. Reverts unless `msg.value` matches and this
+    /// contract receives exactly `stake`.
     function _take(address token, uint256 stake) private {
         uint256 value = token == BNB ? stake : 0;
         if (msg.value != value) revert StakeValueMismatch(msg.value, value);
@@ -294,7 +297,9 @@ contract GameEngine is IGameEngine, Payouts {
         if (!_SPLITTER.isTokenAllowed(settings.token)) revert StakeTokenNotAllowed(settings.token);
     }
 
-    /// @dev Initial state of the game. Rules are pure, so it would be the same at the start of the session.
+    /// @dev Returns the game's initial state. Reverts with `StartRejected` if the rules reject the settings or report
+    /// that the game is already over. The state can be computed when the session is created, because the rules are pure
+    /// and would return the same state when it starts.
     function _firstState(
         uint256 gameId,
         Rules rules,

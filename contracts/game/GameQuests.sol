@@ -58,8 +58,8 @@ contract GameQuests is IGameQuests {
     mapping(uint256 questId => mapping(address account => bool)) public hasClaimed;
     mapping(uint256 questId => Quest) private _quests;
     mapping(uint256 opening => mapping(address account => Layer2Result)) private _layer2Results;
-    /// @dev The owner for whom each seat was first recorded. A layer 2 account can change owners, and this prevents
-    /// one seat from counting for several of them.
+    /// @dev The owner address for which each seat of a layer 2 session was first recorded, by session ID (`opening`). A
+    /// layer 2 account can change owners, and this prevents one seat from counting for several of them.
     mapping(uint256 opening => mapping(uint256 seat => address)) private _layer2Seats;
 
     modifier onlyAuthorized(uint256 gameId) {
@@ -107,7 +107,7 @@ contract GameQuests is IGameQuests {
         Layer2Result storage result = _layer2Results[sessionId][account];
         result.gameId = uint64(game.get(LedgerLeaves.GAME_ID));
         result.endedAt = uint64(session.get(LedgerLeaves.ENDS_BY));
-        // An account may have several seats: recording a lost one must not undo a won one.
+        // An account can have several seats in a session, so recording a losing seat must not erase a recorded win.
         if (_isWinner(rules, session.stateOf(), players, proof.seat)) result.hasWon = true;
         uint256 bits = _achieved(rules, session.stateOf(), players, proof.seat);
         bits = _earn(result.gameId, account, bits, result.endedAt);
@@ -128,7 +128,8 @@ contract GameQuests is IGameQuests {
         if (terms.amount == 0 || terms.claims == 0) revert QuestEmpty();
         uint256 sessions = terms.played > terms.won ? terms.played : terms.won;
         if (sessions > MAX_SESSIONS) revert QuestTooLong(sessions, MAX_SESSIONS);
-        // An operator of two games must not mint items of one for players of the other.
+        // The reward must belong to the quest's game, so that a game operator of two games cannot mint items of one for
+        // players of the other.
         if (AssetId.gameOf(terms.item) != terms.gameId) revert RewardGameMismatch(terms.item, terms.gameId);
         questId = ++questCount;
         _quests[questId] = Quest({terms: terms, definer: msg.sender, since: uint40(block.timestamp), claimed: 0});
@@ -143,7 +144,8 @@ contract GameQuests is IGameQuests {
         if (block.timestamp > terms.until) revert QuestEndPassed(terms.until, block.timestamp);
         if (hasClaimed[questId][account]) revert QuestClaimedAlready(questId, account);
         if (quest.claimed == terms.claims) revert QuestExhausted(questId);
-        // Otherwise a dismissed operator or a former developer could keep minting through its quests.
+        // The quest's definer must still be authorized. Otherwise a removed game operator or a former developer could
+        // keep minting through its quests.
         if (!REGISTRY.isDeveloperOrOperator(terms.gameId, quest.definer))
             revert QuestDefinerGone(questId, quest.definer);
         _requireSessions(account, terms, quest.since, sessionIds);
@@ -166,7 +168,8 @@ contract GameQuests is IGameQuests {
         return (quest.terms, quest.definer, quest.since, quest.claimed);
     }
 
-    /// @dev Records that `bits` were achieved at `timestamp`; returns the bits that are new for the account.
+    /// @dev Records that the account earned the achievements in the bitmap `bits` at `timestamp`. For each achievement,
+    /// `earnedAt` keeps the latest such time. Returns the bits that the account did not have before.
     function _earn(uint256 gameId, address account, uint256 bits, uint256 timestamp) private returns (uint256 added) {
         uint256 before = achievementsOf[gameId][account];
         added = bits & ~before;
@@ -196,7 +199,8 @@ contract GameQuests is IGameQuests {
         owner = address(uint160(proof.account.openNamed(root, holder, LedgerLeaves.ACCOUNT).get(LedgerLeaves.OWNER)));
     }
 
-    /// @dev Achievements of a seat according to the rules; 0 unless they return exactly one bitmap per player.
+    /// @dev Returns the bitmap of achievements that the game's rules award to `seat` in `state`. Returns 0 if the call
+    /// to the rules fails or does not return exactly one bitmap per player.
     function _achieved(
         Rules rules,
         bytes memory state,
@@ -230,7 +234,9 @@ contract GameQuests is IGameQuests {
         if (sessionIds.length < terms.played || won < terms.won) revert QuestNotFulfilled(sessionIds.length, won);
     }
 
-    /// @dev True if the account got more than an equal share in the session; reverts if the session does not count.
+    /// @dev Returns true if the account won the session, meaning that its seat received more than an equal share.
+    /// Reverts with `SessionNotCounted` unless the account played in the session, the session belongs to `gameId`, and
+    /// it ended at or after `since`. The session must be a recorded layer 2 session or a settled session of `ENGINE`.
     function _hasWon(address account, uint256 sessionId, uint256 gameId, uint256 since) private view returns (bool) {
         Layer2Result memory result = _layer2Results[sessionId][account];
         if (result.gameId == gameId && result.endedAt >= since) return result.hasWon;
@@ -243,7 +249,7 @@ contract GameQuests is IGameQuests {
     }
 
     function _isWinner(Rules rules, bytes memory state, uint256 players, uint256 seat) private view returns (bool) {
-        // The session was settled by this outcome, and the rules are pure.
+        // The success flag can be ignored, because the same call settled the session and the rules are pure.
         (, , uint256[] memory shareBps) = GameCall.outcome(rules, state, players);
         return shareBps[seat] * players > BPS;
     }

@@ -21,7 +21,8 @@ contract GameRegistry is IGameRegistry, AccessManaged {
     /// @inheritdoc IGameRegistry
     uint256 public constant MAX_RAKE_BPS = 1_000;
     uint256 private constant BPS = 10_000;
-    /// @dev Maximum size of the return data of an `IGame` function, which is that of an ABI-encoded state.
+    /// @dev Maximum size in bytes of the return data of an `IGame` function. It is the size of the longest game state
+    /// when ABI-encoded: an offset word, a length word and the state itself.
     uint256 private constant MAX_RETURN_BYTES = 64 + GameCall.MAX_STATE_BYTES;
 
     /// @inheritdoc IGameRegistry
@@ -32,7 +33,8 @@ contract GameRegistry is IGameRegistry, AccessManaged {
     mapping(uint256 gameId => address) public offeredDeveloper;
     mapping(uint256 gameId => Game) private _games;
     mapping(uint256 gameId => string) private _metadata;
-    /// @dev Kept per developer, so that a new developer does not inherit unknown operators.
+    /// @dev The game operators that each developer has approved. Approvals are stored per developer, so a new developer
+    /// does not inherit the operators that a previous developer approved.
     mapping(uint256 gameId => mapping(address developer => mapping(address operator => bool))) private _operators;
 
     modifier onlyDeveloper(uint256 gameId) {

@@ -15,7 +15,7 @@ import {IGameRevenue} from "./IGameRevenue.sol";
 contract GameRevenue is IGameRevenue, AccessManaged, ReentrancyGuardTransient {
     using SafeERC20 for IERC20;
 
-    /// @dev Stands for BNB among the tokens.
+    /// @dev The zero address represents native BNB wherever a token address is expected.
     address private constant BNB = address(0);
 
     /// @inheritdoc IGameRevenue
@@ -38,13 +38,15 @@ contract GameRevenue is IGameRevenue, AccessManaged, ReentrancyGuardTransient {
         uint256 value = token == BNB ? amount : 0;
         if (msg.value != value) revert RevenueValueMismatch(msg.value, value);
 
-        // Interaction: comes first, because it determines the received amount; the guard blocks reentrancy.
+        // Interaction: the tokens are pulled first to measure the amount received. `nonReentrant` prevents reentrancy.
         uint256 received = token == BNB ? amount : _pull(IERC20(token), amount);
         SPLITTER.credit{value: value}(bytes32(gameId), token, received, REGISTRY.sharesOf(gameId));
         emit GamePaid(gameId, msg.sender, token, received);
     }
 
-    /// @dev Takes `amount` from the caller and approves the received amount to the splitter.
+    /// @dev Transfers `amount` of `token` from the caller to this contract, and approves the splitter to spend the
+    /// amount that actually arrived. Returns that amount, which is lower than `amount` if the token charges a transfer
+    /// fee.
     function _pull(IERC20 token, uint256 amount) private returns (uint256 received) {
         uint256 before = token.balanceOf(address(this));
         token.safeTransferFrom(msg.sender, address(this), amount);

@@ -26,7 +26,8 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
         bool known;
     }
 
-    /// @dev One fill: its parties and the division of the payment.
+    /// @dev The seller and buyer of one order fill, and how the payment is divided. The buyer pays `total`, and the
+    /// seller receives `total` minus `fee` and `royalty`.
     struct Sale {
         address seller;
         address buyer;
@@ -153,7 +154,8 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
         return _hashTypedDataV4(keccak256(abi.encode(ORDER_TYPEHASH, order)));
     }
 
-    /// @dev BNB shares a slot with the account's counter; its total supply fits into 128 bits.
+    /// @dev Stores the amount of `token` that is owed to `account`. BNB balances are stored in `Account`, in the same
+    /// slot as the account's order counter. The cast is safe because the total supply of BNB fits in 128 bits.
     function _setOwed(address account, address token, uint256 amount) internal override {
         if (token != BNB) return super._setOwed(account, token, amount);
         Account storage state = _accounts[account];
@@ -164,7 +166,8 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
         return token == BNB ? _accounts[account].bnb : super._owedTo(account, token);
     }
 
-    /// @dev Fills one order. Returns the BNB that the caller must send for it.
+    /// @dev Fills `amount` units of one order, with the caller as the taker. Returns the amount of BNB that the caller
+    /// must send for this fill. The calling function must check it against `msg.value`.
     function _fill(Order calldata order, bytes calldata signature, uint256 amount) private returns (uint256 cost) {
         // Check
         bytes32 orderHash = hashOf(order);
@@ -211,7 +214,12 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
         if (block.timestamp >= order.expiry) revert OrderExpired(block.timestamp, order.expiry);
     }
 
-    /// @dev Checks taker, maker, fee, counter, token and the maker's signature.
+    /// @dev Reverts unless all of the following hold:
+    /// - The caller is the order's taker, if it specifies one, and is not its maker.
+    /// - The current fee does not exceed the order's `maxFeeBps`.
+    /// - The order's counter equals the maker's current counter.
+    /// - The payment token is BNB or is allowed by the revenue splitter.
+    /// - The maker signed the order.
     function _checkParties(Order calldata order, bytes32 orderHash, bytes calldata signature) private view {
         address maker = order.maker;
         if (order.taker != address(0) && msg.sender != order.taker) revert NotTheTaker(msg.sender, order.taker);
@@ -231,8 +239,9 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
         (sale.royaltyReceiver, sale.royalty) = ASSETS.royaltyInfo(order.id, sale.total);
     }
 
-    /// @dev Credits the royalty, the game's fee and, in a BNB sale, the seller's proceeds. Returns the BNB that the
-    /// caller must send.
+    /// @dev Credits the royalty, the game's fee and, in a BNB sale, the seller's proceeds. Returns the amount of BNB
+    /// that the caller must send, which is nonzero only for an ask priced in BNB. A bid priced in BNB is paid from the
+    /// buyer's balance in this contract.
     function _account(Order calldata order, Sale memory sale) private returns (uint256 cost) {
         if (order.token == BNB) {
             if (order.side == Side.Ask) cost = sale.total;
@@ -249,7 +258,8 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
         _accounts[account].bnb = uint128(balance - amount);
     }
 
-    /// @dev Transfers exactly `amount`, or reverts.
+    /// @dev Transfers `amount` of `token` from `from` to `to`. Reverts unless the balance of `to` increases by exactly
+    /// `amount`.
     function _move(address token, address from, address to, uint256 amount) private {
         uint256 before = IERC20(token).balanceOf(to);
         IERC20(token).safeTransferFrom(from, to, amount);

@@ -20,9 +20,9 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
     using SafeERC20 for IERC20;
     using ChannelHash for bytes32;
 
-    /// @notice Minimum number of participants.
+    /// @notice Minimum number of participants in a channel.
     uint256 public constant MIN_PARTICIPANTS = 2;
-    /// @notice Maximum number of participants.
+    /// @notice Maximum number of participants in a channel.
     uint256 public constant MAX_PARTICIPANTS = 16;
     /// @notice Minimum length of the challenge window, in seconds. In a shorter window, waiting for finality and
     /// replacing an underpriced transaction would use up a significant part of the time.
@@ -113,7 +113,7 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         if (phase != ChannelPhase.Open && phase != ChannelPhase.Disputed && phase != ChannelPhase.Playing) {
             revert WrongChannelPhase(channelId, phase);
         }
-        // The disputed version; 0 without a dispute.
+        // `status.version` is the version of the disputed state, or 0 if there is no dispute.
         if (version < status.version) revert CloseOutdated(version, status.version);
         _requireBalances(channel, balances, 0);
         _requireSigned(channel, channelId.ofClose(version, balances), signatures);
@@ -201,7 +201,8 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
     function conclude(Channel calldata channel, ChannelState calldata state) external nonReentrant {
         bytes32 channelId = _idOf(channel);
         ChannelStatus storage status = _requireDisputed(channelId, state);
-        // A round that ends on chain is paid out at once: only a signed state can already be over here.
+        // A round that ends through `play` or `expire` is paid out immediately. A finished round can therefore only
+        // reach this point as a signed state, in the `Disputed` phase.
         if (status.phase == ChannelPhase.Disputed) {
             (bool isOver, uint256[] memory payouts) = _result(channel, state);
             if (isOver) {
@@ -234,7 +235,8 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         if (received != amount) revert WrongDepositReceived(received, amount);
     }
 
-    /// @dev Closes the channel and pays its participants; `payouts` must sum to the deposits.
+    /// @dev Closes the channel and pays each participant their entry in `payouts`. If a transfer fails, the amount is
+    /// recorded as owed. The caller must ensure that `payouts` sums to the channel's total deposits.
     function _settle(Channel calldata channel, bytes32 channelId, uint256[] memory payouts) private {
         // Effect
         ChannelStatus storage status = _channels[channelId];
@@ -248,9 +250,12 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         }
     }
 
-    /// @dev Stores the next game state, unless the round is over.
-    /// @return deadline Last second for the next move; 0 if the round is over.
-    /// @return payouts Payouts if the round is over; if its outcome is malformed, all stakes are returned.
+    /// @dev Processes the game state `next`, which the rules returned after a move or a missed deadline. If the round
+    /// continues, this stores the new state hash and move deadline. Otherwise it stores nothing and returns the
+    /// payouts, which the caller must settle.
+    /// @return deadline The last Unix second at which the next move can be played, or 0 if the round has ended.
+    /// @return payouts The amount to pay each participant, or an empty array if the round continues. If `IGame.outcome`
+    /// fails or returns malformed data, the round ends and all wagers are refunded.
     function _advance(
         Channel calldata channel,
         bytes32 channelId,
@@ -270,8 +275,9 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         status.stateHash = channelId.ofState(state, next);
     }
 
-    /// @dev Payouts of a signed state without further moves; `isOver` is false if its round still runs. If its outcome
-    /// is malformed, all stakes are returned, as after a move.
+    /// @dev Returns the payouts of a signed state as it stands, without playing further moves. `isOver` is false if the
+    /// state's round is still in progress. A state without a round pays out its balances. If `IGame.outcome` fails or
+    /// returns malformed data, the round counts as over and all wagers are refunded, as in `_advance`.
     function _result(
         Channel calldata channel,
         ChannelState calldata state
@@ -303,12 +309,14 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         return ok && isOver ? RoundPayout.settle(state.balances, state.stake, shareBps) : state.balances;
     }
 
-    /// @dev Last second for the next move. The time of the first move starts at the end of the window.
+    /// @dev Returns the last Unix second at which the next move can be played. For the first on-chain move, this is
+    /// `challengeSeconds` after the end of the challenge window.
     function _moveDeadline(Channel calldata channel, ChannelStatus storage status) private view returns (uint256) {
         return status.deadline + (status.phase == ChannelPhase.Disputed ? channel.challengeSeconds : 0);
     }
 
-    /// @dev Requires that `state` is the disputed one and that newer ones are no longer accepted.
+    /// @dev Reverts unless the channel is in a dispute whose challenge window has ended, so that newer signed states
+    /// are no longer accepted, and `state` matches the stored state hash. Returns the channel's status.
     function _requireDisputed(
         bytes32 channelId,
         ChannelState calldata state
@@ -324,8 +332,10 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         if (given != status.stateHash) revert NotTheDisputedState(given, status.stateHash);
     }
 
-    /// @dev Requires that a move of `state` can be played or expire.
-    /// @return deadline Last second to play it.
+    /// @dev Reverts unless the round in `state` can continue on chain through `play` or `expire`. The challenge window
+    /// must have ended, `state` must match the stored state hash, the round must be unfinished, and the time limit on
+    /// on-chain play must not have passed.
+    /// @return deadline The last Unix second at which the next move can be played.
     function _requirePlaying(
         Channel calldata channel,
         bytes32 channelId,
@@ -376,7 +386,7 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         for (uint256 i = 0; i < count; ++i) {
             deposits += channel.participants[i].deposit;
             if (balances[i] < stake) revert StakeAboveBalance(i, stake, balances[i]);
-            // Avoids an overflow of the sum.
+            // Limiting each balance prevents the sum from overflowing.
             if (balances[i] > MAX_DEPOSITS) revert BalancesNotDeposits(balances[i], MAX_DEPOSITS);
             sum += balances[i];
         }
@@ -396,7 +406,8 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         }
     }
 
-    /// @dev Requires that the channel can be opened now.
+    /// @dev Reverts unless a channel with these parameters can be opened now. It checks the participants, deposits and
+    /// time limits, that the game is not retired, and that the rules and `callGas` match the registry.
     function _requireChannel(Channel calldata channel) private view {
         uint256 count = channel.participants.length;
         if (count < MIN_PARTICIPANTS || count > MAX_PARTICIPANTS) {
@@ -405,7 +416,7 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         uint256 total = 0;
         for (uint256 i = 0; i < count; ++i) {
             Participant calldata party = channel.participants[i];
-            // An invalid signature recovers to zero, so zero cannot be a signer.
+            // An invalid signature recovers to the zero address, so that address must not be a signer.
             if (party.account == address(0) || party.signer == address(0)) revert ParticipantMissing(i);
             if (party.deposit == 0) revert DepositMissing(i);
             if (party.deposit > MAX_DEPOSITS) revert DepositsTooLarge(party.deposit, MAX_DEPOSITS);

@@ -10,18 +10,21 @@ import {LedgerState} from "./types/Ledger.sol";
 /// hide an invalid batch behind more valid ones than a challenger can execute within the challenge window.
 /// @dev Mirrors `protocol/layer2/batches/batchRateLimiter.ts`.
 abstract contract BatchRateLimiter is IRollup {
-    /// @dev Idle time that can be spent later as work, unless half the challenge window is less.
+    /// @dev Maximum idle time that accumulates as budget for later execution work. If half of the challenge window is
+    /// shorter, that is the limit instead.
     uint256 private constant MAX_SAVED_WORK = 1 hours;
-    /// @dev Idle time that can be spent later on leaves.
+    /// @dev Maximum idle time that accumulates as budget for later new state leaves.
     uint256 private constant MAX_SAVED_GROWTH = 7 days;
-    /// @dev No entry creates more, so deposits and forced exits never wait for the growth clock.
+    /// @dev Number of new state leaves per consumed L1 queue entry that are exempt from the state growth limit. No
+    /// entry creates more than this, so that limit never delays deposits or forced withdrawals.
     uint256 private constant FREE_LEAVES_PER_ENTRY = 2;
-    /// @dev Lower bounds of the gas of posting: of any batch, also one that overwrites the hash of another after a
-    /// rollback, and by its calldata (EIP-7623).
+    /// @dev These three constants give two lower bounds on the gas used by posting a batch. `MIN_POSTING_GAS` holds for
+    /// every batch, including one that overwrites the stored hash of a rolled-back batch. The other two give the
+    /// minimum gas of a transaction for its calldata length (EIP-7623).
     uint256 private constant MIN_POSTING_GAS = 45_000;
     uint256 private constant TRANSACTION_GAS = 21_000;
     uint256 private constant MIN_GAS_PER_BYTE = 10;
-    /// @dev Highest gas price that counts as a cost of posting.
+    /// @dev Cap on the gas price that is used to count posting costs. Anything paid above it is not counted.
     uint256 private constant MAX_GAS_PRICE = 10 gwei;
     uint256 private constant MICROS = 1e6;
     uint256 private constant MILLIS = 1e3;
@@ -56,13 +59,16 @@ abstract contract BatchRateLimiter is IRollup {
         return WorkRates(_BATCH_MICROS, _BLOB_MICROS, _SEGMENT_MICROS, _GAS_PER_MICRO, _LEAF_MILLIS);
     }
 
-    /// @dev Charges a batch to both rate limits (see `RateLimitState`), and reverts if it exceeds either.
+    /// @dev Charges a batch to the rate limits on execution work and on state growth (see `RateLimitState`), and adds
+    /// its posting cost to the running total. Reverts if the batch exceeds either limit, or if its `gas` or `nextLeaf`
+    /// counter is lower than that of the previous batch.
     function _charge(LedgerState calldata state, uint256 entries, uint256 segments, uint256 blobs) internal {
         RateLimitState memory before = _rateLimitState;
         (uint64 gas, uint32 nextLeaf) = (state.gas, state.nextLeaf);
         if (gas < before.gas) revert CounterFalls(gas, before.gas);
         if (nextLeaf < before.nextLeaf) revert CounterFalls(nextLeaf, before.nextLeaf);
-        // No operand has more than 64 bits, and Unix time is far above the saved times.
+        // Nothing overflows because no operand exceeds 64 bits. Nothing underflows because Unix time is far greater
+        // than the idle time that can accumulate.
         unchecked {
             uint256 max = block.timestamp * MICROS;
             uint256 busyUntil = Math.max(before.busyUntil, max - _SAVED_MICROS) + _BATCH_MICROS;
@@ -85,7 +91,7 @@ abstract contract BatchRateLimiter is IRollup {
         }
     }
 
-    /// @dev A lower bound of what this transaction costs its sender.
+    /// @dev Returns a lower bound on the fee that the sender pays for the current transaction, in gwei.
     function _postingGwei() private view returns (uint56) {
         unchecked {
             uint256 gas = Math.max(MIN_POSTING_GAS, TRANSACTION_GAS + MIN_GAS_PER_BYTE * msg.data.length);
@@ -93,7 +99,8 @@ abstract contract BatchRateLimiter is IRollup {
         }
     }
 
-    /// @dev Resets the counters to `state`. `busyUntil` is kept, because nodes have already done that work.
+    /// @dev Resets the `gas` and `nextLeaf` counters to those of `state`, at deployment and after a rollback.
+    /// `busyUntil` is not reset, because nodes have already done the work of executing the rolled-back batches.
     /// `grownUntil` is cleared, so that one invalid batch cannot use up a week's budget of new leaves.
     function _countFrom(LedgerState memory state) internal {
         (_rateLimitState.gas, _rateLimitState.nextLeaf, _rateLimitState.grownUntil) = (state.gas, state.nextLeaf, 0);

@@ -4,42 +4,50 @@ pragma solidity 0.8.30;
 import {IBatchData} from "./IBatchData.sol";
 import {BlobElements} from "./libraries/BlobElements.sol";
 
-/// @notice The first field elements of a slot, with their proofs.
-/// @param commitment KZG commitment of the slot's blob: 48 bytes.
-/// @param values The elements.
-/// @param proofs One KZG proof per element: 48 bytes each.
+/// @notice The leading field elements of a blob slot, with their KZG proofs. A slot is the range of 64 field elements
+/// that holds one segment.
+/// @param commitment The 48-byte KZG commitment of the blob that contains the slot.
+/// @param values The field elements, in order from the start of the slot.
+/// @param proofs The concatenated KZG proofs, 48 bytes for each element.
 struct SlotOpening {
     bytes commitment;
     bytes32[] values;
     bytes proofs;
 }
 
-/// @notice Opening of one segment of a batch in blobs.
-/// @param versionedHashes Versioned hashes of all the batch's blobs.
-/// @param before Head of the previous slot, which holds the state before the segment; ignored for the first segment.
-/// @param shown The segment's slot, as far as it is used.
+/// @notice Reveals one segment of a batch that was posted in blobs, and proves it against the batch's commitment.
+/// @param versionedHashes The versioned hashes of all of the batch's blobs.
+/// @param before At least the first two elements of the previous segment's slot, which contain the hash of the state
+/// before this segment. Ignored for the first segment.
+/// @param shown The elements of this segment's slot, at least up to the end of its body.
 struct BlobOpening {
     bytes32[] versionedHashes;
     SlotOpening before;
     SlotOpening shown;
 }
 
-/// @title Segments in blobs (EIP-4844)
-/// @notice Segment i is slot i % 64 of blob i / 64. A slot is 64 field elements with 31 bytes each; their highest byte
-/// is ignored. It holds a `u16` length, the hash of the state after the segment, and the body. If the length exceeds
-/// the slot, the body is empty. So every blob has exactly one interpretation. The commitment is keccak256 of the blobs'
-/// versioned hashes. Twin: `protocol/layer2/batches/blobs.ts`.
+/// @title Batch segments in blobs (EIP-4844)
+/// @notice Verifies the segments of batches that were posted in blobs. See `IBatchData`.
+///
+/// Each blob is divided into 64 slots, and segment `i` is in slot `i % 64` of blob `i / 64`. A slot consists of 64
+/// field elements. Each element carries 31 bytes of data, and its most significant byte is ignored. The slot's data is
+/// the body's length as a `uint16`, the hash of the state after the segment, and then the body. If the length exceeds
+/// `MAX_BODY`, the body is treated as empty, so every possible blob has exactly one interpretation.
+///
+/// The batch's commitment is the keccak256 of its blobs' concatenated versioned hashes.
+/// `protocol/layer2/batches/blobs.ts` implements the same format in TypeScript.
 contract BlobSegments is IBatchData {
-    /// @notice Field elements of a slot, which holds one segment.
+    /// @notice Number of field elements in a slot, which is the part of a blob that holds one segment.
     uint256 public constant SLOT_ELEMENTS = 64;
     /// @notice Number of slots in a blob.
     uint256 public constant SLOTS = 64;
     uint256 private constant ELEMENT_BYTES = 31;
     uint256 private constant PROOF_BYTES = 48;
-    /// @dev Length and state hash.
+    /// @dev Size in bytes of a slot's header, which is a 2-byte body length followed by a 32-byte state hash.
     uint256 private constant HEAD_BYTES = 34;
     uint256 private constant HEAD_ELEMENTS = 2;
-    /// @notice Longest body in bytes; if the length is greater, the body is empty.
+    /// @notice Maximum length of a segment's body in bytes. If a slot declares a greater length, its body is treated as
+    /// empty.
     uint256 public constant MAX_BODY = SLOT_ELEMENTS * ELEMENT_BYTES - HEAD_BYTES;
 
     /// @inheritdoc IBatchData
@@ -71,7 +79,9 @@ contract BlobSegments is IBatchData {
         claimed = segment + 1 == count ? last : _stateHash(slot);
     }
 
-    /// @dev Bytes of the given elements, which must include the slot's head.
+    /// @dev Verifies the KZG proof of each field element in `opening` against the slot of `segment`, and returns the
+    /// elements' data, 31 bytes each, followed by one zero byte. Reverts if a proof is invalid, or if the elements do
+    /// not cover the slot's header.
     function _read(
         bytes32[] memory versionedHashes,
         uint256 segment,

@@ -3,11 +3,11 @@ pragma solidity 0.8.30;
 
 import {IBatchData} from "./IBatchData.sol";
 
-/// @notice Opening of one segment of a batch in calldata.
-/// @param segmentHashes Hashes of all the batch's segments.
-/// @param bodyHashBefore keccak256 of the previous segment's body; ignored for the first segment.
+/// @notice Reveals one segment of a batch that was posted in calldata, and proves it against the batch's commitment.
+/// @param segmentHashes The hashes of all of the batch's segments, in order.
+/// @param bodyHashBefore The keccak256 of the previous segment's body. Ignored for the first segment.
 /// @param body The segment's bytes.
-/// @param claimed Hash of the claimed state after the segment; ignored for the last segment.
+/// @param claimed Hash of the state that the batch claims after the segment. Ignored for the last segment.
 struct CalldataOpening {
     bytes32[] segmentHashes;
     bytes32 bodyHashBefore;
@@ -15,12 +15,16 @@ struct CalldataOpening {
     bytes32 claimed;
 }
 
-/// @title Segments in calldata
-/// @notice The commitment is keccak256 of all segment hashes. See `IBatchData`. Twin: `protocol/layer2/batch.ts`.
+/// @title Batch segments in calldata
+/// @notice Computes the commitment to a batch that is posted in calldata, and verifies its segments against that
+/// commitment. The commitment is the keccak256 of the concatenated segment hashes. See `IBatchData`.
+/// `protocol/layer2/batch.ts` implements the same encoding and commitment in TypeScript.
 contract CalldataSegments is IBatchData {
-    /// @notice Longest body in bytes, so that a proof with the whole body fits into one transaction.
+    /// @notice Maximum length of a segment's body in bytes. It ensures that a fraud proof, which contains the whole
+    /// body, fits in one transaction.
     uint256 public constant MAX_BODY = 6_000;
-    /// @notice Maximum number of segments, because a proof contains all their hashes.
+    /// @notice Maximum number of segments in a batch. It is limited because a fraud proof contains the hash of every
+    /// segment.
     uint256 public constant MAX_SEGMENTS = 256;
     uint256 private constant LENGTH_BYTES = 2;
     uint256 private constant HASH_BYTES = 32;
@@ -32,11 +36,12 @@ contract CalldataSegments is IBatchData {
     /// @notice The batch has more than `MAX_SEGMENTS` segments.
     error TooManySegments(uint256 max);
 
-    /// @notice Commits to segments. Each has a `u16` length and a body, followed, except for the last, by 32 bytes: the
-    /// hash of the state after it.
+    /// @notice Parses a batch's concatenated segments and returns the commitment to them. Each segment is a `uint16`
+    /// length followed by a body of that length. Every segment except the last is followed by the 32-byte hash of the
+    /// state after it.
     /// @param last Hash of the state after the last segment.
-    /// @return count Number of segments, at least one.
-    /// @return commitment Commitment for `open`.
+    /// @return count Number of segments, which is at least one.
+    /// @return commitment The commitment against which `open` verifies a segment.
     function commit(bytes calldata segments, bytes32 last) external pure returns (uint32 count, bytes32 commitment) {
         bytes32[] memory hashes = new bytes32[](MAX_SEGMENTS);
         for (uint256 offset = 0; ; ++count) {
@@ -69,7 +74,7 @@ contract CalldataSegments is IBatchData {
     ) external pure returns (bytes memory body, bytes32 claimed) {
         CalldataOpening memory shown = abi.decode(opening, (CalldataOpening));
         bytes32[] memory hashes = shown.segmentHashes;
-        // The commitment fixes the number of segments: a list of another length has another hash.
+        // The list's length needs no separate check, because a list of a different length has a different commitment.
         bytes32 given = _commitment(hashes, hashes.length);
         if (given != commitment) revert WrongSegments(given, commitment);
         if (segment != 0) _requireSegment(segment - 1, hashes, before, shown.bodyHashBefore);
@@ -88,8 +93,8 @@ contract CalldataSegments is IBatchData {
         if (given != hashes[segment]) revert WrongSegment(segment, given, hashes[segment]);
     }
 
-    /// @dev Hashes each body at the start of free memory, which stays free: 80 KB of segments must not use 80 KB of
-    /// memory.
+    /// @dev Returns the keccak256 of `body`. It copies the body to free memory without advancing the free memory
+    /// pointer, so every call reuses the same space. Otherwise 80 KB of segments would expand memory by 80 KB.
     function _bodyHash(bytes calldata body) private pure returns (bytes32 bodyHash) {
         assembly ("memory-safe") {
             let free := mload(0x40)

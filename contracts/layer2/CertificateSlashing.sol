@@ -37,7 +37,8 @@ contract CertificateSlashing is ICertificateSlashing {
         REGISTRY.slash(signer, Offence.InvalidCertificate, keccak256(abi.encode(digest, bytes32(0))));
     }
 
-    /// @dev Requires the signer in the epoch as the registry published it. Epochs from elsewhere do not count.
+    /// @dev Reverts unless `signer` is in the signer set that the validator registry recorded for `epoch`. A signer set
+    /// that the registry did not publish does not count.
     function _requireInEpoch(address signer, uint64 epoch) private view {
         (, address[] memory signers) = REGISTRY.epochRecord(epoch);
         for (uint256 i = 0; i < signers.length; ++i) {

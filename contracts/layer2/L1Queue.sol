@@ -12,33 +12,43 @@ import {LedgerTransaction} from "./libraries/LedgerTransaction.sol";
 import {StoredL1QueueEntry, nextQueueHash} from "./types/Batch.sol";
 
 /// @title L1 queue
-/// @notice Queues deposits from the vault and forced transactions from anyone, which batches must consume in order.
-/// @dev Entries are budgeted half of the batch rate limit. A backlog beyond that raises their price, and does not count
-/// toward the waiting time that opens posting.
+/// @notice Queues deposits from the vault and forced transactions from anyone. Batches must consume these entries in
+/// order.
+/// @dev The queue estimates how long its entries take to execute with half of the batch rate limit. If entries arrive
+/// faster than that, a backlog builds up, which raises the price of new entries. The backlog ahead of an entry does not
+/// count toward the waiting time after which posting opens to all bonded accounts. A backlog of up to one minute has
+/// neither effect.
 abstract contract L1Queue is IRollup, AccessManaged {
-    /// @notice Maximum length of a forced transaction; every valid one is shorter.
+    /// @notice Maximum length of a forced transaction in bytes. Every valid transaction is shorter than this.
     uint256 public constant MAX_FORCED_BYTES = 512;
     /// @notice Maximum `l1QueueGasPrice`, so that no role can make the L1 queue unaffordable.
     uint256 public constant MAX_L1_QUEUE_GAS_PRICE = 1 gwei;
-    /// @notice Price in wei per metered gas once the backlog reaches 11 minutes.
+    /// @notice The highest price of L1 queue entries, in wei per metered gas. It applies once the backlog reaches 11
+    /// minutes.
     uint256 public constant PEAK_L1_QUEUE_GAS_PRICE = 10 gwei;
     /// @notice Maximum number of overdue entries that one batch is required to consume.
     uint256 public constant MAX_FORCED = 128;
-    /// @dev Receives burned bonds and prices.
+    /// @dev The burn address. It receives the burned half of slashed bonds and the backlog surcharge on L1 queue
+    /// entries.
     address internal constant BURNED = 0x000000000000000000000000000000000000dEaD;
     uint256 private constant MICROS = 1e6;
-    /// @dev Backlog that changes neither price nor age.
+    /// @dev The largest backlog, in microseconds, that neither raises the price of a new entry nor is recorded in
+    /// `delayOf`.
     uint256 private constant FREE_BACKLOG_MICROS = 1 minutes * MICROS;
-    /// @dev Further backlog over which the price rises to its peak.
+    /// @dev The additional backlog, in microseconds beyond `FREE_BACKLOG_MICROS`, over which the price rises linearly
+    /// from `l1QueueGasPrice` to `PEAK_L1_QUEUE_GAS_PRICE`.
     uint256 private constant RISING_MICROS = 10 minutes * MICROS;
-    /// @dev Time that each entry is given beyond its work, for a sequencer that cannot post in every block.
+    /// @dev Microseconds added to each entry's estimated execution time, to allow for a sequencer that cannot post in
+    /// every block.
     uint256 private constant SPARE_MICROS = 20_000;
 
-    /// @dev Time of the queue's clock for an entry, and for each call of rules that it may make.
+    /// @dev Each entry advances `queueUntil` by `_ENTRY_MICROS`, plus `_CALL_MICROS` for each call to a game's rules
+    /// contract that it may make.
     uint256 private immutable _ENTRY_MICROS;
     uint256 private immutable _CALL_MICROS;
 
-    /// @dev `queueLength` is maintained here, the other fields by `Rollup`.
+    /// @dev Summary of the latest batch and of the L1 queue. This contract increments `queueLength`, and `Rollup`
+    /// maintains the other fields.
     Head internal _head;
     /// @inheritdoc IRollup
     address public vault;
@@ -53,7 +63,7 @@ abstract contract L1Queue is IRollup, AccessManaged {
     constructor(WorkRates memory rates) {
         uint256 batch = uint256(rates.batchMicros) + rates.blobMicros;
         _ENTRY_MICROS = SPARE_MICROS + 2 * (rates.segmentMicros + batch / MAX_FORCED);
-        // `BatchRateLimiter` refuses a rate of zero.
+        // `Math.max` avoids a division by zero here. The `BatchRateLimiter` constructor reverts if a rate is zero.
         _CALL_MICROS = (2 * GameCall.MAX_GAS) / Math.max(rates.gasPerMicro, 1);
     }
 
@@ -111,7 +121,8 @@ abstract contract L1Queue is IRollup, AccessManaged {
         return _entries[number].queuedAt;
     }
 
-    /// @dev Reverts unless these are the queue's entries from `first` on.
+    /// @dev Reverts with `L1QueueEntryMismatch` unless `entries` match the consecutive L1 queue entries that start at
+    /// number `first`.
     function _requireEntries(uint256 first, bytes[] calldata entries) internal view {
         for (uint256 i = 0; i < entries.length; ++i) {
             bytes27 given = _queueHashWith(first + i, keccak256(entries[i]));
@@ -124,12 +135,13 @@ abstract contract L1Queue is IRollup, AccessManaged {
         return nextQueueHash(number == 0 ? bytes27(0) : _entries[number - 1].queueHash, entryHash);
     }
 
-    /// @dev Microseconds by which the queue's clock is ahead.
+    /// @dev Returns the backlog, which is the number of microseconds by which `queueUntil` is ahead of the current
+    /// time, or 0 if it is not ahead.
     function _backlog() private view returns (uint256) {
         return Math.saturatingSub(queueUntil, block.timestamp * MICROS);
     }
 
-    /// @dev Wei per unit of the meter.
+    /// @dev Returns the price in wei per metered gas for a backlog of `backlog` microseconds.
     function _priceAt(uint256 backlog) private view returns (uint256) {
         uint256 risen = Math.min(Math.saturatingSub(backlog, FREE_BACKLOG_MICROS), RISING_MICROS);
         return l1QueueGasPrice + ((PEAK_L1_QUEUE_GAS_PRICE - l1QueueGasPrice) * risen) / RISING_MICROS;
@@ -142,7 +154,7 @@ abstract contract L1Queue is IRollup, AccessManaged {
     function _enqueue(bytes memory entry, uint256 meter, uint256 calls) private returns (uint64 number) {
         // Check
         if (_head.frozen) revert RollupIsFrozen();
-        // If the first batch is rolled back, entries may be waiting: the rollup stays launched then.
+        // If the first batch is rolled back after entries were queued, the rollup still counts as launched.
         if (_head.number == 0 && _head.queueLength == 0) revert RollupNotLaunched();
         uint256 backlog = _backlog();
         uint256 price = meter * _priceAt(backlog);

@@ -16,12 +16,13 @@ abstract contract PosterBonds is IRollup, AccessManaged, Payouts {
     uint256 public immutable CHALLENGE_SECONDS;
 
     mapping(address account => Poster) private _posters;
-    /// @dev Bonds and rewards, in wei. The rest of this contract's balance is prices of entries.
+    /// @dev Total of the posters' bonds and the provers' unclaimed rewards that this contract holds, in wei. The rest
+    /// of its balance is treated as L1 queue fees.
     uint256 internal _owed;
 
     constructor(uint128 bond, uint32 challengeSeconds) {
         if (bond == 0) revert ZeroBond();
-        // On a public chain a proof needs time to be included; local chains may use less.
+        // On a public chain, a fraud proof needs time to be included. Only local chains may use a shorter window.
         uint256 min = block.chainid == 31337 || block.chainid == 31338 ? 1 : 1 days;
         if (challengeSeconds < min) revert WindowTooShort(challengeSeconds, min);
         BOND = bond;
@@ -78,17 +79,19 @@ abstract contract PosterBonds is IRollup, AccessManaged, Payouts {
         return _posters[account];
     }
 
-    /// @dev Pays a bond or a reward; both are in BNB.
+    /// @dev Sends a bond or a prover's reward to `to` and deducts it from `_owed`. The token argument is ignored
+    /// because both are always in BNB.
     function _transferOut(address, address to, uint256 amount) internal override {
         _owed -= amount;
         Address.sendValue(payable(to), amount);
     }
 
-    /// @dev Reverts unless the account has paid its whole bond and is not leaving. Returns true for a sequencer.
+    /// @dev Reverts unless `account` has paid the full bond and has not called `announceLeaving`. Returns true if the
+    /// account is a sequencer.
     function _requireBonded(address account) internal view returns (bool sequencer) {
         Poster storage poster = _posters[account];
         uint256 word;
-        // Reads the slot once: field by field it would cost 300 gas more for each batch.
+        // Load the packed slot once. Reading each field separately would cost 300 more gas per batch.
         assembly ("memory-safe") {
             word := sload(poster.slot)
         }
@@ -97,9 +100,9 @@ abstract contract PosterBonds is IRollup, AccessManaged, Payouts {
         return word >> 192 != 0;
     }
 
-    /// @dev Takes the remaining bond and credits half of it to the prover.
-    /// @return reward The prover's half.
-    /// @return burned The other half, for the caller to burn.
+    /// @dev Slashes the entire remaining bond of `account`, and credits half of it to `prover` for later withdrawal.
+    /// @return reward The half that is credited to the prover, rounded down.
+    /// @return burned The remainder, which the calling function must burn.
     function _takeBond(address account, address prover) internal returns (uint256 reward, uint256 burned) {
         Poster storage poster = _posters[account];
         uint256 bond = poster.bond;

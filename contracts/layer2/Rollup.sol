@@ -23,15 +23,17 @@ import {LedgerState} from "./types/Ledger.sol";
 contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
     using MovesHalts for Halt[];
 
-    /// @notice Maximum seconds by which a batch's timestamp can lag behind its block's.
+    /// @notice Maximum number of seconds by which a batch's timestamp can be behind the timestamp of the block in which
+    /// it is posted.
     uint256 public constant MAX_CLOCK_LAG = 15 minutes;
     /// @notice Age in seconds at which an L1 queue entry is overdue and batches must consume it.
     uint256 public constant FORCED_AFTER = 1 hours;
-    /// @notice Segments per blob: each takes a slot of 64 field elements.
+    /// @notice Maximum number of segments in a blob. Each segment occupies 64 field elements.
     uint256 public constant SEGMENTS_PER_BLOB = 64;
-    /// @notice Minimum number of blocks between a commitment and its proof.
+    /// @notice Minimum number of blocks between `commitProof` and the matching `proveFraud`.
     uint256 public constant PROOF_DELAY_BLOCKS = 2;
-    /// @notice Notice required for a halt of moves, in seconds, in addition to one challenge window.
+    /// @notice A halt of game moves must be announced at least this many seconds plus one challenge window before it
+    /// starts.
     uint256 public constant HALT_NOTICE = 1 days;
 
     /// @inheritdoc IRollup
@@ -138,7 +140,7 @@ contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
         // Effect
         isProvenInvalid[batchHash] = true;
         (uint256 reward, uint256 burned) = _takeBond(batch.poster, proof.prover);
-        // Count from the parent, so that repeatedly posting invalid batches cannot delay a freeze.
+        // Measure inactivity from the parent, so that repeatedly posting invalid batches cannot delay a freeze.
         uint256 since = _servedAt(proof.parent.number, proof.parent.postedAt);
         bool overdue = since != 0 && block.timestamp >= since + OPEN_SECONDS + CHALLENGE_SECONDS;
         _setLatest(proof.parent, _head.queueLength, overdue);
@@ -196,13 +198,13 @@ contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
 
     /// @inheritdoc IRollup
     function batchHashOf(uint64 number) external view returns (bytes32) {
-        // Batches that were rolled back stay in storage beyond the latest one until they are overwritten.
+        // The hashes of rolled-back batches remain in storage above the latest batch number until they are overwritten.
         return number > _head.number ? bytes32(0) : _batchHashes[number];
     }
 
     /// @inheritdoc IRollup
     function movesHaltAt(uint64 time) public view returns (Halt memory) {
-        // A batch may consume entries that were queued after its clock.
+        // A batch can consume L1 queue entries that were queued up to `MAX_CLOCK_LAG` after its own timestamp.
         return _halts.latest(time + MAX_CLOCK_LAG);
     }
 
@@ -216,7 +218,9 @@ contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
         return _domainSeparatorV4();
     }
 
-    /// @dev Checks everything but the segments: caller, parent, clocks and the consumption of the queue.
+    /// @dev Reverts unless the caller can post `claim` as the next batch. It checks that the rollup is not frozen, the
+    /// caller's right to post, the parent batch, the timestamps, and that the required L1 queue entries are consumed.
+    /// It does not check the segments or the rate limit.
     function _requirePostable(Head memory latest, BatchClaim calldata claim) private view {
         if (latest.frozen) revert RollupIsFrozen();
         // solhint-disable-next-line avoid-tx-origin
@@ -232,7 +236,7 @@ contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
         uint256 clock = claim.time;
         uint256 queueTime = claim.queueTime;
         unchecked {
-            // No underflow: Unix seconds are far above both constants.
+            // This cannot underflow, because Unix time is far greater than `MAX_CLOCK_LAG` plus `FORCED_AFTER`.
             uint256 min = block.timestamp - MAX_CLOCK_LAG;
             if (latest.time > min) min = latest.time;
             if (clock < min || clock > block.timestamp) revert BatchTimeOutOfRange(clock, min, block.timestamp);
@@ -241,9 +245,13 @@ contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
         }
     }
 
-    /// @dev Requires that all entries up to `queueTime` are consumed, and all old ones, up to `MAX_FORCED` per batch.
-    /// `queueTime` may be at most an hour behind the batch's clock, or just before the first entry left in the queue:
-    /// otherwise timeouts would never apply.
+    /// @dev Reverts unless a batch consumes the required L1 queue entries. `queue` is the total number of entries
+    /// consumed after the batch. The batch must consume every entry queued at or before `queueTime`. It must also
+    /// consume every overdue entry (see `FORCED_AFTER`), up to `MAX_FORCED` entries per batch.
+    ///
+    /// `queueTime` must be at least `min`, which is one hour before the batch's timestamp. If the first unconsumed
+    /// entry was queued at or before `min`, the bound is instead one second before that entry was queued. Without a
+    /// lower bound, a poster could prevent game timeouts from ever taking effect.
     function _requireQueueServed(Head memory latest, uint256 queue, uint256 queueTime, uint256 min) private view {
         if (queue < latest.queue || queue > latest.queueLength) {
             revert QueueOutOfRange(queue, latest.queue, latest.queueLength);
@@ -318,7 +326,8 @@ contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
             });
     }
 
-    /// @dev Writes the slot at once: field by field it would cost 1,000 gas more per batch.
+    /// @dev Stores `batch` as the latest batch in `_head`. It writes the packed slot once, because writing each field
+    /// separately would cost 1,000 more gas per batch.
     function _setLatest(Batch memory batch, uint256 queueLength, bool frozen) private {
         uint256 word = batch.number | (uint256(batch.time) << 40) | (uint256(batch.state.queue) << 80);
         word |= (uint256(batch.postedAt) << 120) | (uint256(batch.blockNumber) << 160) | (queueLength << 200);
@@ -328,7 +337,8 @@ contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
         }
     }
 
-    /// @dev Number of this transaction's blobs, and keccak256 of their versioned hashes.
+    /// @dev Returns the number of blobs in the current transaction, and the keccak256 of their concatenated versioned
+    /// hashes.
     function _blobs() private view returns (uint256 count, bytes32 data) {
         assembly ("memory-safe") {
             let free := mload(0x40)
@@ -351,7 +361,9 @@ contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
         if (block.number < provableFrom) revert CommitmentTooYoung(commitment, provableFrom);
     }
 
-    /// @dev True if the segment leads to the claimed state. Reverts if the opening does not match the posted data.
+    /// @dev Re-executes the challenged segment, and returns true if it produces the state that the batch claims.
+    /// Reverts if the proof's starting state, opening or witness does not match the posted data, so a malformed proof
+    /// cannot make a valid segment appear invalid.
     function _isValid(FraudProof calldata proof) private view returns (bool) {
         (Batch calldata batch, uint256 segment) = (proof.batch, proof.segment);
         if (segment >= batch.segments) revert SegmentOutOfRange(segment, batch.segments);

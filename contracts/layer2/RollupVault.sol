@@ -81,7 +81,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     address[] private _tokens;
     BitMaps.BitMap private _claimed;
     BitMaps.BitMap private _refunded;
-    /// @dev Leaves of markets whose royalties are paid; their fees may still wait.
+    /// @dev Marks the indices of market leaves whose royalties have been paid. Their fees may still be unclaimed, and
+    /// this prevents the royalties from being paid again when the fees are claimed.
     BitMaps.BitMap private _royaltiesPaid;
     /// @dev Unix time up to which the rate limit on game listings has been used.
     uint256 private _listedUntil;
@@ -177,7 +178,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     function listItem(uint256 id, uint32 asset, uint32 market) external payable nonReentrant returns (uint64 entry) {
         // Check
         uint256 itemId = AssetId.itemOf(id);
-        // Reverts for an item that is not defined, whose royalty would read as zero.
+        // This call reverts if the item is not defined. Without it, such an item would be listed with a zero royalty.
         ASSETS.supplyOf(itemId);
         (, uint256 royaltyBps) = ASSETS.royaltyInfo(itemId, BPS);
         uint16 feeBps = MARKETPLACE.feeBps();
@@ -348,8 +349,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         _setRepayment(receiver, shareBps);
     }
 
-    /// @notice Accepts the games' assets only while the vault itself transfers them; anything else sent here would be
-    /// lost.
+    /// @notice Accepts an ERC-1155 transfer only if it comes from the `ASSETS` contract and the vault itself initiated
+    /// it. Any other transfer reverts, because the tokens would not be credited on layer 2 and would be lost.
     function onERC1155Received(
         address operator,
         address,
@@ -387,7 +388,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         return uint32(_tokens.length);
     }
 
-    /// @notice ERC-165: a receiver of ERC-1155.
+    /// @notice Returns true for the interface IDs of `IERC1155Receiver` and `IERC165`.
     function supportsInterface(bytes4 interfaceId) external pure returns (bool) {
         return interfaceId == type(IERC1155Receiver).interfaceId || interfaceId == type(IERC165).interfaceId;
     }
@@ -443,7 +444,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         return _enqueue(VaultEntry.ofItems(kind, to, account, id, amount), 0);
     }
 
-    /// @dev Takes exactly `amount`, or reverts.
+    /// @dev Transfers `amount` of `token` from the caller to the vault. Reverts unless the vault's balance increases by
+    /// exactly `amount`.
     function _pull(IERC20 token, uint256 amount) private {
         uint256 before = token.balanceOf(address(this));
         token.safeTransferFrom(msg.sender, address(this), amount);
@@ -451,7 +453,9 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         if (received != amount) revert WrongAmountReceived(received, amount);
     }
 
-    /// @dev Marks a leaf as paid. An exit's index is never reused, and other leaves are paid from one state only.
+    /// @dev Marks the state leaf at `index` as claimed, and reverts if it already is. The index is enough to identify a
+    /// claim, because the index of a withdrawal leaf is never reused, and all other leaves are paid only from the
+    /// single state in which the rollup was frozen.
     function _claim(uint32 index) private {
         if (_claimed.get(index)) revert LeafClaimed(index);
         _claimed.set(index);
@@ -467,8 +471,9 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         _payItems(owner, id, amount);
     }
 
-    /// @dev Pays `to`, or records the amount as owed if the payment fails. Reverts if a state pays out more than was
-    /// deposited; amounts owed to others are not affected.
+    /// @dev Deducts `amount` from `heldOf` and pays it to `to`, or records it as owed if the transfer fails. The
+    /// deduction reverts if a layer 2 state would pay out more of the asset than was deposited. Amounts already owed to
+    /// others are not part of `heldOf`, so they cannot be spent this way.
     function _pay(address to, uint32 asset, uint256 amount) private {
         heldOf[asset] -= amount;
         _payOrOwe(to, tokenOf(asset), amount);
@@ -481,8 +486,10 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         emit ItemsOwed(to, id, amount);
     }
 
-    /// @dev Pays a market's royalties to the item's receiver, or with the fees if it has none any more. If the splitter
-    /// does not take the fees now, the royalties are paid alone, and the leaf can be claimed again.
+    /// @dev Pays out the royalties and fees in a `Market` or `MarketExit` leaf. The royalties go to the item's current
+    /// royalty receiver. If the item no longer has one, they are added to the fees. If there are both royalties for a
+    /// receiver and fees, but the revenue splitter does not currently allow the token, only the royalties are paid. The
+    /// leaf is then marked as unclaimed again, so that the fees can be claimed later.
     function _payMarket(uint32 index, bytes memory market) private {
         uint256 itemId = market.get(LedgerLeaves.MARKET_ITEM);
         uint32 asset = uint32(market.get(LedgerLeaves.MARKET_ASSET));
@@ -499,7 +506,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         _passOn(index, AssetId.gameOf(itemId), asset, fees);
     }
 
-    /// @dev Passes on a game's fees, less the share of those in BNB that is kept for posting.
+    /// @dev Credits fees collected on layer 2 to the game's revenue. If the fees are in BNB, the share
+    /// `postingRepayment.shareBps` is deducted first and added to the reserve that reimburses batch posting costs.
     function _passOn(uint32 index, uint256 gameId, uint32 asset, uint256 amount) private {
         uint256 reserved = asset == BNB_ASSET ? (amount * postingRepayment.shareBps) / BPS : 0;
         emit FeesClaimed(index, gameId, asset, amount, reserved);
@@ -516,18 +524,20 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         }
     }
 
-    /// @dev Adds to the reserve, and repays from it what posting has cost.
+    /// @dev Adds `reserved` wei to the reserve for batch posting costs. It then pays the repayment receiver the costs
+    /// that the rollup has counted and that have not been reimbursed yet, as far as the reserve covers them.
     function _repay(uint256 reserved) private {
         Repayment storage repayment = postingRepayment;
         uint256 reserve = repayment.reserve + reserved;
         uint256 amount = Math.min(reserve, uint256(ROLLUP.rateLimitState().postingGwei) * 1 gwei - repayment.repaid);
-        // No overflow: all BNB together is far below 2^128 wei.
+        // The casts are safe because the total supply of BNB is far below 2^128 wei.
         (repayment.reserve, repayment.repaid) = (uint128(reserve - amount), uint128(repayment.repaid + amount));
         emit PostingRepaid(repayment.receiver, amount);
         _payOrOwe(repayment.receiver, BNB, amount);
     }
 
-    /// @dev Queues an entry and pays its price from `msg.value`. Retains `reserved` wei and refunds the rest.
+    /// @dev Adds `entry` to the L1 queue and pays the queue fee from `msg.value`. A further `reserved` wei, the amount
+    /// of a BNB deposit, stays in the vault. Any excess is refunded to the caller.
     function _enqueue(bytes memory entry, uint256 reserved) private returns (uint64 number) {
         uint256 price = ROLLUP.depositPrice();
         if (msg.value < price + reserved) revert WrongDepositPayment(msg.value, price + reserved);
@@ -547,7 +557,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         if (batch.number != head.number) revert IRollup.NotTheLastFinal(batch.number);
     }
 
-    /// @dev Owner of the account that a balance, an item or an allowance names.
+    /// @dev Returns the owner of the account to which `holding` belongs. `holding` is a balance, item or mint allowance
+    /// leaf. Reverts unless `account` proves that account's leaf against `root`.
     function _ownerOf(
         LeafProof calldata account,
         bytes32 root,

@@ -14,7 +14,7 @@ import {LedgerState} from "./types/Ledger.sol";
 contract RollupVerifier is IRollupVerifier {
     using LedgerLeaves for Leaves;
 
-    /// @notice Contract that executes the transactions of sessions.
+    /// @notice The contract that executes game session transactions for this verifier.
     SessionExecutor public immutable SESSIONS;
 
     constructor(SessionExecutor sessions) {
@@ -38,7 +38,9 @@ contract RollupVerifier is IRollupVerifier {
         stateAfter = LedgerState(root, uint32(step.leaves.next), uint64(step.queue), uint64(step.leaves.gas));
     }
 
-    /// @dev Reverts unless the leaves had the hashes `before` in the tree with this root.
+    /// @dev Returns the state root after the leaves have been updated to their values in `leaves`. Reverts with
+    /// `WrongRoot` unless `siblings` proves that those leaves had the hashes `before` in the tree with the root `root`.
+    /// If there are no leaves, it returns `root` unchanged.
     function _rootAfter(
         bytes32 root,
         bytes32[] memory before,

@@ -7,15 +7,16 @@ import {LedgerSeats} from "./libraries/LedgerSeats.sol";
 import {LedgerTransaction} from "./libraries/LedgerTransaction.sol";
 import {LedgerTurns} from "./libraries/LedgerTurns.sol";
 
-/// @title SessionExecutor: the part of the state transition that concerns sessions
-/// @notice `RollupVerifier` calls it, because the whole transition does not fit into one contract. It has no state and
-/// no roles.
+/// @title SessionExecutor
+/// @notice Executes the game session transactions of the layer 2 state transition. `RollupVerifier` calls this contract
+/// because the code of the whole state transition does not fit in one contract. It has no storage and no roles.
 contract SessionExecutor {
     // The libraries write into `step`, so it cannot be calldata.
     // solhint-disable gas-calldata-parameters
-    /// @notice Executes one transaction that opens or names a session. Source: COS paper (rollup).
-    /// @return result Its result code (`LedgerResult`).
-    /// @return leaves The step's leaves after it.
+    /// @notice Executes one layer 2 transaction that opens a game session or acts on an existing one. Source: COS paper
+    /// (rollup).
+    /// @return result The transaction's result code (see `LedgerResult`).
+    /// @return leaves The state leaves of `step` after the transaction.
     function execute(Step memory step) external view returns (uint256 result, Leaves memory leaves) {
         uint256 kind = step.transaction.kind;
         if (kind == LedgerTransaction.SESSION_MOVE) result = LedgerTurns.play(step);

@@ -192,7 +192,7 @@ contract QSC is IQSC, ERC20, ERC20Permit, ERC20Votes, QCPExchange {
     }
 
     function _recordBalance(address account) private {
-        // No overflow: the total issuance over all chains is below 2^208.
+        // // This cast cannot truncate, because the total issuance across all chains is below 2^208.
         _balances[account].push(clock(), uint208(balanceOf(account)));
     }
 }

@@ -83,7 +83,9 @@ contract QSCFactory is IQSCFactory, AccessManaged {
         return keccak256(abi.encode(issuer, symbol, homeChainId));
     }
 
-    /// @dev Capitals and digits only, so that symbols cannot differ by case or imitate each other.
+    /// @dev Returns true if `symbol` has 1 to `MAX_SYMBOL_BYTES` characters, all of them ASCII capital letters or
+    /// digits. This prevents symbols that differ only by case, or that imitate another symbol with non-ASCII
+    /// characters.
     function _isSymbol(bytes calldata symbol) private pure returns (bool) {
         if (symbol.length == 0 || symbol.length > MAX_SYMBOL_BYTES) return false;
         for (uint256 i = 0; i < symbol.length; ++i) {

@@ -31,16 +31,16 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         DoubleEndedQueue.Bytes32Deque queue;
     }
 
-    /// @dev The amount and weight of a position. They stay stored after a withdrawal, because the position may not have
-    /// been settled yet.
+    /// @dev The staked amount of a position, in wei of COS, and its reward weight. Both stay stored after a withdrawal,
+    /// because an expired position can be withdrawn before it is settled, and settling it reads them.
     struct Lot {
         uint96 amount;
         uint128 weight;
         bool withdrawn;
     }
 
-    /// @dev An account's totals. `staked` is all COS that it has not withdrawn, and `voting` is the part that has
-    /// votes.
+    /// @dev An account's totals, in wei of COS. `staked` is all COS that the account has staked and not withdrawn.
+    /// `voting` is the part of `staked` that still carries voting power.
     struct Holding {
         uint128 staked;
         uint128 voting;
@@ -48,13 +48,15 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
 
     /// @notice The maximum number of lock periods.
     uint256 public constant MAX_TERMS = 8;
-    /// @dev The multiplier of a term, in basis points, is 10,000 + SLOPE_BPS · term / SLOPE_SECONDS.
+    /// @dev The weight multiplier of a lock period, in basis points, is `10_000 + SLOPE_BPS * length / SLOPE_SECONDS`,
+    /// where `length` is the lock period in seconds.
     uint256 private constant SLOPE_BPS = 30_000;
     uint256 private constant SLOPE_SECONDS = 730 days;
     uint256 private constant BPS = 10_000;
-    /// @dev The largest stake. It exceeds the COS supply, and is small enough that sums of weights cannot overflow.
+    /// @dev The largest amount of a single position, in wei of COS. It exceeds the COS supply, and is small enough that
+    /// sums of weights cannot overflow.
     uint256 private constant MAX_AMOUNT = type(uint96).max;
-    /// @dev Six years, which limits the multiplier to ten.
+    /// @dev The longest allowed lock period (six years), which limits the weight multiplier to 10x.
     uint256 private constant MAX_TERM_SECONDS = 2_190 days;
     uint256 private constant OPEN_ENDED = type(uint64).max;
 
@@ -238,7 +240,8 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         _terms[_stakes[position].class].queue.popFront();
     }
 
-    /// @dev Returns the earliest expiry among the heads of the queues. In a tie, the shorter lock period comes first.
+    /// @dev Returns the next position to expire and its expiry time, by comparing the heads of the lock periods'
+    /// queues. In a tie, the shorter lock period comes first. The position is 0 if all queues are empty.
     function _nextEnd() internal view override returns (uint256 position, uint256 end) {
         end = type(uint256).max;
         for (uint256 i = 0; i < _terms.length; ++i) {
@@ -279,7 +282,8 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         return _terms[term];
     }
 
-    /// @dev Time from which the pledged COS can be withdrawn.
+    /// @dev Returns the Unix time from which a position's COS can be withdrawn. For a locked position, this is its
+    /// expiry. For a flexible position, it is the end of the cooldown, or `OPEN_ENDED` until the owner calls `leave`.
     function _freeAt(Stake storage stake) private view returns (uint256) {
         uint256 end = _endOf(stake);
         if (_terms[stake.class].length != 0 || stake.to == 0) return end;

@@ -16,15 +16,16 @@ import {StakePool} from "./StakePool.sol";
 /// @dev All nodes have the same lock period, so they expire in the order of their IDs, and a counter serves as the
 /// expiry queue. The invariants and design decisions are in `contracts/staking/DESIGN.md`.
 contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
-    /// @dev An operator's collateral. `until` is `BOUND` while the node is bound, and afterward the Unix time at which
-    /// unbonding ends.
+    /// @dev The core node that an operator has bound as its validator collateral. `until` equals `BOUND` while the node
+    /// is bound, and afterward holds the Unix time at which unbonding ends.
     struct Bond {
         uint64 position;
         uint64 until;
     }
 
-    /// @dev The state of a genesis operator's reservation. It is `Reserved` until the operator stakes its first core node,
-    /// and `Used` afterward. All other accounts have `None`.
+    /// @dev The state of the core node that is reserved for a genesis operator, one of the initial validators listed at
+    /// deployment. It is `Reserved` until the operator stakes its first core node, and `Used` afterward. All other
+    /// accounts have `None`.
     enum GenesisReservation {
         None,
         Reserved,
@@ -37,8 +38,9 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
     /// set, which leaves time to prove an offence.
     uint256 public constant BOND_SECONDS = 15 days;
     uint64 private constant BOUND = type(uint64).max;
-    /// @dev On every chain, the weights equal the COS paper's prices in wei. The actual prices are not used, because
-    /// those of a testnet are too small for the accumulators.
+    /// @dev The reward weights of the two node kinds. On every chain, they equal the prices that the COS white paper
+    /// specifies, in wei of BNB. The deployment's actual prices are not used as weights, because testnet prices are
+    /// below the minimum weight that the reward accumulators require (`Accrual.MIN_WEIGHT`).
     uint256 private constant CELLULAR_WEIGHT = 1 ether;
     uint256 private constant CORE_WEIGHT = 100 ether;
     uint256 private constant BSC_CHAIN_ID = 56;
@@ -55,12 +57,13 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
     uint32 public immutable CELLULAR_CAP;
     /// @notice Maximum number of core nodes, including the genesis operators'.
     uint32 public immutable CORE_CAP;
-    /// @notice The number of cellular nodes that must have been created before anyone can create a core node.
+    /// @notice The number of cellular nodes that must have been created before core nodes become available to everyone.
+    /// Genesis operators can create their reserved core node earlier.
     uint32 public immutable CORE_OPENS_AT;
     /// @notice The number of seconds after a node becomes withdrawable before anyone can `release` it.
     uint64 public immutable IDLE_SECONDS;
 
-    /// @dev Shares one slot with the next four variables.
+    /// @dev The total principal of all nodes, in wei of BNB. It shares one storage slot with the next four variables.
     uint128 private _totalPrincipal;
     uint32 private _cellularCount;
     uint32 private _coreCount;
@@ -359,7 +362,8 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
         _coreCount += 1;
     }
 
-    /// @dev Removes the principal from the position, and lowers the node count unless the node was already released.
+    /// @dev Moves a position to the final `state` and subtracts its principal, `amount`, from the pool's total. Also
+    /// lowers the node count, unless `release` has already done so.
     function _takePrincipal(Stake storage stake, NodeState state, uint256 amount) private {
         if (NodeState(stake.state) == NodeState.Held) _vacate(NodeKind(stake.class));
         stake.state = uint8(state);
@@ -386,7 +390,9 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
         return NodeState(stake.state) <= NodeState.Released ? priceOf(NodeKind(stake.class)) : 0;
     }
 
-    /// @dev Time from which the principal can be withdrawn.
+    /// @dev Returns the Unix time from which a position's BNB can be withdrawn. This is the end of its lock period or,
+    /// if the node is validator collateral and unbonding ends later, the end of unbonding. While the node is bound, the
+    /// result is `BOUND`.
     function _freeAt(uint256 position, Stake storage stake) private view returns (uint256) {
         Bond storage bond = _bonds[stake.owner];
         uint256 end = _endOf(stake);

@@ -16,8 +16,8 @@ import {IRevenueSplitter, Pool, Shares, SplitterParams} from "./IRevenueSplitter
 contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
     using SafeERC20 for IERC20;
 
-    /// @dev The BNB pool's part of the stakers' revenue. `bps` applies before the period `from`, and `next` from then
-    /// on.
+    /// @dev The share of the stakers' revenue that goes to the BNB staking pool, in basis points. `bps` applies before
+    /// the revenue period `from`, and `next` applies from that period on.
     struct NodeShare {
         uint16 bps;
         uint16 next;
@@ -27,7 +27,8 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
     /// @notice The maximum number of revenue periods that one call of `claim` finalizes.
     uint256 public constant MAX_CLOSED_BY_CLAIM = 100;
     uint256 private constant BPS = 10_000;
-    /// @dev The maximum unpaid total per token. It bounds each stream, which keeps `prefixOf` from overflowing.
+    /// @dev The maximum amount of one token that can be credited and not yet paid out. This also bounds the amount that
+    /// streams in any revenue period, which keeps `prefixOf` from overflowing.
     uint256 private constant MAX_OUTSTANDING = type(uint128).max;
 
     /// @inheritdoc IRevenueSplitter
@@ -51,7 +52,8 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
     mapping(Pool pool => mapping(address token => mapping(uint256 epoch => uint256))) public prefixOf;
     /// @inheritdoc IRevenueSplitter
     mapping(Pool pool => mapping(uint256 position => mapping(address token => uint256))) public claimed;
-    /// @dev The amounts that stream to the two pools in a period. They share a storage slot, so `credit` writes once.
+    /// @dev The amounts of a token that stream to the two pools during a revenue period, indexed by `Pool`. They share
+    /// a storage slot, so `credit` updates only one slot for both.
     mapping(address token => mapping(uint256 epoch => uint128[2])) private _streams;
 
     /// @notice Deploys the splitter for the two staking pools.
@@ -94,7 +96,7 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
         uint256 value = token == BNB ? amount : 0;
         if (msg.value != value) revert WrongValue(msg.value, value);
 
-        // Interaction: comes first, because it determines the received amount; the guard blocks reentrancy.
+        // Interaction: this precedes the effects to measure the received amount. `nonReentrant` prevents reentry.
         uint256 received = token == BNB ? msg.value : _pull(IERC20(token), amount);
         if (received == 0) revert NothingReceived(token);
 
@@ -177,14 +179,16 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
         return _streams[token][epoch][uint256(pool)];
     }
 
-    /// @dev Pays a developer, a staker or the treasury.
+    /// @dev Pays a developer, a staker or the treasury, and subtracts the amount from `outstanding`. Reverts with
+    /// `NothingOwed` if the amount is zero.
     function _transferOut(address token, address to, uint256 amount) internal override {
         if (amount == 0) revert NothingOwed(token);
         outstanding[token] -= amount;
         super._transferOut(token, to, amount);
     }
 
-    /// @dev Takes `amount` from the caller; returns the received amount.
+    /// @dev Transfers `amount` of `token` from the caller and returns the increase in this contract's balance, which is
+    /// smaller than `amount` if the token charges a transfer fee.
     function _pull(IERC20 token, uint256 amount) private returns (uint256) {
         uint256 before = token.balanceOf(address(this));
         token.safeTransferFrom(msg.sender, address(this), amount);
@@ -206,12 +210,14 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
         _owe(shares.developer, token, developerPart);
         if (treasuryPart != 0) treasuryDue[token] += treasuryPart;
         uint128[2] storage streams = _streams[token][epoch + 1];
-        // The casts are safe: all outstanding amounts together fit.
+        // The casts are safe because both amounts are part of `outstanding`, which is limited to 128 bits above.
         (streams[0], streams[1]) = (streams[0] + uint128(nodes), streams[1] + uint128(pledges));
         emit RevenueCredited(source, token, shares.developer, epoch, developerPart, treasuryPart, nodes, pledges);
     }
 
-    /// @dev Finalizes all open periods before `end`. They must have ended, and the pool must be synced.
+    /// @dev Finalizes a pool's open revenue periods for `token`, up to but not including `end`, and returns the first
+    /// period that remains open. Revenue that streamed while the pool had no weight is carried over to the next period.
+    /// The periods must have ended, and the pool must be synced.
     function _close(Pool pool, IRevenuePool target, address token, uint256 end) private returns (uint256 epoch) {
         epoch = openEpoch[pool][token];
         if (epoch == 0) revert TokenNeverAllowed(token);
@@ -231,7 +237,8 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
         openEpoch[pool][token] = epoch;
     }
 
-    /// @dev Total earnings of a position since its start, rounded down.
+    /// @dev Returns the total amount of `token` that a position earned during `period`, rounded down. This includes
+    /// amounts that were already claimed.
     function _earned(
         Pool pool,
         IRevenuePool target,
@@ -243,8 +250,9 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
         return Math.mulDiv(period.weight, until - since, INTEGRAL_SCALE * WEEK_SECONDS);
     }
 
-    /// @dev Returns the cumulative revenue per unit of weight at `timestamp`, on the scale of `prefixOf`. All earlier
-    /// periods must be finalized, and `integral` must be the pool's integral at that time.
+    /// @dev Returns the cumulative revenue per unit of weight at `timestamp`, scaled by `INTEGRAL_SCALE * WEEK_SECONDS`
+    /// like `prefixOf`. All earlier revenue periods must be finalized, and `integral` must be the pool's integral (see
+    /// `IRevenuePool`) at `timestamp`.
     function _paidPerWeight(
         Pool pool,
         IRevenuePool target,
@@ -261,7 +269,7 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
     function _setTokenAllowed(address token, bool allowed) private {
         if (allowed && token != BNB) _requireContract(token);
         if (allowed && openEpoch[Pool.Node][token] == 0) {
-            // Nothing streams before the next epoch.
+            // Earlier periods need no finalizing, because a new token's revenue streams from the next period on.
             openEpoch[Pool.Node][token] = _currentEpoch();
             openEpoch[Pool.COS][token] = _currentEpoch();
         }

@@ -20,9 +20,10 @@ abstract contract StakePool is IStakePool, ReentrancyGuardTransient {
     using SafeERC20 for IERC20;
     using WeekHistory for WeekHistory.Knot[];
 
-    /// @dev The stored state of a position. It earns from the time `from` until `to`, which is 0 until its end is
-    /// recorded. The reward and integral fields are snapshots of the pool's accumulators at those two times. A claim
-    /// sets `rewardFrom` to `rewardTo`. The inheriting pool defines the meaning of `class` and `state`.
+    /// @dev The stored state of a staking position. The position earns from the Unix time `from` until `to`, which is 0
+    /// until the end of its earning period is recorded. The reward and integral fields are snapshots of the pool's two
+    /// accumulators (see `Accrual`) at those times. A claim sets `rewardFrom` to `rewardTo`, so that the reward cannot
+    /// be claimed again. The inheriting pool defines the meaning of `class` and `state`.
     struct Stake {
         address owner;
         uint40 from;
@@ -67,7 +68,7 @@ abstract contract StakePool is IStakePool, ReentrancyGuardTransient {
         if (msg.sender != ECOSYSTEM) revert NotEcosystem(msg.sender, ECOSYSTEM);
         _sync();
 
-        // Interaction: comes first, because it determines the received amount; the guard blocks reentrancy.
+        // Interaction: this precedes the effects to measure the received amount. `nonReentrant` prevents reentry.
         uint256 before = COS.balanceOf(address(this));
         COS.safeTransferFrom(msg.sender, address(this), amount);
         uint256 received = COS.balanceOf(address(this)) - before;
@@ -215,7 +216,8 @@ abstract contract StakePool is IStakePool, ReentrancyGuardTransient {
         _accrual.weight += uint112(weight);
     }
 
-    /// @dev Ends the earning period of a position as of `syncedAt`, and removes its weight from the pool.
+    /// @dev Ends a position's earning period at the time of the pool's last accounting update (`syncedAt`), and removes
+    /// its weight from the pool.
     function _endEarningPeriod(uint256 position, Stake storage stake) internal virtual {
         uint256 weight = _weightOf(position);
         uint64 at = _accrual.syncedAt;
@@ -249,20 +251,24 @@ abstract contract StakePool is IStakePool, ReentrancyGuardTransient {
     /// @dev Returns the next position to expire and its expiry time. The position is 0 if there is none.
     function _nextEnd() internal view virtual returns (uint256 position, uint256 end);
 
-    /// @dev Removes the position that `_nextEnd` returned from the queue.
+    /// @dev Removes `position`, which must be the one that `_nextEnd` returned, from the expiry queue.
     function _dequeue(uint256 position) internal virtual;
 
-    /// @dev Returns the position's end time, ignoring slashes, or `type(uint64).max` if it has no end yet.
+    /// @dev Returns the Unix time at which a position expires, or `type(uint64).max` if it has no expiry yet. A slash
+    /// does not change this time.
     function _endOf(Stake storage stake) internal view virtual returns (uint256);
 
-    /// @dev Returns the weight that a position has while it earns. It must return the same value afterward.
+    /// @dev Returns the weight that a position has while it earns. Implementations must return the same value after the
+    /// earning period ends, because claims are computed from it.
     function _weightOf(uint256 position) internal view virtual returns (uint256);
 
-    /// @dev Returns the part of the stream's `rate` that is paid when the total weight is `weight`. Neither is zero.
+    /// @dev Returns how much of the reward stream's `rate` is paid to positions when their total weight is `weight`, in
+    /// wei of COS per second. It is never called with a zero argument.
     function _paidOf(uint256 rate, uint256 weight) internal view virtual returns (uint256);
 
-    /// @dev Settles up to `maxSteps` expired positions, and returns the first one that remains. If none remains, it
-    /// advances the accounting to the current time and returns 0.
+    /// @dev Settles up to `maxSteps` expired positions in order of expiry, and returns the ID of the first expired
+    /// position that is still unsettled. If there is none, it advances the accounting to the current time and returns
+    /// 0.
     function _walk(uint256 maxSteps) private returns (uint256) {
         (uint256 position, uint256 end) = _nextEnd();
         for (uint256 step = 0; position != 0 && end <= block.timestamp; ++step) {

@@ -84,7 +84,7 @@ abstract contract Emission is IEmission, AccessManaged, ReentrancyGuardTransient
         return (_totals[phase], EmissionSchedule.startOf(START, phase), EmissionSchedule.startOf(START, phase + 1));
     }
 
-    /// @dev Pays `amount` to `to`, or reverts.
+    /// @dev Pays `amount` tokens to `to`. Implementations must revert if the payment fails.
     function _pay(address to, uint256 amount) internal virtual;
 
     function _setRecipient(address newRecipient) private {

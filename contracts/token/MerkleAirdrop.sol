@@ -54,7 +54,7 @@ contract MerkleAirdrop is IMerkleAirdrop, AccessManaged, EIP712, ReentrancyGuard
         if (root == bytes32(0)) revert EmptyRoot();
         if (start >= end || end <= block.timestamp) revert InvalidWindow(start, end, block.timestamp);
 
-        // Interaction: the received amount is the round's budget.
+        // Interaction: this precedes the effects, because the received amount becomes the round's budget.
         uint128 funded = _pull(amount);
 
         // Effect
@@ -69,7 +69,7 @@ contract MerkleAirdrop is IMerkleAirdrop, AccessManaged, EIP712, ReentrancyGuard
         AirdropRound storage open = _round(round);
         if (block.timestamp >= open.end) revert RoundEnded(block.timestamp, open.end);
 
-        // Interaction: comes first, because it determines the received amount.
+        // Interaction: this precedes the effects to measure the received amount.
         uint128 funded = _pull(amount);
 
         // Effect
@@ -149,7 +149,8 @@ contract MerkleAirdrop is IMerkleAirdrop, AccessManaged, EIP712, ReentrancyGuard
         TOKEN.safeTransfer(account, amount);
     }
 
-    /// @dev Takes `amount` from the vault; returns the received amount, which must not be zero.
+    /// @dev Transfers `amount` tokens from the vault and returns the increase in this contract's balance. Reverts with
+    /// `EmptyRound` if nothing was received.
     function _pull(uint256 amount) private returns (uint128 received) {
         uint256 before = TOKEN.balanceOf(address(this));
         TOKEN.safeTransferFrom(VAULT, address(this), amount);

@@ -50,14 +50,15 @@ abstract contract Payouts is IPayouts, ReentrancyGuardTransient {
         emit PayoutDeferred(account, token, amount);
     }
 
-    /// @dev Sends the amount with no gas limit, and reverts on failure. A contract that tracks its total debt overrides
-    /// this to lower that total.
+    /// @dev Sends `amount` of `token` to `to` with no gas limit, and reverts on failure. An inheriting contract that
+    /// tracks its total debt overrides this function to lower that total.
     function _transferOut(address token, address to, uint256 amount) internal virtual {
         if (token == BNB) Address.sendValue(payable(to), amount);
         else SafeERC20.safeTransfer(IERC20(token), to, amount);
     }
 
-    /// @dev Stores an owed amount. A contract with its own storage overrides this and `_owedTo`.
+    /// @dev Stores the amount of `token` that is owed to `account`. An inheriting contract that keeps these amounts in
+    /// its own storage overrides both this function and `_owedTo`.
     function _setOwed(address account, address token, uint256 amount) internal virtual {
         _payouts[account][token] = amount;
     }

@@ -18,7 +18,8 @@ contract ReleaseSchedule is Emission {
     /// @notice The vault from which the tokens are taken.
     address public immutable VAULT;
 
-    /// @notice The recipient's `credit` function took `taken` instead of exactly `amount`.
+    /// @notice The recipient's `credit` function did not collect exactly the released `amount`. `taken` is the amount
+    /// that it collected.
     error CreditMismatch(uint256 taken, uint256 amount);
 
     /// @notice Deploys the schedule.

@@ -9,12 +9,13 @@ import {IAdmission, Proposal} from "./IAdmission.sol";
 /// @dev The inheriting registry defines who is a candidate or a member, and keeps `members` up to date.
 abstract contract Admission is IAdmission {
     uint256 private constant BPS = 10_000;
-    /// @dev The threshold ranges from a simple majority (more than 5,000) to unanimity (more than 9,999).
+    /// @dev The bounds of the admission threshold, in basis points of the members. Votes must exceed the threshold, so
+    /// 5,000 requires a simple majority and 9,999 requires unanimity.
     uint256 private constant MIN_ADMISSION_BPS = 5_000;
     uint256 private constant MAX_ADMISSION_BPS = 9_999;
     uint64 private constant MAX_VOTING_SECONDS = 90 days;
-    /// @notice The minimum number of members that the admission threshold assumes. It prevents a few remaining members
-    /// from admitting their own accounts.
+    /// @notice The minimum member count to which the admission threshold is applied. If there are fewer members, this
+    /// number is used instead, which prevents a few remaining members from admitting their own accounts.
     uint256 public constant MIN_ELECTORATE = 4;
 
     /// @inheritdoc IAdmission
@@ -26,8 +27,8 @@ abstract contract Admission is IAdmission {
     uint256 public members;
 
     mapping(address candidate => Proposal) private _proposals;
-    /// @dev The expiry of the candidate's proposal on which the voter last voted. The expiry identifies a proposal,
-    /// because each new proposal of a candidate expires later than the one before.
+    /// @dev For each candidate and voter, the expiry time of the last proposal on which the voter voted. The expiry
+    /// identifies a proposal, because each new proposal of a candidate expires later than the one before.
     mapping(address candidate => mapping(address voter => uint64 expiresAt)) private _votedIn;
 
     /// @dev Reverts with `AdmissionShareOutOfRange` or `VotingPeriodOutOfRange` if a parameter is out of range.

@@ -24,14 +24,14 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     using Permits for Permit;
     using SafeERC20 for IERC20;
 
-    /// @dev The stored state of a validator's pool.
+    /// @dev The stored state of a validator's delegation pool.
     /// - `index`: The value of a share (see `BondMath`). It is 0 if the pool was never opened or is fully slashed.
-    /// - `commissionSetAt`: The time of the last commission change or the opening. It is 0 if the pool was never
-    ///   opened.
-    /// - `minBps`: The lowest commission since the last settlement, which the next settlement charges. It is valid
-    ///   only while `minIn` equals `nextRewardEpoch`.
-    /// - `credits`: Entry `n` is the reward checkpoint after the pool's `n`-th credit, meaning the `n`-th settlement
-    ///   that accounted for its time in the active set. Entry 0 is all zero.
+    /// - `commissionSetAt`: The Unix time at which the commission was last changed or, failing that, the pool was
+    /// opened. It is 0 if the pool was never opened.
+    /// - `minBps`: The lowest commission since the last settlement, which the next settlement charges. It is valid only
+    /// while `minIn` equals `nextRewardEpoch`.
+    /// - `credits`: Entry `n` is the reward checkpoint after the pool's `n`-th credit. A credit is a settlement that
+    /// accounted for time that the validator spent in the active set. Entry 0 is all zero.
     struct Pool {
         uint96 index;
         uint48 commissionSetAt;
@@ -49,10 +49,12 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     }
 
     /// @dev Tracks a pool's active time, which is the time that its validator has spent in the active set.
-    /// - `shareSeconds`: The active shares multiplied by their active time, since the pool's last credit.
+    /// - `shareSeconds`: The pool's shares that are not unbonding, summed over each second of active time since the
+    /// pool's last reward checkpoint.
     /// - `time`: The total active time, in seconds.
-    /// - `countedAt`: The Unix time up to which both are counted, or 0 while the validator is outside the active set.
-    /// - `credits`: The number of credits so far.
+    /// - `countedAt`: The Unix time up to which `shareSeconds` and `time` are counted, or 0 while the validator is
+    /// outside the active set.
+    /// - `credits`: The number of reward checkpoints (`Credit`) written so far.
     struct ActiveTime {
         uint160 shareSeconds;
         uint32 time;
@@ -68,9 +70,10 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     }
 
     /// @dev The stored state of one account's delegation to one validator.
-    /// - `accrued`: The unclaimed reward, covering the pool's first `credited` credits.
-    /// - `shareSeconds`: The position's shares multiplied by their active time, from that credit until the pool's
-    ///   active time reached `time`.
+    /// - `accrued`: The unclaimed reward in wei of COS, up to the pool's reward checkpoint number `credited`. For the
+    /// validator's own position, it also includes commissions.
+    /// - `shareSeconds`: The position's shares, summed over each second of active time from that checkpoint until the
+    /// pool's total active time reached `time`.
     /// - `past`: The history of the position's shares before the Unix time `since`, when they last changed.
     struct Position {
         uint128 shares;
@@ -215,7 +218,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         Pool storage pool = _pools[validator];
         _accrue(validator, msg.sender);
         _setShares(pool, position, held - shares);
-        // No overflow: it is part of the shares that `_setShares` has cast to uint128.
+        // The cast is safe because `shares` is at most `held`, which is stored as a uint128.
         pool.unbondingShares += uint128(shares);
         id = position.unbondings++;
         uint256 readyAt = block.timestamp + UNBONDING_SECONDS;
@@ -384,7 +387,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         uint256 earliest = Math.max(runningEnd, block.timestamp + 1);
         if (newEnd < earliest) revert EmissionEndTooEarly(newEnd, earliest);
 
-        // Interaction: comes first, because it determines the received amount.
+        // Interaction: this precedes the effects to measure the received amount.
         uint256 received = _pull(amount);
 
         // Effect
@@ -404,7 +407,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
 
     /// @inheritdoc IDelegation
     function credit(uint256 amount) external nonReentrant {
-        // Interaction: comes first, because it determines the received amount.
+        // Interaction: this precedes the effects to measure the received amount.
         uint256 received = _pull(amount);
 
         // Effect
@@ -552,7 +555,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         return block.timestamp / EPOCH_SECONDS;
     }
 
-    /// @dev Takes `amount` from the caller; returns the received amount, which must not be zero.
+    /// @dev Transfers `amount` wei of COS from the caller and returns the increase in this contract's balance. Reverts
+    /// with `ZeroFunding` if nothing was received.
     function _pull(uint256 amount) private returns (uint256 received) {
         uint256 before = COS.balanceOf(address(this));
         COS.safeTransferFrom(msg.sender, address(this), amount);
@@ -560,8 +564,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         if (received == 0) revert ZeroFunding();
     }
 
-    /// @dev Adds the position's settled rewards to `accrued`. The time since the pool's last credit is not settled yet,
-    /// and is paid after a later credit.
+    /// @dev Adds a position's rewards up to the pool's latest reward checkpoint to `accrued`, and returns the position.
+    /// Rewards for the time since that checkpoint are not known yet, and accrue after a later settlement.
     function _accrue(address validator, address delegator) private returns (Position storage position) {
         Pool storage pool = _pools[validator];
         position = _positions[validator][delegator];
@@ -575,9 +579,9 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         position.credited = credits;
     }
 
-    /// @dev Sets the shares of a position. `_accrue` must be called first. The current value is stored in the position,
-    /// and only replaced values are written to its history. The products cannot overflow, because shares have 128 bits
-    /// and active times have 32.
+    /// @dev Sets the shares of a position and updates the pool's total. `_accrue` must be called first. The current
+    /// share count is stored in the position, and only replaced values are written to its history. The products of
+    /// shares and time cannot overflow 160 bits, because shares have 128 bits and active times have 32.
     function _setShares(Pool storage pool, Position storage position, uint256 shares) private {
         ActiveTime memory activeTime = _currentActiveTime(pool);
         pool.activeTime = activeTime;
@@ -605,13 +609,15 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         _departedCount = uint8(count + 1);
     }
 
-    /// @dev Sets the pool's index, at most `BondMath.SCALE`.
+    /// @dev Sets the pool's index, which is the value of one share, and records it in the pool's history. `index` must
+    /// not exceed `BondMath.SCALE`, so that the casts are safe.
     function _setIndex(Pool storage pool, uint256 index) private {
         pool.index = uint96(index);
         pool.indexes.push(uint48(block.timestamp), uint208(index));
     }
 
-    /// @dev Adds the stream up to `to`, which must not be in the future, to the unsettled reward.
+    /// @dev Adds the rewards that have streamed up to the Unix time `to` to `unsettled`. `to` must not be in the
+    /// future.
     function _stream(uint256 to) private {
         uint256 from = streamedUntil;
         uint256 until = Math.min(to, emissionEnd);
@@ -620,9 +626,11 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         streamedUntil = uint64(until);
     }
 
-    /// @dev Divides a reward among the proposer and the validators that signed.
-    /// @return divided Part of `reward` that the yearly rate allows for their bonds.
-    /// @return assigned Part of `divided` that was paid to pools.
+    /// @dev Divides a settlement's reward among the pools of the `signed` validators. `PROPOSER_BPS` is reserved for
+    /// the proposer, and the rest is shared in proportion to delegated COS multiplied by time in the active set.
+    /// @return divided The part of `reward` that is available to divide. It is capped at a yearly rate of
+    /// `MAX_YEARLY_BPS` on the COS delegated to these validators, for their time in the active set.
+    /// @return assigned The part of `divided` that was credited to pools.
     function _divide(
         Settlement memory settlement,
         uint256 reward,
@@ -703,7 +711,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         activeTime.countedAt = uint40(block.timestamp);
     }
 
-    /// @dev Scales `amount` by the fraction of the settled time that the validator spent in the active set.
+    /// @dev Scales `amount` by the validator's time in the active set since its pool's last reward checkpoint, as a
+    /// fraction of the time since the previous settlement. The result is at most `amount`.
     function _stoodPart(
         Settlement memory settlement,
         address validator,
@@ -715,15 +724,16 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         return stood >= settlement.elapsed ? amount : Math.mulDiv(amount, stood, settlement.elapsed);
     }
 
-    /// @dev Commission that the next settlement charges for the epochs from `first` on: the lowest since the last
-    /// settlement.
+    /// @dev Returns the commission, in basis points, for the settlement that starts with the reward period `first`.
+    /// This is the lowest commission that the pool has had since the previous settlement.
     function _commissionIn(Pool storage pool, uint256 first) private view returns (uint256) {
         return pool.minIn == first ? pool.minBps : pool.commissionBps;
     }
 
-    /// @dev Returns the settled rewards of a position that are not in `accrued` yet. The shares may have changed before
-    /// the first new credit, so that credit is paid by shares multiplied by active time. The shares were constant
-    /// during all later credits, which are paid per share.
+    /// @dev Returns the settled rewards of a position that are not in `accrued` yet. The position's shares may have
+    /// changed before the first reward checkpoint after `credited`, so the reward up to that checkpoint is computed
+    /// from shares multiplied by active time. The shares were constant afterward, so the rewards of all later
+    /// checkpoints are computed per share.
     function _pending(Pool storage pool, Position storage position) private view returns (uint256) {
         (uint256 credited, uint256 credits) = (position.credited, pool.activeTime.credits);
         if (credited == credits) return 0;

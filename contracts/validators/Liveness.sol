@@ -25,7 +25,8 @@ contract Liveness is ILiveness {
     /// @notice The number of checks in the window that an operator can miss without being jailed, equivalent to 3,000
     /// attestations.
     uint256 public constant MAX_MISSED_CHECKS = 30;
-    /// @notice The maximum age in blocks of a header used for a check, which ensures that it was signed recently.
+    /// @notice The maximum age, in blocks, of a lane header that is used for a liveness check. This ensures that the
+    /// header was signed recently.
     uint256 public constant FRESH_BLOCKS = 256;
     uint256 private constant WINDOW_MASK = (1 << WINDOW_CHECKS) - 1;
 
@@ -33,7 +34,8 @@ contract Liveness is ILiveness {
     IValidatorRegistry public immutable REGISTRY;
     /// @inheritdoc ILiveness
     IDelegation public immutable DELEGATION;
-    /// @notice The gateway on this chain, whose lane headers are used for the checks.
+    /// @notice The cross-chain gateway on this chain. Liveness checks use the validators' signatures of its lane
+    /// headers.
     IGateway public immutable GATEWAY;
     /// @inheritdoc ILiveness
     IEmission public immutable SCHEDULE;
@@ -48,9 +50,10 @@ contract Liveness is ILiveness {
     uint256 public openPeriod;
     /// @inheritdoc ILiveness
     address public proposer;
-    /// @notice The source block of the latest check's header. The next check must use a later block.
+    /// @notice The source block of the lane header that was used for the latest liveness check. The next check must use
+    /// a later block.
     uint64 public lastCheckedBlock;
-    /// @dev The number of checks in periods that are closed but whose payment was deferred.
+    /// @dev The number of liveness checks in reward periods that are closed but whose payment was deferred.
     uint32 private _unpaidChecks;
 
     mapping(uint256 slot => LivenessCheck) private _checks;
@@ -173,8 +176,10 @@ contract Liveness is ILiveness {
         return block.timestamp / (PERIOD / SLOTS);
     }
 
-    /// @dev Updates the uptime of every operator that had to sign a check of `period`, in slot order.
-    /// @param first The oldest unpaid period, from which each operator's totals are accumulated.
+    /// @dev Updates the uptime of every operator that had to sign a liveness check in the reward period `period`, in
+    /// slot order, and returns the number of checks in that period.
+    /// @param first The oldest unpaid reward period. Each operator's counts of required and missed signatures start
+    /// from this period.
     function _countChecks(uint256 period, uint256 first) private returns (uint256 checks) {
         uint64 known = 0;
         address[] memory operators;
@@ -201,7 +206,7 @@ contract Liveness is ILiveness {
             uint256 ones = _ones(uptime.window);
             tooMany = ones > MAX_MISSED_CHECKS;
             if (tooMany) {
-                // A returning operator starts with an empty window.
+                // Clear the window, so that an operator that returns from jail starts with no missed checks.
                 uptime.window = 0;
                 emit DowntimeLimitExceeded(operator, period, ones * ATTESTATIONS_PER_CHECK);
             }
@@ -210,8 +215,9 @@ contract Liveness is ILiveness {
         if (tooMany && !_isGone(operator)) REGISTRY.jailMissing(operator);
     }
 
-    /// @dev Chooses the next proposer from the active set. The weights are time-averaged bonds, so that COS delegated
-    /// just before the election has little effect.
+    /// @dev Chooses the next proposer from the active set by weighted round robin. Each validator's weight is its
+    /// delegated COS, averaged over the time since the last settlement, so that COS delegated just before the election
+    /// has little effect.
     function _electProposer(address[] memory active) private {
         uint256[] memory bonds = new uint256[](active.length);
         for (uint256 i = 0; i < active.length; ++i) {
@@ -221,9 +227,10 @@ contract Liveness is ILiveness {
         emit ProposerElected(openPeriod, proposer);
     }
 
-    /// @dev Splits the operators that were in the active set since the last payment, including those that have left it.
-    /// `signed` lists those that signed at least 70% of their checks, or all of them if there were no checks. `absent`
-    /// lists the others.
+    /// @dev Determines which operators are eligible for rewards. It considers the active set and the operators that
+    /// have left it since the last settlement, as listed by `DELEGATION.departed`. `signed` lists those that had to
+    /// sign at least one liveness check in the unpaid periods and signed at least 70% of their checks. `absent` lists
+    /// the others. If there were no checks at all, every operator is listed in `signed`.
     function _judge(
         uint256 first,
         uint256 checks,
@@ -251,8 +258,9 @@ contract Liveness is ILiveness {
             uint256(uptime.missed) * WINDOW_CHECKS <= uint256(uptime.checked) * MAX_MISSED_CHECKS;
     }
 
-    /// @dev Returns true for a closed or slashed operator. An inactive operator can still be penalized, because it must
-    /// keep signing while its key is in the published set.
+    /// @dev Returns true if the operator's status is `Closed` or `Slashed`, in which case it is no longer penalized for
+    /// downtime. An inactive operator can still be penalized, because it must keep signing while its key is in the
+    /// published signer set.
     function _isGone(address operator) private view returns (bool) {
         return REGISTRY.operatorOf(operator).status >= OperatorStatus.Closed;
     }
@@ -275,7 +283,8 @@ contract Liveness is ILiveness {
         }
     }
 
-    /// @dev Returns the signers of `epoch`. Reverts unless the registry published it and the gateway still accepts it.
+    /// @dev Returns the signing keys of the signer set `epoch`. Reverts unless the registry published that epoch and
+    /// the gateway still accepts it.
     function _setOf(uint64 epoch) private view returns (address[] memory set) {
         (, set) = REGISTRY.epochRecord(epoch);
         if (set.length == 0) revert NotAnEpochOfRegistry(epoch);

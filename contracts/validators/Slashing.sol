@@ -20,7 +20,7 @@ contract Slashing is ISlashing {
     /// @inheritdoc ISlashing
     IGateway public immutable GATEWAY;
 
-    /// @notice Deploys the verifier. Its proofs take effect once the registry accepts it through `setSlashers`.
+    /// @notice Deploys the contract. It can slash validators only after it is set in the registry with `setSlashers`.
     /// @param registry The validator registry, which also provides the gateway's address.
     constructor(IValidatorRegistry registry) {
         REGISTRY = registry;

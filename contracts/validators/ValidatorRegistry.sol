@@ -32,8 +32,8 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
 
     /// @dev The state of the most recently published signer set.
     /// - `slashed`: The number of its validators that have been slashed.
-    /// - `recent`: The number of slashes that count toward the automatic pause. It covers this set and the sets before
-    ///   it, back to the most recent one without a slash, and is reset by each pause.
+    /// - `recent`: The number of slashes that count toward the automatic pause of the gateway's lanes. The count
+    /// carries over to a new set only if the previous set had a slash, and is reset when the pause is executed.
     /// - `changed`: True if the active set or one of its keys has changed since the publication.
     /// - `pauseDue`: True if the lanes must be paused and the pause has not been executed.
     struct Latest {
@@ -47,7 +47,8 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
 
     /// @notice The maximum size of the active set, which equals the gateway's maximum number of signers.
     uint256 public constant MAX_ACTIVE_VALIDATORS = 21;
-    /// @notice How long a published signer set is valid, in seconds. This is the longest that a gateway accepts.
+    /// @notice How long a published signer set is valid, in seconds. This is the longest validity that a gateway
+    /// accepts.
     uint64 public constant VALIDITY_SECONDS = 7 days;
     /// @notice How long an inactive operator has to return with `unjail`, in seconds (8 hours).
     uint64 public constant RETURN_SECONDS = 28_800;
@@ -85,13 +86,14 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// @inheritdoc IValidatorRegistry
     uint64 public jailableFrom;
     Latest private _latest;
-    /// @dev The address of a contract whose code holds the keys of the active set in ascending order. Every publication
-    /// reads all of them, and code is cheaper to read than storage.
+    /// @dev The address of a contract whose bytecode holds the signing keys of the active set in ascending order.
+    /// Publishing a signer set reads all of the keys, and bytecode is cheaper to read than storage.
     address private _activeSet;
     address[] private _accounts;
     mapping(address account => Operator) private _operators;
     mapping(address signer => SignerKey) private _keys;
-    /// @dev The original expiry of each epoch, or zero if it was not published here. The gateway stores the signers.
+    /// @dev The Unix time at which each epoch expires, as originally published, or zero if this registry did not
+    /// publish the epoch. The epoch's signers are stored in the gateway.
     mapping(uint64 epoch => uint64) private _validUntil;
 
     /// @notice Deploys the registry with no operators.
@@ -188,7 +190,8 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
 
     /// @inheritdoc IValidatorRegistry
     function jail(address operator) external restricted {
-        // Check: without these bounds the guardian could choose the next set, or leave too few members for one.
+        // Check: without these limits, the guardian could jail validators in order to choose the next signer set, or
+        // leave too few members to publish one.
         if (block.timestamp < jailableFrom) revert JailTooEarly(block.timestamp, jailableFrom);
         if (members <= MIN_ACTIVE_VALIDATORS) revert TooFewOperators(members, MIN_ACTIVE_VALIDATORS + 1);
 
@@ -235,7 +238,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         epoch = GATEWAY.currentEpoch() + 1;
         uint64 validUntil = uint64(block.timestamp) + VALIDITY_SECONDS;
         _validUntil[epoch] = validUntil;
-        // Carry the slash count over, so that publishing a set after each slash cannot prevent the pause.
+        // Carry the slash count over, so that publishing a new set after each slash cannot avoid the automatic pause.
         uint32 recent = _latest.slashed == 0 ? 0 : _latest.recent;
         _latest = Latest(epoch, uint64(block.timestamp), 0, recent, false, _latest.pauseDue);
         emit EpochPublished(epoch, validUntil, keccak256(abi.encodePacked(signers)));
@@ -421,15 +424,16 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         emit StatusSet(account, status, operator.absence);
     }
 
-    /// @dev Ends a membership and removes the operator from the active set. The caller must set the new status.
+    /// @dev Lowers the member count and, if the operator is active, removes it from the active set. The calling
+    /// function must then set the operator's new status.
     function _leave(address account) private {
         --members;
         Operator storage operator = _operators[account];
         if (operator.status == OperatorStatus.Active) _updateActiveSet(operator.signer, address(0));
     }
 
-    /// @dev Removes the key `leaving` from the active set and inserts the key `entering`, keeping the keys sorted.
-    /// Either can be zero for none.
+    /// @dev Removes the signing key `leaving` from the active set and inserts the signing key `entering`, keeping the
+    /// keys sorted. Pass the zero address for either key to skip that step.
     function _updateActiveSet(address leaving, address entering) private {
         (address from, address to) = (_keys[leaving].operator, _keys[entering].operator);
         if (from != to) DELEGATION.updateActiveSet(from, to);
@@ -468,9 +472,9 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         DELEGATION.close(operator);
     }
 
-    /// @dev Counts the slash of `account`, and pauses all lanes if the count reaches a third of the latest set. An
-    /// operator outside the latest set is not counted, so that slashing it cannot pause the lanes again after the
-    /// `RECOVERY` role has resumed them.
+    /// @dev Counts the slash of `account`, and pauses all of the gateway's lanes if the count reaches a third of the
+    /// size of the latest published signer set. An operator outside that set is not counted, so that slashing it cannot
+    /// pause the lanes again after the `RECOVERY` role has resumed them.
     function _pauseIfThirdSlashed(address account) private {
         (bool held, uint256 size) = _inLatest(account);
         if (!held) return;
@@ -507,7 +511,8 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         return SignerSet.load(_activeSet).count();
     }
 
-    /// @dev Returns the active operator with the lowest bond, and that bond. In a tie, the highest key is chosen.
+    /// @dev Returns the active operator with the least delegated COS, and that amount in wei. In a tie, the operator
+    /// whose signing key has the highest address is chosen.
     function _weakestActive() private view returns (address weakest, uint256 lowestBond) {
         lowestBond = type(uint256).max;
         address[] memory signers = activeSigners();

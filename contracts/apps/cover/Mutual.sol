@@ -22,8 +22,9 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
     uint256 private constant MIN_PAYERS = 2;
     uint256 private constant MAX_NAME_BYTES = 64;
     uint40 private constant VOTING_SECONDS = 7 days;
-    /// @dev The notice period, which is also the lifetime of a claim. A claim therefore always expires before any of
-    /// its payers can leave or be replaced in its seat.
+    /// @dev The notice period that a member must serve before leaving a club. It is also the lifetime of a claim. A
+    /// claim therefore always expires before any of its payers (the members who share its cost) can leave or be
+    /// replaced in its seat.
     uint40 private constant NOTICE_SECONDS = 14 days;
     uint40 private constant INVITATION_SECONDS = 14 days;
     uint40 private constant REFILL_SECONDS = 14 days;
@@ -39,7 +40,8 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
 
     mapping(uint64 clubId => Club) private _clubs;
     mapping(uint64 clubId => mapping(address account => Member)) private _members;
-    /// @dev The history of each club's cumulative amount paid per payer, keyed by time.
+    /// @dev For each club, checkpoints of the cumulative amount that settled claims have charged per payer, keyed by
+    /// Unix time. `remainingCap` uses them to compute the amount charged in the last `CAP_SECONDS`.
     mapping(uint64 clubId => Checkpoints.Trace208) private _paid;
     mapping(uint64 claimId => Claim) private _claims;
 
@@ -257,9 +259,11 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         emit MemberJoined(clubId, msg.sender, seat);
     }
 
-    /// @dev Records the caller's vote on the motion about `subject`, starting a new motion if none is running. A motion
-    /// is shorter than the notice period. A voter's seat therefore cannot change hands during a motion, and a vote to
-    /// expel an account can never be counted as a vote to admit it.
+    /// @dev Records the caller's vote on the motion to admit or expel `subject`, and starts a new motion if none is
+    /// running. Returns true if more than half of the members who are not leaving have voted for it.
+    ///
+    /// A motion's voting period is shorter than the notice period. A voter's seat therefore cannot change hands during
+    /// a motion, and a vote to expel an account can never be counted as a vote to admit it.
     function _back(uint64 clubId, Member storage subject) private returns (bool hasPassed) {
         if (_now() >= subject.motionEndsAt) (subject.backers, subject.motionEndsAt) = (0, _now() + VOTING_SECONDS);
         subject.backers |= _bit(_member(clubId, msg.sender).seat);
@@ -272,8 +276,9 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         if (hasPassed) delete subject.motionEndsAt;
     }
 
-    /// @dev Deducts `perHead` from each payer. This cannot underflow, because each payer had at least the cap when the
-    /// claim was opened, cannot withdraw it, and has since paid at most the cap minus `remainingCap`.
+    /// @dev Deducts `perHead` from the balance of each of the claim's payers. This cannot underflow, because `perHead`
+    /// is at most `remainingCap`. Each payer's balance was at least the club's cap when the claim was opened. The payer
+    /// cannot withdraw that amount while the claim is open, and has since paid at most the cap minus `remainingCap`.
     function _collect(uint64 clubId, uint64 claimId, uint96 perHead) private {
         _paid[clubId].push(_now(), _paid[clubId].latest() + perHead);
         Club memory club = _clubs[clubId];
@@ -287,9 +292,9 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         }
     }
 
-    /// @dev Adds to a member's balance. If the balance was below the cap, the waiting period restarts, unless the
-    /// member paid toward a claim in the last 14 days. Without this rule, a member could stay below the cap, pay for no
-    /// claims, and top up on the day of its own loss.
+    /// @dev Adds `amount` to a member's balance. If the balance was below the club's cap, the waiting period before the
+    /// member is covered restarts, unless the member paid toward a claim in the last 14 days. Without this rule, a
+    /// member could stay below the cap, pay for no claims, and top up on the day of its own loss.
     function _credit(Member storage member, uint256 amount, uint96 cap) private {
         if (member.balance < cap && _now() >= member.paidAt + REFILL_SECONDS)
             member.coveredFrom = _now() + WAITING_SECONDS;

@@ -9,7 +9,8 @@ import {Allocation, IDistributions} from "./IDistributions.sol";
 /// @notice Publishes the allocations of new bridgeable tokens, and creates their vesting wallets. See `IDistributions`.
 /// @dev The invariants and limitations are in `contracts/apps/distribution/DESIGN.md`.
 contract Distributions is IDistributions {
-    /// @dev This many wallets can be deployed in one transaction on BSC, with gas to spare.
+    /// @dev Maximum number of allocations in one declaration. Each allocation can deploy a vesting wallet, and this
+    /// many wallets fit in one transaction on BSC with gas to spare.
     uint256 private constant MAX_ALLOCATIONS = 16;
     uint256 private constant MAX_LABEL_BYTES = 40;
 

@@ -13,7 +13,8 @@ import {IDelegation} from "../../validators/IDelegation.sol";
 import {GovernorRules, IStakeGovernor} from "./IStakeGovernor.sol";
 
 /// @title StakeGovernor
-/// @notice The on-chain governor, in which staked and delegated COS votes. See `IStakeGovernor`.
+/// @notice The on-chain governor. Voting power comes from staked COS and from COS delegated to validators. See
+/// `IStakeGovernor`.
 /// @dev Vote counts are stored in 96 bits, which is enough for the whole supply of COS.
 contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     using SafeERC20 for IERC20;
@@ -51,7 +52,8 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     /// limits, a contract could generate a proposal that is too large to cancel.
     uint256 private constant MAX_CALLS = 32;
     uint256 private constant MAX_BYTES = 16_384;
-    /// @dev The access manager's `expiration`.
+    /// @dev Time after which a successful proposal expires if it is not queued, or is executable but not executed. It
+    /// equals the access manager's `expiration`.
     uint256 private constant EXPIRY_SECONDS = 1 weeks;
 
     /// @notice The COS token, in which grants are paid.
@@ -222,7 +224,8 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         _tallies[proposalId].deadline = uint48(super.proposalDeadline(proposalId));
     }
 
-    /// @param weight The result of `_getVotes`. The voter's delegations are added here, so that each is read only once.
+    /// @param weight The voting power that `_getVotes` returned. It excludes the voter's delegations to the validators
+    /// in `params`. This function adds them, so that each delegation is read only once.
     function _countVote(
         uint256 proposalId,
         address account,
@@ -236,7 +239,8 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         if (support > ABSTAIN) revert GovernorInvalidVoteType();
         if (ballot.voted) revert GovernorAlreadyCastVote(account);
 
-        // Effect: no subtraction underflows, since bonds are rounded down and so add up to no more than their pool.
+        // Effect: no subtraction underflows, because each delegation is rounded down, so the delegations to a validator
+        // add up to at most its total.
         (ballot.voted, ballot.support) = (true, support);
         weight -= ballot.overridden;
         uint256 snapshot = proposalSnapshot(proposalId);

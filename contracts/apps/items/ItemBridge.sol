@@ -19,8 +19,9 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
     using AssetId for uint256;
     using InboundLimit for InboundLimit.Limit;
 
-    /// @dev An outgoing transfer, packed into one storage slot. `digest` is a truncated hash of its sender, target
-    /// chain, token ID and amount. `room` is the number of units by which it refilled the inbound limit.
+    /// @dev An outgoing transfer, stored for a possible refund and packed into one storage slot. `digest` is a
+    /// truncated hash of its sender, target chain, token ID and amount. `room` is the number of token units by which
+    /// sending it refilled the inbound rate limit. `reclaim` consumes that number again.
     struct Transfer {
         bytes24 digest;
         uint64 room;
@@ -36,8 +37,9 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
     /// @dev Scale factor of the rate limits, which store token amounts multiplied by this value. It equals the window
     /// length, so each second refills a whole number and frequent transfers lose nothing to rounding.
     uint96 private constant ITEM_UNIT = WINDOW_SECONDS;
-    /// @dev The initial capacities, already scaled: 20 units of a unique item and 1,000 of a stackable item. They use
-    /// `1 days` because a product with `ITEM_UNIT` would be computed at run time on every send.
+    /// @dev The initial capacities of the inbound rate limits, already scaled by `ITEM_UNIT`: 20 units of a unique item
+    /// and 1,000 of a stackable item. They use the literal `1 days` because a product with `ITEM_UNIT` would be
+    /// computed at run time on every send.
     uint96 private constant FIRST_UNIQUE_CAPACITY = 20 * 1 days;
     uint96 private constant FIRST_STACKABLE_CAPACITY = 1_000 * 1 days;
 
@@ -159,8 +161,8 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
         emit ItemChainLinked(chainId, counterpart);
     }
 
-    /// @dev Sends a message to the counterpart and forwards `msg.value` as the fee. The message is marked as
-    /// reclaimable, so a failed delivery is final and cannot be retried later, out of order.
+    /// @dev Sends a message to the bridge contract on `chainId` and forwards `msg.value` as the gateway's fee. The
+    /// message is marked as reclaimable, so a failed delivery is final and cannot be retried later, out of order.
     function _post(
         uint64 chainId,
         bytes memory payload,

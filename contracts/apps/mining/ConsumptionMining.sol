@@ -27,8 +27,8 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
     uint256 private constant OPERATOR_BPS = 2_000;
     uint256 private constant BPS = 10_000;
     uint256 private constant DAY_SECONDS = 86_400;
-    /// @dev The fixed-point scale of `earnedPerLocked`. It exceeds any total of locked tokens, so each distribution
-    /// loses less than one wei to rounding.
+    /// @dev The fixed-point scale of `earnedPerLocked`, the cumulative COS earned per locked token. The scale exceeds
+    /// any total of locked tokens, so each update of that value loses less than one wei of COS to rounding.
     uint256 private constant SCALE = 2 ** 128;
 
     /// @notice The COS token, in which payments and commissions are made.
@@ -198,9 +198,10 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
         account.earnedPerLocked = campaign.earnedPerLocked;
     }
 
-    /// @dev Closes the campaign's open day and advances to the start of today, unless today is already open. Every
-    /// payment that earns points calls this, so only the open day can have points, and any number of inactive days can
-    /// be skipped in one step.
+    /// @dev Moves a campaign to the current UTC day, unless it is already there. This closes the open day, which is the
+    /// day that contains `settledAt`, and distributes the COS that was due to be streamed before today. Every payment
+    /// that earns points calls this function first. No later day can therefore have points, and any number of inactive
+    /// days can be skipped in one step.
     function _openToday(IERC20 token) private returns (Campaign storage campaign) {
         campaign = _campaigns[token];
         (uint256 day, uint256 today) = (campaign.settledAt / DAY_SECONDS, block.timestamp / DAY_SECONDS);
@@ -211,7 +212,9 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
         (campaign.settledAt, campaign.points, campaign.stream) = (uint40(today * DAY_SECONDS), 0, stream);
     }
 
-    /// @dev Fixes the day's reward total, credits the operator, and returns the COS to stream on the following day.
+    /// @dev Stores the total points and reward tokens of `day`, and credits the campaign's operator with its share of
+    /// the day's commissions and with the tokens released from the reserve. Returns the rest of the commissions, in wei
+    /// of COS, to be streamed on the following day. Does nothing if the day has no points.
     function _closeDay(IERC20 token, Campaign storage campaign, uint256 day) private returns (uint96) {
         (uint256 points, uint256 unmined) = (campaign.points, campaign.unmined);
         if (points == 0) return 0;
@@ -255,8 +258,9 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
         _requireBalance(token, msg.sender, callers - amount);
     }
 
-    /// @dev Transfers tokens to the caller. The caller can accept a fee that is taken out of `amount`. A fee charged on
-    /// top always reverts, because it would be paid from other accounts' tokens.
+    /// @dev Transfers tokens to the caller. If the token deducts a transfer fee from `amount`, this reverts unless
+    /// `acceptsFee` is true. A fee charged on top of `amount` always causes a revert, because it would be paid from
+    /// other accounts' tokens.
     function _give(IERC20 token, uint256 amount, bool acceptsFee) private nonReentrant {
         if (amount == 0) revert NothingToTransfer();
         (uint256 held, uint256 callers) = (token.balanceOf(address(this)), token.balanceOf(msg.sender));

@@ -16,7 +16,8 @@ import {INames} from "./INames.sol";
 contract Names is INames, ERC721, EIP712 {
     using SafeERC20 for IERC20;
 
-    /// @dev A name's label and the node of its parent domain. `domain` is 0 for a purchased name.
+    /// @dev A name's label and the ENS node (namehash) of its parent domain. `domain` is 0 for a name directly under
+    /// `.cos`, which is purchased with `register`.
     struct Name {
         string label;
         bytes32 domain;
@@ -61,7 +62,7 @@ contract Names is INames, ERC721, EIP712 {
 
     /// @inheritdoc INames
     function commit(bytes32 commitment) external {
-        // Keep the original time. Otherwise anyone could block the registration by repeating its commitment.
+        // Keep a valid commitment's original time. Otherwise anyone could block the registration by resubmitting it.
         if (_isValid(commitment)) return;
         committedAt[commitment] = block.timestamp;
         emit NameCommitted(commitment);

@@ -10,8 +10,9 @@ import {ISavingsModule} from "./ISavingsModule.sol";
 /// @notice A Safe module that provides daily allowances, scheduled transactions and recovery of a lost key.
 /// `ISavingsModule` documents its functions, and `DESIGN.md` its invariants and limitations.
 contract SavingsModule is ISavingsModule {
-    /// @dev A Safe's settings. Scheduled transactions with an ID up to `voidUpTo` are cancelled. Those with an ID up
-    /// to `vetoedUpTo` are cancelled unless they are administrative.
+    /// @dev A Safe's settings. `key` is its savings key, the owner that can spend allowances and schedule transactions.
+    /// Scheduled transactions with an ID up to `voidUpTo` are cancelled. Those with an ID up to `vetoedUpTo` are
+    /// cancelled unless they are administrative, meaning that they call the Safe itself or this module.
     struct Account {
         address key;
         uint24 delaySeconds;
@@ -150,8 +151,8 @@ contract SavingsModule is ISavingsModule {
         if (runs == 0) revert ScheduledTxNotOpen(txId);
         if (block.timestamp < dueAt) revert ScheduledTxNotDue(block.timestamp, dueAt);
         if (keccak256(abi.encode(call)) != scheduledTx.callHash) revert WrongCall(txId);
-        // Only the savings key can execute administrative transactions. Otherwise a partner could reorder two owner
-        // removals and end up with a threshold that it meets alone.
+        // Only the savings key can execute administrative transactions. Otherwise a recovery partner could reorder two
+        // owner removals and end up with a signature threshold that it meets alone.
         if (scheduledTx.administers || msg.sender == _accounts[safe].key) _actAsKey(safe);
 
         // Effect
@@ -227,7 +228,8 @@ contract SavingsModule is ISavingsModule {
         uint256 missed =
             block.timestamp < expiresAt ? 0 : 1 + (block.timestamp - expiresAt) / Math.max(scheduledTx.everySeconds, 1);
         if (missed >= scheduledTx.runs) return (0, 0);
-        // No overflow: after a missed run, the next is less than an interval ahead.
+        // The casts cannot overflow: `missed` is below `runs`, and after a missed execution the next one is due less
+        // than one interval from now.
         return (uint40(scheduledTx.dueAt + missed * scheduledTx.everySeconds), scheduledTx.runs - uint32(missed));
     }
 

@@ -28,7 +28,8 @@ contract Polls is IPolls, EIP712("COS polls", "1") {
     uint32 public immutable VOTING_SECONDS;
 
     mapping(bytes32 pollId => Poll) private _polls;
-    /// @dev Keys and tags are indexed by their x coordinate only, so that a point and its negation count as the same.
+    /// @dev The public keys that are registered and the linking tags that have voted in each poll. Both are curve
+    /// points. They are indexed by their x coordinate only, so that a point and its negation count as the same.
     mapping(bytes32 pollId => mapping(uint256 x => bool)) private _hasKey;
     mapping(bytes32 pollId => mapping(uint256 x => bool)) private _hasTag;
 
@@ -143,8 +144,8 @@ contract Polls is IPolls, EIP712("COS polls", "1") {
         return block.timestamp < poll.endsAt && keys >= MIN_KEYS && poll.votes < keys ? Stage.Voting : Stage.Ended;
     }
 
-    /// @dev Sends a gas reimbursement. If the transfer fails, the amount stays in the poll for its creator to
-    /// reclaim.
+    /// @dev Sends `payee` a gas reimbursement from the poll's funds, and returns the amount paid. If the transfer
+    /// fails, it returns 0 and the amount stays in the poll for its creator to reclaim.
     function _pay(Poll storage poll, address payee, uint256 amount) private returns (uint256 paid) {
         poll.funds -= amount;
         if (BoundedPayment.push(BoundedPayment.BNB, payee, amount)) return amount;

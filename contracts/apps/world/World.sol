@@ -34,7 +34,7 @@ contract World is IWorld {
     int16 public constant EDGE = 150;
     /// @inheritdoc IWorld
     uint32 public constant MAX_SCENE_BYTES = 16_384;
-    /// @dev Number of parcels that can be claimed, which is the whole grid except for the plaza.
+    /// @dev Number of parcels that can be claimed, which is the whole grid except for the central plaza at (0, 0).
     uint128 private constant PARCELS = 301 * 301 - 1;
     uint256 private constant BPS = 10_000;
     /// @dev Init code of a contract that consists of one INVALID opcode. Every registered game needs a rules
@@ -89,7 +89,7 @@ contract World is IWorld {
         id = LAND + serial;
         emit ParcelClaimed(x, y, id, msg.sender);
 
-        // Interaction: the mint comes last, since it runs the caller's code.
+        // Interaction: the mint comes last, because it calls the caller's ERC-1155 receiver hook.
         COS.safeTransferFrom(msg.sender, address(this), LAND_PRICE);
         ASSETS.mint(msg.sender, LAND, 1);
     }
@@ -144,7 +144,7 @@ contract World is IWorld {
         uint256 fee = (uint256(creation.price) * MARKET.feeBps()) / BPS;
         emit CreationBought(itemId, msg.sender, creation.price, fee);
 
-        // Interaction: the mint comes last, since it runs the caller's code.
+        // Interaction: the mint comes last, because it calls the caller's ERC-1155 receiver hook.
         COS.safeTransferFrom(msg.sender, address(this), creation.price);
         COS.safeTransfer(creation.creator, creation.price - fee);
         ASSETS.mint(msg.sender, itemId, 1);

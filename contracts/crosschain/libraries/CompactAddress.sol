@@ -10,15 +10,15 @@ library CompactAddress {
     using DeliveryCodec for bytes;
 
     function format(uint64 chainId, address account) internal pure returns (bytes memory encoded) {
-        // No overflow: the reference has at most eight bytes.
+        // This cannot overflow, because the chain reference (the encoded chain ID) has at most eight bytes.
         unchecked {
             uint256 length = referenceLength(chainId);
-            // Version 1, chain type 0, reference length, reference, address length.
+            // The fields before the account: version 1, chain type 0, chain ID length, chain ID, address length.
             uint256 head = (((((0x00010000 << 8) | length) << (8 * length)) | chainId) << 8) | 20;
             assembly ("memory-safe") {
                 let size := add(26, length)
                 encoded := mload(0x40)
-                // From the end to the start: each word overwrites the unused high bytes of the one before.
+                // Write from right to left, so that each word overwrites the unused leading bytes of the previous one.
                 mstore(add(encoded, size), account)
                 mstore(add(encoded, add(6, length)), head)
                 mstore(encoded, size)
@@ -33,10 +33,11 @@ library CompactAddress {
     /// event that every relayer has to read.
     function parse(bytes calldata encoded) internal pure returns (uint256 chainId, address account) {
         unchecked {
-            // Below 26 bytes this wraps around to more than any reference's length.
+            // If the input is shorter than 26 bytes, the subtraction wraps around and the next check rejects it.
             uint256 length = encoded.length - 26;
             if (length > 32) return (0, address(0));
-            // Version 1, chain type 0, reference length; then the reference, and an account of 20 bytes.
+            // Expect version 1, chain type 0 and the chain ID's length, then the chain ID and a length-prefixed 20-byte
+            // account.
             if (uint256(encoded.wordAt(0)) >> 216 != (0x00010000 << 8) | length) return (0, address(0));
             uint256 rest = uint256(encoded.wordAt(5 + length));
             if (rest >> 248 != 20) return (0, address(0));

@@ -59,7 +59,7 @@ library CompactSignature {
                     mstore(add(input, 0x20), add(27, shr(255, vs)))
                     mstore(add(input, 0x40), calldataload(at))
                     mstore(add(input, 0x60), s)
-                    // The precompile returns nothing for an invalid signature: the zero stays.
+                    // Clear the output word first, because `ecrecover` returns no data for an invalid signature.
                     mstore(0, 0)
                     pop(staticcall(gas(), 1, input, 0x80, 0, 0x20))
                     recovered := mul(mload(0), iszero(gt(s, MAX_S)))

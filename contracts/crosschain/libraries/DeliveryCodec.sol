@@ -99,7 +99,8 @@ library DeliveryCodec {
         uint256 cursor,
         uint256 length
     ) internal pure returns (bytes calldata part) {
-        // A length comes from 64 bits at most, a cursor from calldata: no sum overflows.
+        // The sum cannot overflow: callers pass at most 32 times a 64-bit count, or values bounded by the calldata
+        // size.
         unchecked {
             if (cursor + length > delivery.length) revert DeliveryMalformed(delivery.length, cursor + length);
         }

@@ -20,7 +20,8 @@ library FeeLedger {
     function price(Lane storage lane, uint256 gasLimit, uint256 payloadBytes) internal view returns (uint256 units) {
         (uint256 base, uint256 perGas, uint256 perByte) = (lane.feeBase, lane.feePerGas, lane.feePerByte);
         unchecked {
-            // With a 32-bit gas limit and a 24-bit length, the terms have at most 48, 64 and 56 bits.
+            // This cannot overflow for a valid message. With a 32-bit gas limit and a 24-bit payload length, the three
+            // terms have at most 48, 64 and 56 bits.
             units = base + perGas * gasLimit + perByte * payloadBytes;
         }
     }
@@ -46,7 +47,7 @@ library FeeLedger {
     /// @notice Returns the total fees of the messages `first` to `last`, inclusive, in fee units.
     function sum(Lane storage lane, uint64 first, uint64 last) internal view returns (uint256 units) {
         unchecked {
-            // 256 messages at most, 64 bits each.
+            // The sum cannot overflow, because callers add at most 256 fees of 64 bits each.
             uint256 word = lane.fees[uint64(first / PER_WORD)] >> ((first % PER_WORD) * BITS);
             for (uint64 seq = first; ;) {
                 units += uint64(word);

@@ -13,11 +13,11 @@ library RecipientCall {
     using MessageCodec for bytes;
 
     struct Buffer {
-        // Start of the calldata in memory.
+        // Memory offset of the start of the calldata.
         uint256 start;
-        // Address in memory of the sender's account.
+        // Memory offset of the 20-byte account within the sender's ERC-7930 address.
         uint256 account;
-        // Address in memory of the payload's length.
+        // Memory offset of the payload's length word.
         uint256 payload;
     }
 
@@ -29,12 +29,12 @@ library RecipientCall {
         bytes32 selector = IERC7786Recipient.receiveMessage.selector;
         assembly ("memory-safe") {
             let padded := and(add(mload(sender), 31), not(31))
-            // Selector, id, offset of the sender, offset of the payload, the sender; the payload follows.
+            // Layout: selector, message ID, offset of the sender, offset of the payload, sender, payload.
             let start := mload(0x40)
             mstore(start, selector)
             mstore(add(start, 0x24), 0x60)
             mstore(add(start, 0x44), add(0x80, padded))
-            // The sender's last word first, so that its padding is zero.
+            // Clear the sender's last word before copying the sender, so that its padding is zero.
             mstore(add(start, add(0x64, padded)), 0)
             mcopy(add(start, 0x64), sender, add(0x20, mload(sender)))
             let payload := add(add(start, 0x84), padded)
@@ -57,7 +57,7 @@ library RecipientCall {
             let start := mload(buffer)
             mstore(add(start, 4), receiveId)
             let account := mload(add(buffer, 0x20))
-            // The 12 bytes after the account are the sender's padding or the payload's length: keep them.
+            // Preserve the 12 bytes after the account, which belong to the sender's padding or the payload length.
             mstore(account, or(shl(96, sender), and(mload(account), 0xffffffffffffffffffffffff)))
             let at := mload(add(buffer, 0x40))
             mstore(at, payload.length)
@@ -67,8 +67,12 @@ library RecipientCall {
         }
     }
 
-    /// @notice Calls `recipient` with exactly `gasLimit` gas. Returns true only if the call succeeded and returned the
-    /// ERC-7786 selector. At most one word of return data is copied.
+    /// @notice Calls `recipient` with the first `length` bytes of the buffer and a gas limit of `gasLimit`. Returns
+    /// true only if the call succeeded and returned the ERC-7786 `receiveMessage` selector. At most one word of return
+    /// data is copied.
+    ///
+    /// The recipient gets exactly `gasLimit` gas only if enough gas is left under the 63/64 rule of EIP-150. This
+    /// function does not check that.
     function invoke(
         Buffer memory buffer,
         address recipient,

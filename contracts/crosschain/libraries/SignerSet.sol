@@ -7,7 +7,8 @@ import {Errors} from "@openzeppelin/contracts/utils/Errors.sol";
 /// @notice Stores a signer set as the code of a new contract. Reading the whole set then takes one cold account access
 /// (2,600 gas), whereas 21 storage slots would cost 44,100 gas.
 library SignerSet {
-    /// @dev The code starts with STOP, so that it can never run.
+    /// @dev Length of the STOP opcode that precedes the signers in the stored code. It prevents a call to the contract
+    /// from executing the addresses as code.
     uint256 private constant PREFIX_BYTES = 1;
     uint256 private constant SIGNER_BYTES = 20;
 
@@ -15,8 +16,9 @@ library SignerSet {
     /// @dev The 16-bit length allows 3,276 signers, but the code size limit of EIP-170 allows only 1,228.
     function store(address[] memory signers) internal returns (address pointer) {
         uint256 length = PREFIX_BYTES + signers.length * SIGNER_BYTES;
-        // PUSH2 length, DUP1, PUSH1 10, RETURNDATASIZE, CODECOPY, RETURNDATASIZE, RETURN: returns what follows, which
-        // starts with the STOP. The spare 12 bytes take the last word's padding.
+        // The init code (PUSH2 length, DUP1, PUSH1 10, RETURNDATASIZE, CODECOPY, RETURNDATASIZE, RETURN) returns the
+        // bytes after it, starting with STOP. The buffer has 12 spare bytes, because each signer is written as a full
+        // word.
         bytes memory init = bytes.concat(
             hex"61",
             bytes2(uint16(length)),
@@ -46,7 +48,7 @@ library SignerSet {
             set := mload(0x40)
             mstore(set, length)
             extcodecopy(pointer, add(set, 0x20), PREFIX_BYTES, length)
-            // Keep the free pointer on a word boundary; one word of slack lets `at` read past the last signer.
+            // Keep the free memory pointer word-aligned, and add a spare word because `at` reads past the last signer.
             mstore(0x40, and(add(add(set, length), 0x5f), not(0x1f)))
         }
     }
@@ -55,7 +57,7 @@ library SignerSet {
         return set.length / SIGNER_BYTES;
     }
 
-    /// @notice The signer at `index`, which must be below `count`.
+    /// @notice Returns the signer at `index`. There is no bounds check, so `index` must be below `count(set)`.
     function at(bytes memory set, uint256 index) internal pure returns (address signer) {
         assembly ("memory-safe") {
             signer := shr(96, mload(add(add(set, 0x20), mul(index, SIGNER_BYTES))))

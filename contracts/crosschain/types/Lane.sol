@@ -32,16 +32,18 @@ struct Lane {
     bytes32 ackAcc;
     // slot 5
     address remoteGateway;
-    // The hash chain head after every 256th outgoing message.
+    // The head of the hash chain over the outgoing messages, stored after every 256th message.
     mapping(uint64 index => bytes32 acc) checkpoints;
-    // Two bitmaps with one bit per outgoing message, 256 messages per word.
+    // Bitmaps of the outgoing messages that were sent as reclaimable, and of those acknowledged as failed. Each has one
+    // bit per message, 256 messages per word.
     mapping(uint64 word => uint256 bits) reclaimable;
     mapping(uint64 word => uint256 bits) failures;
     // Hashes of incoming messages that failed and can be retried.
     mapping(uint64 seq => bytes32 leaf) retriable;
     // Fees of outgoing messages, packed four per word.
     mapping(uint64 word => uint256 amounts) fees;
-    // The hash chain head over the acknowledgments, after each batch that contained a 256th incoming message.
+    // The head of the hash chain over this gateway's acknowledgments. It is stored after each delivered batch that
+    // contains a message whose sequence number is a multiple of 256.
     mapping(uint64 index => bytes32 acc) resultCheckpoints;
 }
 

@@ -15,7 +15,8 @@ library AssetId {
     uint256 private constant UNIQUE = 1 << 176;
     uint256 private constant BOUND = 1 << 177;
 
-    /// @notice Item id. `gameId` has 64 bits and `number` 48; both count from 1.
+    /// @notice Encodes an item ID, which is a token ID with serial number 0.
+    /// @dev `gameId` must fit in 64 bits and `number` in 48 bits, which this function does not check. Both start at 1.
     function ofItem(
         uint256 gameId,
         Kind kind,

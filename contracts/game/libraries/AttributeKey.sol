@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @notice Type of an attribute's value. `None` is invalid: a key of zeros names no attribute.
+/// @notice The type of an item attribute's value. `None` is not a valid type, so an all-zero key never identifies an
+/// attribute.
 enum AttributeType {
     None,
     Uint,
@@ -18,14 +19,16 @@ enum AttributeType {
 library AttributeKey {
     uint256 private constant TYPE_MASK = 0xff;
 
-    /// @notice True if `key` consists of a name, zeros and a known type.
+    /// @notice Returns true if `key` is well formed: a non-empty name, followed by zero padding and by an
+    /// `AttributeType` other than `None` in the last byte.
     function isKey(bytes32 key) internal pure returns (bool) {
         uint256 name = uint256(key) & ~TYPE_MASK;
         uint256 kind = uint256(key) & TYPE_MASK;
         return name != 0 && _isText(name) && kind != 0 && kind <= uint256(type(AttributeType).max);
     }
 
-    /// @notice True if `value` fits the key's type. Zero always does: it removes the attribute.
+    /// @notice Returns true if `value` is valid for the type encoded in `key`. Zero is valid for every type, because
+    /// setting an attribute to zero removes it.
     function isValue(bytes32 key, bytes32 value) internal pure returns (bool) {
         AttributeType kind = AttributeType(uint256(key) & TYPE_MASK);
         uint256 word = uint256(value);
@@ -35,7 +38,7 @@ library AttributeKey {
         return true;
     }
 
-    /// @dev True if only zeros follow the first zero byte.
+    /// @dev Returns true if `word` is left-aligned, zero-padded text, meaning that no nonzero byte follows a zero byte.
     function _isText(uint256 word) private pure returns (bool) {
         while (word >> 248 != 0) word <<= 8;
         return word == 0;

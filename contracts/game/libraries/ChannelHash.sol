@@ -12,7 +12,8 @@ library ChannelHash {
     );
     bytes32 private constant CLOSE_TYPEHASH = keccak256("Close(bytes32 channelId,uint64 version,uint256[] balances)");
 
-    /// @param channels Contract that holds the channel, on chain `chainId`.
+    /// @dev Returns the channel ID, a hash of the chain ID, the contract address and the channel's parameters.
+    /// @param channels Address of the `StateChannels` contract that holds the channel on chain `chainId`.
     function idOf(Channel calldata channel, uint256 chainId, address channels) internal pure returns (bytes32) {
         return keccak256(abi.encode(chainId, channels, channel));
     }
@@ -21,7 +22,7 @@ library ChannelHash {
         return _ofState(channelId, state, keccak256(state.gameState));
     }
 
-    /// @notice Struct hash of `state` with another game state.
+    /// @notice Returns the EIP-712 struct hash of `state` with its game state replaced by `gameState`.
     function ofState(
         bytes32 channelId,
         ChannelState calldata state,

@@ -4,32 +4,38 @@ pragma solidity 0.8.30;
 import {IGame} from "../IGame.sol";
 import {IGameItems} from "../IGameItems.sol";
 
-/// @notice A game's rules with the gas of their calls, in one word: the gas above the 160 bits of the address.
+/// @notice The address of a game's rules contract and the gas limit for calls to it, packed into one word. The address
+/// is in the low 160 bits, and the gas limit is in the bits above.
 type Rules is uint256;
 
-/// @title Calls of a game's rules, with bounded gas and returned data
-/// @notice A call gets exactly its game's `callGas`, copies no more returned data than a valid answer has, and never
-/// reverts because of the rules.
-/// If they revert, run out of gas, or return anything but the exact ABI encoding of a value within the
-/// limits, `ok` is false and the value empty. The same rules apply off chain, byte for byte:
+/// @title Calls to a game's rules contract with limited gas and return data
+/// @notice Calls a game's untrusted rules contract in such a way that it cannot make the caller revert. Each call
+/// receives exactly the game's `callGas`, and return data that is longer than the longest valid result is not copied.
+/// If the rules contract reverts, runs out of gas, or returns anything other than the exact ABI encoding of a value
+/// within the limits, `ok` is false and the returned value is empty.
 ///
-/// - an input beyond its limit fails without a call: a setup or move over `MAX_INPUT_BYTES`, a state that is empty or
-/// over `MAX_STATE_BYTES`, zero players or more than `MAX_PLAYERS`;
-/// - `bytes`: word 0 is 32, word 1 the length, from 1 to `MAX_STATE_BYTES`, followed by as many words as needed. Bits
-/// after the end are ignored;
-/// - `turn`: one word, any value;
-/// - `outcome`: word 0 is 0 or 1, word 1 is 64, word 2 the number of players, followed by one word for each. If the
-/// game is over, they sum to `TOTAL_BPS`.
+/// Off-chain execution applies the same checks, byte for byte:
+///
+/// - An input outside its limits fails without a call. This applies to a setup or move longer than `MAX_INPUT_BYTES`, a
+/// state that is empty or longer than `MAX_STATE_BYTES`, and a player count of zero or above `MAX_PLAYERS`.
+/// `startWithItems` leaves these checks to its caller.
+/// - In a `bytes` result, word 0 must be 32 and word 1 must be the length, from 1 to `MAX_STATE_BYTES`. Exactly as many
+/// words must follow as that length needs. The padding in the last word is ignored.
+/// - The result of `turn` must be exactly one word, which can have any value.
+/// - In the result of `outcome`, word 0 must be 0 or 1, word 1 must be 64, and word 2 must be the number of players.
+/// One word per player must follow, holding that player's share. If the game is over, the shares must sum to
+/// `TOTAL_BPS`.
 library GameCall {
     /// @notice Minimum `callGas` of a game. It accounts for the fixed overhead of executing a call off chain.
     uint256 internal constant MIN_GAS = 10_000;
-    /// @notice Highest `callGas` of a game.
+    /// @notice Maximum `callGas` of a game.
     uint256 internal constant MAX_GAS = 1_000_000;
-    /// @notice Gas beyond `callGas` that must be left before a call: EIP-150 keeps back 1/64, at most 15,874. The rest
-    /// covers the code before the call and a cold account, 2,600, with a margin for forks that raise its price.
+    /// @notice Gas that must be available in addition to `callGas` before a rules contract is called. EIP-150 withholds
+    /// 1/64 of the remaining gas from a call, which requires at most 15,874 extra gas. The rest covers the code that
+    /// runs before the call and a cold account access (2,600 gas), with a margin for hard forks that raise that cost.
     uint256 internal constant GAS_MARGIN = 30_000;
     uint256 internal constant MAX_STATE_BYTES = 1_024;
-    /// @notice Maximum length of a setup and of a move.
+    /// @notice Maximum length in bytes of a game's setup data, and of a move.
     uint256 internal constant MAX_INPUT_BYTES = 256;
     uint256 internal constant MAX_PLAYERS = 16;
     uint256 internal constant TOTAL_BPS = 10_000;
@@ -38,7 +44,9 @@ library GameCall {
     /// @dev Without this check, a caller could make the rules fail on purpose by supplying too little gas.
     error NotEnoughGas(uint256 left, uint256 required);
 
-    /// @param callGas At most `MAX_GAS`, as the registry has checked.
+    /// @dev Packs the address of a rules contract and its gas limit into a `Rules` value.
+    /// @param callGas Gas limit for each call. It must be at most `MAX_GAS`, which the registry checks when a game is
+    /// registered.
     function rulesOf(IGame code, uint256 callGas) internal pure returns (Rules) {
         return Rules.wrap((callGas << 160) | uint160(address(code)));
     }
@@ -52,7 +60,9 @@ library GameCall {
         return _toState(ask(rules, abi.encodeCall(IGame.start, (setup, players)), 64 + MAX_STATE_BYTES));
     }
 
-    /// @param items A word for each player. The caller keeps setup and players within their limits.
+    /// @dev Calls `IGameItems.startWithItems` and returns the initial game state. The caller must ensure that the setup
+    /// and the number of players are within their limits, because this function does not check them.
+    /// @param items The concatenated item IDs, one 32-byte word per player.
     function startWithItems(
         Rules rules,
         bytes memory setup,
@@ -85,7 +95,8 @@ library GameCall {
         return _toState(ask(rules, abi.encodeCall(IGame.expire, (state)), 64 + MAX_STATE_BYTES));
     }
 
-    /// @param players Number of players, which is also the number of shares.
+    /// @dev Calls `IGame.outcome`, and returns whether the game is over and each player's share in basis points.
+    /// @param players Number of players. The rules contract must return exactly this many shares.
     function outcome(
         Rules rules,
         bytes memory state,
@@ -98,15 +109,15 @@ library GameCall {
         if (_word(returnData, 32) != 64 || _word(returnData, 64) != players) return (false, false, shareBps);
         over = _word(returnData, 0) == 1;
         if (over && !_isWhole(returnData, players)) return (false, false, shareBps);
-        // The answer already contains the array with its length: a copy would double the cost.
+        // Point into the return data, which already holds the array and its length. A copy would double the cost.
         assembly ("memory-safe") {
             shareBps := add(returnData, 96)
         }
         return (true, over, shareBps);
     }
 
-    /// @dev True if the shares of an answer sum to `TOTAL_BPS`. Larger shares are refused first, so that no sum
-    /// overflows.
+    /// @dev Returns true if the shares in the return data of `IGame.outcome` sum to `TOTAL_BPS`. A share above
+    /// `TOTAL_BPS` is rejected before it is added, so the sum cannot overflow.
     function _isWhole(bytes memory returnData, uint256 players) private pure returns (bool) {
         uint256 sum = 0;
         for (uint256 i = 0; i < players; ++i) {
@@ -121,29 +132,33 @@ library GameCall {
         return state.length != 0 && state.length <= MAX_STATE_BYTES;
     }
 
-    /// @dev Decodes a state; `ok` is false unless the answer is its exact encoding.
+    /// @dev Decodes a game state from return data. `ok` is false unless the data is exactly the ABI encoding of a
+    /// `bytes` value of 1 to `MAX_STATE_BYTES` bytes.
     function _toState(bytes memory returnData) private pure returns (bool ok, bytes memory state) {
-        // The shortest answer is a state of one word; an empty state has no third word.
+        // A valid result has an offset, a length and at least one data word, so this also rejects an empty state.
         if (returnData.length < 96 || _word(returnData, 0) != 32) return (false, "");
         uint256 length = _word(returnData, 32);
         if (length > MAX_STATE_BYTES) return (false, "");
         if (returnData.length != 64 + ((length + 31) & ~uint256(31))) return (false, "");
-        // The answer already contains the bytes with their length: a copy would double the cost.
+        // Point into the return data, which already holds the bytes and their length. A copy would double the cost.
         assembly ("memory-safe") {
             state := add(returnData, 64)
         }
         return (true, state);
     }
 
-    /// @dev Word at `offset`; the answer must be long enough.
+    /// @dev Returns the 32-byte word at byte `offset` of `returnData`. There is no bounds check, so the caller must
+    /// ensure that the data is long enough.
     function _word(bytes memory returnData, uint256 offset) private pure returns (uint256 word) {
         assembly ("memory-safe") {
             word := mload(add(add(returnData, 32), offset))
         }
     }
 
-    /// @notice Result of any call of the rules; empty if the call failed or returned more than `maxBytes`. Solidity's
-    /// own call would copy all returned data, at the caller's cost.
+    /// @notice Makes a static call to the rules contract with the calldata `input`, and returns the raw return data.
+    /// The result is empty if the call failed or returned more than `maxBytes`.
+    /// @dev Reverts with `NotEnoughGas` if too little gas is left. It uses assembly because a Solidity call would copy
+    /// all return data, however long, at the caller's expense.
     function ask(Rules rules, bytes memory input, uint256 maxBytes) internal view returns (bytes memory returnData) {
         uint256 callGas = Rules.unwrap(rules) >> 160;
         (uint256 left, uint256 required) = (gasleft(), callGas + GAS_MARGIN);

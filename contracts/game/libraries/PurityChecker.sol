@@ -11,14 +11,16 @@ import {Errors} from "@openzeppelin/contracts/utils/Errors.sol";
 /// JUMPDEST outside such data. An instruction that the scan did not see can therefore never run. Data after the last
 /// instruction, such as compiler metadata, is also scanned as instructions.
 library PurityChecker {
-    /// @dev Distance from each opcode to the next one; 0 if the opcode is refused. Admitted:
-    /// - 0x00 STOP, ADD … SIGNEXTEND; LT … SAR
-    /// - 0x20 KECCAK256, CALLVALUE (always 0), CALLDATALOAD, CALLDATASIZE, CALLDATACOPY, CODESIZE, CODECOPY
-    /// - 0x40 POP, MLOAD, MSTORE, MSTORE8, JUMP, JUMPI, JUMPDEST, MCOPY, PUSH0
-    /// - 0x60 PUSH1 … PUSH32
-    /// - 0x80 DUP1 … SWAP16
-    /// - 0xe0 RETURN, REVERT, INVALID
-    /// PC, MSIZE and RETURNDATASIZE would be pure too, but the compiler does not need them.
+    /// @dev A lookup table with one byte per opcode. The byte is the length of the instruction, including any PUSH
+    /// data, or 0 if the opcode is forbidden. Each row covers 32 opcodes. The allowed opcodes are, by row:
+    /// - 0x00: STOP, ADD to SIGNEXTEND, LT to SAR
+    /// - 0x20: KECCAK256, CALLVALUE (always 0), CALLDATALOAD, CALLDATASIZE, CALLDATACOPY, CODESIZE, CODECOPY
+    /// - 0x40: POP, MLOAD, MSTORE, MSTORE8, JUMP, JUMPI, JUMPDEST, MCOPY, PUSH0
+    /// - 0x60: PUSH1 to PUSH32
+    /// - 0x80: DUP1 to SWAP16
+    /// - 0xe0: RETURN, REVERT, INVALID
+    ///
+    /// PC, MSIZE and RETURNDATASIZE would also be pure, but they are forbidden because the compiler does not need them.
     bytes private constant STEPS =
         hex"0101010101010101010101010000000001010101010101010101010101010000"
         hex"0100000000000000000000000000000000000000010101010101000000000000"
@@ -28,8 +30,8 @@ library PurityChecker {
         hex"0000000000000000000000000000000000000000000000000000000000000000"
         hex"0000000000000000000000000000000000000000000000000000000000000000"
         hex"0000000000000000000000000000000000000001000000000000000000010100";
-    /// @dev PUSH2 size, DUP1, PUSH1 10, PUSH0, CODECOPY, PUSH0, RETURN: returns the code that follows. The size is
-    /// inserted.
+    /// @dev Init code that deploys the bytes that follow it as runtime code: PUSH2 size, DUP1, PUSH1 10, PUSH0,
+    /// CODECOPY, PUSH0, RETURN. `copyOf` inserts the code size as the operand of PUSH2.
     uint256 private constant RETURN_REST = 0x610000_80_600a_5f_39_5f_f3;
     uint256 private constant RETURN_REST_BYTES = 10;
     uint256 private constant SIZE_SHIFT = 56;
@@ -66,7 +68,8 @@ library PurityChecker {
         _requirePure(account, code);
         uint256 size = code.length;
         uint256 init = RETURN_REST | (size << SIZE_SHIFT);
-        // The word before the code holds its length, which is no longer needed.
+        // Write the init code directly before the runtime code, over the array's length word, which is no longer
+        // needed.
         assembly ("memory-safe") {
             mstore(code, init)
             copy := create(0, add(code, sub(32, RETURN_REST_BYTES)), add(size, RETURN_REST_BYTES))
@@ -80,7 +83,8 @@ library PurityChecker {
         if (!isPure) revert ImpureCode(account, offset, opcode);
     }
 
-    /// @dev Code of `account`, followed by 64 refused bytes that end every scan.
+    /// @dev Copies the code of `account` into memory. It is followed by 64 bytes of 0xff, which the array's length does
+    /// not include. 0xff is a forbidden opcode, so these bytes stop `_scan` at the end of the code.
     function _load(address account) private view returns (bytes memory code) {
         assembly ("memory-safe") {
             let size := extcodesize(account)
@@ -94,8 +98,11 @@ library PurityChecker {
         }
     }
 
-    /// @dev Expects code from `_load`. Assembly because of the cost: up to 24,576 instructions, one lookup each. The
-    /// bytes after the code end the loop, so that it needs no bounds check; a PUSH at the end skips 32 bytes at most.
+    /// @dev Searches `code` for the first forbidden opcode. It is written in assembly to save gas, because it does one
+    /// table lookup for each of up to 24,576 instructions.
+    ///
+    /// `code` must come from `_load`. The loop has no bounds check and relies on the 64 forbidden bytes after the code
+    /// to stop it. A PUSH at the end of the code skips at most 32 of them, so it cannot skip them all.
     function _scan(bytes memory code) private pure returns (bool isPure, uint256 offset, uint8 opcode) {
         bytes memory steps = STEPS;
         assembly ("memory-safe") {

@@ -5,8 +5,10 @@ import {MessageHashUtils} from "@openzeppelin/contracts/utils/cryptography/Messa
 import {IQuorum} from "../../crosschain/IQuorum.sol";
 import {CompactSignature} from "../../crosschain/libraries/CompactSignature.sol";
 
-/// @title Certificates of batches: their digest and the check of a quorum
-/// @notice Signed by the keys of a gateway's epoch, over the rollup's EIP-712 domain.
+/// @title Batch certificates
+/// @notice Computes the digest of a batch certificate and verifies that a quorum signed it. A certificate is the
+/// validators' approval of a batch. It is signed with the signing keys of one gateway epoch, under the rollup's EIP-712
+/// domain.
 library BatchCertificate {
     bytes32 private constant TYPE_HASH = keccak256("BatchCertificate(bytes32 batchHash,uint64 number,uint64 epoch)");
 
@@ -14,9 +16,10 @@ library BatchCertificate {
         return MessageHashUtils.toTypedDataHash(separator, keccak256(abi.encode(TYPE_HASH, batchHash, number, epoch)));
     }
 
-    /// @notice Reverts unless exactly a quorum of `members` signed: the lowest k of n with 3k ≥ 2n, as in the gateway.
-    /// @param signers Bitmap over the members.
-    /// @param signatures 64 bytes each (EIP-2098), in the order of the bits.
+    /// @notice Reverts unless `signatures` holds valid signatures over the digest `certificate` from exactly a quorum
+    /// of `members`. As in the gateway, the quorum of n members is the smallest k for which 3k ≥ 2n.
+    /// @param signers A bitmap in which bit `i` is set if `members[i]` signed.
+    /// @param signatures The concatenated 64-byte signatures (EIP-2098), in the order of the set bits.
     function requireQuorum(
         address[] memory members,
         bytes32 certificate,

@@ -6,8 +6,9 @@ import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerResult} from "./LedgerResult.sol";
 import {LedgerTransaction} from "./LedgerTransaction.sol";
 
-/// @title Owners and session keys on the ledger
-/// @notice Twin of `protocol/layer2/transition/accounts.ts`.
+/// @title Layer 2 account owners and session keys
+/// @notice Executes the layer 2 transactions that grant a session key, revoke a session key or change an account's
+/// owner. `protocol/layer2/transition/accounts.ts` implements the same logic in TypeScript.
 library LedgerAccounts {
     using LedgerAuthority for Step;
     using LedgerLeaves for Leaves;
@@ -34,8 +35,10 @@ library LedgerAccounts {
         _setKey(account, slot, v);
     }
 
-    /// @dev Revokes a key, on behalf of the account's owner or of the key itself, also after its expiry. The owner's
-    /// revocation of an empty slot applies too: a key that revokes itself first must not stop the owner's next nonces.
+    /// @dev Revokes a session key. The account's owner or the key itself can authorize this, even after the key has
+    /// expired. The owner's revocation also succeeds if the key's slot is already empty. Otherwise a key could revoke
+    /// itself first, so that the owner's revocation would fail without using its nonce and block the owner's
+    /// transactions with later nonces.
     function revokeKey(Step memory step) internal pure returns (uint256) {
         (uint256 holder, uint256 slot) = (step.transaction.values[0], step.transaction.values[1]);
         (bool isAccount, bytes memory account) = step.leaves.ofKind(holder, LedgerLeaves.ACCOUNT);
@@ -52,7 +55,8 @@ library LedgerAccounts {
         return LedgerResult.APPLIED;
     }
 
-    /// @dev Gives an account to another owner, without its keys.
+    /// @dev Transfers an account to a new owner and revokes all of its session keys. Only the current owner can
+    /// authorize this.
     function changeOwner(Step memory step) internal pure returns (uint256 result) {
         (uint256 holder, uint256 to) = (step.transaction.values[0], step.transaction.values[1]);
         (bool isAccount, bytes memory account) = step.leaves.ofKind(holder, LedgerLeaves.ACCOUNT);
@@ -65,13 +69,16 @@ library LedgerAccounts {
         for (uint256 slot = account.slots(); slot != 0; --slot) _revoke(account, slot);
     }
 
-    /// @dev An empty slot keeps its nonce: otherwise old signatures of a key that is granted again would be valid again.
+    /// @dev Clears the session key in `slot`, but keeps the slot's nonce. If the nonce were reset, a key's old
+    /// signatures would become valid again when the same key is granted again.
     function _revoke(bytes memory account, uint256 slot) private pure {
         uint256[11] memory zeros;
         _setKey(account, slot, zeros);
     }
 
-    /// @param v The fields of a `GrantKey`.
+    /// @dev Writes a session key's address, expiry, scope, game, asset and budget to `slot` of the account leaf. The
+    /// slot's nonce is not changed.
+    /// @param v The decoded fields of a `GrantKey` transaction, or all zeros to clear the slot.
     function _setKey(bytes memory account, uint256 slot, uint256[11] memory v) private pure {
         account.set(LedgerLeaves.ofKey(slot, LedgerLeaves.KEY), v[2]);
         account.set(LedgerLeaves.ofKey(slot, LedgerLeaves.KEY_EXPIRY), v[3]);

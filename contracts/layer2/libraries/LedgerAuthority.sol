@@ -8,12 +8,12 @@ import {LedgerResult} from "./LedgerResult.sol";
 import {LedgerTransaction, LedgerTx} from "./LedgerTransaction.sol";
 import {Halt} from "./MovesHalts.sol";
 
-/// @notice Context that all transactions of a batch share.
-/// @param time The batch's clock, in Unix seconds.
-/// @param queueTime Time up to which the batch consumes all queued entries.
-/// @param queueTo Number of entries consumed at the end of the batch.
-/// @param movesHalt The latest halt of moves (`IRollup.movesHaltAt`).
-/// @param separator EIP-712 domain separator of the rollup.
+/// @notice The context that all transactions of a batch share.
+/// @param time The layer 2 timestamp of the batch, in Unix seconds.
+/// @param queueTime The batch consumes all L1 queue entries that were queued up to this Unix time.
+/// @param queueTo Total number of L1 queue entries consumed by the end of the batch.
+/// @param movesHalt The latest period in which game moves are halted, as returned by `IRollup.movesHaltAt`.
+/// @param separator The EIP-712 domain separator of the rollup.
 struct BatchContext {
     uint256 time;
     uint256 queueTime;
@@ -22,13 +22,13 @@ struct BatchContext {
     bytes32 separator;
 }
 
-/// @notice One transaction during its execution.
-/// @param forced True if it comes from the queue.
-/// @param sender Account that queued it; it counts only if the transaction has no signature.
-/// @param lastNonce Highest nonce at which that sender authorizes it; it uses up all nonces until then. `ANY_NONCE`: it
-/// uses the next one.
-/// @param clock The batch's time, or the time at which a forced transaction was queued.
-/// @param queue Number of the queue's entries consumed so far.
+/// @notice The transaction being executed, together with the leaves and the batch context that it runs against.
+/// @param forced True if the transaction comes from the L1 queue.
+/// @param sender The layer 1 account that queued a forced transaction. It is used only if there is no signature.
+/// @param lastNonce The highest nonce at which `sender` authorizes the transaction. Applying the transaction consumes
+/// all nonces up to and including this one. With `ANY_NONCE`, it consumes only the signer's current nonce.
+/// @param clock The batch's timestamp or, for a forced transaction, the time at which it was queued, in Unix seconds.
+/// @param queue Total number of L1 queue entries consumed so far.
 struct Step {
     Leaves leaves;
     BatchContext context;
@@ -40,11 +40,11 @@ struct Step {
     uint256 queue;
 }
 
-/// @notice Permission that a session key needs.
-/// @param scope Scope bits, of which it needs one; `OWNER_ONLY` admits no key.
-/// @param gameId The game of a stake; 0 otherwise.
-/// @param asset Asset of `amount`.
-/// @param amount Amount that is staked or spent.
+/// @notice The permission that a session key needs in order to authorize a transaction.
+/// @param scope A bitmask of scopes, of which the key must have at least one. No key satisfies `OWNER_ONLY`.
+/// @param gameId The game in which `amount` is wagered, or 0 if the transaction places no wager.
+/// @param asset The asset in which `amount` is denominated.
+/// @param amount The amount that is wagered or spent, which the key's budget must cover.
 struct KeyRight {
     uint256 scope;
     uint256 gameId;
@@ -52,8 +52,10 @@ struct KeyRight {
     uint256 amount;
 }
 
-/// @title Authorization on the ledger: owners, session keys and forced senders
-/// @notice Twin of `protocol/layer2/transition/authority.ts`.
+/// @title Authorization of layer 2 transactions
+/// @notice Checks that a transaction was authorized by an account's owner or by one of its session keys, either with a
+/// signature or by sending it to the L1 queue. `protocol/layer2/transition/authority.ts` implements the same logic in
+/// TypeScript.
 library LedgerAuthority {
     using LedgerLeaves for Leaves;
     using LedgerLeaves for bytes;
@@ -63,21 +65,24 @@ library LedgerAuthority {
     uint256 internal constant ITEMS = 2;
     uint256 internal constant GAMES = 4;
     uint256 internal constant ALL_SCOPES = 7;
-    /// @dev Used in place of a scope: only the owner may act.
+    /// @dev An empty scope mask. No session key matches it, so only the account's owner is authorized.
     uint256 internal constant OWNER_ONLY = 0;
-    /// @dev Not a valid nonce of any account.
+    /// @dev The value of `Step.lastNonce` when the sender specified no nonce. It is not a valid nonce of any account.
     uint256 internal constant ANY_NONCE = type(uint256).max;
-    /// @dev Upper bound of the nonces that a forced transaction uses up, so that an account never runs out of them.
+    /// @dev Maximum number of nonces that one forced transaction can consume, so that an account never runs out of
+    /// nonces.
     uint256 internal constant MAX_NONCES = 2 ** 32;
 
-    /// @notice Authorizes a step that spends nothing for the account at leaf `holder`, and writes the signer's new
-    /// nonce: it must be the last check. Returns `APPLIED`, or the reason why nothing was written.
+    /// @notice Authorizes a transaction that spends nothing, for the account at leaf index `holder`. On success, it
+    /// writes the signer's new nonce and returns `APPLIED`, so it must be the transaction's last check. Otherwise it
+    /// writes nothing and returns the result code of the failure.
     function authorize(Step memory step, uint256 holder, uint256 scope) internal pure returns (uint256) {
         return _authorize(step, holder, KeyRight(scope, 0, 0, 0));
     }
 
-    /// @notice Like `authorize`, for the account of a balance that has `amount`: takes that from it and from a key's
-    /// budget.
+    /// @notice Authorizes a transaction like `authorize`, for the account that holds `balance`. On success, it deducts
+    /// `amount` from the balance and, if a session key is the signer, from that key's budget. The caller must first
+    /// check that the balance covers `amount`.
     function spend(
         Step memory step,
         bytes memory balance,
@@ -90,7 +95,8 @@ library LedgerAuthority {
         if (result == LedgerResult.APPLIED) balance.set(LedgerLeaves.AMOUNT, balance.get(LedgerLeaves.AMOUNT) - amount);
     }
 
-    /// @notice A seat's nonce after a step; zero unless its owner or its key has authorized the step.
+    /// @notice Returns the next nonce of a player's seat in a game session, without writing it. Returns zero unless the
+    /// transaction was authorized by the owner of the player's account or by the session key assigned to the seat.
     function authorizeAt(Step memory step, bytes memory session, uint256 player) internal pure returns (uint256) {
         uint256 holder = step.leaves.at(session.seat(player)).get(LedgerLeaves.HOLDER);
         uint256 key = session.get(LedgerLeaves.ofSeat(player, LedgerLeaves.SEAT_KEY));
@@ -99,10 +105,12 @@ library LedgerAuthority {
         return nonceAfter(step, holder, session.get(LedgerLeaves.ofSeat(player, LedgerLeaves.SEAT_NONCE)));
     }
 
-    /// @notice The nonce that follows `nonce`; zero unless the signer in the step's slot has authorized it for that.
+    /// @notice Returns the signer's next nonce, or zero unless the signer in the transaction's slot authorized it at
+    /// `nonce`. The next nonce is `nonce + 1`, or `lastNonce + 1` for an unsigned forced transaction that specifies
+    /// `lastNonce`.
     function nonceAfter(Step memory step, uint256 holder, uint256 nonce) internal pure returns (uint256) {
         uint256 signer = signerIn(step.leaves.at(holder), step.transaction.slot);
-        // The zero address never signs, even for accounts that it owns.
+        // // The zero address can never authorize a transaction, even for an account that it owns.
         if (signer == 0) return 0;
         if (step.transaction.signature.length != 0)
             return uint160(_recover(step, holder, nonce)) == signer ? nonce + 1 : 0;
@@ -111,7 +119,8 @@ library LedgerAuthority {
         return holds && uint160(step.sender) == signer && _isExpected(step) ? last + 1 : 0;
     }
 
-    /// @notice `APPLIED` if the key in a slot of an account may use a right at `clock`; otherwise the reason.
+    /// @notice Checks the expiry, scope, game and budget of the session key in `slot` against `right` at the Unix time
+    /// `clock`. Returns `APPLIED` if the key has the permission, and otherwise `NOT_AUTHORIZED` or `OVER_BUDGET`.
     function checkKey(
         bytes memory account,
         uint256 slot,
@@ -129,19 +138,21 @@ library LedgerAuthority {
         return right.amount > budget ? LedgerResult.OVER_BUDGET : LedgerResult.APPLIED;
     }
 
-    /// @notice Lowers the budget of the key in a slot, which `checkKey` has admitted.
+    /// @notice Deducts `amount` from the budget of the session key in `slot`. `checkKey` must have accepted the amount.
     function charge(bytes memory account, uint256 slot, uint256 amount) internal pure {
         uint256 field = LedgerLeaves.ofKey(slot, LedgerLeaves.KEY_BUDGET);
         account.set(field, account.get(field) - amount);
     }
 
-    /// @notice Address of the owner for slot 0, else of the key in the slot; zero if there is none.
+    /// @notice Returns the address of the account's owner for slot 0, and of the session key in `slot` otherwise.
+    /// Returns zero if the slot has no key.
     function signerIn(bytes memory account, uint256 slot) internal pure returns (uint256) {
         if (slot > account.slots()) return 0;
         return account.get(slot == 0 ? LedgerLeaves.OWNER : LedgerLeaves.ofKey(slot, LedgerLeaves.KEY));
     }
 
-    /// @notice Field of an account with the nonce of the owner for slot 0, else of the key in the slot.
+    /// @notice Returns the account field that stores a signer's nonce: the owner's for slot 0, and the session key's
+    /// otherwise.
     function nonceField(uint256 slot) internal pure returns (uint256) {
         return slot == 0 ? LedgerLeaves.NONCE : LedgerLeaves.ofKey(slot, LedgerLeaves.KEY_NONCE);
     }
@@ -158,8 +169,9 @@ library LedgerAuthority {
         account.set(nonceField(slot), nonce);
     }
 
-    /// @dev True if the leaves of a forced transaction have the context that its sender expects. A player must name it:
-    /// a session's index may be another session's by now.
+    /// @dev Returns true if the leaves of a forced transaction match the context hash that its sender supplied. The
+    /// hash is optional, except for `SessionJoin`, `SessionLeave`, `SessionMove` and `GiveSeat`. They require it
+    /// because another session may have reused the leaf index since the transaction was queued.
     function _isExpected(Step memory step) private pure returns (bool) {
         (uint256 kind, bytes32 expected) = (step.transaction.kind, step.transaction.contextHash);
         if (expected != 0) return expected == keccak256(LedgerLeafContext.wordsOf(step.leaves, step.transaction));
@@ -167,7 +179,7 @@ library LedgerAuthority {
         return !isPlay && kind != LedgerTransaction.GIVE_SEAT;
     }
 
-    /// @dev Address that has signed the step for the account at leaf `holder` with this nonce.
+    /// @dev Recovers the address that signed the transaction for the account at leaf index `holder` with this nonce.
     function _recover(Step memory step, uint256 holder, uint256 nonce) private pure returns (address) {
         LedgerTx memory transaction = step.transaction;
         uint256[4] memory signer = [holder, step.leaves.at(holder).get(LedgerLeaves.OWNER), transaction.slot, nonce];

@@ -11,22 +11,26 @@ import {LedgerResult} from "./LedgerResult.sol";
 import {LedgerTransaction} from "./LedgerTransaction.sol";
 import {LedgerTransfers} from "./LedgerTransfers.sol";
 
-/// @title The state transition: one segment, over leaves in memory
-/// @notice Total: any bytes have exactly one result. The segment ends at the first transaction that is unknown,
-/// truncated, the seventeenth, or beyond the meter. An invalid transaction changes nothing. Twin of
-/// `protocol/layer2/batches/segment.ts` and `transition.ts`.
+/// @title The layer 2 state transition function
+/// @notice Executes one segment of a batch against leaves in memory. The transition is total, which means that any
+/// segment bytes have exactly one result. The segment ends at the first transaction that is unknown or truncated, or
+/// that would exceed the limit of 16 transactions and L1 queue entries or the proof cost limit in `LedgerMeter`. An
+/// invalid transaction changes no leaf. `protocol/layer2/batches/segment.ts` and
+/// `protocol/layer2/transition/transition.ts` implement the same logic in TypeScript.
 library LedgerExecutor {
     using LedgerQueue for bytes;
     using LedgerTransaction for bytes;
 
-    /// @dev The execution needs the queue's entry of this number, which was not given.
+    /// @dev The execution needs the L1 queue entry with this number, but the caller did not supply it.
     error L1QueueEntryMissing(uint256 number);
 
-    /// @param step The leaves, the batch's context and the number of consumed entries; all are updated. `step.leaves` may
-    /// be replaced.
-    /// @param body The segment's bytes.
-    /// @param entries The queue's entries from `step.queue` on, as many as the execution reads.
-    /// @return results Result code of each entry, then of each transaction.
+    /// @param step The leaves, the batch context and the number of consumed L1 queue entries. It is updated in place.
+    /// `step.leaves` may be replaced by a new struct, so callers must read it again afterwards.
+    /// @param body The segment's bytes: one byte with the number of L1 queue entries to consume, followed by
+    /// transactions.
+    /// @param entries The L1 queue entries starting at number `step.queue`. It must include every entry that the
+    /// execution reads.
+    /// @return results The result code of each consumed L1 queue entry, followed by that of each transaction.
     function execute(
         Step memory step,
         SessionExecutor sessions,
@@ -55,7 +59,8 @@ library LedgerExecutor {
         }
     }
 
-    /// @dev Consumes up to `wanted` entries. If one does not fit, nothing after it does, by `count` or by `meter`.
+    /// @dev Consumes up to `wanted` L1 queue entries. If an entry exceeds the segment's limits, the returned `count` or
+    /// `meter` also prevents any later transaction from being executed in this segment.
     function _consume(
         Step memory step,
         SessionExecutor sessions,
@@ -86,7 +91,8 @@ library LedgerExecutor {
         return count == LedgerMeter.MAX_IN_SEGMENT || meter > LedgerMeter.SEGMENT_METER;
     }
 
-    /// @dev Applies one transaction as a whole, or not at all.
+    /// @dev Executes one transaction atomically and returns its result code. Game session transactions are delegated to
+    /// `SessionExecutor`.
     function _apply(Step memory step, SessionExecutor sessions) private view returns (uint256 result) {
         uint256 kind = step.transaction.kind;
         if (kind == LedgerTransaction.TRANSFER) return LedgerTransfers.transfer(step);

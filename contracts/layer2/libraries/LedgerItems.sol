@@ -6,8 +6,9 @@ import {KeyRight, LedgerAuthority, Step} from "./LedgerAuthority.sol";
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerResult} from "./LedgerResult.sol";
 
-/// @title Items on the ledger
-/// @notice Twin of `protocol/layer2/transition/items.ts`.
+/// @title Layer 2 item transactions
+/// @notice Mints, transfers, burns, withdraws and trades items. `protocol/layer2/transition/items.ts` implements the
+/// same logic in TypeScript.
 library LedgerItems {
     using LedgerAuthority for Step;
     using LedgerLeaves for Leaves;
@@ -49,7 +50,8 @@ library LedgerItems {
         return _remove(step, LedgerAuthority.OWNER_ONLY, true);
     }
 
-    /// @dev Offers pieces of an item, in place of an earlier offer. An amount of 0 only ends that one.
+    /// @dev Offers a quantity of an item for sale, replacing any earlier offer on the same leaf. An amount of 0 only
+    /// cancels the earlier offer.
     function offer(Step memory step) internal pure returns (uint256 result) {
         uint256[11] memory v = step.transaction.values;
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
@@ -68,7 +70,8 @@ library LedgerItems {
         if (result == LedgerResult.APPLIED) step.leaves.put(v[0], _offered(step, item, market));
     }
 
-    /// @dev Buys pieces of an offer. The market keeps royalty and fee, and the seller gets the rest.
+    /// @dev Buys all or part of an offer. The royalty and the fee accrue in the market leaf, and the seller receives
+    /// the rest of the price.
     function buy(Step memory step) internal pure returns (uint256 result) {
         uint256[11] memory v = step.transaction.values;
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
@@ -82,12 +85,13 @@ library LedgerItems {
 
         uint256 left = item.get(LedgerLeaves.OFFER_AMOUNT) - v[2];
         _move(step.leaves, item, v[0], buyer, v[1], v[2]);
-        // `_move` has lowered the amount in `item`, and stored it without its offer.
+        // // `_move` stored the leaf without its offer, but `item` still has it. Restore the offer if part is unsold.
         item.set(LedgerLeaves.OFFER_AMOUNT, left);
         if (left != 0) step.leaves.put(v[0], item);
     }
 
-    /// @dev Checks a purchase against the offer, and pays its price.
+    /// @dev Validates a purchase against the offer, authorizes it, and splits the buyer's payment between the market
+    /// and the seller.
     function _pay(Step memory step, bytes memory item, bytes memory pay) private pure returns (uint256 result) {
         uint256[11] memory v = step.transaction.values;
         if (item.length == LedgerLeaves.ITEM_BYTES) return LedgerResult.WRONG_TERMS;
@@ -114,7 +118,8 @@ library LedgerItems {
         step.leaves.at(item.get(LedgerLeaves.OFFER_RECEIVE)).add(LedgerLeaves.AMOUNT, total - royalty - fee);
     }
 
-    /// @dev True if an item's offer has not ended by the batch's clock, by itself or with the rights of its signer.
+    /// @dev Returns true if an item's offer is still valid at the batch's timestamp. The offer must not have expired,
+    /// and its signer must still be the account's owner or an unexpired session key with the `ITEMS` scope.
     function _isOpen(Step memory step, bytes memory item) private pure returns (bool) {
         bytes memory account = step.leaves.at(item.get(LedgerLeaves.HOLDER));
         uint256 time = step.context.time;
@@ -127,7 +132,8 @@ library LedgerItems {
         return false;
     }
 
-    /// @dev The item with the offer of an `ItemOffer`.
+    /// @dev Returns a copy of the item leaf that carries the offer of the current `ItemOffer` transaction, or no offer
+    /// if the offered amount is 0.
     function _offered(Step memory step, bytes memory item, bytes memory market) private pure returns (bytes memory) {
         uint256[11] memory v = step.transaction.values;
         uint256 signer = LedgerAuthority.signerIn(step.leaves.at(item.get(LedgerLeaves.HOLDER)), step.transaction.slot);
@@ -164,7 +170,7 @@ library LedgerItems {
         step.leaves.append(abi.encodePacked(uint8(LedgerLeaves.ITEM_EXIT), owner, id, uint64(v[1]), uint160(v[2])));
     }
 
-    /// @param into The receiver's item leaf that gets the amount, or 0.
+    /// @param into Index of the receiver's item leaf to which `amount` is added, or 0 if there is none.
     function _checkMove(
         Leaves memory leaves,
         bytes memory item,
@@ -188,7 +194,9 @@ library LedgerItems {
         return LedgerResult.APPLIED;
     }
 
-    /// @dev Moves a whole leaf by changing its holder; a part is added to the leaf `into`, or gets a new leaf.
+    /// @dev Moves `amount` of an item to the account `receiver`, and removes any offer from the source leaf. If `into`
+    /// is not 0, the amount is added to that leaf. Otherwise a full amount is moved by changing the source leaf's
+    /// account index, and a partial amount gets a new leaf.
     function _move(
         Leaves memory leaves,
         bytes memory item,

@@ -4,15 +4,17 @@ pragma solidity 0.8.30;
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerTransaction, LedgerTx} from "./LedgerTransaction.sol";
 
-/// @title Context of the leaves that a transaction names
-/// @notice It is signed with the transaction. So a signature stays bound to the same owners, assets and games even if
-/// transactions are executed in another order and leaf indices change. Twin of `protocol/layer2/transactions/leafContext.ts`.
+/// @title Signed context of the leaves that a transaction refers to
+/// @notice A transaction refers to leaves by index, so its signature also covers key values from those leaves. This
+/// keeps the signature bound to the same owners, assets and games even if transactions are reordered and leaf indices
+/// change. `protocol/layer2/transactions/leafContext.ts` implements the same logic in TypeScript.
 library LedgerLeafContext {
     using LedgerLeaves for Leaves;
     using LedgerLeaves for bytes;
 
-    /// @param transaction A transaction whose leaves are known to have the right kinds.
-    /// @return leafContext One word each, in the order in which they are signed after the fields.
+    /// @param transaction A transaction whose leaves the caller has already checked to be of the expected kinds.
+    /// @return leafContext The context values, as one 32-byte word each, in the order in which they follow the
+    /// transaction's fields in the EIP-712 struct.
     function wordsOf(
         Leaves memory leaves,
         LedgerTx memory transaction
@@ -53,16 +55,16 @@ library LedgerLeafContext {
         if (kind == LedgerTransaction.SESSION_LEAVE || kind == LedgerTransaction.GIVE_SEAT) {
             return _one(leaves.at(v[0]).get(LedgerLeaves.OPENING));
         }
-        // The other transactions name only their signer's own account.
+        // // The other signed transaction types refer only to the signer's own account, so their context is empty.
         return leafContext;
     }
 
-    /// @notice Id of the item or allowance at a leaf; 0 for index 0.
+    /// @notice Returns the item ID in the item or allowance leaf at index `item`, or 0 if the index is 0.
     function idOf(Leaves memory leaves, uint256 item) internal pure returns (uint256) {
         return item == 0 ? 0 : leaves.at(item).get(LedgerLeaves.ITEM_ID);
     }
 
-    /// @dev Identity and terms of a session.
+    /// @dev Encodes a session's game, its settings and its session ID (`OPENING`) as context words.
     function _session(Leaves memory leaves, bytes memory session) private pure returns (bytes memory words) {
         words = _and(_terms(leaves.at(session.get(LedgerLeaves.SESSION_GAME))), session.get(LedgerLeaves.STAKE));
         words = _and(_and(words, session.get(LedgerLeaves.PLAYERS)), session.get(LedgerLeaves.MOVE_SECONDS));

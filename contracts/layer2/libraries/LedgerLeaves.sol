@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @notice Leaves of a witness, which an execution reads and changes.
-/// @param indices Strictly ascending.
-/// @param leaves Bytes of each leaf; empty for an empty leaf.
-/// @param next First index that was never used.
-/// @param gas Gas granted to calls of rules so far.
+/// @notice The leaves supplied in a fraud proof (the witness), which the execution reads and modifies in memory.
+/// @param indices The leaves' indices in the state tree, in strictly ascending order.
+/// @param leaves The bytes of the leaf at each index. An empty leaf has length zero.
+/// @param next The lowest leaf index that has never been used.
+/// @param gas Total gas granted so far to calls of game rules contracts.
 struct Leaves {
     uint256[] indices;
     bytes[] leaves;
@@ -13,9 +13,10 @@ struct Leaves {
     uint256 gas;
 }
 
-/// @title Leaves of the ledger in memory
-/// @notice A leaf has a type byte, then its fields at fixed offsets (contracts/layer2/DESIGN.md). Reading a leaf that
-/// the witness does not contain reverts: it never counts as empty.
+/// @title Layout of the layer 2 state leaves, and access to them in memory
+/// @notice A leaf consists of a type byte followed by fields at fixed offsets, as specified in
+/// contracts/layer2/DESIGN.md. Reading a leaf that is missing from the witness reverts, so a missing leaf is never
+/// treated as empty.
 library LedgerLeaves {
     uint256 internal constant ACCOUNT = 1;
     uint256 internal constant BALANCE = 2;
@@ -26,17 +27,18 @@ library LedgerLeaves {
     uint256 internal constant EXIT = 7;
     uint256 internal constant ITEM_EXIT = 8;
     uint256 internal constant FEE_EXIT = 9;
-    /// @notice A session that was paid by its outcome. It has the fields of a session, and holds nothing.
+    /// @notice A game session that has been paid out according to its outcome. It keeps the fields of a session, but
+    /// holds no funds.
     uint256 internal constant FINISHED_SESSION = 10;
-    /// @notice Terms and earnings of the sales of one item in one asset.
+    /// @notice The royalty and fee rates for sales of one item in one asset, and the earnings accrued from those sales.
     uint256 internal constant MARKET = 11;
-    /// @notice Collected earnings of a market, with its fields.
+    /// @notice A withdrawal of a market's earnings. It has a copy of the market's fields at the time of collection.
     uint256 internal constant MARKET_EXIT = 12;
 
-    /// @notice Maximum number of leaves, so that the first unused index fits into 32 bits too.
+    /// @notice Maximum number of leaves. It is one less than 2^32 so that the next unused index also fits in 32 bits.
     uint256 internal constant CAPACITY = (1 << 32) - 1;
 
-    /// @dev A field is encoded as its offset, shifted by `SIZE_BITS`, and its length in bytes.
+    /// @dev A field constant is encoded as `(offset << SIZE_BITS) | length`, with both values in bytes.
     uint256 private constant SIZE_BITS = 8;
     uint256 private constant SIZE_MASK = 255;
 
@@ -45,7 +47,7 @@ library LedgerLeaves {
     uint256 internal constant OWNER = (1 << 8) | 20;
     uint256 internal constant NONCE = (21 << 8) | 8;
     uint256 private constant ACCOUNT_BYTES = 29;
-    /// @notice Fields of the key in slot 1; `ofKey` moves them to another slot.
+    /// @notice Fields of an account's session key in slot 1. Use `ofKey` to get the same field for another slot.
     uint256 internal constant KEY = (29 << 8) | 20;
     uint256 internal constant KEY_EXPIRY = (49 << 8) | 8;
     uint256 internal constant KEY_SCOPE = (57 << 8) | 1;
@@ -62,7 +64,8 @@ library LedgerLeaves {
     /// @notice Fields of items and allowances.
     uint256 internal constant ITEM_ID = (5 << 8) | 32;
     uint256 internal constant ITEM_AMOUNT = (37 << 8) | 8;
-    /// @notice Length of an item that is not offered; the fields of an offer follow.
+    /// @notice Length in bytes of an item leaf without a sale offer. If there is an offer, its fields start at this
+    /// offset.
     uint256 internal constant ITEM_BYTES = 45;
     uint256 internal constant OFFER_AMOUNT = (45 << 8) | 8;
     uint256 internal constant OFFER_RECEIVE = (53 << 8) | 4;
@@ -88,7 +91,7 @@ library LedgerLeaves {
     uint256 internal constant FEES = (39 << 8) | 16;
     uint256 internal constant RETIRED = (55 << 8) | 1;
 
-    /// @notice Fields of exits and of exits of items.
+    /// @notice Fields of withdrawal leaves, for assets (`EXIT`) and for items (`ITEM_EXIT`).
     uint256 internal constant EXIT_ASSET = (21 << 8) | 4;
     uint256 internal constant EXIT_AMOUNT = (25 << 8) | 16;
     uint256 internal constant EXIT_RECEIVER = (41 << 8) | 20;
@@ -97,7 +100,8 @@ library LedgerLeaves {
     uint256 internal constant EXIT_ITEM = (21 << 8) | 32;
     uint256 internal constant EXIT_ITEM_AMOUNT = (53 << 8) | 8;
     uint256 internal constant EXIT_ITEM_RECEIVER = (61 << 8) | 20;
-    /// @notice Fields of fee exits, which have the game's number at the same offset as games.
+    /// @notice Fields of a withdrawal of a game's fees (`FEE_EXIT`). Its game ID is read with `GAME_ID`, as in a game
+    /// leaf.
     uint256 internal constant FEE_EXIT_ASSET = (9 << 8) | 4;
     uint256 internal constant FEE_EXIT_AMOUNT = (13 << 8) | 16;
 
@@ -110,12 +114,13 @@ library LedgerLeaves {
     uint256 internal constant LIFE_SECONDS = (28 << 8) | 4;
     uint256 internal constant DEADLINE = (32 << 8) | 8;
     uint256 internal constant ENDS_BY = (40 << 8) | 8;
-    /// @notice Hash of the opener, its nonce and the setup.
+    /// @notice The session ID: a hash of the opener's account index, owner, signer slot and nonce, and of the game
+    /// setup.
     uint256 internal constant OPENING = (48 << 8) | 32;
     uint256 internal constant START_BY = (80 << 8) | 8;
     uint256 internal constant EXTENSIONS = (88 << 8) | 1;
     uint256 internal constant SEATS_OFFSET = 89;
-    /// @notice Fields of seat 0; `ofSeat` moves them to another seat.
+    /// @notice Fields of a session's seat 0. Use `ofSeat` to get the same field for another seat.
     uint256 internal constant SEAT_BALANCE = (89 << 8) | 4;
     uint256 internal constant SEAT_KEY = (93 << 8) | 20;
     uint256 internal constant SEAT_GUEST = (113 << 8) | 1;
@@ -130,8 +135,9 @@ library LedgerLeaves {
     error LeavesNotAscending(uint256 index);
     error LeavesUnpaired(uint256 indices, uint256 leaves);
 
-    /// @notice Reverts unless the indices are valid and strictly ascending: a leaf given twice could have two values.
-    /// Also reverts unless each index has a leaf: otherwise the tree would read the memory after the list.
+    /// @notice Reverts unless the indices fit in 32 bits and are strictly ascending, because a leaf that is supplied
+    /// twice could have two different values. Also reverts unless there is exactly one leaf per index, because the tree
+    /// computation could otherwise read memory beyond the end of the array.
     function requireAscending(Leaves memory self) internal pure {
         if (self.indices.length != self.leaves.length) revert LeavesUnpaired(self.indices.length, self.leaves.length);
         uint256 min = 0;
@@ -142,12 +148,13 @@ library LedgerLeaves {
         }
     }
 
-    /// @notice Bytes of a leaf; none if it is empty.
+    /// @notice Returns a reference to the bytes of the leaf at `index`, which have length zero if the leaf is empty.
+    /// Reverts with `LeafMissing` if the witness does not contain the leaf.
     function at(Leaves memory self, uint256 index) internal pure returns (bytes memory) {
         return self.leaves[_slot(self, index)];
     }
 
-    /// @notice True if the leaf is of this kind, with its bytes.
+    /// @notice Returns whether the leaf at `index` is of the given kind, and a reference to its bytes.
     function ofKind(Leaves memory self, uint256 index, uint256 kind) internal pure returns (bool, bytes memory leaf) {
         leaf = at(self, index);
         return (leaf.length != 0 && uint8(leaf[0]) == kind, leaf);
@@ -171,62 +178,67 @@ library LedgerLeaves {
         return self.next + leaves <= CAPACITY;
     }
 
-    /// @notice Value of a field; the leaf must have it.
+    /// @notice Returns the value of a field. There is no bounds check, so the leaf must be long enough to contain the
+    /// field.
     function get(bytes memory leaf, uint256 field) internal pure returns (uint256) {
         return _get(leaf, field >> SIZE_BITS, field & SIZE_MASK);
     }
 
-    /// @notice Changes a field of a leaf in place. The value must fit.
+    /// @notice Writes a field of a leaf in place. The value must fit in the field, because higher bits are discarded.
+    /// Reverts with `LeafTooShort` if the field extends beyond the leaf.
     function set(bytes memory leaf, uint256 field, uint256 value) internal pure {
         _set(leaf, field >> SIZE_BITS, field & SIZE_MASK, value);
     }
 
-    /// @notice Adds to an amount. It cannot overflow: the total of an asset is below 2^128.
+    /// @notice Adds `amount` to a 128-bit field in place. The sum cannot overflow, because the total amount of each
+    /// asset on layer 2 is below 2^128.
     function add(bytes memory leaf, uint256 field, uint256 amount) internal pure {
         set(leaf, field, uint128(get(leaf, field) + amount));
     }
 
-    /// @notice Number of an account's key slots, which count from 1.
+    /// @notice Returns the number of session key slots in an account leaf. Key slots are numbered from 1.
     function slots(bytes memory leaf) internal pure returns (uint256) {
         return (leaf.length - ACCOUNT_BYTES) / KEY_BYTES;
     }
 
-    /// @notice A field of the key in a slot.
+    /// @notice Converts a `KEY` field constant, which refers to slot 1, into the same field of `slot`.
     function ofKey(uint256 slot, uint256 field) internal pure returns (uint256) {
         return field + ((KEY_BYTES * (slot - 1)) << SIZE_BITS);
     }
 
-    /// @notice A field of a player's seat.
+    /// @notice Converts a `SEAT` field constant, which refers to seat 0, into the same field of the seat `player`.
     function ofSeat(uint256 player, uint256 field) internal pure returns (uint256) {
         return field + ((SEAT_BYTES * player) << SIZE_BITS);
     }
 
-    /// @notice Leaf of the balance that a player plays with; 0 if the seat is empty.
+    /// @notice Returns the index of the balance leaf from which a player's wager was paid, or 0 if the seat is empty.
     function seat(bytes memory session, uint256 player) internal pure returns (uint256) {
         return get(session, ofSeat(player, SEAT_BALANCE));
     }
 
-    /// @notice State of a session's game; its setup while the session waits for players.
+    /// @notice Returns a session's game state, or the game setup while the session is still waiting for players.
     function stateOf(bytes memory session) internal pure returns (bytes memory state) {
         uint256 offset = _afterSeats(session);
         return slice(session, offset + 2, _get(session, offset, 2));
     }
 
-    /// @notice Owners that may sit down at a waiting session, 20 bytes each; none if anyone may.
+    /// @notice Returns the owner addresses of the players invited to a waiting session, packed as 20 bytes each. The
+    /// result is empty if anyone can join.
     function guestsOf(bytes memory session) internal pure returns (bytes memory) {
         uint256 offset = _afterState(session);
         return slice(session, offset + 1, _get(session, offset, 1));
     }
 
-    /// @notice Ids of the items that the players of a waiting session have shown, a word each; none if it is played
-    /// without items.
+    /// @notice Returns the IDs of the items that the players of a waiting session bring to the game, as one 32-byte
+    /// word per seated player (0 for no item). The result is empty if the session does not allow items.
     function itemsOf(bytes memory session) internal pure returns (bytes memory) {
         uint256 offset = _afterState(session);
         offset += 1 + _get(session, offset, 1);
         return slice(session, offset, session.length - offset);
     }
 
-    /// @notice Copy of a part of `data`, which must be long enough.
+    /// @notice Returns a copy of `size` bytes of `data`, starting at `offset`. There is no bounds check, so `data` must
+    /// be long enough.
     function slice(bytes memory data, uint256 offset, uint256 size) internal pure returns (bytes memory part) {
         part = new bytes(size);
         assembly ("memory-safe") {
@@ -234,7 +246,8 @@ library LedgerLeaves {
         }
     }
 
-    /// @notice Copy of the session with another game state, and without guests and items.
+    /// @notice Returns a copy of a session leaf with a new game state, and without its lists of invited players and
+    /// items.
     function withState(bytes memory session, bytes memory state) internal pure returns (bytes memory) {
         return abi.encodePacked(slice(session, 0, _afterSeats(session)), uint16(state.length), state, uint8(0));
     }
@@ -282,7 +295,8 @@ library LedgerLeaves {
     }
 
     function _set(bytes memory leaf, uint256 offset, uint256 size, uint256 value) private pure {
-        // The witness is verified only after the execution: a forged leaf must not reach the memory that this needs.
+        // // The witness is verified only after execution, so a forged short leaf must not overwrite memory used for
+        // that.
         unchecked {
             if (leaf.length < offset + size) revert LeafTooShort(leaf.length, offset + size);
         }
@@ -290,7 +304,7 @@ library LedgerLeaves {
             let word := add(add(leaf, 32), offset)
             let shift := sub(256, mul(8, size))
             let rest := shr(mul(8, size), not(0))
-            // A write near the end must not change the memory after the leaf, so it preserves those bytes.
+            // // The 32-byte store can extend beyond the end of the leaf, so preserve all bytes after the field.
             mstore(word, or(and(mload(word), rest), shl(shift, value)))
         }
     }

@@ -4,11 +4,12 @@ pragma solidity 0.8.30;
 import {IRollupVault, LeafProof} from "../IRollupVault.sol";
 import {LedgerTree} from "./LedgerTree.sol";
 
-/// @title Proofs of leaves by their path to a root
-/// @notice A path has exactly as many siblings as the tree has levels, so an inner node cannot pass for a leaf. An
-/// empty leaf has the hash zero in the tree but not here, so it cannot be proven.
+/// @title Merkle proofs of single leaves of the layer 2 state
+/// @notice A proof must have exactly one sibling per tree level, so an inner node cannot be passed off as a leaf. An
+/// empty leaf cannot be proven, because the tree stores zero for it while this library uses the keccak256 of its bytes.
 library LedgerProof {
-    /// @notice Bytes and kind of the leaf. Reverts with `WrongLeaf` if its path leads to another root.
+    /// @notice Verifies a Merkle proof against `root`, and returns the leaf's bytes and kind. Reverts with `WrongLeaf`
+    /// if the proof leads to a different root.
     function open(LeafProof calldata proof, bytes32 root) internal pure returns (bytes memory leaf, uint256 kind) {
         leaf = proof.leaf;
         bytes32 given = LedgerTree.root(proof.index, keccak256(leaf), proof.siblings);
@@ -16,7 +17,9 @@ library LedgerProof {
         kind = uint8(leaf[0]);
     }
 
-    /// @notice Bytes of the leaf with the index `named`, which must have the expected kind.
+    /// @notice Verifies a Merkle proof like `open`, and returns the leaf's bytes. Also reverts with
+    /// `LeafReferenceMismatch` unless the leaf's index is `named`, and with `WrongLeafKind` unless its kind is
+    /// `expectedKind`.
     function openNamed(
         LeafProof calldata proof,
         bytes32 root,

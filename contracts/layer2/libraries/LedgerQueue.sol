@@ -8,8 +8,9 @@ import {LedgerResult} from "./LedgerResult.sol";
 import {LedgerTransaction, LedgerTx} from "./LedgerTransaction.sol";
 import {LedgerTransfers} from "./LedgerTransfers.sol";
 
-/// @title Execution of the forced queue's entries on the ledger
-/// @notice Only layer 1 creates these bytes. Twin of `protocol/layer2/transactions/l1QueueEntries.ts` and `queue.ts`.
+/// @title Decoding and execution of L1 queue entries
+/// @notice Only the layer 1 contracts create these entries. `protocol/layer2/transactions/l1QueueEntries.ts` and
+/// `protocol/layer2/transition/queue.ts` implement the same logic in TypeScript.
 library LedgerQueue {
     using LedgerLeaves for Leaves;
     using LedgerLeaves for bytes;
@@ -22,10 +23,10 @@ library LedgerQueue {
     uint256 internal constant LIST_ITEM = 6;
     uint256 internal constant CLOSE_GAME = 7;
 
-    /// @dev Fields are encoded as in `LedgerLeaves`: offset and length.
+    /// @dev As in `LedgerLeaves`, a field constant is encoded as `(offset << 8) | length`, with both values in bytes.
     uint256 private constant QUEUED_AT = (0 << 8) | 8;
     uint256 private constant KIND = (8 << 8) | 1;
-    /// @dev The receiver, or the sender of a forced transaction.
+    /// @dev The recipient of a deposit or mint allowance, or the sender of a forced transaction.
     uint256 private constant WHO = (9 << 8) | 20;
     uint256 private constant FORCED_OFFSET = 29;
     uint256 private constant NONCE_BYTES = 8;
@@ -35,14 +36,15 @@ library LedgerQueue {
     uint256 private constant DEPOSIT_AMOUNT = (37 << 8) | 16;
     uint256 private constant DEPOSIT_ID = (33 << 8) | 32;
     uint256 private constant DEPOSIT_ITEMS = (65 << 8) | 8;
-    /// @dev The market that a listing renews, or the game that is closed.
+    /// @dev Index of the market leaf that `LIST_ITEM` updates (0 for a new market), or of the game leaf that
+    /// `CLOSE_GAME` retires.
     uint256 private constant LEAF = (9 << 8) | 4;
     uint256 private constant CLOSED_GAME = (13 << 8) | 8;
     uint256 private constant LISTED_ID = (13 << 8) | 32;
     uint256 private constant LISTED_ASSET = (45 << 8) | 4;
     uint256 private constant LISTED_ROYALTY_BPS = (49 << 8) | 2;
     uint256 private constant LISTED_FEE_BPS = (51 << 8) | 2;
-    /// @dev Offset of the fields that a listing has in common with its leaf.
+    /// @dev Offsets in `LIST_GAME` and `LIST_ITEM` entries from which the remaining bytes are copied into the new leaf.
     uint256 private constant GAME_OFFSET = 9;
     uint256 private constant MARKET_OFFSET = 13;
 
@@ -54,9 +56,9 @@ library LedgerQueue {
         return entry.get(QUEUED_AT);
     }
 
-    /// @notice Decodes a forced entry; `ok` is false unless its bytes are exactly one transaction: with its signature,
-    /// or with or without the hash of its context and a nonce.
-    /// @dev `lastNonce` is that nonce, or `LedgerAuthority.ANY_NONCE` if there is none.
+    /// @notice Decodes the transaction in a forced L1 queue entry. `ok` is false unless the entry contains exactly one
+    /// transaction, followed either by its signature, or by an optional context hash and an optional nonce.
+    /// @dev `lastNonce` is that nonce, or `LedgerAuthority.ANY_NONCE` if the entry has none.
     function forced(
         bytes memory entry
     ) internal pure returns (bool ok, LedgerTx memory transaction, address sender, uint256 lastNonce) {
@@ -78,7 +80,7 @@ library LedgerQueue {
         return (ok && end == entry.length, transaction, address(uint160(entry.get(WHO))), lastNonce);
     }
 
-    /// @notice Executes an entry that is not a forced transaction.
+    /// @notice Executes an L1 queue entry other than a forced transaction, and returns its result code.
     function consume(Leaves memory leaves, bytes memory entry) internal pure returns (uint256) {
         uint256 kind = kindOf(entry);
         if (kind == DEPOSIT) return _deposit(leaves, entry);
@@ -88,7 +90,8 @@ library LedgerQueue {
         return _depositItem(leaves, entry, kind == ALLOW ? LedgerLeaves.ALLOWANCE : LedgerLeaves.ITEM);
     }
 
-    /// @dev Credits the named balance if it has the right owner and asset; otherwise opens a new account.
+    /// @dev Credits a deposit to the balance leaf that the entry specifies, if that balance belongs to the recipient
+    /// and has the deposited asset. Otherwise it creates a new account and balance for the recipient.
     function _deposit(Leaves memory leaves, bytes memory entry) private pure returns (uint256) {
         (uint256 asset, uint256 amount) = (entry.get(DEPOSIT_ASSET), entry.get(DEPOSIT_AMOUNT));
         (bool isBalance, bytes memory balance) = leaves.ofKind(entry.get(TARGET), LedgerLeaves.BALANCE);
@@ -105,7 +108,8 @@ library LedgerQueue {
         return LedgerResult.APPLIED;
     }
 
-    /// @dev Adds a new leaf to the named account if it is the receiver's; otherwise to a new account.
+    /// @dev Appends an item or allowance leaf. It is assigned to the account that the entry specifies if the recipient
+    /// owns that account, and to a new account of the recipient otherwise.
     function _depositItem(Leaves memory leaves, bytes memory entry, uint256 kind) private pure returns (uint256) {
         if (!leaves.hasRoom(2)) return LedgerResult.TREE_FULL;
         (uint256 account, uint256 owner) = (entry.get(TARGET), entry.get(WHO));
@@ -114,7 +118,7 @@ library LedgerQueue {
         return LedgerResult.APPLIED;
     }
 
-    /// @dev Opens the market of an item in an asset, or renews its royalty and fee.
+    /// @dev Creates a market for an item in an asset, or updates the royalty and fee rates of an existing market.
     function _listItem(Leaves memory leaves, bytes memory entry) private pure returns (uint256) {
         if (entry.get(LEAF) == 0) return _list(leaves, LedgerLeaves.MARKET, entry, MARKET_OFFSET, 32);
         (bool isMarket, bytes memory market) = leaves.ofKind(entry.get(LEAF), LedgerLeaves.MARKET);
@@ -132,7 +136,8 @@ library LedgerQueue {
         return LedgerResult.APPLIED;
     }
 
-    /// @dev Appends a leaf with the entry's fields from `offset` on, and `zeros` bytes for its other fields.
+    /// @dev Appends a leaf of the given kind. Its fields are the entry's bytes from `offset` onward, followed by
+    /// `zeros` zero bytes that initialize the remaining fields.
     function _list(
         Leaves memory leaves,
         uint256 kind,

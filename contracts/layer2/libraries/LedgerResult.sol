@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @title Result codes of transactions and entries
-/// @notice Same codes as in `protocol/layer2/transition/result.ts`, which explains each. All but `APPLIED` mean that nothing
-/// changed.
+/// @title Result codes of layer 2 transactions and L1 queue entries
+/// @notice `protocol/layer2/transition/result.ts` defines the same codes and explains each one. Every code other than
+/// `APPLIED` means that no leaf was changed.
 library LedgerResult {
     uint256 internal constant APPLIED = 0;
     uint256 internal constant WRONG_LEAF = 1;

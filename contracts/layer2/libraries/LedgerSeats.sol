@@ -8,8 +8,9 @@ import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerResult} from "./LedgerResult.sol";
 import {LedgerTurns} from "./LedgerTurns.sol";
 
-/// @title Seats of sessions on the ledger: opening, joining, leaving, and the keys that play there
-/// @notice Twin of `protocol/layer2/transition/seats.ts`.
+/// @title Seats in layer 2 game sessions
+/// @notice Opens, joins and leaves game sessions, and assigns session keys to seats.
+/// `protocol/layer2/transition/seats.ts` implements the same logic in TypeScript.
 library LedgerSeats {
     using LedgerAuthority for Step;
     using LedgerLeaves for Leaves;
@@ -20,7 +21,8 @@ library LedgerSeats {
     uint256 internal constant MIN_MOVE_SECONDS = 60;
     uint256 internal constant MAX_LIFE_SECONDS = 90 days;
     uint256 internal constant MIN_MOVES_IN_LIFE = 100;
-    /// @notice Longest time by which the queue of a batch that starts a session may be behind its clock.
+    /// @notice Maximum time by which a batch's L1 queue cutoff (`queueTime`) may lag behind its timestamp when a
+    /// transaction that is not forced starts a game.
     uint256 internal constant MAX_QUEUE_LAG_SECONDS = 2 minutes;
     uint256 private constant ADDRESS_BYTES = 20;
 
@@ -67,7 +69,9 @@ library LedgerSeats {
         if (joined == session.get(LedgerLeaves.PLAYERS)) _start(step, v[0], session, game);
     }
 
-    /// @dev Removes the first seat of a balance before the session is full; later players move up.
+    /// @dev Removes a player from a session that has not started, and refunds the wager. It frees the first seat that
+    /// was paid from the given balance, and later players move up by one seat. If no player remains, the session is
+    /// deleted.
     function leave(Step memory step) internal pure returns (uint256) {
         uint256[11] memory v = step.transaction.values;
         (bool isSession, bytes memory session) = step.leaves.ofKind(v[0], LedgerLeaves.SESSION);
@@ -81,14 +85,16 @@ library LedgerSeats {
         step.leaves.at(v[1]).add(LedgerLeaves.AMOUNT, session.get(LedgerLeaves.STAKE));
         session.set(LedgerLeaves.JOINED, joined - 1);
         if (session.itemsOf().length != 0) session = _splice(session, session.length - 32 * (joined - player), 32, 0);
-        // The free seat goes in behind the taken ones.
+        // // Insert an empty seat after the occupied ones, to make up for the seat that is removed below.
         session = _splice(session, _offsetOf(joined), 0, LedgerLeaves.SEAT_BYTES);
         if (joined == 1) step.leaves.clear(v[0]);
         else step.leaves.put(v[0], _splice(session, _offsetOf(player), LedgerLeaves.SEAT_BYTES, 0));
         return LedgerResult.APPLIED;
     }
 
-    /// @dev Lets the key in a slot play at a seat, at the expense of its budget; slot 0 leaves it to the owner alone.
+    /// @dev Assigns a seat to the session key in the given slot, and charges the wager to that key's budget. Slot 0
+    /// removes the seat's key, so that only the account's owner can play. Only the owner can authorize this
+    /// transaction.
     function give(Step memory step) internal pure returns (uint256 result) {
         uint256[11] memory v = step.transaction.values;
         (bool isSession, bytes memory session) = step.leaves.ofKind(v[0], LedgerLeaves.SESSION);
@@ -106,7 +112,8 @@ library LedgerSeats {
         session.set(LedgerLeaves.ofSeat(v[1], LedgerLeaves.SEAT_KEY), _keyIn(account, slot));
     }
 
-    /// @dev Authorizes the step, takes the stake from the balance at `index`, and gives it the next seat.
+    /// @dev Authorizes the transaction, deducts the wager from the balance leaf at `index`, and assigns the session's
+    /// next free seat to that balance.
     function _seat(
         Step memory step,
         bytes memory session,
@@ -133,8 +140,9 @@ library LedgerSeats {
         session.set(LedgerLeaves.ofSeat(player, LedgerLeaves.SEAT_NONCE), nonce);
     }
 
-    /// @return result `APPLIED` if only the authorization is left to check.
-    /// @return guest Position from 1 of the guest that the player is admitted as; 0 if anyone may sit.
+    /// @return result `APPLIED` if all checks pass. Authorization is not checked here.
+    /// @return guest The 1-based position of the player's invitation in the list of invited players, or 0 if anyone can
+    /// join.
     function _checkJoin(
         Step memory step,
         bytes memory session,
@@ -158,7 +166,8 @@ library LedgerSeats {
         if (session.get(LedgerLeaves.STAKE) > balance.get(LedgerLeaves.AMOUNT)) return (LedgerResult.WRONG_AMOUNT, 0);
     }
 
-    /// @dev True unless moves are halted, or the poster could overtake a forced leave.
+    /// @dev Returns true if the last player's join may start the game. It may not while moves are halted, or if the
+    /// batch poster could be ordering the join ahead of a forced `SessionLeave` that is still in the L1 queue.
     function _mayStart(Step memory step) private pure returns (bool) {
         if (step.isHalted()) return false;
         if (step.forced) return true;
@@ -179,7 +188,8 @@ library LedgerSeats {
         step.leaves.put(index, session.withState(state));
     }
 
-    /// @dev The session of a `SessionOpen`, without its first player and its opening.
+    /// @dev Builds the session leaf for a `SessionOpen` transaction. The caller then fills in the first seat and the
+    /// session ID (`OPENING`).
     function _create(Step memory step) private pure returns (bytes memory session) {
         uint256[11] memory v = step.transaction.values;
         (bytes memory setup, bytes memory guests) = (step.transaction.data, step.transaction.guests);
@@ -200,7 +210,8 @@ library LedgerSeats {
         if (v[7] != 0 || v[8] != 0) session = abi.encodePacked(session, LedgerLeafContext.idOf(step.leaves, v[7]));
     }
 
-    /// @dev Hash of the opener's account, its owner, its slot, its nonce and the setup.
+    /// @dev Computes the session ID by hashing the opener's account index, owner address, signer slot and nonce
+    /// together with the game setup.
     function _openingOf(Step memory step, uint256 holder, bytes memory session) private pure returns (uint256) {
         uint160 owner = uint160(step.leaves.at(holder).get(LedgerLeaves.OWNER));
         uint64 nonce = uint64(session.get(LedgerLeaves.SEAT_NONCE));
@@ -208,14 +219,15 @@ library LedgerSeats {
         return uint256(keccak256(abi.encodePacked(uint32(holder), owner, slot, nonce, uint8(setup.length), setup)));
     }
 
-    /// @param v The fields of a `SessionOpen`.
+    /// @param v The field values of a `SessionOpen` transaction.
     function _areSettingsValid(uint256[11] memory v, uint256 guestBytes) private pure returns (bool) {
         if (v[3] < 2 || v[3] > MAX_PLAYERS) return false;
         if (guestBytes != 0 && guestBytes != ADDRESS_BYTES * (v[3] - 1)) return false;
         return v[4] >= MIN_MOVE_SECONDS && v[5] >= MIN_MOVES_IN_LIFE * v[4] && v[5] <= MAX_LIFE_SECONDS;
     }
 
-    /// @dev Position from 1 of a guest with this address who is not seated; 0 if there is none.
+    /// @dev Returns the 1-based position of an unused invitation for `owner` in the session's list of invited players,
+    /// or 0 if there is none.
     function _guestOf(bytes memory session, uint256 owner) private pure returns (uint256) {
         (bytes memory guests, uint256 players) = (session.guestsOf(), session.get(LedgerLeaves.PLAYERS));
         uint256 seated = 0;
@@ -228,26 +240,28 @@ library LedgerSeats {
         return 0;
     }
 
-    /// @dev Permission that a key needs for a seat of this session.
+    /// @dev Returns the permission that a session key needs in order to be assigned a seat in this session.
     function _rightTo(Step memory step, bytes memory session) private pure returns (KeyRight memory) {
         bytes memory game = step.leaves.at(session.get(LedgerLeaves.SESSION_GAME));
         (uint256 gameId, uint256 asset) = (game.get(LedgerLeaves.GAME_ID), game.get(LedgerLeaves.GAME_ASSET));
         return KeyRight(LedgerAuthority.GAMES, gameId, asset, session.get(LedgerLeaves.STAKE));
     }
 
-    /// @dev Address of the key in a slot; zero for the owner's.
+    /// @dev Returns the address of the session key in `slot`, or zero for slot 0, which stands for the owner.
     function _keyIn(bytes memory account, uint256 slot) private pure returns (uint256) {
         return slot == 0 ? 0 : LedgerAuthority.signerIn(account, slot);
     }
 
-    /// @dev True if a new session may take this leaf: it was used before, and holds nothing now.
+    /// @dev Returns true if a new session may reuse the leaf at `index`. The leaf must have been allocated before, and
+    /// must now be empty or contain a finished session.
     function _isFree(Leaves memory leaves, uint256 index) private pure returns (bool) {
         if (index >= leaves.next) return false;
         (bool isFinished, bytes memory leaf) = leaves.ofKind(index, LedgerLeaves.FINISHED_SESSION);
         return isFinished || leaf.length == 0;
     }
 
-    /// @dev True for no item, and for an item of the account that holds `balance`.
+    /// @dev Returns true if a player may bring the leaf at `index` to a game. The index must be 0, meaning no item, or
+    /// refer to an item of the account that holds `balance`.
     function _mayShow(Step memory step, uint256 index, bytes memory balance) private pure returns (bool) {
         if (index == 0) return true;
         (bool isItem, bytes memory item) = step.leaves.ofKind(index, LedgerLeaves.ITEM);
@@ -258,7 +272,7 @@ library LedgerSeats {
         return LedgerLeaves.SEATS_OFFSET + LedgerLeaves.SEAT_BYTES * player;
     }
 
-    /// @dev Copy of `data` in which `removed` bytes at `offset` are replaced by `zeros` zero bytes.
+    /// @dev Returns a copy of `data` in which `removed` bytes at `offset` are replaced by `zeros` zero bytes.
     function _splice(
         bytes memory data,
         uint256 offset,

@@ -4,16 +4,18 @@ pragma solidity 0.8.30;
 import {CompactSignature} from "../../crosschain/libraries/CompactSignature.sol";
 import {LedgerLeaves} from "./LedgerLeaves.sol";
 
-/// @notice A decoded transaction of a segment or of a forced entry.
-/// @param kind Its type.
-/// @param slot Slot of the key that signs; 0 for the owner.
-/// @param values Its fields in their order; a field of bytes is represented by its hash.
-/// @param count Number of its fields.
-/// @param data Content of the first field of bytes, if there is one.
-/// @param guests Content of the second one.
-/// @param signature 64 bytes; none if it is not signed, or if layer 1 has authenticated the signer.
-/// @param at Leaf that the poster chose for a `SessionOpen`; 0 for a new one.
-/// @param contextHash Hash of the leaves' context that the sender of a forced transaction expects; zero for any.
+/// @notice A layer 2 transaction, decoded from a segment or from a forced L1 queue entry.
+/// @param kind The transaction type.
+/// @param slot The signer slot: 0 for the account's owner, or the slot of a session key.
+/// @param values The field values, in encoding order. A variable-length bytes field is represented by its keccak256.
+/// @param count Number of fields in `values`.
+/// @param data Content of the first bytes field (a game setup or a move), if the transaction has one.
+/// @param guests Content of the second bytes field, which lists the invited players of a `SessionOpen`.
+/// @param signature The 64-byte compact signature. It is empty if the type needs no signature, or if layer 1
+/// authenticated the sender instead.
+/// @param at Index of the leaf that the batch poster chose to reuse for a `SessionOpen`, or 0 to append a new leaf.
+/// @param contextHash Hash of the leaf context (see `LedgerLeafContext`) that the sender of a forced transaction
+/// expects, or zero if the sender specified none.
 struct LedgerTx {
     uint256 kind;
     uint256 slot;
@@ -26,8 +28,9 @@ struct LedgerTx {
     bytes32 contextHash;
 }
 
-/// @title Layer-2 transactions: bytes, fields, EIP-712
-/// @notice Implements the table in contracts/layer2/DESIGN.md. Twin: `protocol/layer2/transactions/transactions.ts`.
+/// @title Decoding and EIP-712 hashing of layer 2 transactions
+/// @notice Implements the transaction table in contracts/layer2/DESIGN.md.
+/// `protocol/layer2/transactions/transactions.ts` implements the same logic in TypeScript.
 library LedgerTransaction {
     uint256 internal constant TRANSFER = 1;
     uint256 internal constant TRANSFER_TO_NEW = 2;
@@ -50,15 +53,16 @@ library LedgerTransaction {
     uint256 internal constant ITEM_OFFER = 19;
     uint256 internal constant ITEM_BUY = 20;
     uint256 internal constant GIVE_SEAT = 21;
-    /// @notice A first byte is `kind + TYPES · slot`.
+    /// @notice The first byte of a transaction encodes its type and its signer slot as `kind + TYPES * slot`.
     uint256 internal constant TYPES = 32;
-    /// @notice Key slots of an account.
+    /// @notice Maximum number of session key slots in an account.
     uint256 internal constant MAX_KEYS = 4;
-    /// @dev First byte of the prefix that names the leaf for a `SessionOpen`.
+    /// @dev First byte of an optional, unsigned prefix with which the batch poster chooses the leaf that a
+    /// `SessionOpen` reuses. A 4-byte leaf index follows it.
     uint256 private constant AT = 128;
     uint256 private constant AT_BYTES = 5;
 
-    /// @dev Types of fields. A transaction's layout has four bits per field, the first field lowest.
+    /// @dev Field types. A transaction's layout packs them at four bits each, with the first field in the lowest bits.
     uint256 private constant U8 = 1;
     uint256 private constant U32 = 2;
     uint256 private constant U64 = 3;
@@ -71,7 +75,8 @@ library LedgerTransaction {
     uint256 private constant FIELD_BITS = 4;
     uint256 private constant FIELD_MASK = 15;
 
-    /// @notice Decodes a transaction of a segment, with its prefix and its signature; returns the same as `read`.
+    /// @notice Decodes a transaction in a segment, including its optional `AT` prefix and its signature if the type has
+    /// one. The return values have the same meaning as in `read`. The signature is not verified here.
     function readSigned(
         bytes memory data,
         uint256 offset
@@ -88,10 +93,11 @@ library LedgerTransaction {
         end += CompactSignature.BYTES;
     }
 
-    /// @notice Decodes the transaction of `data` at `offset`, without its signature.
-    /// @return ok False if its type or slot is unknown, an amount is out of range or not canonical, or it is truncated.
-    /// @return transaction The transaction.
-    /// @return end Offset of its end.
+    /// @notice Decodes the transaction that starts at `offset` in `data`, excluding its signature.
+    /// @return ok False if the type or signer slot is invalid, an amount is out of range or not canonically encoded, or
+    /// the data is truncated.
+    /// @return transaction The decoded transaction.
+    /// @return end Offset of the first byte after the transaction.
     function read(
         bytes memory data,
         uint256 offset
@@ -112,9 +118,10 @@ library LedgerTransaction {
         return kind < SESSION_TIMEOUT || kind > COLLECT_FEES;
     }
 
-    /// @notice EIP-712 digest of `transaction` for the signature of an account.
-    /// @param leafContext Context of the leaves that it names, from `LedgerLeafContext`.
-    /// @param signerAccount The signing account: its leaf, its owner, the slot, the nonce.
+    /// @notice Returns the EIP-712 digest that an account's owner or session key signs to authorize `transaction`.
+    /// @param leafContext The context of the leaves that the transaction refers to, from `LedgerLeafContext`.
+    /// @param signerAccount The account's leaf index, its owner's address, the signer slot and the nonce, in that
+    /// order.
     function digest(
         LedgerTx memory transaction,
         bytes memory leafContext,
@@ -138,9 +145,9 @@ library LedgerTransaction {
         if (end > data.length) return (false, 0, offset);
         value = _integer(data, offset, size);
         if (field == F40) {
-            // Each amount has one encoding: the one with the smallest exponent.
+            // // An amount is a 35-bit mantissa and a 5-bit decimal exponent. Only the smallest exponent is canonical.
             if (value & 31 != 0 && (value >> 5) * 10 < 1 << 35) return (false, 0, offset);
-            // No overflow: 2^35 · 10^31 is far below 2^256.
+            // // This cannot overflow, because 2^35 * 10^31 is far below 2^256.
             value = (value >> 5) * 10 ** (value & 31);
             if (value > type(uint128).max) return (false, 0, offset);
         } else if (field >= BYTES8) {
@@ -166,11 +173,11 @@ library LedgerTransaction {
         if (field == U64) return 8;
         if (field == U128) return 16;
         if (field == ADDRESS) return 20;
-        // U8, and the length of a field of bytes.
+        // // One byte for a U8, and for the length prefix of a bytes field.
         return 1;
     }
 
-    /// @dev Layout of a type; zero for an unknown one.
+    /// @dev Returns the packed field types of a transaction type, or zero if the type is unknown.
     function _layout(uint256 kind) private pure returns (uint256 fields) {
         if (kind == TRANSFER) return U32 | (U32 << 4) | (F40 << 8);
         if (kind == SESSION_MOVE) return U32 | (U8 << 4) | (BYTES8 << 8);

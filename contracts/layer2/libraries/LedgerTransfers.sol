@@ -5,8 +5,9 @@ import {LedgerAuthority, Step} from "./LedgerAuthority.sol";
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerResult} from "./LedgerResult.sol";
 
-/// @title Balances and exits on the ledger
-/// @notice Twin of `protocol/layer2/transition/transfers.ts`.
+/// @title Layer 2 transfers and withdrawals
+/// @notice Opens balances, transfers assets between them, and creates withdrawal (exit) leaves.
+/// `protocol/layer2/transition/transfers.ts` implements the same logic in TypeScript.
 library LedgerTransfers {
     using LedgerAuthority for Step;
     using LedgerLeaves for Leaves;
@@ -60,7 +61,7 @@ library LedgerTransfers {
         if (result == LedgerResult.APPLIED) step.leaves.append(exit);
     }
 
-    /// @dev Moves the earnings of a game or a market to an exit.
+    /// @dev Moves the accrued earnings of a game or a market into a new withdrawal leaf. It requires no authorization.
     function collectFees(Step memory step) internal pure returns (uint256) {
         bytes memory leaf = step.leaves.at(step.transaction.values[0]);
         uint256 kind = leaf.length == 0 ? 0 : leaf.get(LedgerLeaves.KIND);
@@ -87,13 +88,15 @@ library LedgerTransfers {
         return LedgerResult.APPLIED;
     }
 
-    /// @notice Appends a new account of `owner` with a balance; the tree must have space for two leaves.
+    /// @notice Appends an account leaf for `owner` and a balance leaf for that account. The caller must check that the
+    /// tree has room for two leaves.
     function openAccount(Leaves memory leaves, address owner, uint256 asset, uint256 amount) internal pure {
         uint256 index = leaves.append(LedgerLeaves.account(owner));
         leaves.append(LedgerLeaves.balance(index, asset, amount));
     }
 
-    /// @dev The exit of a withdrawal with the fields `v`, before it uses up its nonce.
+    /// @dev Builds the withdrawal leaf for a `Withdraw` transaction with the field values `v`. The leaf includes the
+    /// owner's current nonce, so this must be called before the transaction consumes that nonce.
     function _exitOf(
         Leaves memory leaves,
         bytes memory from,

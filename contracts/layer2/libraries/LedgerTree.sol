@@ -1,19 +1,22 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @title The sparse tree of the ledger
-/// @notice Depth 32; a node is keccak256(left ‖ right), or zero if both are zero. Twin: `protocol/layer2/ledger/tree.ts`.
+/// @title The sparse Merkle tree of the layer 2 state
+/// @notice The tree has depth 32. A node is keccak256(left ‖ right), or zero if both children are zero.
+/// `protocol/layer2/ledger/tree.ts` implements the same logic in TypeScript.
 library LedgerTree {
     uint256 internal constant DEPTH = 32;
 
     error SiblingsMissing(uint256 given);
     error SiblingsLeft(uint256 given, uint256 used);
 
-    /// @notice Roots before and after a change of some leaves, computed with the siblings of their joint path.
-    /// @param indices Strictly ascending, at least one; overwritten.
-    /// @param before Hashes of the leaves before the change; overwritten.
-    /// @param current Hashes of the leaves after the change; overwritten.
-    /// @param siblings Level by level, ascending, as `prove` of the twin returns them.
+    /// @notice Computes the roots before and after a change to several leaves, from a single multiproof. It overwrites
+    /// the three memory arrays.
+    /// @param indices The leaf indices. There must be at least one, and they must be strictly ascending.
+    /// @param before Hashes of the leaves before the change.
+    /// @param current Hashes of the leaves after the change.
+    /// @param siblings The multiproof, ordered level by level from the leaves upward and by ascending index within each
+    /// level. `LedgerTree.prove` in TypeScript returns this order.
     function roots(
         uint256[] memory indices,
         bytes32[] memory before,
@@ -27,14 +30,15 @@ library LedgerTree {
         uint256 end = begin;
         uint256 count = indices.length;
         for (uint256 depth = 0; depth < DEPTH; ++depth) (count, end) = _climb(indices, before, current, count, end);
-        // If siblings are missing, the loop has read the calldata after them instead, which is harmless.
+        // // If siblings are missing, the loop read past them in calldata. That is harmless, because this then reverts.
         uint256 used = (end - begin) >> 5;
         if (used > siblings.length) revert SiblingsMissing(siblings.length);
         if (used != siblings.length) revert SiblingsLeft(siblings.length, used);
         return (before[0], current[0]);
     }
 
-    /// @notice Root of a leaf's path.
+    /// @notice Computes the root from a single leaf's hash and its Merkle path. Reverts unless there are exactly
+    /// `DEPTH` siblings.
     function root(uint256 index, bytes32 leaf, bytes32[] calldata siblings) internal pure returns (bytes32 node) {
         if (siblings.length != DEPTH) revert SiblingsLeft(siblings.length, DEPTH);
         node = leaf;
@@ -43,10 +47,11 @@ library LedgerTree {
         }
     }
 
-    /// @dev Climbs one level: neighbours are joined, all other nodes are joined with a sibling. Assembly, because a
-    /// proof spends most of its gas here: it costs a third of the plain version (`LedgerTreeMock`).
-    /// @param count Number of nodes on this level, at least one.
-    /// @param sibling Calldata offset of the next sibling.
+    /// @dev Replaces the nodes of one level with their parents, in place. Two nodes with the same parent are hashed
+    /// together, and any other node is hashed with the next sibling from calldata. This is written in assembly because
+    /// a proof spends most of its gas here. It costs a third of the plain Solidity version in `LedgerTreeMock`.
+    /// @param count Number of nodes on this level. It must be at least one.
+    /// @param sibling Calldata offset of the next unused sibling.
     /// @return parents Number of nodes on the next level.
     /// @return next Calldata offset of the next level's siblings.
     function _climb(
@@ -58,7 +63,7 @@ library LedgerTree {
     ) private pure returns (uint256 parents, uint256 next) {
         assembly ("memory-safe") {
             next := sibling
-            // From here on, offsets count from the word before each array's first element.
+            // // These byte offsets are relative to each array's length word, so the first element is at 32.
             let end := shl(5, add(count, 1))
             let to := 32
             for {

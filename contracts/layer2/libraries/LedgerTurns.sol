@@ -9,23 +9,27 @@ import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerResult} from "./LedgerResult.sol";
 import {MovesHalts} from "./MovesHalts.sol";
 
-/// @title Turns of sessions on the ledger: moves, time-outs and payment
-/// @notice Twin of `protocol/layer2/transition/turns.ts`.
+/// @title Moves, timeouts and payouts in layer 2 game sessions
+/// @notice `protocol/layer2/transition/turns.ts` implements the same logic in TypeScript.
 library LedgerTurns {
     using LedgerAuthority for Step;
     using LedgerLeaves for Leaves;
     using LedgerLeaves for bytes;
 
-    /// @notice Shortest turn that leaves time to force a move. No forced time-out comes sooner.
+    /// @notice The shortest turn that leaves a player enough time to force a move through the L1 queue. A forced
+    /// timeout treats a turn as overdue only after it has lasted longer than this.
     uint256 internal constant PROTECTED_MOVE_SECONDS = 1 hours;
-    /// @notice Time after a deadline within which a running sequencer times out; a later time-out follows an outage.
+    /// @notice The period after a turn's deadline within which a live sequencer is expected to submit the timeout. A
+    /// later timeout is treated as the result of an outage.
     uint256 internal constant PROMPT_SECONDS = 15 minutes;
-    /// @notice Maximum number of restarts of one turn, so that a poster cannot postpone a timeout forever.
+    /// @notice Maximum number of times that one turn can be restarted, so that a batch poster cannot postpone a timeout
+    /// forever.
     uint256 internal constant MAX_EXTENSIONS = 3;
     uint256 internal constant MAX_EXTENSION_SECONDS = 7 days;
     uint256 private constant BPS = 10_000;
 
-    /// @dev Applies a move, also after the deadline: only a time-out ends a turn.
+    /// @dev Applies a player's move. A move is accepted even after the deadline, as long as no timeout has ended the
+    /// turn.
     function play(Step memory step) internal view returns (uint256) {
         (uint256 index, uint256 player) = (step.transaction.values[0], step.transaction.values[1]);
         (bool isSession, bytes memory session) = step.leaves.ofKind(index, LedgerLeaves.SESSION);
@@ -47,9 +51,14 @@ library LedgerTurns {
         return LedgerResult.APPLIED;
     }
 
-    /// @dev Handles an expired deadline. A finished game is paid, however late. A turn that an outage may have cut short
-    /// is given again; otherwise the rules decide. Stakes are returned if they cannot, or if the session never started
-    /// or has ended.
+    /// @dev Handles a session whose deadline has passed. The first matching case applies:
+    /// - If the session never started, the wagers are refunded.
+    /// - If the game is over, its outcome is paid, however late the timeout is.
+    /// - If the outcome cannot be determined, or the session has reached its maximum duration, the wagers are refunded.
+    /// - If the timeout is forced or more than `PROMPT_SECONDS` late, an outage may have cut the turn short, so the
+    /// turn is restarted, up to `MAX_EXTENSIONS` times.
+    /// - Otherwise the rules contract's `expire` decides the next state. If it fails or changes nothing, the wagers are
+    /// refunded.
     function timeOut(Step memory step) internal view returns (uint256) {
         uint256 index = step.transaction.values[0];
         (bool isSession, bytes memory session) = step.leaves.ofKind(index, LedgerLeaves.SESSION);
@@ -70,7 +79,8 @@ library LedgerTurns {
         return LedgerResult.APPLIED;
     }
 
-    /// @dev Pays the outcome of a game that is over; if it is malformed, all stakes are returned.
+    /// @dev Pays out a game that is over. If the rules contract's `outcome` call fails or returns a malformed result,
+    /// all wagers are refunded instead.
     function settle(Step memory step) internal view returns (uint256) {
         uint256 index = step.transaction.values[0];
         (bool isSession, bytes memory session) = step.leaves.ofKind(index, LedgerLeaves.SESSION);
@@ -84,7 +94,7 @@ library LedgerTurns {
         return LedgerResult.APPLIED;
     }
 
-    /// @notice Returns the stakes and removes the session.
+    /// @notice Refunds every seated player's wager and deletes the session leaf.
     function giveBack(Step memory step, uint256 index, bytes memory session) internal pure {
         for (uint256 i = 0; i < session.get(LedgerLeaves.JOINED); ++i) {
             step.leaves.at(session.seat(i)).add(LedgerLeaves.AMOUNT, session.get(LedgerLeaves.STAKE));
@@ -92,7 +102,8 @@ library LedgerTurns {
         step.leaves.clear(index);
     }
 
-    /// @notice Counts the gas of one call, and returns the rules to call.
+    /// @notice Adds the game's full `callGas` to the state's gas counter, and returns the rules contract and gas limit
+    /// to use for one call.
     function grantCall(Step memory step, bytes memory game) internal pure returns (Rules) {
         uint256 callGas = game.get(LedgerLeaves.CALL_GAS);
         step.leaves.gas += callGas;
@@ -109,11 +120,12 @@ library LedgerTurns {
 
     function _isOverdue(Step memory step, bytes memory session) private pure returns (bool) {
         if (step.forced) {
-            // Let a live sequencer's timeout come first. Otherwise a player could force one to restart their own turn.
+            // // Give a live sequencer time to submit its timeout first, or a player could force one to restart their
+            // turn.
             uint256 late = session.get(LedgerLeaves.DEADLINE) + PROMPT_SECONDS;
             return gameTime(step, step.clock) > Math.max(late, _turnBegan(session) + PROTECTED_MOVE_SECONDS);
         }
-        // All moves that were forced in time come first: they are before a forced time-out in the queue.
+        // // Moves that were forced in time must run first. For a forced timeout, the L1 queue's order ensures that.
         if (step.queue != step.context.queueTo) return false;
         return gameTime(step, step.context.queueTime) > session.get(LedgerLeaves.DEADLINE);
     }
@@ -125,7 +137,9 @@ library LedgerTurns {
         else _nextTurn(step, index, session, next);
     }
 
-    /// @dev Gives the turn again, for twice its delay if that is longer: the outage may not be over.
+    /// @dev Restarts the current turn after a late timeout. Because the outage may not be over, the new turn lasts
+    /// twice the time since the missed deadline, capped at `MAX_EXTENSION_SECONDS`, if that is longer than a normal
+    /// turn.
     function _extend(bytes memory session, uint256 time) private pure {
         uint256 twice = 2 * Math.saturatingSub(time, session.get(LedgerLeaves.DEADLINE));
         uint256 longer = Math.saturatingSub(
@@ -136,8 +150,9 @@ library LedgerTurns {
         session.set(LedgerLeaves.EXTENSIONS, session.get(LedgerLeaves.EXTENSIONS) + 1);
     }
 
-    /// @dev Starts the next turn. The previous turn counts toward the maximum game duration only until the step was
-    /// sent, and at most until its deadline. Otherwise a poster could run out the clock for the losing player.
+    /// @dev Stores the new game state and starts the next turn. The previous turn counts toward the maximum game
+    /// duration only until the transaction's own time (`step.clock`), and at most until the turn's deadline. Otherwise
+    /// a batch poster could use up the game's duration in favor of the losing player.
     function _nextTurn(Step memory step, uint256 index, bytes memory session, bytes memory state) private pure {
         uint256 time = gameTime(step, step.context.time);
         uint256 end = Math.min(Math.min(gameTime(step, step.clock), time), session.get(LedgerLeaves.DEADLINE));
@@ -146,14 +161,15 @@ library LedgerTurns {
         step.leaves.put(index, session.withState(state));
     }
 
-    /// @dev Starts a turn at `time`, and counts only `used` seconds toward the maximum game duration.
+    /// @dev Starts a turn at the game clock time `time`. Only `used` seconds of the previous turn count toward the
+    /// maximum game duration, and `ENDS_BY` is postponed by the rest.
     function _beginTurn(bytes memory session, uint256 time, uint256 used) private pure {
         session.set(LedgerLeaves.ENDS_BY, session.get(LedgerLeaves.ENDS_BY) + time - _turnBegan(session) - used);
         session.set(LedgerLeaves.DEADLINE, time + session.get(LedgerLeaves.MOVE_SECONDS));
     }
 
-    /// @dev Pays the pot minus the rake by shares, the rounding remainder to the last player, and keeps the session as
-    /// a finished one.
+    /// @dev Deducts the rake from the pot and divides the rest among the players by `shares`, in basis points. The last
+    /// player also receives the rounding remainder. The leaf stays in the tree as a `FINISHED_SESSION`.
     function _payOutcome(Step memory step, bytes memory session, uint256[] memory shares) private pure {
         bytes memory game = step.leaves.at(session.get(LedgerLeaves.SESSION_GAME));
         uint256 prize = session.get(LedgerLeaves.STAKE) * shares.length;

@@ -4,12 +4,15 @@ pragma solidity 0.8.30;
 import {LedgerLeaves} from "./LedgerLeaves.sol";
 import {LedgerQueue} from "./LedgerQueue.sol";
 
-/// @title Queue entries that the vault creates, and refunds after a freeze
-/// @notice Their formats are in contracts/layer2/DESIGN.md; `Rollup` adds `queuedAt`, 8 bytes, at the front.
+/// @title Encoding and decoding of the vault's L1 queue entries
+/// @notice Encodes the entries that the vault adds to the L1 queue, and decodes them for refunds after the rollup
+/// freezes. The formats are specified in contracts/layer2/DESIGN.md. The encoders omit the 8-byte `queuedAt` field,
+/// which `Rollup` prepends.
 library VaultEntry {
     using LedgerLeaves for bytes;
 
-    /// @dev Fields of an entry from `queuedAt` on, encoded as in `LedgerLeaves`.
+    /// @dev Fields of a complete entry, which starts with `queuedAt`. As in `LedgerLeaves`, a field constant is encoded
+    /// as `(offset << 8) | length`, with both values in bytes.
     uint256 private constant KIND = (8 << 8) | 1;
     uint256 private constant RECEIVER = (9 << 8) | 20;
     uint256 private constant ASSET = (33 << 8) | 4;

@@ -17,11 +17,11 @@ import {IStakePool} from "../IStakePool.sol";
 library Accrual {
     using WeekHistory for WeekHistory.Knot[];
 
-    /// @dev Scale of `rewardPerWeight`.
+    /// @dev The fixed-point scale of `rewardPerWeight`.
     uint256 internal constant ACC = 1e27;
-    /// @dev Smallest total weight of a non-empty pool.
+    /// @dev The smallest total weight that a non-empty pool may have. The pools enforce this for each position.
     uint256 internal constant MIN_WEIGHT = 1e18;
-    /// @dev Maximum total funding in wei of COS: 340 times the supply.
+    /// @dev The maximum total funding of a pool, in wei of COS. It is about 340 times the COS supply.
     uint256 internal constant MAX_FUNDED = type(uint128).max / (ACC / MIN_WEIGHT);
 
     /// @dev The reward accounting of a pool, as of the Unix time `syncedAt`.
@@ -44,8 +44,10 @@ library Accrual {
         WeekHistory.Knot[] knots;
     }
 
-    /// @notice Advances the accounting to the Unix time `to` at the current weight. `to` must not be before `syncedAt`.
-    /// @param paidRate The part of the rate that positions earn, in wei of COS per second. It must be 0 without weight.
+    /// @notice Advances the accounting to the Unix time `to` at the current total weight. `to` must not be before
+    /// `syncedAt`.
+    /// @param paidRate The part of the reward stream's rate that positions earn, in wei of COS per second. It must be 0
+    /// if the total weight is 0.
     function advance(State storage self, uint256 to, uint256 paidRate) internal {
         uint256 from = self.syncedAt;
         if (to == from) return;
@@ -94,7 +96,9 @@ library Accrual {
         return Math.mulDiv(weight, end - start, ACC);
     }
 
-    /// @dev Accounts for the stream between `from` and `to`. If the rate is not zero, the stream ends after `from`.
+    /// @dev Accounts for the rewards that stream between the Unix times `from` and `to`, stopping at `emissionEnd`. The
+    /// part given by `paidRate` is added to `rewardPerWeight`, and the rest to `undistributed`. This relies on
+    /// `emissionEnd` being after `from` whenever the rate is not zero.
     function _stream(State storage self, uint256 from, uint256 to, uint256 paidRate) private {
         uint256 rate = self.rate;
         if (rate == 0) return;

@@ -5,13 +5,14 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {INTEGRAL_SCALE, WEEK_SECONDS} from "../IRevenuePool.sol";
 
 /// @title Weekly pool history
-/// @notice Stores a staking pool's integral (see `IRevenuePool`) and its idle seconds as of the start of each week.
+/// @notice Stores two values of a staking pool as of the start of each week: its integral (see `IRevenuePool`) and its
+/// idle seconds, which are the total seconds in which it had no weight.
 /// @dev Both values grow linearly while the pool's weight is constant, so one checkpoint (a `Knot`) covers all week
-/// starts in such an interval. Recording years therefore costs no more than recording one week, and every week reads
-/// exactly as if it had been recorded when it began.
+/// starts in such an interval. Recording years therefore costs no more than recording one week, and a lookup returns
+/// the same values as if every week had been recorded when it began.
 library WeekHistory {
-    /// @dev A checkpoint of the values at the start of `week`. Later weeks are extrapolated with `weight`, up to the
-    /// next checkpoint.
+    /// @dev A checkpoint of the integral and the idle seconds at the start of `week`. The values of later weeks, up to
+    /// the next checkpoint, are extrapolated from the pool's total `weight`.
     struct Knot {
         uint32 week;
         uint64 idle;
@@ -19,12 +20,12 @@ library WeekHistory {
         uint128 integral;
     }
 
-    /// @notice Advances both values from the time `from` to `to` at a constant weight, and stores a checkpoint if a
-    /// week starts in between.
+    /// @notice Advances the integral and the idle seconds from the Unix time `from` to `to` at a constant weight, and
+    /// returns their new values. Stores a checkpoint if a week starts after `from` and no later than `to`.
     /// @dev The integral is rounded down at each week start, as if every week had been recorded when it began. This
     /// ensures that positions never earn more in a week than was streamed in it.
     /// @param integral The integral at `from`.
-    /// @param idle The total seconds without weight at `from`.
+    /// @param idle The total number of seconds in which the pool had no weight, as of `from`.
     function record(
         Knot[] storage knots,
         uint256 from,
@@ -64,7 +65,8 @@ library WeekHistory {
         return (integral + Math.mulDiv(INTEGRAL_SCALE, elapsed, weight), idle);
     }
 
-    /// @dev Like `grow`, for whole weeks from a week's start, rounded each week.
+    /// @dev Returns the integral and the idle seconds after `weekCount` whole weeks at a constant weight, counted from
+    /// the start of a week. Unlike in `grow`, the integral's increase is rounded down separately for each week.
     function growWeeks(
         uint256 integral,
         uint256 idle,

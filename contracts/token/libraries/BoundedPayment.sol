@@ -16,11 +16,12 @@ library BoundedPayment {
     /// @dev The gas for a token payment. It is twice the cost of transferring a bridgeable token (QSC) when the
     /// histories and votes of both sides are updated.
     uint256 internal constant TOKEN_GAS = 400_000;
-    /// @dev The gas needed on top of what is forwarded. It covers sending value to a new, cold account, and the code
-    /// that runs before the call.
+    /// @dev The gas that a payment needs in addition to the gas that it forwards. It covers the cost of sending value
+    /// to a new, cold account, and the code that runs between the gas check and the call.
     uint256 private constant RESERVE_GAS = 50_000;
 
-    /// @notice Too little gas is left to give the payment its full allowance. Retry with a higher gas limit.
+    /// @notice Too little gas is left to forward the payment's full gas limit. Retry with a higher transaction gas
+    /// limit.
     /// @dev Without this check, a caller could make a payment fail on purpose by supplying too little gas.
     error NotEnoughGasToPay(uint256 left, uint256 required);
 
@@ -42,7 +43,7 @@ library BoundedPayment {
         assembly ("memory-safe") {
             mstore(0, 0)
             paid := call(limit, token, 0, add(input, 32), mload(input), 0, 32)
-            // As in OpenZeppelin's SafeERC20: the call returned true, or nothing and the token has code.
+            // As in OpenZeppelin's SafeERC20, the token must return true, or have code and return no data.
             let noReturnData := and(iszero(returndatasize()), gt(extcodesize(token), 0))
             paid := and(paid, or(noReturnData, and(gt(returndatasize(), 31), eq(mload(0), 1))))
         }

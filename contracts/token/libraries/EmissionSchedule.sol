@@ -3,7 +3,7 @@ pragma solidity 0.8.30;
 
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
-/// @dev Number of phases of every emission.
+/// @dev The number of phases in every emission schedule.
 uint256 constant PHASES = 7;
 
 /// @title Emission schedule arithmetic
@@ -13,7 +13,8 @@ uint256 constant PHASES = 7;
 /// in full. Rounding errors therefore do not accumulate, however often tokens are released. Source: QOS paper
 /// (issuance).
 library EmissionSchedule {
-    /// @dev Four years of 365 days. The two-year lock in `NodeStaking` (730 days) also ignores leap days.
+    /// @dev The length of a phase, which is four years of 365 days. The two-year lock in `NodeStaking` (730 days) also
+    /// ignores leap days.
     uint64 internal constant PHASE_SECONDS = 1_460 days;
 
     /// @notice The progress of an emission.

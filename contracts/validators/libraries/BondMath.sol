@@ -10,8 +10,8 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 library BondMath {
     /// @dev The fixed-point scale of an index. At this index, one share is worth one wei.
     uint256 internal constant SCALE = 1e27;
-    /// @dev The lowest nonzero index. A slash that would go below it takes the whole pool, so that shares and rewards
-    /// per share keep their precision.
+    /// @dev The lowest nonzero index. A slash that would lower the index below this value takes the whole pool instead,
+    /// so that shares and rewards per share keep their precision.
     uint256 internal constant MIN_INDEX = 1e18;
     /// @dev 100% in basis points.
     uint256 internal constant BPS = 10_000;

@@ -10,15 +10,17 @@ import {ISlashing} from "../ISlashing.sol";
 /// each offence. It returns if the statements cannot both be true, and otherwise reverts with the reason.
 /// @dev The caller must verify the signatures.
 library Equivocation {
-    /// @notice Reverts unless the headers have the same source and `toSeq`, but different `acc`. This is a
-    /// contradiction because the messages up to a sequence number never change.
+    /// @notice Reverts unless the two lane headers have the same source chain and message sequence number (`toSeq`),
+    /// but different hash chain heads (`acc`). This is a contradiction because the messages up to a sequence number
+    /// never change.
     function requireMessagesConflict(Header calldata first, Header calldata second) internal pure {
         _requireSame(first, second, first.toSeq, second.toSeq);
         if (first.acc == second.acc) revert ISlashing.NoConflict(first.acc);
     }
 
-    /// @notice Reverts unless the headers have the same source and `ackSeq`, but different `resAcc`. This is a
-    /// contradiction because each batch has one acknowledgment, which later ones do not change.
+    /// @notice Reverts unless the two lane headers have the same source chain and acknowledged sequence number
+    /// (`ackSeq`), but different acknowledgment hash chain heads (`resAcc`). This is a contradiction because each batch
+    /// has one acknowledgment, which later batches do not change.
     function requireResultsConflict(Header calldata first, Header calldata second) internal pure {
         _requireSame(first, second, first.ackSeq, second.ackSeq);
         if (first.resAcc == second.resAcc) revert ISlashing.NoConflict(first.resAcc);

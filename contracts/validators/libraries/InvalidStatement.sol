@@ -102,7 +102,8 @@ library InvalidStatement {
         }
     }
 
-    /// @dev Returns the lane to `target`. Reverts unless `source` is this chain.
+    /// @dev Returns the state of the gateway's lane to `target`. Reverts unless `source` is this chain's ID and the
+    /// lane exists.
     function _laneTo(
         IGateway gateway,
         Target calldata target,

@@ -7,8 +7,9 @@ import {SignedMath} from "@openzeppelin/contracts/utils/math/SignedMath.sol";
 /// @notice Selects one member per turn, so that each is selected in proportion to its weight. In each turn, every
 /// member's credit increases by its weight. The member with the highest credit is selected, and the sum of all weights
 /// is subtracted from its credit.
-/// @dev Over any number of turns with unchanged members and weights, a member's number of turns differs from its exact
-/// share by at most one. If weights fall, stored credits and debts are clamped to the current sum of weights.
+/// @dev While the members and weights are unchanged, each member's number of turns stays close to its exact share.
+/// Credits carry over when the weights change. To limit their effect after weights fall, each turn first clamps every
+/// member's stored credit to plus or minus the current sum of weights.
 library RoundRobin {
     struct Turns {
         mapping(address member => int256) credit;
@@ -29,7 +30,7 @@ library RoundRobin {
         }
         int256 highest = type(int256).min;
         for (uint256 i = 0; i < members.length; ++i) {
-            // Limits the credit, so that a short-lived high weight does not affect turns for years.
+            // Clamp the stored credit, so that a short-lived high weight does not distort the selection for years.
             int256 clamped = SignedMath.max(-total, SignedMath.min(total, self.credit[members[i]]));
             int256 credit = clamped + int256(weights[i] + 1);
             self.credit[members[i]] = credit;
