@@ -12,6 +12,15 @@ import type { Run } from "./deploymentRun";
 export async function createContracts(run: Run): Promise<void> {
   const { parameters } = run.options;
   const creations = creationsOf(parameters, run.deployer, run.artifacts);
+  const omitted = Object.keys(run.deploymentFile.contracts).filter(
+    (name) => !creations.some((each) => each.name === name),
+  );
+  if (omitted.length > 0) {
+    throw new DeploymentError(
+      `These settings leave out contracts that are already deployed: ${omitted.join(", ")}. ` +
+        "Restore the original settings, such as APPS, because a deployed contract cannot be removed.",
+    );
+  }
   const samples: readonly ContractName[] = parameters.games?.samples ?? [];
   const lastSample = creations.findLast(({ name }) => samples.includes(name))?.name;
 

@@ -100,6 +100,8 @@ function readValues(file: string): Readonly<Record<string, string>> {
     if (!NETWORK_KEYS.includes(key))
       reject(`${key} is not a setting that a network file can contain. Check its spelling.`);
     if (typeof value === "string") values[key] = value.trim();
+    // An empty value counts as unset, and the default is to deploy all applications.
+    else if (key === "APPS" && Array.isArray(value) && value.length === 0) values[key] = "none";
     else if (Array.isArray(value) && value.every((entry) => typeof entry === "string")) values[key] = value.join(",");
     else reject(`${key} must be a single value or a list of values.`);
   }

@@ -94,6 +94,7 @@ export const SDK_ERRORS = /* @__PURE__ */ errorTable({
   ],
 
   // The chain and services
+  CONTRACT_MISSING: ["no contract is deployed at the address", "check that the signer is on the right chain"],
   CHAIN_REVERTED: ["the contract reverted", "see `error`, `means` and `remedy` in the context"],
   CHAIN_FAILED: ["the RPC request failed or returned an invalid response", "try again, or use another RPC URL"],
   CHAIN_UNFUNDED: [
@@ -132,7 +133,7 @@ export const SDK_ERRORS = /* @__PURE__ */ errorTable({
     "the transaction did not send a transfer through this bridge",
     "check the receipt and the bridge's address",
   ],
-  INVALID_ORDER: ["nobody could fill this order", "see `field` and `message` in the context"],
+  INVALID_ORDER: ["the order cannot be filled", "see `field` and `message` in the context"],
 
   // Layer 2
   ROLLUP_MISMATCH: [

@@ -36,8 +36,7 @@ export async function findAndProve(
   // The remote chain has no validator votes, so "consistent" is the best possible verdict.
   if (verdict.kind !== "consistent") {
     throw new Error(
-      `message ${ids[0]} could not be verified. Expected the verdict "consistent", but got ` +
-        JSON.stringify(verdict),
+      `message ${ids[0]} could not be verified. Expected the verdict "consistent", but got ` + JSON.stringify(verdict),
     );
   }
   return { messages, proven: true };

@@ -142,9 +142,8 @@ export class LeasedTxManager implements TxManager, GasMarket {
       await clock.sleep(RENEW_MS, end).catch(() => undefined);
       if (end.aborted) break;
       try {
-        if (!(await leases.renew(lease, LEASE_MS))) lost.abort(new Error(
-          "another process took the lease for sending from this account",
-        ));
+        if (!(await leases.renew(lease, LEASE_MS)))
+          lost.abort(new Error("another process took the lease for sending from this account"));
         // The store may have applied writes whose responses were lost, so start a new term from the stored state.
         if (wasAway) lost.abort(new Error("the store was unavailable, so transaction state must be reloaded"));
       } catch (error) {

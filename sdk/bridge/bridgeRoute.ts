@@ -111,7 +111,8 @@ export class BridgeRoute {
   /**
    * Returns the status of a transfer that was sent on this route.
    *
-   * @param id The transfer's message ID, which `TokenBridge.transferId` returns.
+   * @param id The transfer's message ID, which `TokenBridge.transferId` returns. Store the route with the ID, because
+   *   a failed transfer of another token is reported as `refunded`.
    */
   async status(id: string): Promise<TransferStatus> {
     const progress = await this.source.gateway.progress(id, this.target.gateway);

@@ -51,7 +51,8 @@ export interface KnownErrors {
 
 /**
  * A transaction that a client has validated and encoded, but not sent. Send it with `sendCall`, or grant the approval
- * yourself and pass `to`, `data` and `value` to any wallet.
+ * yourself and pass `to`, `data` and `value` to any wallet. In that case, check that the wallet is connected to the
+ * client's chain, because a value that is sent to the same address on another chain is lost.
  */
 export interface PreparedCall {
   /** The address of the contract to call. */

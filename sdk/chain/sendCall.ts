@@ -28,12 +28,17 @@ const APPROVALS = new ContractAbi<{
  *
  * @param signer An ethers signer that is connected to the contract's chain.
  * @returns The receipt of the call.
+ * @throws `CONTRACT_MISSING`, before anything is sent, if the signer's chain has no contract at `call.to`.
  * @throws `CHAIN_REVERTED` if the contract rejects the call, `CHAIN_UNFUNDED` if the signer cannot pay for the value
  *   and gas, or `CHAIN_FAILED` for any other failure. After `CHAIN_FAILED`, the transaction may still be mined, so
  *   check the account's transactions before you send it again.
  */
 export async function sendCall(signer: Signer, call: PreparedCall): Promise<TransactionReceipt> {
   try {
+    // A transaction to an address without code succeeds, and its value is lost.
+    if ((await signer.provider?.getCode(call.to)) === "0x") {
+      throw new SdkError("CONTRACT_MISSING", { context: { address: call.to } });
+    }
     const approval = await missingApproval(signer, call);
     if (approval === undefined) return await send(signer, call);
     // A provider can cache the account's nonce for longer than the approval takes to be mined.

@@ -9,4 +9,4 @@ export { decodeRevert } from "../chain/preparedCall";
 export { sendCall } from "../chain/sendCall";
 export type { PreparedCall } from "../chain/preparedCall";
 export { MarketClient } from "../market/marketClient";
-export type { OrderStatus, OrderTerms, SaleProceeds } from "../market/marketClient";
+export type { AgreedTerms, OrderStatus, OrderTerms, SaleProceeds } from "../market/marketClient";

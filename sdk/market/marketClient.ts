@@ -40,6 +40,9 @@ export interface OrderTerms {
   readonly taker?: string;
 }
 
+/** The terms that a taker agrees to. They must come from the taker, because an order file can contain anything. */
+export type AgreedTerms = Pick<OrderTerms, "side" | "id" | "unitPrice" | "token">;
+
 /** How the price of an order is divided. All amounts are in the payment token's smallest unit. */
 export interface SaleProceeds {
   /** The amount that the buyer pays. */
@@ -71,6 +74,18 @@ const localTime = (): bigint => BigInt(Math.floor(Date.now() / 1_000));
 const invalid = (field: keyof OrderTerms, message: string): SdkError =>
   new SdkError("INVALID_ORDER", { context: { field, message } });
 
+function requireAgreed(order: MarketOrder, { side, id, unitPrice, token = ZeroAddress }: AgreedTerms): void {
+  const matches = [
+    ["side", order.side === SIDE[side]],
+    ["id", order.id === id],
+    ["unitPrice", order.unitPrice === unitPrice],
+    ["token", order.token.toLowerCase() === token.toLowerCase()],
+  ] as const;
+  for (const [field, isEqual] of matches) {
+    if (!isEqual) throw invalid(field, `The order's ${field} differs from the agreed terms.`);
+  }
+}
+
 /**
  * A client for the marketplace on layer 1, where game assets are traded through signed orders. A maker signs an order
  * off chain, which costs no gas, and passes it to a taker, who fills it in a transaction. To trade on layer 2, use
@@ -84,7 +99,7 @@ const invalid = (field: keyof OrderTerms, message: string): SdkError =>
  * const order = await market.createOrder({ side: "ask", maker, id, amount: 1n, unitPrice, expiry });
  * const funding = await market.fund(order);
  * if (funding !== undefined) await sendCall(seller, funding);
- * await sendCall(buyer, await market.fill(await market.sign(seller, order), 1n));
+ * await sendCall(buyer, await market.fill(await market.sign(seller, order), 1n, { side: "ask", id, unitPrice }));
  * ```
  */
 export class MarketClient {
@@ -214,10 +229,17 @@ export class MarketClient {
    * taker must provide. The marketplace holds a seller's BNB proceeds until the seller calls `withdraw`.
    *
    * @param amount The quantity to fill, from 1 to what `remaining` returns.
+   * @param agreed The order's side, asset, price and payment token, as the taker expects them.
+   * @throws `INVALID_ORDER` if the order differs from `agreed`. The term is in `context.field`.
    * @throws `CHAIN_REVERTED` with `FillsNothing`, `OrderIsCancelled` or `OrderExhausted` if that quantity is not
    *   available. The contract checks the signature, the expiry and the taker when the call is sent.
    */
-  async fill({ order, signature }: Omit<SignedOrder, "venue">, amount: bigint): Promise<PreparedCall> {
+  async fill(
+    { order, signature }: Omit<SignedOrder, "venue">,
+    amount: bigint,
+    agreed: AgreedTerms,
+  ): Promise<PreparedCall> {
+    requireAgreed(order, agreed);
     const [hash, filled] = [orderHash(order, this.venue), await this.filled(order)];
     if (amount <= 0n) throw this.market.revert("FillsNothing", [hash]);
     if (filled === CANCELLED) throw this.market.revert("OrderIsCancelled", [hash]);

@@ -42,7 +42,8 @@ withCommonParams(task("market:buy", "Fills a marketplace order: buys from a sell
     const asks = order.side === SIDE.ask;
 
     const what = `${asks ? "Buy from" : "Sell to"} an order: ${formatOrder(order, amount, currency)}`;
-    const call = await here.market.fill({ order, signature }, amount);
+    // The confirmation prompt shows these terms before anything is sent.
+    const call = await here.market.fill({ order, signature }, amount, { ...order, side: asks ? "ask" : "bid" });
     if (asks) await allowPayment(session, marketPayment(here, currency, total), call);
     else await approveAssets(session, here, call);
     await submit(session, what, call);

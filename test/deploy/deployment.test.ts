@@ -304,6 +304,13 @@ describe("deployment", () => {
       expect(error.message).to.contain('created with rotationDelay "20" and not "30"');
     });
 
+    it("rejects settings that leave out an application that is already deployed", async () => {
+      const options = await optionsFor(await homeParameters());
+      await deploy(options);
+      const error = await rejection(deploy({ ...options, parameters: { ...options.parameters, apps: {} } }));
+      expect(error.message).to.contain("already deployed").and.contain("APPS");
+    });
+
     it("sets the fees of its lanes before the hand-over, and leaves them alone after it", async () => {
       const fees = { base: 5n, perGas: 6n, perByte: 7n };
       const options = await optionsFor(await homeParameters({ lanes: [{ ...REMOTE_LANE, fees }] }));

@@ -102,6 +102,12 @@ describe("settings", () => {
     expect(none).to.deep.equal({ settings: environment, file: undefined, overridden: [] });
   });
 
+  it("read an empty list of applications as none", async () => {
+    const folder = temporaryFolder("networks-");
+    await writeFile(join(folder, "bsc.yaml"), "APPS: []");
+    expect(networkSettings("bsc", {}, folder).settings.APPS).to.equal("none");
+  });
+
   it("of a file are refused where one is unknown, nested, or the file is no list of values", async () => {
     const folder = temporaryFolder("networks-");
     for (const content of ["DEPLOYER_KEY: 0x01", "MULTISIG: { a: b }", "- MULTISIG", "MULTISIG: [", ""]) {

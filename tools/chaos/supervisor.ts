@@ -59,8 +59,7 @@ export class Supervisor {
       if (missing.length === 0) return;
       if (performance.now() > deadline) {
         throw new Error(
-          `these processes are still not running after ${withinMs} ms: ` +
-            missing.map(({ name }) => name).join(", "),
+          `these processes are still not running after ${withinMs} ms: ` + missing.map(({ name }) => name).join(", "),
         );
       }
       await delay(POLL_MS);

@@ -48,9 +48,8 @@ export class Layer2Thread {
 
   /** Calls a function of the thread; rejects while it is being replaced. */
   readonly ask: Link["ask"] = (name, ...given) =>
-    this.link?.ask(name, ...given) ?? Promise.reject(new Error(
-      "the layer 2 worker thread is unavailable while it is being restarted",
-    ));
+    this.link?.ask(name, ...given) ??
+    Promise.reject(new Error("the layer 2 worker thread is unavailable while it is being restarted"));
 
   /**
    * Starts the thread and opens its stored state. Rejects if the state is locked, is corrupt or belongs to another

@@ -91,9 +91,11 @@ export class RemoteTxManager implements TxManager, GasMarket {
     const held = new AbortController();
     const lost = (): void => {
       this.term = undefined;
-      held.abort(new Error(
-        "this process can no longer send transactions from the account, because it has lost the account's lease",
-      ));
+      held.abort(
+        new Error(
+          "this process can no longer send transactions from the account, because it has lost the account's lease",
+        ),
+      );
     };
     this.link.ask("termEnded", number, held.signal).then(lost, lost);
     return { number, signal: held.signal, joined: new WeakMap() };

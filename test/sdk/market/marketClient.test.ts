@@ -44,17 +44,17 @@ async function deployClient() {
 
 describe("MarketClient", () => {
   it("sells for BNB in parts, and pays the seller the proceeds that it announced", async () => {
-    const { client, list, assets, alice, bob, carol, potion, time } = await loadFixture(deployClient);
+    const { client, list, terms, assets, alice, bob, carol, potion, time } = await loadFixture(deployClient);
     const signed = await list(alice);
     expect(readOrderFile(writeOrderFile(signed))).to.deep.equal(signed);
     const sale = await client.proceeds(signed.order);
     expect(sale).to.deep.equal({ total: 4n * PRICE, ...divided(4n * PRICE) });
 
-    await sendCall(bob, await client.fill(signed, 1n));
+    await sendCall(bob, await client.fill(signed, 1n, terms));
     expect([await client.status(signed.order, time), await client.remaining(signed.order)]).to.deep.equal(["open", 3n]);
-    expect(await failureOf(client.fill(signed, 4n))).to.equal("OrderExhausted");
-    expect(await failureOf(client.fill(signed, 0n))).to.equal("FillsNothing");
-    await sendCall(bob, await client.fill(signed, 3n));
+    expect(await failureOf(client.fill(signed, 4n, terms))).to.equal("OrderExhausted");
+    expect(await failureOf(client.fill(signed, 0n, terms))).to.equal("FillsNothing");
+    await sendCall(bob, await client.fill(signed, 3n, terms));
     expect([await client.status(signed.order, time), await assets.balanceOf(bob, potion)]).to.deep.equal([
       "filled",
       4n,
@@ -67,9 +67,9 @@ describe("MarketClient", () => {
   });
 
   it("sells for a token, with an allowance of exactly the price", async () => {
-    const { client, list, market, gold, alice, bob } = await loadFixture(deployClient);
-    const before = await gold.balanceOf(bob);
-    await sendCall(bob, await client.fill(await list(alice, { token: await gold.getAddress() }), 2n));
+    const { client, list, terms, market, gold, alice, bob } = await loadFixture(deployClient);
+    const [before, token] = [await gold.balanceOf(bob), await gold.getAddress()];
+    await sendCall(bob, await client.fill(await list(alice, { token }), 2n, { ...terms, token }));
     expect([await gold.balanceOf(bob), await gold.allowance(bob, market)]).to.deep.equal([before - 2n * PRICE, 0n]);
   });
 
@@ -78,22 +78,40 @@ describe("MarketClient", () => {
     await list(bob, { side: "bid", amount: 1n });
     const bids = [await list(bob, { side: "bid" }), await list(bob, { side: "bid", token: await gold.getAddress() })];
     expect(await client.balance(bob.address)).to.equal(4n * PRICE);
-    for (const bid of bids) await sendCall(alice, await client.fill(bid, 4n));
+    for (const bid of bids) await sendCall(alice, await client.fill(bid, 4n, { ...bid.order, side: "bid" }));
     expect([await assets.balanceOf(bob, potion), await client.balance(bob.address)]).to.deep.equal([8n, 0n]);
   });
 
+  it("does not fill an order that differs from the agreed terms, and names the term", async () => {
+    const { client, list, terms, gold, alice } = await loadFixture(deployClient);
+    const signed = await list(alice);
+    const changes = { side: "bid", id: terms.id + 1n, unitPrice: PRICE - 1n, token: await gold.getAddress() };
+    for (const [field, value] of Object.entries(changes)) {
+      const error = await client.fill(signed, 1n, { ...terms, [field]: value }).catch((error: unknown) => error);
+      expect(error instanceof SdkError && [error.code, error.context.field]).to.deep.equal(["INVALID_ORDER", field]);
+    }
+  });
+
+  it("sends nothing if the signer's chain has no contract at the call's address", async () => {
+    const { client, list, terms, alice, bob, carol } = await loadFixture(deployClient);
+    const call = { ...(await client.fill(await list(alice), 1n, terms)), to: carol.address };
+    const nonce = await bob.getNonce();
+    const error = await sendCall(bob, call).catch((error: unknown) => error);
+    expect([error instanceof SdkError && error.code, await bob.getNonce()]).to.deep.equal(["CONTRACT_MISSING", nonce]);
+  });
+
   it("reports expired and cancelled orders, which cannot be filled", async () => {
-    const { client, list, alice, bob, time } = await loadFixture(deployClient);
+    const { client, list, terms, alice, bob, time } = await loadFixture(deployClient);
     const [first, second] = [await list(alice), await list(alice)];
     expect(await client.status(first.order, first.order.expiry)).to.equal("expired");
     expect(await failureOf(sendCall(bob, client.cancel(first.order)))).to.equal("NotTheMaker");
     await sendCall(alice, client.cancel(first.order));
-    expect(await failureOf(client.fill(first, 1n))).to.equal("OrderIsCancelled");
+    expect(await failureOf(client.fill(first, 1n, terms))).to.equal("OrderIsCancelled");
     const statuses = () => Promise.all([first, second].map(({ order }) => client.status(order, time)));
     expect(await statuses()).to.deep.equal(["cancelled", "open"]);
     await sendCall(alice, client.cancelAll());
     expect(await statuses()).to.deep.equal(["cancelled", "cancelled"]);
-    expect(await failureOf(sendCall(bob, await client.fill(second, 1n)))).to.equal("CounterMismatch");
+    expect(await failureOf(sendCall(bob, await client.fill(second, 1n, terms)))).to.equal("CounterMismatch");
   });
 
   it("rejects terms that nobody could fill, and names the term", async () => {

@@ -24,9 +24,10 @@ export const sells = ({ order }: IndexedOrder, { id }: Pick<CatalogueItem, "id">
 
 /** Fills a layer 1 sell order for one unit of an item, at the order's price. */
 export async function fill(user: ConnectedAccount, { order, signature }: IndexedOrder, name: string): Promise<void> {
+  const agreed = { side: "ask", id: BigInt(order.id), unitPrice: BigInt(order.unitPrice) } as const;
   await transact(user, {
     label: t("Buy {name}", { name }),
-    call: callOn(user.site.home, await marketOf(user).fill({ order: marketOrderOf(order), signature }, 1n)),
+    call: callOn(user.site.home, await marketOf(user).fill({ order: marketOrderOf(order), signature }, 1n, agreed)),
     terms: { arrives: `1 × ${name}` },
   });
 }
