@@ -281,6 +281,10 @@ describe("A holder with an installed wallet", () => {
     }
     await page.getByLabel("Recipient").fill(`${local.network.home.deployment.liveness?.target}`);
     await page.getByLabel("Amount").fill("1");
+    await see(page, "That address cannot receive funds.");
+    const onlyAtHome = `0x${"12".repeat(20)}`;
+    await local.network.home.node.rpc("hardhat_setCode", [onlyAtHome, "0x00"]);
+    await page.getByLabel("Recipient").fill(onlyAtHome);
     await see(page, "The recipient is a contract that does not exist on Remote.");
     await page.getByLabel("Recipient").clear();
     expect(wallet.prompts).to.deep.equal([]);
