@@ -28,7 +28,16 @@ export async function act(target: Locator): Promise<void> {
   await target.click();
   await target.page().locator("dialog, .toast, button + .problem").first().waitFor(SLOW);
   if (await target.page().getByRole("dialog").isVisible()) await confirm(target.page());
-  const outcome = await target.page().locator(".toast, button + .problem").first().innerText(SLOW);
+  const page = target.page();
+  const outcome = await page
+    .locator(".toast, button + .problem")
+    .first()
+    .innerText(SLOW)
+    .catch(async (cause: unknown) => {
+      throw new Error(`The action never finished. The page shows:\n${await page.locator("body").innerText()}`, {
+        cause,
+      });
+    });
   if (!outcome.startsWith("Done")) throw new Error(outcome);
 }
 
