@@ -3,21 +3,21 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { CONTRACT_ERRORS } from "../../protocol/allContractErrors";
 
-const CATALOGUE = join(__dirname, "../../protocol/contractErrors");
+const PROTOCOL = join(__dirname, "../../protocol");
 
-function exportsOf(folder: string): readonly (readonly [file: string, value: unknown])[] {
-  return readdirSync(folder).flatMap((file) =>
-    // eslint-disable-next-line @typescript-eslint/no-require-imports
-    Object.values(require(join(folder, file)) as Readonly<Record<string, unknown>>).map(
-      (value) => [file, value] as const,
-    ),
-  );
+/** Loads the catalogues of the core and of the optional applications. */
+function catalogues(): readonly object[] {
+  return readdirSync(PROTOCOL, { recursive: true, encoding: "utf8" })
+    .filter((file) => /^(contractErrors[\\/]\w+|apps[\\/]\w+[\\/]errors)\.ts$/.test(file))
+    .flatMap((file) =>
+      // eslint-disable-next-line @typescript-eslint/no-require-imports
+      Object.values(require(join(PROTOCOL, file)) as Readonly<Record<string, object>>),
+    );
 }
 
 describe("The catalogue of contract errors", () => {
   it("explains each error once", () => {
-    const parts = exportsOf(CATALOGUE).filter(([file]) => file !== "all.ts");
-    const names = parts.flatMap(([, part]) => Object.keys(part as object));
+    const names = catalogues().flatMap((catalogue) => Object.keys(catalogue));
     expect(names.filter((name, index) => names.indexOf(name) !== index)).to.deep.equal([]);
     expect([...names].sort()).to.deep.equal(Object.keys(CONTRACT_ERRORS).sort());
   });
