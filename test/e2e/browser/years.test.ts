@@ -156,7 +156,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
   it("sees others claim an airdrop and release what has vested", async () => {
     const { home } = local.network;
     for (const [index, label] of [
-      [8, "Claim 500 COS"],
+      [9, "Claim 500 COS"],
       [ACCOUNTS.multisig, /^Release/],
     ] as const) {
       const other = await newPerson(browser, local.webApp.url, "phone");
