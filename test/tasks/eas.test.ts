@@ -24,7 +24,7 @@ describe("The tasks of records", () => {
 
   it("name the value that a deployment without records lacks", async () => {
     await fileDeploymentStore(fixture.file).save(fixture.deployment.deploymentFile);
-    expect(await errorMessageOf(ask(scene.farm, "schemas", {}))).to.contain("deployed with the EAS setting");
+    expect(await errorMessageOf(ask(scene.farm, "schemas", {}))).to.contain("eas application is not deployed");
   });
 
   it("register only the schemas that nobody has registered, before or meanwhile", async () => {

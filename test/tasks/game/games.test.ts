@@ -76,7 +76,7 @@ describe("tasks of games", () => {
     const other = await publish(gameId, "TicTacToe");
     const published = await publish(gameId, contract);
     await stub.stop();
-    expect(other[0]?.reason).to.contain("is not that of this build");
+    expect(other[0]?.reason).to.contain("does not match this build");
     expect(published).to.deep.equal([{ name: contract, address: rules, outcome: "verified" }]);
     const sent = stub.sources.get(rules);
     expect(sent?.contractname).to.equal("contracts/mocks/PuppetGameMock.sol:PuppetGameMock");
