@@ -1,11 +1,11 @@
-# The image contains the programs from the release archive and nothing else: no sources, compiler or development packages.
-# docs/OPERATING.md explains how to use it, and how far this file has been tested.
+# The image contains only the programs from the release archive, without sources, compilers or development packages.
+# docs/guides/operate/run-validator.md explains how to use it, and how far this file has been tested.
 ARG NODE_IMAGE=node:24.11.1-bookworm-slim
 
 FROM ${NODE_IMAGE} AS build
 WORKDIR /source
 COPY package.json package-lock.json .npmrc ./
-# No install script has to run. On ARM, secp256k1 has no prebuilt binary, so its slower JavaScript fallback is used.
+# No install scripts are needed. On ARM, secp256k1 has no prebuilt binary, so its slower JavaScript fallback is used.
 RUN npm ci --ignore-scripts
 COPY tsconfig.json CHANGELOG.md LICENSE ./
 COPY protocol protocol
@@ -23,13 +23,13 @@ FROM ${NODE_IMAGE}
 ENV NODE_ENV=production NODE_OPTIONS=--enable-source-maps HEALTH_PORT=7400
 WORKDIR /app
 COPY --from=build /app .
-# The configuration's relative paths begin at its folder: data, and keys beside it, are mounted there.
+# Relative paths in the configuration are resolved against its directory, so the keys and data are mounted in /config.
 RUN mkdir -p /config/keys /config/data && chown -R node:node /config
 USER node
 VOLUME /config/data
 EXPOSE 7400
 STOPSIGNAL SIGTERM
-# Alive, not ready: a chain that does not answer is no reason to restart.
+# Checks /health instead of /ready, because an unreachable chain is not a reason to restart the container.
 HEALTHCHECK --interval=15s --timeout=5s --start-period=60s --retries=4 \
   CMD ["node", "-e", "fetch(`http://127.0.0.1:${process.env.HEALTH_PORT}/health`).then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
 ENTRYPOINT ["node", "dist/bin/relayer.js"]

@@ -1,16 +1,17 @@
-# A site behind Caddy, with Prometheus and Grafana. docs/launch.md leads to its files:
+# Runs a site behind Caddy, with Prometheus and Grafana. See docs/guides/operate/host-site.md to create these files:
 #
-#   .env       DOMAIN, and GRAFANA_PASSWORD (openssl rand -hex 24)
-#   site.yaml  as `site init` wrote it; its record is in deploy/deployments
-#   keys/      keystores and their passwords
-#   data/      the sequencer's log and the stores, also of a start by hand
+#   .env       Sets DOMAIN and GRAFANA_PASSWORD. Generate the password with `openssl rand -hex 24`.
+#   site.yaml  The configuration that `site init` wrote. Its deployment files must be in deploy/deployments.
+#   keys/      The keystores and their passwords.
+#   data/      The sequencer's log and the databases. A site that is started without Docker uses the same directory.
 #
 # The last three must belong to user 1000: mkdir -p data && sudo chown -R 1000 site.yaml keys data
 #
-# The first start asks before it pays. Stop it once the site has started:
+# The first start asks for confirmation before it spends any funds. Run it interactively with this command, and stop it
+# once the site is up:
 #   docker compose --file compose.site.yaml run --rm site
 #
-# All containers share one network, so every hop stays on 127.0.0.1, and only ports 80 and 443 are open to the world.
+# All containers share one network namespace, so they communicate over 127.0.0.1. Only ports 80 and 443 are public.
 name: cos-gamenet-site
 
 x-joined: &joined
@@ -23,7 +24,7 @@ x-joined: &joined
     options: { max-size: 50m, max-file: "10" }
 
 services:
-  # Holds the network and does nothing else: a holder that crashes would leave the others without one.
+  # Owns the shared network namespace. It runs nothing else, because a crash would disconnect all other containers.
   network:
     image: caddy:2.10.2
     restart: unless-stopped

@@ -1,10 +1,12 @@
-# One operator: relayer, database, Prometheus, Grafana. docs/OPERATING.md has the commands.
+# Runs a validator's relayer with PostgreSQL, Prometheus and Grafana. See docs/guides/operate/run-validator.md for the
+# commands. It needs these files:
 #
-#   .env          POSTGRES_PASSWORD and GRAFANA_PASSWORD, without which nothing starts (openssl rand -hex 24)
-#   relayer.yaml  the configuration, with api.host 0.0.0.0 and api.port 7400; its records are in deploy/deployments
-#   keys/         keystores and their passwords, readable by user 1000 alone
+#   .env          Sets POSTGRES_PASSWORD and GRAFANA_PASSWORD, which are required. Use `openssl rand -hex 24`.
+#   relayer.yaml  The configuration, with api.host 0.0.0.0 and api.port 7400. Its deployment files must be in
+#                 deploy/deployments.
+#   keys/         The keystores and their passwords, readable only by user 1000.
 #
-# Only the attestation port is open to the world. Logs: docker compose logs relayer.
+# Only the relayer's HTTP port is public. To read the logs, run `docker compose logs relayer`.
 name: cos-gamenet
 
 x-relayer: &relayer
@@ -12,7 +14,7 @@ x-relayer: &relayer
   image: cos-gamenet:${RELAYER_VERSION:-1.0.0}
   init: true
   restart: unless-stopped
-  # The program drains for 15 seconds at most.
+  # The relayer takes up to 15 seconds to shut down gracefully.
   stop_grace_period: 30s
   read_only: true
   tmpfs: [/tmp]
@@ -38,8 +40,8 @@ services:
     ports:
       - "${ATTESTATION_BIND:-0.0.0.0}:7400:7400"
 
-  # A second process of the same operator, with the same configuration: one of both sends, and the other takes over within
-  # seconds (docker compose --profile second up).
+  # An optional second relayer with the same configuration. Only one of the two sends transactions, and the other takes
+  # over within seconds if it fails. Start it with `docker compose --profile second up`.
   relayer-second:
     <<: *relayer
     profiles: [second]
@@ -51,7 +53,8 @@ services:
     ports:
       - "${ATTESTATION_BIND:-0.0.0.0}:7401:7400"
 
-  # Serves attestations and states of channels from the same database, without roles and keys (docker compose --profile api up).
+  # An optional process without roles or keys, which serves the HTTP API for signatures and channel states from the same
+  # database. Start it with `docker compose --profile api up`.
   relayer-api:
     <<: *relayer
     profiles: [api]
@@ -65,7 +68,7 @@ services:
   postgres:
     image: postgres:17.6-bookworm
     restart: unless-stopped
-    # It writes a checkpoint before it ends.
+    # PostgreSQL needs time to write a checkpoint before it shuts down.
     stop_grace_period: 60s
     shm_size: 128m
     environment:

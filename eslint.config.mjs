@@ -54,7 +54,7 @@ export default tseslint.config(
   },
   { files: ["test/**/*.ts"], rules: { "@typescript-eslint/no-unused-expressions": "off" } },
   {
-    files: ["hardhat.config.ts", "*.config.mjs", "**/*.mjs"],
+    files: ["hardhat.config.ts", "docs/.vitepress/**/*.ts", "*.config.mjs", "**/*.mjs"],
     rules: { "no-restricted-syntax": "off" },
     languageOptions: { globals: { process: "readonly", console: "readonly", setTimeout: "readonly" } },
   },

@@ -46,6 +46,9 @@ const LOCAL = {
   pollMs: 20,
 } as const;
 
+/** Users who disagree with a change have two days to leave before roles change, and one day before a new lane opens. */
+export const LIVE_DELAYS = { admin: 2n * DAY, lanes: DAY, timelock: 2n * DAY } as const;
+
 const LIVE = {
   salt: id(DEFAULT_SALT),
   minSigners: 4n,
@@ -53,8 +56,7 @@ const LIVE = {
   rotationDelay: 6n * HOUR,
   // The overlap leaves time to deliver lane headers that were signed just before a rotation.
   overlap: HOUR,
-  // Users who disagree with a change have two days to leave before roles change, and one day before a new lane opens.
-  delays: { admin: 2n * DAY, lanes: DAY, timelock: 2n * DAY },
+  delays: LIVE_DELAYS,
   // Five blocks are more than BSC's fast finality needs.
   confirmations: 5,
   pollMs: 500,

@@ -60,7 +60,7 @@ async function lockCos({ home, remote, artifacts }: LocalChains): Promise<Locked
   if (token === undefined) {
     throw new Error("cannot set up bridging for COS, because the COS token is not deployed on the home chain");
   }
-  // Use WCOS, so that the symbol COS stays available to readers who follow docs/bridge.md.
+  // Use WCOS, so that the symbol COS stays available to readers of docs/guides/deploy/bridge-token.md.
   const counterpart = await createToken(remote, BigInt(home.node.chainId), "WCOS", "Locked COS", artifacts);
   const issuer = home.account(ACCOUNTS.issuer);
   const roles = { admin: issuer, adminDelay: ADMIN_DELAY_SECONDS, pauser: issuer, linker: issuer };

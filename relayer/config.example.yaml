@@ -1,78 +1,94 @@
-# Every key of a relayer; `npm run relayer -- init` writes a short file with the necessary ones. Commented-out keys show their
-# defaults. With an unknown key or an invalid value the relayer does not start. Relative paths start at this file's folder.
+# Example relayer configuration that documents every setting. To generate a short file with only the necessary
+# settings, run `npm run relayer -- init`.
+#
+# Commented-out keys show their default values, or an example if the comment describes the default. Relative paths are
+# resolved against this file's directory. The relayer does not start if a key is unknown or a value is invalid.
 
 # Name of this operator in logs and metrics.
 operator: example-operator
 
-# Roles of this process; without any it only answers over HTTP, from the store. An attestor verifies and signs; a deliverer
-# collects a quorum and sends.
+# Roles that this process performs. A process without roles only serves the HTTP API from its database.
 roles:
+  # Verifies cross-chain messages and signs their lane headers.
   attestor: true
+  # Collects a quorum of signatures and delivers the messages to their target chain.
   deliverer: true
-  # Keeps the newest states of game channels that players submit, and answers for players who are offline. Needs
-  # send and sender.
+  # Stores the latest channel states that players submit, and responds to disputes for players who are offline.
+  # Requires `send` and `sender`.
   # watchtower: false
-  # Re-executes every batch of the rollup and signs true ones with the signer's key. Needs signer; with send it also
-  # submits a quorum's signatures to the contract. Default: on in an attestor.
+  # Re-executes every rollup batch and signs the valid ones. Requires `signer`. If `send` is true, it also submits a
+  # quorum of signatures to the rollup contract. Enabled by default for an attestor that has the home chain.
   # certifier: true
-  # Re-executes every batch of the rollup, proves false ones and takes half of their poster's bond. Needs send and sender;
-  # it may run alone, without a signer. Default: on in an attestor with send.
+  # Re-executes every rollup batch and submits fraud proofs against invalid ones, which earns half of the poster's
+  # bond. Requires `send` and `sender`, but not `signer`, so it can run on its own. Enabled by default for an attestor
+  # that has the home chain, if `send` is true.
   # challenger: true
-  # Orders transactions of layer 2, executes them and posts them in batches. Needs send and sender, whose account is
-  # admitted as a sequencer and has paid its bond (relayer doctor checks both).
+  # Orders and executes layer 2 transactions, and posts them to layer 1 in batches. Requires `send` and `sender`. The
+  # sender account must be admitted as a sequencer and have paid the bond. `relayer doctor` checks both.
   # sequencer: false
 
-# Until this is true nothing is sent, and no gas spent. Then this process takes its turns to deliver messages, give seats,
-# publish the registry's next epoch, rotate the other gateways to it, and record attendance.
+# The relayer sends no transactions and spends no gas until this is true. A deliverer then takes turns with the other
+# validators to deliver messages, move standby validators into the active set, publish new signer sets (epochs), relay
+# them to the other chains' gateways, and record liveness checks.
 send: false
 
-# Every chain that this process reads. A name has 1 to 32 of a-z, 0-9 and -, and appears in lanes, logs and commands.
-# The home chain alone is enough. Without it this process publishes no epoch, records no attendance and has no layer 2.
+# The chains that this process reads. The home chain alone is enough. Without the home chain, the process publishes no
+# epochs, records no liveness checks and cannot run the layer 2 roles.
 chains:
+  # The name identifies the chain in `lanes`, logs and commands. Use 1 to 32 lowercase letters, digits and hyphens.
   - name: bsc
-    # The record that the deployment wrote: it has the chain id, every address and the first blocks.
+    # Path of the deployment file, which contains the chain ID, the contract addresses and their deployment blocks.
     deployment: deploy/deployments/bsc.json
-    # Endpoints of this chain, each with the name of its operator: several of one operator count as one. BSC's need no trust:
-    # see votes. On other chains the relayer signs whatever enough of them agree on, and your deposit is at stake. So a live
-    # chain needs two operators, or only your own node:
+    # RPC endpoints of this chain. `operator` is the name of the RPC provider, and all endpoints of one provider count
+    # once toward the quorum. Local chains also accept plain URLs.
+    #
+    # On BSC, the relayer verifies all data and trusts no endpoint (see `votes`). On other chains, it signs whatever a
+    # quorum of providers agrees on, so false data can get your validator slashed. A live chain other than BSC
+    # therefore requires at least two providers, or only your own nodes, which you mark with `own`:
     #   - { url: http://127.0.0.1:8545, operator: example-operator, own: true }
-    # They must serve eth_getProof and eth_getLogs (relayer doctor checks that). For BSC, these two say they do, with a key of
-    # your own; BNB Chain's public ones (bnbchain.org, defibit.io, ninicoin.io: one operator) reject eth_getLogs. Replace
-    # placeholders in < > and names ending in .example, or the relayer does not start. Local chains accept plain URLs.
+    #
+    # Endpoints must support eth_getProof and eth_getLogs, which `relayer doctor` checks. The two providers below
+    # advertise both methods for BSC, and require an API key. BNB Chain's public endpoints (bnbchain.org, defibit.io
+    # and ninicoin.io, which are one provider) reject eth_getLogs. The relayer does not start until you replace the
+    # placeholders in angle brackets and the host names that end in .example.
     rpcUrls:
       - url: https://nd-123-456-789.p2pify.com/<key>
         operator: chainstack
         # own: false
       - { url: "https://site1.moralis-nodes.com/bsc/<key>", operator: moralis }
-    # Number of operators that must agree; default: more than half.
+    # Number of RPC providers that must agree. Defaults to more than half of them.
     quorum: 2
-    # finalized | safe; latest on local chains only.
+    # Block tag that counts as final, either `finalized` or `safe`. Local chains also accept `latest`.
     # finality: finalized
-    # BSC's finality is verified by its validators' votes, and every answer proven, so that no endpoint is trusted. That begins
-    # with the hash of a block that you compared at two independent sources, at most 5 days old: relayer doctor names the block
-    # and explains the steps. Without it no role starts on BSC (56, 97); other chains have no such votes. A local chain may have
-    # shorter epochs.
+    # Settings of the light client, which verifies BSC's finality from the votes of BSC's own validators. No role
+    # starts on BSC or its testnet without them. Omit them on other chains, which have no such votes.
+    #
+    # `trustedBlock` is the hash of the block from which verification starts. It must be at most five days old, and
+    # you must check it against two independent sources. `relayer doctor` tells you which block to use and how to
+    # check it. `epochLength` is the number of blocks in a BSC epoch. Change it only for a local chain.
     # votes:
     #   trustedBlock: "0xcccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc"
     #   epochLength: 1000
-    # Interval between polls for news. Without any, the finalized block is read in each 20th, and at least every ten seconds.
+    # Interval between polls for new contract events, in milliseconds. While there are no events, the finalized block
+    # is read on every 20th poll, and at least every ten seconds.
     # pollMs: 450
+    # Timeout of an RPC request, in milliseconds.
     # requestTimeoutMs: 5000
-    # Blocks per eth_getLogs.
+    # Maximum number of blocks in one eth_getLogs request.
     # logRange: 1000
-    # Age of the final block beyond which the relayer is not ready: 60 on BSC, 3600 on other chains, none
-    # on local ones.
+    # The relayer reports that it is not ready if the latest finalized block is older than this many seconds. Defaults
+    # to 60 on BSC and 3600 on other chains. Local chains have no limit by default.
     # finalWithinSeconds: 60
-    # Lowest offer of a transaction per gas, whatever the endpoints suggest: pools reject anything below. Default by chain: 0.05
-    # on BSC, 0.1 on its testnet.
+    # Minimum gas price in gwei. It applies even if the endpoints suggest less, because transaction pools reject lower
+    # prices. Defaults to 0.05 on BSC, 0.1 on its testnet, and no minimum on other chains.
     # minGasPriceGwei: 0.05
-    # A transaction that costs more per gas waits.
+    # Maximum gas price in gwei. Transactions wait while the price is higher. Defaults to 5.
     maxGasPriceGwei: 3
-    # The same per blob gas, for a sequencer that posts by blobs. The first offer of a transaction with blobs is at most a quarter of
-    # either maximum, since nodes accept a replacement only at twice of each.
+    # Maximum blob gas price in gwei, for a sequencer that posts blobs. Nodes replace a blob transaction only if its
+    # fees double, so the first attempt offers at most a quarter of this maximum and of `maxGasPriceGwei`.
     # maxBlobGasPriceGwei: 5
-    # Address on this chain that is paid for deliveries to other chains; default: the sender. It withdraws its
-    # fees itself: npx hardhat payouts --withdraw
+    # Address on this chain that earns the fees for delivering this chain's messages to other chains. Defaults to the
+    # sender account. Withdraw the fees from that account with `npx hardhat payouts --withdraw`.
     # payout: "0x…"
   - name: games
     deployment: deploy/deployments/custom.json
@@ -81,103 +97,125 @@ chains:
       - { url: https://games.provider.example, operator: provider }
     maxGasPriceGwei: 0.5
 
-# Pairs of chains, both directions; default: the home chain with each other one.
+# Pairs of chains between which messages are relayed, in both directions. By default, the home chain is paired with
+# every other chain.
 # lanes: [[bsc, games]]
 
-# Settings of certifier, challenger and sequencer.
+# Settings of the layer 2 roles, which are the certifier, the challenger and the sequencer.
 # rollup:
-#   # Interval between polls of the chain.
+#   # Interval between polls of the rollup contract, in milliseconds.
 #   pollMs: 2000
-#   # Folder of the re-executed state: one per process. It may be deleted while the process is stopped.
+#   # Directory of the re-executed layer 2 state. Each process needs its own. You can delete it while the process is
+#   # stopped, because the state is rebuilt at the next start.
 #   directory: data/rollup
-#   # Memory for parts of that state. 512 MB hold the state of two million accounts, one million with snapshots.
+#   # Size of the in-memory cache for that state, in megabytes. 512 MB holds about two million accounts, or one
+#   # million if snapshots are enabled.
 #   cacheMegabytes: 512
-#   # Folder for snapshots of final states, which are served to new nodes; without it there are none.
+#   # Directory for snapshots of the final state, which new nodes download to start faster. By default, no snapshots
+#   # are written.
 #   snapshots: data/snapshots
+#   # Interval between snapshots, in hours.
 #   snapshotHours: 24
-#   # Nodes that serve snapshots, and entries of the queue whose logs no endpoint has any more, besides the
-#   # peers below. Their answers are compared with the chain.
+#   # Nodes to ask, in addition to the top-level `peers`, for snapshots and for L1 queue entries whose logs the RPC
+#   # endpoints no longer have. Their responses are verified against the chain. Empty by default.
 #   peers: [https://rollup.example.org]
-#   # Address that receives a challenger's rewards; default: the sender.
+#   # Address that receives the challenger's rewards. Defaults to the sender account.
 #   payout: "0x…"
-#   # True: a challenger ends a rollup that no sequencer served for a whole window, so that all players can leave.
+#   # Whether the challenger freezes the rollup as soon as the contract allows it, which is once the sequencer has been
+#   # overdue for a whole challenge period. Freezing is permanent, and lets all players withdraw on layer 1.
 #   freeze: true
-#   # For the role sequencer.
+#   # Settings of the sequencer role.
 #   sequencer:
-#     # Folder of its log: one per sequencer, on a durable disk. A second process on it does not start.
+#     # Directory of the write-ahead log. Each sequencer needs its own, on a durable disk. A second process that uses
+#     # the same directory does not start.
 #     directory: data/sequencer
-#     # Route of the batches' data: calldata, blobs (EIP-4844), or cheapest, which compares the chain's prices for each batch,
-#     # and takes calldata while batches wait, since BSC has blobs in every fifth block only.
-#     # Nodes delete blobs after 18 days (BEP-336); calldata stays. With blobs, give the sequencer its own sender:
-#     # nodes accept no other transaction of an account while one with blobs waits, nor the other way round.
+#     # How batch data is published, which is `calldata`, `blobs` (EIP-4844) or `cheapest`. Calldata stays available,
+#     # but BSC nodes delete blobs after about 18 days (BEP-336). `cheapest` compares both prices for each batch. It
+#     # uses calldata while batches are backed up, because BSC accepts blobs only in every fifth block.
+#     # If you use blobs, use the sender account for nothing else. Nodes reject an account's other transactions while
+#     # a blob transaction is pending, and the other way around.
 #     mode: calldata
-#     # A batch ends at the first of these limits: transactions, blobs, bytes (default: layer 1's maximum), or age, which
-#     # does not count up to 15 seconds while two batches wait for layer 1. Entries are those of layer 1's queue.
-#     # A block of BSC has 6 blobs at most, and aims at 3.
+#     # A batch is sealed when it reaches its limit of `transactions`, `bytes` or `blobs`, or the age `ageMs`. While
+#     # two batches are waiting to be posted, the age limit is at least 15 seconds. `bytes` defaults to the largest
+#     # size that layer 1 accepts. `entries` is the maximum number of L1 queue entries in a batch. A BSC block holds at
+#     # most 6 blobs, with a target of 3.
 #     batch: { transactions: 4096, bytes: 400000, blobs: 3, entries: 512, ageMs: 15000 }
-#     # Limits of transactions that wait for execution.
+#     # Maximum number and total size of the transactions that are waiting to be executed.
 #     mempool: { transactions: 20000, bytes: 8388608 }
-#     # Quotas, in parts of layer 1's work clock. While less than half of it is used, and posting takes less than dailyGas a day,
-#     # only these limits of each signer and network address bind; beyond that, staked COS decides. Unused time of the last
-#     # burstSeconds adds up. Sponsored games, by their numbers, share a quarter of the clock.
+#     # Quotas divide the rollup's capacity, which is the execution time that layer 1's batch rate limit allows.
+#     # Transactions are free while less than half of the capacity is in use and posting has used less than `dailyGas`
+#     # gas that day. Beyond that, a transaction needs quota from staked COS or from a sponsored game.
+#     # See docs/specification/sequencer.md#quotas.
 #     quotas:
+#       # Percentage of the capacity that one signer, and one IP address, can use without a stake of their own.
 #       signerPercent: 2
 #       ipPercent: 25
+#       # Unused quota accumulates for up to this many seconds.
 #       burstSeconds: 10
 #       dailyGas: 10000000000
+#       # IDs of the games that you sponsor, which share a quarter of the capacity. Empty by default.
 #       sponsored: [1]
-#     # Highest stake of a table with less than an hour for a move, whose players trust this sequencer with it: in whole tokens
-#     # of 18 decimals, by asset (0 is BNB). In other assets such tables have no stake.
+#     # Maximum wager at a fast table, for each asset (0 is BNB), in whole tokens with 18 decimals. A fast table allows
+#     # less than an hour per move, so its players must trust this sequencer with their wagers. Assets that are not
+#     # listed cannot be wagered at fast tables.
 #     fastStakes: [{ asset: 0, stake: 0.01 }]
-#     # Transactions a second of one network address (an IPv6 /48 counts as eight), checked before everything else.
+#     # Maximum number of transactions per second from one IP address. An IPv6 /48 counts as eight addresses. This
+#     # limit is checked first.
 #     perIp: 500
-#     # Threads that recover signatures.
+#     # Number of threads that recover the signers of transactions.
 #     threads: 2
-#     # Threads that prove blobs. Without a compiled KZG library for this machine a blob takes a second or two: one thread keeps up
-#     # with some 500 transactions a second.
+#     # Number of threads that compute KZG proofs for blobs. On a platform without the native KZG library, a blob takes
+#     # one or two seconds, so one thread handles about 500 transactions per second.
 #     kzgThreads: 1
-#     # Receipts that are kept in memory.
+#     # Number of receipts to keep in memory.
 #     receipts: 200000
-#     # Most batches that wait for layer 1; beyond that, transactions are rejected as BUSY.
+#     # Maximum number of batches that can wait to be posted. At this limit, new transactions are rejected with BUSY.
 #     maxUnposted: 64
-#     # Bytes of the log between two checkpoints: at a checkpoint transactions wait until the whole state is written.
+#     # Number of bytes written to the log between two checkpoints. A checkpoint saves the whole state, and execution
+#     # pauses until it is complete.
 #     checkpointBytes: 256000000
-#     # Set this once after another process has posted with this key: this one continues from the chain, and keeps its acknowledged transactions.
+#     # Set this to true for one start if another process has posted batches with this key. The sequencer then
+#     # continues from the latest batch on chain, and keeps the transactions that it has acknowledged.
 #     takeOver: false
 
-# Key that signs attestations (relayer keys new). Without a password file the relayer asks at the terminal.
-# RELAYER_SIGNER_PASSWORD_FILE and RELAYER_SENDER_PASSWORD_FILE replace passwordFile.
-# On local chains only: { privateKey: "0x…" }.
+# Key that signs lane headers, signer rotations and batch certificates. Create it with `relayer keys new`. Without a
+# password file, the relayer prompts for the password. The environment variables RELAYER_SIGNER_PASSWORD_FILE and
+# RELAYER_SENDER_PASSWORD_FILE override `passwordFile` for this key and the next one.
+# Local chains also accept a raw key, written as { privateKey: "0x…" }.
 signer:
   keystore: keys/signer.json
   passwordFile: keys/signer.password
 
-# Key that pays for transactions; keep no more coins on it than a few days need.
+# Key that sends transactions and pays for their gas. Keep only enough funds in this account for a few days.
 sender:
   keystore: keys/sender.json
   passwordFile: keys/sender.password
 
-# SQLite file of one relayer, or `postgres: postgres://user:password@host:5432/database` (also by DATABASE_URL), which several
-# processes of this operator may share. Processes that share the sender have the same roles, and one of them sends.
+# The relayer's database. A SQLite file serves one process. To share a database among several of your processes, replace
+# `sqlite` with `postgres: postgres://user:password@host:5432/database`, or set DATABASE_URL. Processes that share a
+# sender account must have the same roles, and only one of them sends at a time.
 store:
   sqlite: data/relayer.sqlite
 
-# Address of the HTTP server for attestations, health and metrics; publicUrl is its public URL.
+# The HTTP server for signatures, health checks and metrics. It listens on `host` and `port`, and other validators
+# reach it at `publicUrl`.
 api:
   host: 0.0.0.0
   port: 7400
   publicUrl: https://relayer.example.org
-  # In a process without roles: accepts states of channels for the watchtower of another process on the same database.
+  # Lets a process without roles accept channel states for the watchtower of another process on the same database.
   # channels: false
-  # IP addresses or ranges of reverse proxies in front of this process, such as Caddy.
-  # Only their X-Forwarded-For headers count for the limits per network address.
+  # IP addresses or CIDR ranges of the reverse proxies in front of this process, such as Caddy. The rate limits per IP
+  # address use the X-Forwarded-For header only if it comes from one of these. Empty by default.
   # proxies: [10.0.0.2]
 
-# Attestation endpoints of other operators: a list, or those announced in the registry, or both.
-# An announced one with a private address is asked only if `static` or api.publicUrl names its host.
+# The relayers of other validators, from which signatures are fetched. You can combine both settings.
 peers:
+  # Fixed list of URLs. Empty by default.
   # static: [https://relayer.other.example]
+  # Whether to use the public URLs in the validator registry. A URL that resolves to a private IP address is used only
+  # if its host also appears in `static` or `api.publicUrl`.
   fromRegistry: true
 
-# trace | debug | info | warn | error
+# Minimum level of log messages, which is trace, debug, info, warn or error.
 # logLevel: info

@@ -1,175 +1,216 @@
-# Every key of a site; `npm run site -- init` writes a short file with the necessary ones. Commented-out keys show their defaults,
-# or after "e.g." a value. Amounts are whole BNB. Relative paths start at this file's folder.
+# Example site configuration that documents every setting. To generate a short file with only the necessary settings,
+# run `npm run site -- init`.
+#
+# Commented-out keys show their default values, or an example if they start with "e.g.". Amounts are in BNB, not wei.
+# Relative paths are resolved against this file's directory.
 
-# Name on the pages; default: the home chain's.
+# Name of the site in the web app. Defaults to the name of the home chain.
 # e.g. name: My arcade
 
-# The home chain first, then those of the wallet's bridge. They take the keys of relayer/config.example.yaml, and the ones below.
-# Chains, their order and their lockboxes belong to the index's store: after a change, give the index a new one.
+# The home chain, followed by any remote chains that the wallet's bridge supports. Each entry accepts the chain settings
+# of relayer/config.example.yaml and the additional ones below. If you change the chains, their order or their
+# lockboxes, you must rebuild the indexer's database (docs/guides/operate/host-site.md#rebuild-the-indexer).
 chains:
   - name: bsc
     deployment: deploy/deployments/bscTestnet.json
     rpcUrls: [https://rpc.one.example]
     votes: { trustedBlock: "0xcccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc" }
-    # Endpoint for the calls of pages, so that visitors cannot use up the plan that the sequencer needs; default: the first one.
+    # RPC endpoint for calls from the web app. A separate endpoint prevents visitors from using up the RPC plan that the
+    # sequencer depends on. Defaults to the first entry of `rpcUrls`.
     # e.g. visitorRpcUrl: https://rpc.two.example
-    # Name, symbol of the coin and a public endpoint, for wallets. BSC and its testnet need none of them.
+    # The chain's name, the symbol of its native token and a public RPC URL, which are passed to users' wallets. BSC and
+    # its testnet do not need them.
     # e.g. title: opBNB
     # e.g. nativeSymbol: BNB
     # e.g. walletRpc: https://rpc.public.example
-    # Lockboxes that the record does not have.
+    # Addresses of lockboxes to index in addition to those in the deployment file.
     # lockboxes: []
 
-# Folder of the services' data. Only the sequencer's and the relay's cannot be filled again from the chain.
+# Directory of the services' data. The data of the sequencer, the Nostr relay and the identity service cannot be rebuilt
+# from the chain, and neither can the sponsor's quest progress. Uploaded files can be restored only from another copy.
+# See docs/guides/operate/maintenance.md#back-up.
 # directory: data/site
 
-# Database of index, sponsor, chat and logins, which several sites can share; also by DATABASE_URL. Default: SQLite files.
+# PostgreSQL database for the indexer, the sponsor, chat and the identity service. Several sites can share it. The
+# environment variable DATABASE_URL overrides this setting. By default, each service uses a SQLite file.
 # e.g. postgres: postgres://user:password@host:5432/database
 
-# Highest stake at a table. Players choose between no stake, a fast table (at most the sequencer's fastStakes), and this.
+# Maximum wager at a table. Players choose between a free table, a fast table whose wager is also limited by the
+# sequencer's `fastStakes`, and a table with this wager and one hour per move.
 # stake: 0.001
-# Above this stake a page reveals a secret choice only once all commitments are certified, which takes a batch each time.
+# If the wager is higher than this, the web app reveals a player's secret choice only after the validators have
+# certified all players' commitments. Each reveal then has to wait for a batch.
 # certifiedAbove: 0.1
 
-# Numbers of the sample games; default: those that the sponsor's key has registered.
+# IDs of the sample games. Defaults to the games that the sponsor's account has registered.
 # e.g. games: { TicTacToe: 2, RockPaperScissors: 3, LiarsDice: 4, Heist: 5 }
 
-# Times in which a game's free tables give points; `game` is its number, or a sample's name.
-# Its page shows the next one, and the last one for a day.
+# Tournaments, which are periods during which a game's free tables award points. `game` is a game ID or the name of a
+# sample game. The game's page shows the current or next tournament, or else one that ended within the last day.
 # e.g. tournaments: [{ game: Heist, from: "2027-01-31T18:00:00Z", minutes: 60 }]
 
-# Address that may define and sell the samples' items, by `cos-gamenet items`. Only the first start admits it.
+# Account that can define and sell the sample games' items with `cos-gamenet items`. This setting is applied only on the
+# first start, when the games are registered.
 # e.g. shopkeeper: "0x1111111111111111111111111111111111111111"
 
-# Tokens of the holders' pages, beside COS and those of the record's lockboxes. Each has symbol, decimals, asset (its number on
-# layer 2, if any), and contracts: for each chain its chainId, address and exchange, which is the QSC itself or the lockbox.
+# Tokens to show in the web app in addition to COS and the tokens of the lockboxes in the deployment file. Each entry
+# has `symbol`, `decimals`, `contracts` and, if the token is available on layer 2, its `asset` number. `contracts` lists
+# the `chainId`, `address` and `exchange` for each chain. `exchange` is the contract that bridges the token, which is
+# either the bridgeable token (QSC) itself or its lockbox.
 # tokens: []
 
-# The pages' server, the only one for the public. The other services listen on the six ports after its own.
+# The web server, which is the only service that should be public. By default, the monitoring server and the other
+# services listen on the eight ports that follow its port.
 web:
   host: 127.0.0.1
   # port: 7480
-  # IP addresses or ranges (172.16.0.0/12) of the reverse proxies in front of it. Without them all players share one address's limits.
+  # IP addresses or CIDR ranges (such as 172.16.0.0/12) of the reverse proxies in front of the web server. If a proxy is
+  # not listed, all of its visitors share the rate limits of one IP address.
   proxies: [127.0.0.1]
-  # Folder of the built web app. The default is dist/web, which `npm run site` builds and a release archive contains.
+  # Directory of the built web app. The default is dist/web, which `npm run site` builds and a release archive contains.
   # e.g. appDirectory: dist/web
-  # Calls to the chains per second and visitor; twenty times as many may come at once.
+  # Maximum number of RPC calls per second from one IP address. Bursts can be 20 times as large.
   # callsPerSecond: 20
-  # The same for all visitors together. Half of them are kept for visitors who use at most a tenth of their own limit.
+  # Maximum number of RPC calls per second that are forwarded to the endpoints, for all visitors together. Half of them
+  # are reserved for visitors who use at most a tenth of their own limit.
   # totalCallsPerSecond: 100
-  # Folder with the tree files of airdrop rounds, read at the start. The page Earn offers their claims.
+  # Directory of the Merkle tree files of airdrop rounds. It is read at startup, and users claim on the Earn page.
   # e.g. airdrops: rounds
-  # Domain that new passkeys belong to for ever; default: the page's host name. Give example.com if www.example.com serves the pages too.
-  # Every host below it can ask for the players' keys.
+  # Domain to which new passkeys are permanently bound. Defaults to the host name at which the web app is opened. Set it
+  # to example.com if you serve the app at both example.com and www.example.com. Every subdomain can request the
+  # players' keys, so you must trust all of them.
   # e.g. passkeyDomain: example.com
 
-# The server of /health, /ready and /metrics of all services.
+# The monitoring server, which serves /health, /ready and /metrics for all services.
 monitor:
   host: 127.0.0.1
   # e.g. port: 7481
 
-# The URL of another site's sequencer, or these keys and those of rollup.sequencer in relayer/config.example.yaml.
+# The site's sequencer. It accepts the settings below and those of `rollup.sequencer` in relayer/config.example.yaml,
+# except `directory`. To use another site's sequencer, replace the whole section with that sequencer's URL.
 sequencer:
-  # Key that posts batches and has the bond.
+  # Key that posts batches. Its account holds the sequencer bond.
   sender: { keystore: keys/sequencer.json, passwordFile: keys/sequencer.password }
   # host: 127.0.0.1
   # e.g. port: 7482
-  # Addresses of other sites that use it.
+  # IP addresses of other sites that use this sequencer. They are trusted to report their visitors' IP addresses.
   # proxies: []
 
+# The indexer, which stores chain and layer 2 data for the web app and its explorer.
 indexer:
   # e.g. port: 7483
-  # Requests a second from one network address; ten times as many may come at once.
+  # Maximum number of requests per second from one IP address. Bursts can be ten times as large.
   requestsPerSecond: 20
-  # False for a site that only answers, from a database that another one fills.
+  # Set this to false to only serve requests from a database that another site's indexer fills.
   # follow: true
+  # Interval between polls of the chains, in milliseconds.
   # pollMs: 1000
-  # Days for which a batch can be re-executed in a browser.
+  # Number of days to keep the data that a browser needs to re-execute a batch.
   # replayDays: 8
-  # Days for which layer 2's transactions are kept. Accounts, balances, batches and the chains' events stay.
+  # Number of days to keep layer 2 transactions. Accounts, balances, batches and on-chain events are never deleted.
   # layer2Days: 30
 
+# The sponsor, which pays so that people can play without owning BNB.
 sponsor:
-  # Key that pays for guests. Use it for nothing else.
+  # Key that pays for players. Do not use it for anything else.
   sender: { keystore: keys/sponsor.json, passwordFile: keys/sponsor.password }
   # e.g. port: 7484
-  # A database and user of its own. Whoever can write the sponsor's tables can spend its balance.
+  # Separate PostgreSQL database and user for the sponsor. Anyone who can write to its tables can spend its balance.
   # e.g. postgres: postgres://sponsor:password@host:5432/sponsor
-  # Gift for a guest without a stake, and the sum of a day's gifts. On BSC itself there are none: an account is opened with one wei,
-  # which counts as a ten-thousandth of dailyGifts.
+  # On a test network, `gift` is the amount given to a player who cannot afford a wager, and `dailyGifts` is the daily
+  # budget for these gifts. BSC mainnet has no gifts. There, the sponsor opens an account with one wei, which counts as
+  # a ten-thousandth of `dailyGifts`.
   # gift: 0.005
   # dailyGifts: 0.2
-  # A day's budget for claims and for advances whose fee does not cover their gas; as much again for forced transactions, for quests, and for names.
+  # Daily gas budget for claiming withdrawals, and for fast withdrawals whose fee does not cover their gas. Forced
+  # transactions, quests and names each have a separate budget of the same size.
   # dailyGas: 0.02
-  # Part of each budget that one network address may use.
+  # Percentage of each budget that one IP address can use.
   # ipPercent: 20
-  # Fee for an advance, beside 0.1 %. The default is the gas of advance and claim at 0.1 gwei.
+  # Flat fee for a fast withdrawal, in addition to 0.1% of the amount. The default covers the gas to pay the withdrawal
+  # and claim it later, at 0.1 gwei.
   # exitFee: 0.00003
-  # Largest withdrawal that is advanced. Its coins return after the challenge window.
+  # Largest withdrawal that the sponsor pays early. The sponsor gets the funds back after the challenge period.
   # maxFastWithdrawal: 0.25
-  # A name that the sponsor's account holds. Each player can then take one below it for free, such as ada@dice.
+  # A name that the sponsor's account owns. Each player can register one free name under it, such as ada@dice.
   # e.g. domain: dice
-  # Time that the sequencer gets to post a transaction before that is forced.
+  # Number of seconds that the sequencer has to post a transaction before the sponsor forces it through layer 1.
   # forceAfterSeconds: 60
 
-# Runs the scheduled payments of savings, and sends the votes of secret polls; both repay its gas. Give it a key that nothing else uses, also no other site's keeper, and
-# 0.01 BNB; its port is 7487. Without it, holders run their payments from the page.
+# The optional keeper, which executes scheduled savings payments and passed governance proposals, and submits ballots
+# in secret polls. Payments and polls refund its gas, but proposals do not. Without a keeper, users send these
+# transactions from the web app. Fund its account with 0.01 BNB, and do not use the key for anything else, including
+# another site's keeper. Its `port` defaults to 7487.
 # e.g. keeper: { sender: { keystore: keys/keeper.json, passwordFile: keys/keeper.password } }
 
+# The file server, which stores game boards, the content of the 3D world and users' files.
 files:
   # e.g. port: 7485
-  # Games that the first page shows and the site sponsors, each with the manifest that you have tried. Only they have stakes.
+  # Games that the site shows on its home page and sponsors. Each game ID maps to the CID of the manifest that you have
+  # reviewed. Only listed games and the sample games can be played for wagers.
   # e.g. listed: { 7: bafkreidogqfzz75tpkmjzjke425xqcrmpcib2p5tg44hnbirumdbpl5adu }
-  # True lists whatever anybody publishes: for a network of your own.
+  # Set this to true to list every game that anyone publishes. Use it only on a private network.
   # listsAll: false
-  # Space for all files; services/files/DESIGN.md has the order in which they stay.
+  # Maximum total size of the stored files, in bytes. For the order in which files are evicted, see
+  # docs/specification/services/files.md#storage-priorities.
   maxBytes: 2000000000
-  # Account whose parcels, works and listed files stay for good.
+  # Account whose parcels, creations and listed files are never evicted.
   # e.g. owner: "0x1111111111111111111111111111111111111111"
-  # Hosts to copy from; they also stand in while this one is down. Both lists are published at /file-server.
+  # Other file servers from which missing files are copied. They are also used while this one is unavailable. This list
+  # and `denylist` are published at /file-server.
   # peers: []
-  # CIDs, parcels as "3,-2", and ids of works that this host deletes and refuses.
+  # Content that this server deletes and rejects. Each entry is a quoted CID, creation ID or parcel, such as "3,-2".
   # denylist: []
-  # Requests a second from one network address, where 100 kB count as one; sixty times as many may come at once.
+  # Maximum number of requests per second from one IP address. Every 100 kB transferred counts as one more request.
+  # Bursts can be 60 times as large.
   # requestsPerSecond: 50
-  # Seeds by BitTorrent, at this machine's public address.
+  # Enables seeding over BitTorrent. `address` is this machine's public IPv4 address.
   # e.g. seeding: { address: 203.0.113.7, port: 6881, host: 0.0.0.0 }
-  # An S3-compatible bucket in the place of the disk, which several sites can share. Keep it private: the service sets the headers.
+  # Stores files in an S3-compatible bucket instead of on disk. Several sites can share the bucket. Keep it private,
+  # because files must be served with the security headers that this service sets.
   # e.g. s3: { url: https://s3.example/bucket, region: us-east-1, accessKeyId: site, secretFile: keys/s3.secret }
 
+# The Nostr relay, which carries chat and the positions of visitors in the 3D world. It also runs the key server for
+# token-gated files.
 nostr:
   # e.g. port: 7486
-  # Most visitors of the world; most connections, with those of chat; and most from one network address.
+  # Maximum number of visitors in the 3D world.
   visitors: 250
+  # Maximum number of connections, including those for chat, in total and from one IP address.
   # connections: 2000
   # connectionsPerIp: 8
-  # Room for all messages. Above it, those of the senders who have stored most are deleted.
+  # Maximum total size of the stored messages, in megabytes. Any excess is deleted from the IP networks that have stored
+  # the most.
   # messageMegabytes: 2000
-  # Host names under which visitors reach the site; default: the request's Host header. Give them unless your proxy passes on
-  # that header, and only for its own names.
+  # Host names at which visitors reach the site. Defaults to each request's Host header, which is safe only if your
+  # reverse proxy forwards that header and serves only its own host names. Otherwise, list the names here.
   # names: []
-  # Other sites, such as https://play.example, on whose relays the key host answers too.
+  # Other sites, such as https://play.example, on whose relays the key server also responds to requests.
   # joins: []
-  # Secret key of the key host, made at the first start; default: nostr/key-server.key in the directory. Back it up: without it no file
-  # that was locked for this site opens again. Sites behind one balancer need the same one.
+  # Path of the key server's secret key, which is created on the first start. Defaults to nostr/key-server.key in
+  # `directory`. Back it up, because files that were encrypted for this site cannot be decrypted without it. Sites
+  # behind the same load balancer need the same key.
   # e.g. keyFile: keys/key-server.key
 
-# One login for all games (identity/README.md). It needs no setting, and makes its secrets at the first start.
+# The identity service, which provides single sign-on for all games (docs/specification/services/identity.md). It needs
+# no settings, and generates its secrets on the first start. Remove the `{}` below if you add a setting.
 identity:
-  # Origin of the pages; default: the request's Host header. Give it unless your proxy passes on that header. Google and Apple need it.
+  # Origin of the web app. Defaults to each request's Host header, so set it if your reverse proxy does not forward that
+  # header. It is required for Google and Apple.
   # e.g. origin: https://play.example
   # e.g. port: 7488
-  # Providers whose accounts players can bind; docs/people.md says what to register there. Apple's file is its key, a .p8.
+  # Login providers whose accounts players can link. For Apple, `secretFile` is the .p8 key.
+  # See docs/guides/games/single-sign-on.md for what to register with each provider.
   # e.g. google: { clientId: 123-abc.apps.googleusercontent.com, secretFile: keys/google.secret }
   # e.g. apple: { clientId: example.play.login, teamId: A1B2C3D4E5, keyId: F6G7H8J9K0, secretFile: keys/apple.p8 }
   {}
 
-# Interval at which sequencer and sponsor poll the rollup.
+# Interval at which the sequencer and the sponsor poll the rollup contract, in milliseconds.
 # pollMs: 2000
 
-# Relayers that are asked for snapshots and signatures. With fromRegistry, validators choose which URLs this machine requests.
-# Those must be public, or on a host of `static`.
+# Relayers from which snapshots and signatures are fetched. With `fromRegistry`, this machine sends requests to URLs
+# that the validators choose. Such a URL is used only if it has a public IP address, or if its host appears in `static`.
 # peers: { static: [], fromRegistry: true }
 
-# trace | debug | info | warn | error
+# Minimum level of log messages, which is trace, debug, info, warn or error.
 # logLevel: info

@@ -42,6 +42,7 @@ abstract contract Outbox is IOutbox, Payouts {
     }
 
     /// @inheritdoc IERC7786GatewaySource
+    /// @dev Anyone can call this. See `IOutbox` for the attributes and the fee.
     function sendMessage(
         bytes calldata recipient,
         bytes calldata payload,

@@ -18,8 +18,8 @@ import {AssetId} from "./libraries/AssetId.sol";
 import {AttributeKey} from "./libraries/AttributeKey.sol";
 
 /// @title GameAssets
-/// @notice The ERC-1155 contract for the items of all games. See `IGameAssets` for the API and `DESIGN.md` for the
-/// invariants.
+/// @notice The ERC-1155 contract for the items of all games. See `IGameAssets` for the API and
+/// `docs/specification/games.md` for the invariants.
 contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     using AssetId for uint256;
     using BitMaps for BitMaps.BitMap;

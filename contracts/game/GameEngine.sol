@@ -14,8 +14,8 @@ import {IGameRevenue} from "./IGameRevenue.sol";
 import {GameCall, Rules} from "./libraries/GameCall.sol";
 
 /// @title GameEngine
-/// @notice Runs game sessions on chain and holds their wagers. See `IGameEngine` for the API and `DESIGN.md` for the
-/// invariants.
+/// @notice Runs game sessions on chain and holds their wagers. See `IGameEngine` for the API and
+/// `docs/specification/games.md` for the invariants.
 contract GameEngine is IGameEngine, Payouts {
     using SafeERC20 for IERC20;
 

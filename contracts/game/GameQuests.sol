@@ -15,8 +15,8 @@ import {AssetId} from "./libraries/AssetId.sol";
 import {GameCall, Rules} from "./libraries/GameCall.sol";
 
 /// @title GameQuests
-/// @notice Records achievements and mints quest rewards. See `IGameQuests` for the API and `DESIGN.md` for the design
-/// decisions.
+/// @notice Records achievements and mints quest rewards. See `IGameQuests` for the API and
+/// `docs/specification/games.md` for the design decisions.
 contract GameQuests is IGameQuests {
     using LedgerLeaves for bytes;
     using LedgerProof for LeafProof;

@@ -10,7 +10,7 @@ import {PurityChecker} from "./libraries/PurityChecker.sol";
 
 /// @title GameRegistry
 /// @notice Stores each game's rules, developer, operators and revenue split. See `IGameRegistry` for the API and
-/// `DESIGN.md` for the invariants.
+/// `docs/specification/games.md` for the invariants.
 contract GameRegistry is IGameRegistry, AccessManaged {
     struct CurrentShares {
         uint16 developerBps;

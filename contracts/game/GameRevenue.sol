@@ -10,8 +10,8 @@ import {IGameRegistry} from "./IGameRegistry.sol";
 import {IGameRevenue} from "./IGameRevenue.sol";
 
 /// @title GameRevenue
-/// @notice Forwards each game's revenue to the revenue splitter. See `IGameRevenue` for the API and `DESIGN.md` for
-/// the invariants.
+/// @notice Forwards each game's revenue to the revenue splitter. See `IGameRevenue` for the API and
+/// `docs/specification/games.md` for the invariants.
 contract GameRevenue is IGameRevenue, AccessManaged, ReentrancyGuardTransient {
     using SafeERC20 for IERC20;
 

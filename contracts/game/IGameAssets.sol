@@ -200,6 +200,7 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     function mint(address to, uint256 itemId, uint256 amount) external returns (uint256 firstId);
 
     /// @notice Mints several items of one game in a single ERC-1155 batch transfer. The conditions of `mint` apply.
+    /// Only the game's developer and operators can call this.
     /// @dev Also reverts with `AssetGameMismatch` if an item belongs to another game, and with
     /// `ERC1155InvalidArrayLength` if the arrays differ in length.
     /// @return firstIds For each item, the ID that `mint` would return.
@@ -227,7 +228,7 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     function voidVouchers(uint256 gameId, uint256[] calldata nonces) external;
 
     /// @notice Gives or withdraws the caller's consent for a game to equip the caller's characters and to burn the
-    /// caller's tokens of that game.
+    /// caller's tokens of that game. Anyone can call this.
     /// @dev Also increments the caller's nonce, which invalidates signatures already made for `setConsentFor`.
     function setConsent(uint256 gameId, bool given) external;
 
@@ -250,8 +251,8 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     /// @param equipmentId The token ID of the equipment.
     function equip(address holder, uint256 character, uint8 slot, uint256 equipmentId) external;
 
-    /// @notice Removes the equipment from a character's slot. The character's holder, the game's developer and its
-    /// operators can call this at any time.
+    /// @notice Removes the equipment from a character's slot. Only the character's holder, the game's developer and its
+    /// operators can call this.
     /// @dev Reverts with `SlotEmpty` if the slot holds nothing.
     function unequip(uint256 character, uint8 slot) external;
 
@@ -261,11 +262,12 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     /// belongs to another game.
     function consume(uint256 gameId, address holder, uint256[] calldata ids, uint256[] calldata amounts) external;
 
-    /// @notice Burns `value` units of `id` from `account`. The caller must be `account` or be approved by it.
+    /// @notice Burns `value` units of `id` from `account`. Only `account` or an address that it approved can call this.
     /// @dev Reverts with `AssetWorn` for equipped units, and with `CharacterDressed` for a character with equipment.
     function burn(address account, uint256 id, uint256 value) external;
 
-    /// @notice Does the same as `burn` for several token IDs. Both arrays must have the same length.
+    /// @notice Does the same as `burn` for several token IDs. Both arrays must have the same length. Only `account` or
+    /// an address that it approved can call this.
     function burnBatch(address account, uint256[] calldata ids, uint256[] calldata values) external;
 
     /// @notice Returns an item's stored data. Reverts with `UnknownAsset` for an undefined item.

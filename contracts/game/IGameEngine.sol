@@ -173,19 +173,21 @@ interface IGameEngine is IPayouts {
     function createGame(uint256 gameId, SessionSettings calldata settings) external payable returns (uint256 sessionId);
 
     /// @notice Seats the caller in an open session and collects the caller's wager. The session starts when the last
-    /// seat is taken. Send a BNB wager as `msg.value`, or approve an ERC-20 wager first.
+    /// seat is taken. Send a BNB wager as `msg.value`, or approve an ERC-20 wager first. Anyone can call this, unless
+    /// the session is restricted to invited accounts.
     /// @dev Reverts with `WrongPhase` unless the session is `Open`, with `GameIsRetired` if the game has been
     /// retired, and with `NotInvited` or `AlreadyJoined` if the caller cannot take a seat. An incorrect payment
     /// reverts with `StakeValueMismatch` or `StakeNotReceived`.
     function joinGame(uint256 sessionId) external payable;
 
     /// @notice Gives up the caller's seat in a session that has not started. The caller can then collect the wager
-    /// with `withdraw`. If no players remain, the session is voided.
+    /// with `withdraw`. If no players remain, the session is voided. Only the session's players can call this.
     /// @dev Reverts with `WrongPhase` unless the session is `Open`, and with `NotSeated` if the caller has no seat.
     function leaveGame(uint256 sessionId) external;
 
     /// @notice Makes a move for the caller's seat. If the move ends the game, the rake is deducted and the rest of
     /// the pot is divided according to the outcome. If the rules return a malformed outcome, all wagers are refunded.
+    /// Only the session's players can call this.
     /// @dev The rules are called twice, for `play` and for `outcome`. Before each call, the game's `callGas` plus
     /// 30,000 gas must be left (at most 1,030,000), even if the call uses much less. Otherwise this reverts with
     /// `NotEnoughGas`.

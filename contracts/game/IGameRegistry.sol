@@ -119,10 +119,10 @@ interface IGameRegistry {
     function retire(uint256 gameId) external;
 
     /// @notice Permanently retires a game that harms its players, with the same effect as `retire`. Requires the
-    /// GUARDIAN role.
+    /// `GUARDIAN` role.
     function retireUnsafe(uint256 gameId) external;
 
-    /// @notice Sets the revenue split for games that are registered from now on. Requires the PARAMETERS role.
+    /// @notice Sets the revenue split for games that are registered from now on. Requires the `PARAMETERS` role.
     /// @dev The shares are in basis points. Reverts with `RevenueNotWhole` unless they sum to 10,000.
     function setShares(uint16 developerBps, uint16 stakersBps, uint16 treasuryBps) external;
 
@@ -131,7 +131,7 @@ interface IGameRegistry {
     /// @param developer The new developer, or the zero address to cancel a pending offer.
     function offerDeveloper(uint256 gameId, address developer) external;
 
-    /// @notice Makes the caller the developer of a game.
+    /// @notice Makes the caller the developer of a game. Only the account that was offered the game can call this.
     /// @dev Reverts with `NotOfferedDeveloper` unless the game is currently offered to the caller.
     function acceptDeveloper(uint256 gameId) external;
 

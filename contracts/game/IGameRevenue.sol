@@ -19,7 +19,7 @@ interface IGameRevenue {
     error RevenueValueMismatch(uint256 value, uint256 expected);
 
     /// @notice Collects `amount` of `token` from the caller and forwards the amount that arrives as the game's
-    /// revenue. The caller must be the game's developer, be one of its operators, or have the GAME_CREDITOR role.
+    /// revenue. Requires the `GAME_CREDITOR` role, unless the caller is the game's developer or one of its operators.
     /// @dev Reverts with `UnknownGame` for an unknown game, with `TokenNotAllowed` if the splitter does not allow the
     /// token, and with `RevenueValueMismatch` if `msg.value` is wrong.
     /// @param amount The amount in the token's smallest unit, greater than zero. Send BNB as `msg.value`, or approve

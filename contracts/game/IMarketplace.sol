@@ -126,7 +126,7 @@ interface IMarketplace is IPayouts {
     error NoFees(uint256 gameId, address token);
 
     /// @notice Fills exactly `amount` units of an order, with the caller as the taker. The seller must have approved
-    /// the marketplace in `ASSETS`.
+    /// the marketplace in `ASSETS`. Anyone but the maker can call this, unless the order names a taker.
     ///
     /// To fill an ask priced in BNB, send the exact price as `msg.value`. A bid priced in BNB is paid from its
     /// maker's deposit. An ERC-20 payment is collected from the buyer, who must have approved the marketplace.
@@ -137,18 +137,20 @@ interface IMarketplace is IPayouts {
     function fill(Order calldata order, bytes calldata signature, uint256 amount) external payable;
 
     /// @notice Fills several orders as `fill` does, and reverts if any of them fails. `msg.value` must equal the
-    /// total price of the asks that are priced in BNB.
+    /// total price of the asks that are priced in BNB. Anyone who can `fill` each order can call this.
     function fillMany(Fill[] calldata fills) external payable;
 
-    /// @notice Permanently cancels the given orders. Reverts with `NotTheMaker` unless the caller made all of them.
+    /// @notice Permanently cancels the given orders. Only their maker can call this. Reverts with `NotTheMaker`
+    /// otherwise.
     function cancel(Order[] calldata orders) external;
 
     /// @notice Increments the caller's counter, which invalidates all orders that were signed with its current value.
+    /// Anyone can call this.
     /// @return counter The value that new orders must contain.
     function raiseCounter() external returns (uint256 counter);
 
     /// @notice Adds `msg.value` to the caller's BNB balance in the marketplace. That balance pays for the caller's
-    /// BNB bids and can be withdrawn with `withdraw`.
+    /// BNB bids and can be withdrawn with `withdraw`. Anyone can call this.
     function deposit() external payable;
 
     /// @notice Forwards a game's accumulated fees in `token` to `REVENUE`. Anyone can call this.
@@ -158,7 +160,7 @@ interface IMarketplace is IPayouts {
     function creditRevenue(uint256 gameId, address token) external returns (uint256 amount);
 
     /// @notice Sets the fee for all future fills. Orders with a lower `maxFeeBps` cannot be filled while this fee
-    /// applies. Requires the PARAMETERS role.
+    /// applies. Requires the `PARAMETERS` role.
     /// @param bps The fee in basis points. Reverts with `FeeOutOfRange` above `MAX_FEE_BPS`.
     function setFee(uint16 bps) external;
 

@@ -14,7 +14,8 @@ import {AccountSignature} from "./libraries/AccountSignature.sol";
 import {AssetId} from "./libraries/AssetId.sol";
 
 /// @title Marketplace
-/// @notice Settles signed orders for game assets. See `IMarketplace` for the API and `DESIGN.md` for the invariants.
+/// @notice Settles signed orders for game assets. See `IMarketplace` for the API and `docs/specification/games.md` for
+/// the invariants.
 contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
     using SafeERC20 for IERC20;
 

@@ -15,7 +15,7 @@ import {RoundPayout} from "./libraries/RoundPayout.sol";
 
 /// @title StateChannels
 /// @notice Holds the deposits of game state channels and resolves their disputes. See `IStateChannels` for the API
-/// and `DESIGN.md` for the invariants.
+/// and `docs/specification/state-channels.md` for the invariants.
 contract StateChannels is IStateChannels, EIP712, Payouts {
     using SafeERC20 for IERC20;
     using ChannelHash for bytes32;

@@ -135,7 +135,8 @@ interface IRollup is IPayouts {
         uint256 reward
     );
     /// @notice Emitted when an entry is added to the L1 queue.
-    /// @param entry The packed entry, starting with its `queuedAt` timestamp. `DESIGN.md` defines the format.
+    /// @param entry The packed entry, starting with its `queuedAt` timestamp. `docs/specification/rollup-state.md`
+    /// defines the format.
     event L1QueueEntryAdded(uint64 indexed number, bytes entry);
     /// @notice Emitted when an account commits to a fraud proof.
     event ProofCommitted(bytes32 indexed commitment, address by);
@@ -255,16 +256,16 @@ interface IRollup is IPayouts {
     /// @notice The epoch that signed the certificate has expired or is unknown to the gateway.
     error CertificateFromOldEpoch(uint64 epoch, uint64 validUntil);
 
-    /// @notice Posts the next batch, with its segments in calldata. The caller must be a bonded EOA. Sequencers can
-    /// post at any time, and other accounts once posting is open (see `OPEN_SECONDS`).
+    /// @notice Posts the next batch, with its segments in calldata. Only a bonded EOA can call this: a sequencer at any
+    /// time, and any other account once posting is open (see `OPEN_SECONDS`).
     /// @dev Reverts with `NotOnTheLatest` unless the batch extends the latest one, with `QueueSkipped` if it omits a
     /// required L1 queue entry, and with `BatchRateLimitExceeded` or `LeafRateLimitExceeded` if it exceeds the batch rate limit.
     /// @param segments The concatenated segments. Each is a `uint16` length and a body. Every segment except the last
     /// is followed by the 32-byte hash of the state after it.
     function postBatch(BatchClaim calldata claim, bytes calldata segments) external returns (bytes32 batchHash);
 
-    /// @notice Posts the next batch, with its segments in the transaction's blobs (EIP-4844). The rules of `postBatch`
-    /// apply.
+    /// @notice Posts the next batch, with its segments in the transaction's blobs (EIP-4844). Only a bonded EOA can
+    /// call this, under the rules of `postBatch`.
     /// @param segments Number of segments, from 1 to 64 times the number of blobs.
     function postBlobs(BatchClaim calldata claim, uint32 segments) external returns (bytes32 batchHash);
 
@@ -282,8 +283,8 @@ interface IRollup is IPayouts {
     function commitProof(bytes32 commitment) external;
 
     /// @notice Proves a batch invalid, rolls back to its parent and slashes its poster's bond. Half of the bond is
-    /// burned, and `proof.prover` can collect the other half with `withdraw`. Anyone can submit the proof on the
-    /// prover's behalf.
+    /// burned, and `proof.prover` can collect the other half with `withdraw`. Anyone can call this on the prover's
+    /// behalf.
     /// @dev Requires an earlier `commitProof`. Reverts with `BatchIsValid` if the segment is valid, `BatchIsFinal` if
     /// the challenge window has ended, and `NotCanonical` if the batch was rolled back. It also reverts if the opening
     /// or the witness does not match. If the parent was posted at least `OPEN_SECONDS + CHALLENGE_SECONDS` ago, the
@@ -291,13 +292,14 @@ interface IRollup is IPayouts {
     function proveFraud(FraudProof calldata proof) external;
 
     /// @notice Pays the bond that the caller needs to post batches. `msg.value` must be exactly the missing amount.
+    /// Anyone can call this.
     function payBond() external payable;
 
     /// @notice Ends the caller's right to post. It can call `withdrawBond` one challenge window later, when all its
-    /// batches are final.
+    /// batches are final. Only a bonded account can call this.
     function announceLeaving() external;
 
-    /// @notice Sends the caller's bond to `to`.
+    /// @notice Sends the caller's bond to `to`. Only a bonded account can call this.
     /// @dev Reverts with `PosterIsNotLeaving` before `announceLeaving`, and with `BondInUse` for one challenge window
     /// after it.
     function withdrawBond(address payable to) external;
@@ -306,9 +308,10 @@ interface IRollup is IPayouts {
     /// Anyone can call this once the first batch is posted. `msg.value` must be at least `forcePrice(transaction)`, and
     /// any excess is refunded.
     /// @param transaction The packed transaction, at most `MAX_FORCED_BYTES` long. If it has no signature, the caller
-    /// counts as its signer and can append two conditions, whose encoding is defined in `DESIGN.md`. A context hash
-    /// makes the transaction valid only if the state leaves that it refers to have the expected content. A last nonce
-    /// prevents a second execution if the caller previously signed the same transaction.
+    /// counts as its signer and can append two conditions, whose encoding is defined in
+    /// `docs/specification/rollup-state.md`. A context hash makes the transaction valid only if the state leaves that
+    /// it refers to have the expected content. A last nonce prevents a second execution if the caller previously signed
+    /// the same transaction.
     /// @return number Position of the entry in the L1 queue.
     function force(bytes calldata transaction) external payable returns (uint64 number);
 
@@ -348,8 +351,8 @@ interface IRollup is IPayouts {
     /// surcharge is burned. Requires the `ROLLUP_ADMIN` role.
     function withdrawL1QueueFees(address payable to) external;
 
-    /// @notice Sets the vault, the only account that can queue deposits. It is called once, during deployment, and
-    /// requires the `ADMIN` role.
+    /// @notice Sets the vault, the only account that can queue deposits. It is called once, during deployment. Requires
+    /// the `ADMIN` role.
     function setVault(address vault) external;
 
     /// @notice Returns the state of a batch that is canonical and final.

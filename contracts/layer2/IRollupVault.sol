@@ -167,7 +167,7 @@ interface IRollupVault is IPayouts {
     function deposit(uint32 asset, uint128 amount, address to, uint32 balance) external payable returns (uint64 entry);
 
     /// @notice Deposits game items for `to` on layer 2. The caller must have approved the vault in `GameAssets`. Bound
-    /// (non-transferable) items cannot be deposited.
+    /// (non-transferable) items cannot be deposited. Anyone can call this.
     /// @dev Reverts with `DepositTooLarge` if the vault would hold 2^64 or more of the item, including mint allowances.
     /// @param account Leaf index of an account that `to` owns, or 0 to create a new account.
     /// @return entry Position of the deposit in the L1 queue.
@@ -179,7 +179,7 @@ interface IRollupVault is IPayouts {
     ) external payable returns (uint64 entry);
 
     /// @notice Deposits game items as a mint allowance, which lets `to` mint the same amount on layer 2. The parameters
-    /// and limits are those of `depositItems`.
+    /// and limits are those of `depositItems`. Anyone can call this.
     function depositAllowance(
         uint256 id,
         uint64 amount,
@@ -260,7 +260,7 @@ interface IRollupVault is IPayouts {
     function refund(uint64 number, bytes calldata entry) external;
 
     /// @notice Sends `to` all units of an item that the vault owes the caller after failed transfers, and returns their
-    /// amount. Reverts with `NothingOwed` if there are none.
+    /// amount. Reverts with `NothingOwed` if there are none. Anyone can call this.
     function withdrawOwedItems(uint256 id, address to) external returns (uint256 amount);
 
     /// @notice Configures the reimbursement for posting batches. A share of all fees in BNB goes into a reserve, which

@@ -19,7 +19,8 @@ import {Batch, BatchClaim, DataMode} from "./types/Batch.sol";
 import {LedgerState} from "./types/Ledger.sol";
 
 /// @title Rollup
-/// @notice Accepts layer 2 batches, verifies fraud proofs and tracks finality. See `IRollup` and `DESIGN.md`.
+/// @notice Accepts layer 2 batches, verifies fraud proofs and tracks finality. See `IRollup` and
+/// `docs/specification/rollup-settlement.md`.
 contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
     using MovesHalts for Halt[];
 

@@ -28,7 +28,8 @@ import {VaultEntry} from "./libraries/VaultEntry.sol";
 import {Batch, nextQueueHash} from "./types/Batch.sol";
 
 /// @title RollupVault
-/// @notice Holds the funds of layer 2 and pays withdrawals. See `IRollupVault` and `DESIGN.md`.
+/// @notice Holds the funds of layer 2 and pays withdrawals. See `IRollupVault` and
+/// `docs/specification/rollup-settlement.md`.
 contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     using BitMaps for BitMaps.BitMap;
     using LedgerLeaves for bytes;

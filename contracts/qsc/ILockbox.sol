@@ -46,7 +46,8 @@ interface ILockbox is IQCPExchange {
     /// tokens.
     error UnlockExceedsLocked(uint256 amount, uint256 locked);
 
-    /// @notice Bridges tokens as `qcpExchangeWith` does, using an ERC-2612 permit instead of a prior approval.
+    /// @notice Bridges tokens as `qcpExchangeWith` does, using an ERC-2612 permit instead of a prior approval. Anyone
+    /// can call this.
     /// @dev A failing permit is ignored, so the call still succeeds if someone else submitted the permit first.
     /// @param permit The caller's signature that approves this lockbox for exactly `amount`.
     function qcpExchangeWithPermit(

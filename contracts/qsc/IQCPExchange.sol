@@ -56,13 +56,14 @@ interface IQCPExchange {
     error NotReclaimable(bytes32 sendId, Status status);
 
     /// @notice Pauses all token movements by this contract, except refunds through `qcpReclaim`. Transfers that arrive
-    /// during the pause fail and can be refunded on their source chain. Requires `PAUSER_ROLE`.
+    /// during the pause fail and can be refunded on their source chain. Only a holder of `PAUSER_ROLE` can call this.
     function pause() external;
 
-    /// @notice Unpauses the contract. Requires `PAUSER_ROLE`.
+    /// @notice Unpauses the contract. Only a holder of `PAUSER_ROLE` can call this.
     function unpause() external;
 
-    /// @notice Changes the rate limit on transfers from a linked chain. Refunds are never rate limited.
+    /// @notice Changes the rate limit on transfers from a linked chain. Refunds are never rate limited. Only a holder
+    /// of `LINKER_ROLE` can call this, or a holder of `PAUSER_ROLE` to lower the limit.
     ///
     /// If the capacity does not increase and the window does not get shorter, the change applies immediately and
     /// cancels any scheduled change. This requires `LINKER_ROLE` or `PAUSER_ROLE`. Any other change requires
@@ -71,7 +72,7 @@ interface IQCPExchange {
     function setInboundLimit(uint64 chainId, Inbound calldata inbound) external;
 
     /// @notice Bridges the caller's tokens to another chain. They are burned or locked here, and the counterpart
-    /// releases them to the recipient. If the release fails, `qcpReclaim` refunds them.
+    /// releases them to the recipient. If the release fails, `qcpReclaim` refunds them. Anyone can call this.
     /// @dev `msg.value` must equal `qcpFee`, and this fee is never refunded. Reverts with `InvalidExchangeRecipient`,
     /// `ChainNotLinked` or `ExchangeAmountOutOfRange` for invalid arguments.
     /// @param to ERC-7930 address of the recipient, which includes the ID of a linked chain.
@@ -80,7 +81,7 @@ interface IQCPExchange {
     function qcpExchange(bytes calldata to, uint256 amount) external payable returns (bytes32 sendId);
 
     /// @notice Bridges tokens as `qcpExchange` does, with a deadline or a higher gas limit. `msg.value` must equal
-    /// `qcpFeeWith`.
+    /// `qcpFeeWith`. Anyone can call this.
     /// @param deadline Unix time after which delivery fails, so that the tokens can be refunded. Use 0 for no deadline.
     /// @param gasLimit Gas for releasing the tokens on the target chain. Values below 250,000, which `qcpExchange`
     /// uses, are raised to 250,000. Values above the lane's `maxGas` revert with `GasLimitTooHigh`. A lockbox on the

@@ -76,28 +76,29 @@ interface IQSC is IQCPExchange {
 
     /// @notice Increases an account's frozen amount by `amount`. The account can send only the part of its balance
     /// above the frozen amount, but can always receive. The frozen amount can exceed the balance, and then also covers
-    /// tokens that arrive later. Requires `FREEZER_ROLE`.
+    /// tokens that arrive later. Only a holder of `FREEZER_ROLE` can call this.
     /// @dev Freezing the current balance does not cover a bridge transfer in flight, whose refund would be spendable.
     /// To freeze an account completely, call `setFrozenTokens(account, type(uint256).max)`. Reverts with
     /// `FreezeOverflow` if the total overflows.
     function frozen(address account, uint256 amount) external;
 
-    /// @notice Decreases an account's frozen amount by `amount`. Requires `FREEZER_ROLE`.
+    /// @notice Decreases an account's frozen amount by `amount`. Only a holder of `FREEZER_ROLE` can call this.
     /// @dev Reverts with `UnfreezeExceedsFrozen` if less than `amount` is frozen.
     function unfrozen(address account, uint256 amount) external;
 
-    /// @notice Sets an account's frozen amount (ERC-7943). Requires `FREEZER_ROLE`.
+    /// @notice Sets an account's frozen amount (ERC-7943). Only a holder of `FREEZER_ROLE` can call this.
     /// @param amount The new frozen amount. `type(uint256).max` freezes all current and future tokens of the account,
     /// including refunds from `qcpReclaim`.
     /// @return result Always true.
     function setFrozenTokens(address account, uint256 amount) external returns (bool result);
 
-    /// @notice Mints new tokens to `to`. Requires `BANKER_ROLE`.
+    /// @notice Mints new tokens to `to`. Only a holder of `BANKER_ROLE` can call this.
     /// @dev Reverts with `HomeChainOnly` outside the origin chain, and with `CapExceeded` if total issuance would
     /// exceed `CAP`.
     function issue(address to, uint256 amount) external;
 
-    /// @notice Permanently links the token's counterpart on another chain. Requires `LINKER_ROLE`.
+    /// @notice Permanently links the token's counterpart on another chain. Only a holder of `LINKER_ROLE` can call
+    /// this.
     /// @dev Reverts if the chain is already linked, and with `InvalidLink` or `InboundOutOfRange` for invalid
     /// arguments.
     /// @param inbound The rate limit on transfers from that chain. It takes effect after `defaultAdminDelay()`. Until

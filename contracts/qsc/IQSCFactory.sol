@@ -48,8 +48,8 @@ interface IQSCFactory {
     /// @dev Reverts with `NotCertified` if the issuer has no certificate.
     function revoke(address issuer) external;
 
-    /// @notice Deploys a new token, or the counterpart of a token that originates on another chain. The caller must
-    /// have a valid certificate.
+    /// @notice Deploys a new token, or the counterpart of a token that originates on another chain. Only an issuer with
+    /// a valid certificate can call this.
     /// @dev Reverts with `NotCertified`, `InvalidSymbol`, `SymbolTaken` or `CreationCodeMismatch`. Errors from the
     /// token's constructor bubble up.
     /// @param params The token's parameters. The symbol must be 1 to 11 characters from `A–Z` and `0–9`, and not yet

@@ -10,7 +10,7 @@ import {Permit, Permits} from "./libraries/Permits.sol";
 
 /// @title Lockbox
 /// @notice Locks an existing ERC-20 token on its origin chain while bridged tokens circulate on other chains.
-/// `ILockbox` documents its functions, and `DESIGN.md` its invariants.
+/// `ILockbox` documents its functions, and `docs/specification/bridges.md` its invariants.
 contract Lockbox is ILockbox, QCPExchange {
     using Permits for Permit;
     using SafeERC20 for IERC20;

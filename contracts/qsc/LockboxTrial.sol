@@ -16,7 +16,7 @@ contract LockboxTrial {
     address private constant STRANGER = address(uint160(uint256(keccak256("gamenet.LockboxTrial.stranger"))));
 
     /// @notice Runs at the holder's address. It deploys the lockbox, locks `amount`, and unlocks it to an unrelated
-    /// account. Any revert bubbles up.
+    /// account. Any revert bubbles up. Anyone can call this.
     /// @param creation Calldata that makes `creator` deploy `lockbox`.
     /// @param counterpart ERC-7930 address of one of the lockbox's counterparts.
     /// @return gas Gas used by locking or by unlocking, whichever is higher. Unlocking alone would underestimate the
@@ -37,7 +37,8 @@ contract LockboxTrial {
         return Math.max(start - middle, middle - gasleft());
     }
 
-    /// @notice Runs at the gateway's address, and delivers a bridge transfer of `amount` from the counterpart.
+    /// @notice Runs at the gateway's address, and delivers a bridge transfer of `amount` from the counterpart. Anyone
+    /// can call this.
     function unlock(Lockbox lockbox, bytes calldata counterpart, uint96 amount) external {
         lockbox.receiveMessage(0, counterpart, abi.encodePacked(STRANGER, STRANGER, amount));
     }

@@ -137,7 +137,7 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
         // The transfer is stored after this call because the gateway assigns its ID. That is safe, because
         // `sendMessage` makes no external call and never repeats an ID.
         sendId = GATEWAY.sendMessage{value: msg.value}(
-            // // This cast cannot truncate, because the IDs of linked chains fit in 64 bits.
+            // This cast cannot truncate, because the IDs of linked chains fit in 64 bits.
             CompactAddress.format(uint64(chainId), counterpart),
             abi.encodePacked(msg.sender, recipient, uint96(amount)),
             attributes

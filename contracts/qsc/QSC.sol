@@ -16,7 +16,7 @@ import {QCPExchange} from "./QCPExchange.sol";
 
 /// @title QSC
 /// @notice A bridgeable ERC-20 token with capped issuance, freezing, pausing, permits and votes. `IQSC` documents its
-/// functions, and `DESIGN.md` its invariants.
+/// functions, and `docs/specification/bridges.md` its invariants.
 contract QSC is IQSC, ERC20, ERC20Permit, ERC20Votes, QCPExchange {
     using Checkpoints for Checkpoints.Trace208;
 
@@ -192,7 +192,7 @@ contract QSC is IQSC, ERC20, ERC20Permit, ERC20Votes, QCPExchange {
     }
 
     function _recordBalance(address account) private {
-        // // This cast cannot truncate, because the total issuance across all chains is below 2^208.
+        // This cast cannot truncate, because the total issuance across all chains is below 2^208.
         _balances[account].push(clock(), uint208(balanceOf(account)));
     }
 }

@@ -19,7 +19,7 @@ import {Accrual} from "./libraries/Accrual.sol";
 /// votes work.
 /// @dev Positions with the same lock period expire in the order in which they were opened, so each lock period has its
 /// own queue. The next position to expire is always at the head of one of them. The invariants and design decisions are
-/// in `contracts/staking/DESIGN.md`.
+/// in `docs/specification/token-and-staking.md`.
 contract COSStaking is ICOSStaking, StakePool, Votes {
     using DoubleEndedQueue for DoubleEndedQueue.Bytes32Deque;
     using Permits for Permit;

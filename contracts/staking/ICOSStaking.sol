@@ -70,7 +70,7 @@ interface ICOSStaking is IStakePool {
     error AlreadyWithdrawn(uint256 position);
 
     /// @notice Stakes the caller's COS in a new position. If the caller has no voting delegate in this contract yet,
-    /// it becomes its own delegate, and can change that with `delegate`.
+    /// it becomes its own delegate, and can change that with `delegate`. Anyone can call this.
     /// @dev Reverts with `UnknownTerm` if the lock period does not exist, and with `PledgeBelowMinimum` or
     /// `PledgeAboveLimit` if the amount is out of range. Reverts with `PokeFirst` if more than 100 expired positions
     /// are unsettled.
@@ -81,7 +81,7 @@ interface ICOSStaking is IStakePool {
     /// @return position The ID of the new position.
     function pledge(uint256 term, uint256 amount, uint64 minEmissionEnd) external returns (uint256 position);
 
-    /// @notice Stakes like `pledge`, using an ERC-2612 permit instead of a prior approval.
+    /// @notice Stakes like `pledge`, using an ERC-2612 permit instead of a prior approval. Anyone can call this.
     /// @dev The call still succeeds if someone else submitted the permit first, because the allowance is then already
     /// set.
     /// @return position The ID of the new position.

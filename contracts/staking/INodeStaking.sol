@@ -118,7 +118,7 @@ interface INodeStaking is IStakePool, IRegistryBound {
 
     /// @notice Stakes BNB as a new node that the caller owns. Send exactly `priceOf(kind)` with the call. Core nodes
     /// become available after `CORE_OPENS_AT` cellular nodes have been created, but a genesis operator can create its
-    /// first one at any time.
+    /// first one at any time. Anyone can call this.
     /// @dev Reverts with `WrongPledge` if the value is wrong, with `NodeCapReached` if the cap is reached, and with
     /// `CoreNotOpen` if core nodes are not available yet. Reverts with `PokeFirst` if more than 100 expired nodes are
     /// unsettled.

@@ -14,7 +14,7 @@ import {StakePool} from "./StakePool.sol";
 /// @notice Locks BNB for two years in exchange for COS rewards, and holds the validators' collateral. See
 /// `INodeStaking` for how cellular and core nodes work.
 /// @dev All nodes have the same lock period, so they expire in the order of their IDs, and a counter serves as the
-/// expiry queue. The invariants and design decisions are in `contracts/staking/DESIGN.md`.
+/// expiry queue. The invariants and design decisions are in `docs/specification/token-and-staking.md`.
 contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
     /// @dev The core node that an operator has bound as its validator collateral. `until` equals `BOUND` while the node
     /// is bound, and afterward holds the Unix time at which unbonding ends.

@@ -12,7 +12,7 @@ import {IRevenueSplitter, Pool, Shares, SplitterParams} from "./IRevenueSplitter
 /// @title RevenueSplitter
 /// @notice Divides the platform's revenue among game developers, the treasury and the stakers of both pools. See
 /// `IRevenueSplitter` for how revenue periods and claims work.
-/// @dev The formulas, invariants and design decisions are in `contracts/staking/DESIGN.md`.
+/// @dev The formulas, invariants and design decisions are in `docs/specification/token-and-staking.md`.
 contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
     using SafeERC20 for IERC20;
 

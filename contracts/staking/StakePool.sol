@@ -14,7 +14,7 @@ import {WeekHistory} from "./libraries/WeekHistory.sol";
 /// @notice Base contract of `NodeStaking` and `COSStaking`. It implements reward funding, reward accounting, the
 /// settlement of expired positions, and claims. See `IStakePool` for the concepts.
 /// @dev Each pool defines the weights of its positions, the order in which they expire, and how much of the reward
-/// stream it pays. The invariants and design decisions are in `contracts/staking/DESIGN.md`.
+/// stream it pays. The invariants and design decisions are in `docs/specification/token-and-staking.md`.
 abstract contract StakePool is IStakePool, ReentrancyGuardTransient {
     using Accrual for Accrual.State;
     using SafeERC20 for IERC20;

@@ -10,7 +10,7 @@ import {EmissionSchedule, PHASES} from "./libraries/EmissionSchedule.sol";
 /// @notice Base contract that releases a token budget over seven phases of four years. See `IEmission` for the
 /// schedule.
 /// @dev The inheriting contract implements `_pay`, which determines where the tokens come from. The invariants and
-/// design decisions are in `contracts/token/DESIGN.md`.
+/// design decisions are in `docs/specification/token-and-staking.md`.
 abstract contract Emission is IEmission, AccessManaged, ReentrancyGuardTransient {
     /// @inheritdoc IEmission
     uint128 public immutable BUDGET;

@@ -36,8 +36,8 @@ interface IEmission {
     /// @dev Reverts with `ZeroRecipient` for the zero address.
     function setRecipient(address recipient) external;
 
-    /// @notice Changes the amount that a future phase releases. In a deployment, this requires the PARAMETERS role,
-    /// which the governor can hold, and the guardian can cancel the scheduled call.
+    /// @notice Changes the amount that a future phase releases. Requires the `PARAMETERS` role. The governor can hold
+    /// that role, and the guardian can cancel the scheduled call.
     /// @dev Reverts with `UnknownPhase` if the phase does not exist, with `PhaseBegun` once it has started, and with
     /// `BudgetExceeded` if all phases together would exceed `BUDGET`.
     /// @param total The new amount for the whole phase, in the token's smallest unit.

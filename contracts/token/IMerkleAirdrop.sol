@@ -76,7 +76,8 @@ interface IMerkleAirdrop {
     /// @param amount The amount to transfer, which the vault must have approved to this contract.
     function topUp(uint256 round, uint256 amount) external;
 
-    /// @notice Pays the caller its entry in a round. Each entry can be claimed once.
+    /// @notice Pays the caller its entry in a round. Each entry can be claimed once. Only the entry's account can call
+    /// this.
     /// @dev Reverts with `UnknownRound`, `RoundNotStarted` or `RoundEnded` unless the round is accepting claims.
     /// Reverts with `AlreadyClaimed` if the entry was paid, with `ProofMismatch` if the proof is invalid, and with
     /// `RoundExhausted` if the round has too little left.

@@ -16,7 +16,7 @@ interface IPayouts {
     /// @notice There is nothing to pay in this token.
     error NothingOwed(address token);
 
-    /// @notice Sends everything that the caller is owed in `token` to `to`.
+    /// @notice Sends everything that the caller is owed in `token` to `to`. Anyone can call this.
     /// @dev Reverts with `ZeroReceiver` if `to` is zero, and with `NothingOwed` if the caller is owed nothing. If the
     /// receiver or the token rejects the transfer, the call reverts and the amount stays owed.
     /// @return amount The amount sent.

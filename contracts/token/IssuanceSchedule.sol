@@ -8,7 +8,8 @@ import {Emission} from "./Emission.sol";
 /// @notice An emission schedule that mints a bridgeable ERC-20 token (QSC) over time, within the token's supply cap.
 /// See `IEmission` for the schedule.
 /// @dev It must be deployed on the token's origin chain and hold the token's `BANKER_ROLE`. The budget is checked
-/// against the cap only at deployment, so `release` reverts if another minter later uses up the cap.
+/// against the cap only at deployment, so `release` reverts if another minter later uses up the cap. The issuer's own
+/// `AccessManager` decides who can call the restricted functions.
 contract IssuanceSchedule is Emission {
     /// @notice The token that this schedule mints.
     IQSC public immutable TOKEN;

@@ -14,7 +14,7 @@ import {AirdropRound, IMerkleAirdrop} from "./IMerkleAirdrop.sol";
 
 /// @title MerkleAirdrop
 /// @notice Distributes tokens in rounds, in which listed accounts claim with a Merkle proof. See `IMerkleAirdrop`.
-/// @dev The tree format, invariants and design decisions are in `contracts/token/DESIGN.md`.
+/// @dev The tree format, invariants and design decisions are in `docs/specification/token-and-staking.md`.
 contract MerkleAirdrop is IMerkleAirdrop, AccessManaged, EIP712, ReentrancyGuardTransient {
     using BitMaps for BitMaps.BitMap;
     using SafeERC20 for IERC20;

@@ -18,7 +18,7 @@ import {BondMath} from "./libraries/BondMath.sol";
 /// @title Delegation
 /// @notice Holds the COS delegated to validators, applies slashes to it, and distributes the validators' rewards. See
 /// `IDelegation` for how pools, shares and settlements work.
-/// @dev The reward formula, invariants and design decisions are in `contracts/validators/DESIGN.md`.
+/// @dev The reward formula, invariants and design decisions are in `docs/specification/validators.md`.
 contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, RegistryBound {
     using Checkpoints for Checkpoints.Trace208;
     using Permits for Permit;

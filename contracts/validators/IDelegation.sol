@@ -207,14 +207,14 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
     error LookupInFuture(uint256 timepoint, uint256 timestamp);
 
     /// @notice Delegates the caller's COS to `validator`. The delegation counts toward the validator's bond
-    /// immediately, and earns rewards whenever the validator is in the active set.
+    /// immediately, and earns rewards whenever the validator is in the active set. Anyone can call this.
     /// @dev Reverts with `UnknownPool`, `PoolClosed` or `PoolFullySlashed` if the validator does not accept delegations, and
     /// with `ZeroBond` if `amount` is zero.
     /// @param amount The amount in wei of COS, which the caller must have approved to this contract.
     /// @return shares The shares received at the current share value, rounded down.
     function delegate(address validator, uint256 amount) external returns (uint256 shares);
 
-    /// @notice Delegates like `delegate`, using an ERC-2612 permit instead of a prior approval.
+    /// @notice Delegates like `delegate`, using an ERC-2612 permit instead of a prior approval. Anyone can call this.
     /// @dev The call still succeeds if someone else submitted the permit first, because the allowance is then already
     /// set.
     /// @return shares The shares received at the current share value, rounded down.
@@ -226,27 +226,30 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
 
     /// @notice Starts unbonding some of the caller's shares, which can be withdrawn after `UNBONDING_SECONDS` (15
     /// days). They immediately stop counting toward the bond and earning rewards, but can be slashed until they are
-    /// withdrawn. The next settlement still pays for the time until now. No other account can block this call.
+    /// withdrawn. The next settlement still pays for the time until now. Anyone who has shares can call this, and no
+    /// other account can block it.
     /// @dev Reverts with `ZeroShares` if `shares` is zero, and with `SharesExceeded` if the caller has fewer.
     /// @param shares The number of shares, not an amount of COS.
     /// @return id The ID to pass to `withdraw`. IDs count from 0 for each delegator and validator.
     function undelegate(address validator, uint256 shares) external returns (uint256 id);
 
-    /// @notice Pays out one of the caller's unbonding requests to `to`. No other account can block this call.
+    /// @notice Pays out one of the caller's unbonding requests to `to`. Only the request's owner can call this, and no
+    /// other account can block it.
     /// @dev Reverts with `ZeroReceiver` if `to` is zero, with `UnknownUnbonding` if the request does not exist or was
     /// paid, and with `StillUnbonding` if it is not ready.
     /// @return amount The COS paid, which is the current value of the shares after any slashes.
     function withdraw(address validator, uint256 id, address to) external returns (uint256 amount);
 
     /// @notice Pays the caller's settled rewards from the pool of `validator` to `to`. If the caller is the validator,
-    /// this includes its commission.
+    /// this includes its commission. Anyone can call this.
     /// @dev The gas cost does not depend on the number of periods or delegators. Reverts with `ZeroReceiver` if `to` is
     /// zero, and with `NoReward` if there is nothing to claim.
     /// @return amount The COS paid.
     function claim(address validator, address to) external returns (uint256 amount);
 
     /// @notice Changes the calling validator's commission. A decrease applies to all rewards that are not yet settled.
-    /// An increase applies only to rewards earned after the next settlement.
+    /// An increase applies only to rewards earned after the next settlement. Only a validator that has a pool can call
+    /// this.
     /// @dev Reverts with `UnknownPool` if the caller has no pool, and with `CommissionOutOfRange` or
     /// `CommissionChangeTooLarge` if the value breaks the pool's limits. Reverts with `CommissionChangeTooEarly` within
     /// 24 hours of the last change or of the pool's opening.
@@ -331,8 +334,8 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
     /// @dev Reverts with `NothingToSweep` if `undistributed` is zero.
     function sweepUndistributed() external;
 
-    /// @notice Sets the contract that tracks uptime and calls `settle`. This is done once, during deployment, and
-    /// requires the `ADMIN` role.
+    /// @notice Sets the contract that tracks uptime and calls `settle`. This is done once, during deployment. Requires
+    /// the `ADMIN` role.
     /// @dev Reverts with `AlreadySet` if the contract is already set.
     function setLiveness(address account) external;
 

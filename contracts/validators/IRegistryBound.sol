@@ -13,7 +13,7 @@ interface IRegistryBound {
     /// @notice Only the contract `expected` can call this function.
     error WrongCaller(address caller, address expected);
 
-    /// @notice Sets the validator registry. This is done once, during deployment, and requires the `ADMIN` role.
+    /// @notice Sets the validator registry. This is done once, during deployment. Requires the `ADMIN` role.
     /// @dev Reverts with `AlreadySet` if a registry is already set. A gateway also reverts with `EpochsBegun` if it has
     /// ever had a signer set, so a gateway on a remote chain can never be given a registry.
     function setRegistry(address account) external;

@@ -92,22 +92,24 @@ interface ISlashing {
     error WrongRecord(uint64 first, uint64 last, uint64 ackSeq);
 
     /// @notice Slashes a validator that signed two different message histories: two headers for the same source and
-    /// target with the same `toSeq` and different `acc`.
+    /// target with the same `toSeq` and different `acc`. Anyone can call this.
     /// @dev Reverts with `DifferentSources`, `DifferentPositions` or `NoConflict` if the headers do not conflict, and
     /// with `DifferentSigners` unless one key signed both. Reverts with `NotInEpoch` unless that key is in the signer
     /// set of each header's epoch.
     function proveMessages(Target calldata target, SignedHeader calldata first, SignedHeader calldata second) external;
 
     /// @notice Slashes a validator that signed two different acknowledgment histories: two headers for the same source
-    /// and target with the same `ackSeq` and different `resAcc`.
+    /// and target with the same `ackSeq` and different `resAcc`. Anyone can call this.
     /// @dev Reverts under the same conditions as `proveMessages`.
     function proveResults(Target calldata target, SignedHeader calldata first, SignedHeader calldata second) external;
 
     /// @notice Slashes a validator that signed two different headers for the same source, target and `sourceBlock`.
+    /// Anyone can call this.
     /// @dev Reverts under the same conditions as `proveMessages`.
     function proveBlock(Target calldata target, SignedHeader calldata first, SignedHeader calldata second) external;
 
-    /// @notice Slashes a validator that signed two different rotations for the same target and epoch.
+    /// @notice Slashes a validator that signed two different rotations for the same target and epoch. Anyone can call
+    /// this.
     /// @dev Reverts with `DifferentPositions` or `NoConflict` if the rotations do not conflict, and with
     /// `DifferentSigners` unless one key signed both. Reverts with `NotInEpochBefore` unless that key's `since` in the
     /// registry is an earlier epoch.
@@ -119,6 +121,7 @@ interface ISlashing {
 
     /// @notice Slashes a validator that signed an invalid header about this chain's outbox. The header is invalid if
     /// its `toSeq` is beyond the end of the outbox, or its `acc` differs from the actual hash chain head at `toSeq`.
+    /// Anyone can call this.
     /// @dev Reverts with `NotOfThisChain` or `UnknownTarget` unless the header belongs to a lane from this chain.
     /// Reverts with `LeavesLength` or `NotTheChain` if the evidence is wrong, with `StatementIsValid` if the header is correct,
     /// and with `NotInEpoch` unless the key is in the signer set of the header's epoch.
@@ -131,7 +134,7 @@ interface ISlashing {
 
     /// @notice Slashes a validator that signed an invalid header about this chain's inbox. The header is invalid if its
     /// `ackSeq` is beyond the end of the inbox or in the middle of a batch, or if its `resAcc` differs from the actual
-    /// hash chain head at `ackSeq`.
+    /// hash chain head at `ackSeq`. Anyone can call this.
     /// @dev Reverts like `proveInvalidHead`, except that wrong evidence causes `NotTheChain` or `WrongRecord`.
     /// @param target The gateway at the other end of the lane.
     function proveInvalidResult(
@@ -141,7 +144,7 @@ interface ISlashing {
     ) external;
 
     /// @notice Slashes a validator that signed a rotation whose signers or expiry differ from the epoch that the
-    /// registry published.
+    /// registry published. Anyone can call this.
     /// @dev If the registry did not publish the epoch, a rotation for this chain's own gateway is always invalid. A
     /// rotation for another gateway is then invalid if its signers differ from those that this chain's gateway stores
     /// for the epoch.

@@ -56,7 +56,8 @@ enum Absence {
 /// @notice The details that an operator submits to `register`.
 /// @param position The ID of the caller's core node in `NodeStaking`, which becomes its collateral.
 /// @param signer The address of the signing key. It must never have been registered here before.
-/// @param payout The account that receives the operator's payments. It must not be the zero address.
+/// @param payout A non-zero address, recorded for information only. No contract pays it: the operator collects its
+/// rewards with `IDelegation.claim`.
 /// @param maxCommissionBps The highest commission that the operator can ever set, in basis points.
 /// @param maxChangeBps The largest single change of the commission, in basis points.
 /// @param commissionBps The initial commission, in basis points. See `IDelegation.open` for the commission limits.
@@ -78,7 +79,7 @@ struct Registration {
 /// @param absence The reason for its current or most recent inactivity.
 /// @param inactiveSince The Unix time at which it last became inactive, or 0 if it never did.
 /// @param signer Its current signing key, which is in the next published set if the operator is `Active`.
-/// @param payout The account that receives its payments.
+/// @param payout Its payout address, which is informational only.
 /// @param publicUrl The public URL that serves its attestations.
 struct Operator {
     OperatorStatus status;
@@ -139,7 +140,7 @@ interface IValidatorRegistry is IAdmission {
     event OperatorRegistered(address indexed operator, uint256 position);
     /// @notice Emitted when an operator sets or replaces its signing key.
     event SignerChanged(address indexed operator, address indexed signer);
-    /// @notice Emitted when an operator sets the account that receives its payments.
+    /// @notice Emitted when an operator sets its payout address.
     event PayoutSet(address indexed operator, address payout);
     /// @notice Emitted when an operator sets the public URL that serves its attestations.
     event PublicUrlSet(address indexed operator, string publicUrl);
@@ -223,37 +224,40 @@ interface IValidatorRegistry is IAdmission {
 
     /// @notice Registers the caller as an operator, binds its core node as collateral and opens its delegation pool. A
     /// genesis operator (one that was listed at deployment) becomes a member immediately. Any other operator becomes a
-    /// candidate with an open admission proposal.
+    /// candidate with an open admission proposal. Anyone who owns a core node can call this.
     /// @dev An account can register only once, and a second attempt reverts with `WrongOperatorStatus`. The details are
     /// validated as in `setSigner`, `setPayout` and `setPublicUrl`. Errors of `INodeStaking.bind` and `IDelegation.open`
     /// are passed on.
     function register(Registration calldata registration) external;
 
     /// @notice Replaces the caller's signing key, starting with the next published epoch. The caller can still be
-    /// slashed for the old key's epochs, because a signature does not show when it was made.
+    /// slashed for the old key's epochs, because a signature does not show when it was made. Only an operator that is
+    /// neither closed nor slashed can call this.
     /// @dev Reverts with `NotRegistered` if the caller is unregistered, closed or slashed. Reverts with `ZeroSigner`,
     /// `SignerTaken` or `NotSignedBySigner` if the key is zero, was registered before, or did not consent.
     /// @param signer The address of the new key.
     /// @param consent A 64-byte EIP-2098 signature by the new key over `signerClaimDigest(caller, signer)`.
     function setSigner(address signer, bytes calldata consent) external;
 
-    /// @notice Sets the account that receives the calling operator's payments.
+    /// @notice Sets the caller's payout address, which is informational only. Only an operator that is neither closed
+    /// nor slashed can call this.
     /// @dev Reverts with `NotRegistered` if the caller is unregistered, closed or slashed, and with `ZeroPayout` if
     /// `payout` is the zero address.
     function setPayout(address payout) external;
 
-    /// @notice Sets the public URL that serves the calling operator's attestations.
+    /// @notice Sets the public URL that serves the calling operator's attestations. Only an operator that is neither
+    /// closed nor slashed can call this.
     /// @dev Reverts with `NotRegistered` if the caller is unregistered, closed or slashed, and with
     /// `PublicUrlLengthOutOfRange` unless the URL is 1 to 256 bytes long.
     function setPublicUrl(string calldata publicUrl) external;
 
     /// @notice Leaves the validator set. A member becomes inactive, and can then return with `unjail` or be closed with
-    /// `close`. A candidate is closed immediately.
+    /// `close`. A candidate is closed immediately. Only a member or a candidate can call this.
     /// @dev Reverts with `NotAMember` if the caller is neither a member nor a candidate.
     function revoke() external;
 
     /// @notice Makes the calling operator a member again, whether it was jailed or left voluntarily. It enters the
-    /// active set if there is room, and otherwise goes on standby.
+    /// active set if there is room, and otherwise goes on standby. Only an inactive operator can call this.
     /// @dev Reverts with `WrongOperatorStatus` unless the caller is inactive, and with `ReturnTooLate` from 28,800
     /// seconds after `inactiveSince`.
     function unjail() external;
@@ -302,14 +306,14 @@ interface IValidatorRegistry is IAdmission {
     /// @dev Reverts with `NoPauseDue` unless `pauseDue` is true, so each pending pause is executed only once.
     function pauseLanes() external;
 
-    /// @notice Sets the contracts that verify proofs of offences. This is done once, during deployment, and requires
-    /// the `ADMIN` role.
+    /// @notice Sets the contracts that verify proofs of offences. This is done once, during deployment. Requires the
+    /// `ADMIN` role.
     /// @dev Reverts with `AlreadySet` on a second call, and with `NotAContract` if `ofStatements` has no code.
     /// @param ofStatements The contract that verifies proofs about lane headers and rotations.
     /// @param ofCertificates The contract that verifies proofs about batch certificates, or zero if there is no rollup.
     function setSlashers(address ofStatements, address ofCertificates) external;
 
-    /// @notice Sets the contract that tracks validator uptime. This is done once, during deployment, and requires the
+    /// @notice Sets the contract that tracks validator uptime. This is done once, during deployment. Requires the
     /// `ADMIN` role.
     /// @dev Reverts with `AlreadySet` if the contract is already set.
     function setLiveness(address account) external;

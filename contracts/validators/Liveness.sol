@@ -14,7 +14,7 @@ import {RoundRobin} from "./libraries/RoundRobin.sol";
 /// @title Liveness
 /// @notice Measures the uptime of validators, triggers their rewards, and jails those that miss too many signatures.
 /// See `ILiveness` for how liveness checks and reward periods work.
-/// @dev The invariants and design decisions are in `contracts/validators/DESIGN.md`.
+/// @dev The invariants and design decisions are in `docs/specification/validators.md`.
 contract Liveness is ILiveness {
     using RoundRobin for RoundRobin.Turns;
 

@@ -13,7 +13,7 @@ import {InvalidStatement} from "./libraries/InvalidStatement.sol";
 /// @notice Verifies proofs that a validator signed conflicting or invalid statements, and reports the offence to the
 /// registry, which slashes the validator. See `ISlashing` for the proofs.
 /// @dev This contract has no storage. It checks proofs against the state of the registry and the gateway. The design
-/// decisions are in `contracts/validators/DESIGN.md`.
+/// decisions are in `docs/specification/validators.md`.
 contract Slashing is ISlashing {
     /// @inheritdoc ISlashing
     IValidatorRegistry public immutable REGISTRY;

@@ -26,7 +26,7 @@ import {
 /// @notice Registers validators, maintains the active set of up to 21, and publishes their signing keys to the
 /// cross-chain gateway. See `IValidatorRegistry` for the concepts, and `IAdmission` for how new validators are
 /// admitted.
-/// @dev The invariants and design decisions are in `contracts/validators/DESIGN.md`.
+/// @dev The invariants and design decisions are in `docs/specification/validators.md`.
 contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP712 {
     using SignerSet for bytes;
 

@@ -6,7 +6,7 @@
 
 # --- Roles after the deployment ---
 # Multisig that receives the administrative roles after the deployment, such as ADMIN and TREASURER. Most roles act
-# only after a delay (see docs/ROLES.md). Required on live networks.
+# only after a delay (see docs/security/admin-powers.md). Required on live networks.
 MULTISIG: ""
 # Set to true to allow MULTISIG to be an externally owned account (EOA), for example on a testnet. Otherwise the
 # address must have code on this chain, which catches a multisig that exists only on another chain.
@@ -85,7 +85,7 @@ MARKET_FEE_BPS: 250
 # Tokens that are accepted as revenue in addition to BNB and COS.
 REVENUE_TOKENS: []
 
-# --- Optional applications (deploy/README.md) ---
+# --- Optional applications (docs/guides/deploy/deploy-contracts.md#choose-the-optional-applications) ---
 # Optional applications to deploy: all, none, or a list of their names, which are the file names in deploy/apps. With
 # all, an application that needs an address is deployed only if that address is set.
 APPS: all
@@ -107,7 +107,7 @@ POLL_SECONDS: "86400:518400"
 # in whole COS, and the rest are in days. Cannot be changed later.
 GOVERNOR_RULES: "1000000:10000000:1:5:2"
 
-# --- Commerce (docs/commerce.md) ---
+# --- Commerce (docs/guides/apps/README.md) ---
 # Commission on payments that earn rewards (ConsumptionMining), in basis points. Cannot be changed later.
 MINING_COMMISSION_BPS: 100
 # Address of the PancakeSwap v2 router. Leave it empty to disable the web app's /swap page. On this chain, the router
@@ -119,8 +119,9 @@ SWAP_ROUTER: ""
 EAS: ""
 
 # --- Layer 2 ---
-# Account that can post layer 2 batches at any time once it has paid the sequencer bond. If this is empty, any bonded
-# account can post once a day has passed since the last batch.
+# Account that can post layer 2 batches at any time once it has paid the sequencer bond. If this is empty, nobody can
+# post the first batch, and the rollup accepts no deposits, until the multisig admits a sequencer. After the first
+# batch, any bonded account can post if the sequencer has been inactive for a day.
 SEQUENCER: ""
 # Bond required to post batches, in whole BNB. Defaults to the price of a core node.
 SEQUENCER_BOND: ""

@@ -57,7 +57,7 @@ export function formatLaneFees({ base, perGas, perByte }: Values<LaneFees>): str
 }
 
 export function formatLaneLimits({ headerInterval, maxGas, maxBytes }: Values<LaneLimits>): string {
-  return `cadence ${headerInterval}, ${maxGas} gas, ${maxBytes} bytes`;
+  return `header interval ${headerInterval}, ${maxGas} gas, ${maxBytes} bytes`;
 }
 
 /** Reads the lanes to open from a setting such as `LANES=56:0xGateway,97:0xGateway`. */

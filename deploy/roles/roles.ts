@@ -50,8 +50,8 @@ export const PARAMETERS_ROLE = 4n;
 export const TREASURER_ROLE = 8n;
 
 /**
- * The core roles. The deployment applies this table, `verify:state` checks the chain against it, and DESIGN.md lists
- * it.
+ * The core roles. The deployment applies this table, `verify:state` checks the chain against it, and
+ * docs/specification/deployment.md#roles describes it.
  */
 const CORE_ROLES: readonly RoleDefinition[] = [
   {

@@ -1,4 +1,4 @@
-# promtool test rules ops/prometheus/alerts.test.yml
+# Unit tests for alerts.yml. Run them with: promtool test rules ops/prometheus/alerts.test.yml
 rule_files:
   - alerts.yml
 evaluation_interval: 1m
@@ -17,8 +17,8 @@ tests:
               job: relayer
               instance: relayer:7400
             exp_annotations:
-              summary: A relayer does not answer
-              runbook: docs/OPERATING.md#relayerdown
+              summary: Prometheus cannot reach a relayer or site
+              runbook: docs/guides/operate/runbook.md#relayerdown
   - name: RelayerDown fires
     interval: 1m
     input_series: []
@@ -30,8 +30,8 @@ tests:
               severity: critical
               job: relayer
             exp_annotations:
-              summary: A relayer does not answer
-              runbook: docs/OPERATING.md#relayerdown
+              summary: Prometheus cannot reach a relayer or site
+              runbook: docs/guides/operate/runbook.md#relayerdown
   - name: RelayerNotReady fires
     interval: 1m
     input_series:
@@ -46,8 +46,8 @@ tests:
               job: relayer
               instance: relayer:7400
             exp_annotations:
-              summary: "A relayer is not ready: /ready has the reasons"
-              runbook: docs/OPERATING.md#relayernotready
+              summary: A relayer is not ready. See /ready for the reasons
+              runbook: docs/guides/operate/runbook.md#relayernotready
   - name: RelayerRestarts fires
     interval: 1m
     input_series:
@@ -62,8 +62,8 @@ tests:
               job: relayer
               instance: relayer:7400
             exp_annotations:
-              summary: A relayer was started three times in half an hour
-              runbook: docs/OPERATING.md#relayerrestarts
+              summary: A relayer restarted at least three times in 30 minutes
+              runbook: docs/guides/operate/runbook.md#relayerrestarts
   - name: StoreDown fires
     interval: 1m
     input_series:
@@ -78,8 +78,8 @@ tests:
               job: relayer
               instance: relayer:7400
             exp_annotations:
-              summary: "The database cannot be written: nothing is signed"
-              runbook: docs/OPERATING.md#storedown
+              summary: A relayer cannot write to its database, so it cannot sign
+              runbook: docs/guides/operate/runbook.md#storedown
   - name: StoreSlow fires
     interval: 1m
     input_series:
@@ -94,8 +94,8 @@ tests:
               job: relayer
               instance: relayer:7400
             exp_annotations:
-              summary: The database takes more than a second for a small write
-              runbook: docs/OPERATING.md#storeslow
+              summary: A small database write takes more than one second
+              runbook: docs/guides/operate/runbook.md#storeslow
   - name: LogDropped fires
     interval: 1m
     input_series:
@@ -110,8 +110,8 @@ tests:
               job: relayer
               instance: relayer:7400
             exp_annotations:
-              summary: A relayer dropped log lines because their reader is too slow
-              runbook: docs/OPERATING.md#logdropped
+              summary: A relayer dropped log lines because its output is read too slowly
+              runbook: docs/guides/operate/runbook.md#logdropped
   - name: EventLoopBlocked fires
     interval: 1m
     input_series:
@@ -126,8 +126,8 @@ tests:
               job: relayer
               instance: relayer:7400
             exp_annotations:
-              summary: A process is overloaded
-              runbook: docs/OPERATING.md#eventloopblocked
+              summary: The event loop of a process is delayed by more than one second
+              runbook: docs/guides/operate/runbook.md#eventloopblocked
   - name: MemoryHigh fires
     interval: 1m
     input_series:
@@ -142,8 +142,8 @@ tests:
               job: relayer
               instance: relayer:7400
             exp_annotations:
-              summary: A process uses more than 4 GB
-              runbook: docs/OPERATING.md#memoryhigh
+              summary: A process uses more than 4 GB of memory
+              runbook: docs/guides/operate/runbook.md#memoryhigh
   - name: FinalityStalled fires
     interval: 1m
     input_series:
@@ -160,8 +160,8 @@ tests:
               instance: relayer:7400
               chain: "56"
             exp_annotations:
-              summary: Chain 56 does not finalize
-              runbook: docs/OPERATING.md#finalitystalled
+              summary: No recent finalized block was seen on chain 56
+              runbook: docs/guides/operate/runbook.md#finalitystalled
   - name: EndpointFails fires
     interval: 1m
     input_series:
@@ -178,8 +178,8 @@ tests:
               chain: "56"
               code: endpoint_failed
             exp_annotations:
-              summary: Endpoints of chain 56 fail
-              runbook: docs/OPERATING.md#endpointfails
+              summary: RPC requests to chain 56 are failing
+              runbook: docs/guides/operate/runbook.md#endpointfails
   - name: EndpointDisagrees fires
     interval: 1m
     input_series:
@@ -196,8 +196,8 @@ tests:
               chain: "56"
               code: endpoint_disagreed
             exp_annotations:
-              summary: An endpoint of chain 56 returns another block hash than the others
-              runbook: docs/OPERATING.md#endpointdisagrees
+              summary: RPC endpoints of chain 56 returned different hashes for the same block
+              runbook: docs/guides/operate/runbook.md#endpointdisagrees
   - name: EndpointDisagrees fires
     interval: 1m
     input_series:
@@ -214,8 +214,8 @@ tests:
               chain: "56"
               code: endpoint_disagreed
             exp_annotations:
-              summary: An endpoint of chain 56 returns another block hash than the others
-              runbook: docs/OPERATING.md#endpointdisagrees
+              summary: RPC endpoints of chain 56 returned different hashes for the same block
+              runbook: docs/guides/operate/runbook.md#endpointdisagrees
   - name: SenderBalanceLow fires
     interval: 1m
     input_series:
@@ -232,8 +232,8 @@ tests:
               instance: relayer:7400
               chain: "56"
             exp_annotations:
-              summary: The sender's balance on chain 56 is low
-              runbook: docs/OPERATING.md#senderbalancelow
+              summary: The sender account's balance on chain 56 is low
+              runbook: docs/guides/operate/runbook.md#senderbalancelow
   - name: NoActiveSender fires
     interval: 1m
     input_series:
@@ -248,8 +248,8 @@ tests:
               chain: "56"
               account: "0xa"
             exp_annotations:
-              summary: No process of this operator sends on chain 56
-              runbook: docs/OPERATING.md#noactivesender
+              summary: No relayer process is active as the sender on chain 56
+              runbook: docs/guides/operate/runbook.md#noactivesender
   - name: TransactionStuck fires
     interval: 1m
     input_series:
@@ -265,8 +265,8 @@ tests:
               instance: relayer:7400
               chain: "56"
             exp_annotations:
-              summary: A transaction on chain 56 has been open for 15 minutes
-              runbook: docs/OPERATING.md#transactionstuck
+              summary: A transaction on chain 56 has been pending for more than 15 minutes
+              runbook: docs/guides/operate/runbook.md#transactionstuck
   - name: FeesRise fires
     interval: 1m
     input_series:
@@ -282,8 +282,8 @@ tests:
               instance: relayer:7400
               chain: "56"
             exp_annotations:
-              summary: Transactions on chain 56 are replaced repeatedly
-              runbook: docs/OPERATING.md#feesrise
+              summary: Transactions on chain 56 are repeatedly replaced with higher fees
+              runbook: docs/guides/operate/runbook.md#feesrise
   - name: LaneStalled fires
     interval: 1m
     input_series:
@@ -301,8 +301,8 @@ tests:
               instance: relayer:7400
               lane: 56>9700
             exp_annotations:
-              summary: Messages of lane 56>9700 wait, and none is executed
-              runbook: docs/OPERATING.md#lanestalled
+              summary: Lane 56>9700 has pending messages, but none was executed in 15 minutes
+              runbook: docs/guides/operate/runbook.md#lanestalled
   - name: LaneSlow fires
     interval: 1m
     input_series:
@@ -321,8 +321,8 @@ tests:
               instance: relayer:7400
               lane: 56>9700
             exp_annotations:
-              summary: Messages of lane 56>9700 take more than two minutes
-              runbook: docs/OPERATING.md#laneslow
+              summary: Messages on lane 56>9700 take more than two minutes to arrive
+              runbook: docs/guides/operate/runbook.md#laneslow
   - name: AttestorNotSigning fires
     interval: 1m
     input_series:
@@ -343,8 +343,8 @@ tests:
               lane: 56>9700
               state: sent
             exp_annotations:
-              summary: Lane 56>9700 has new messages and this operator signs nothing
-              runbook: docs/OPERATING.md#attestornotsigning
+              summary: Lane 56>9700 has new messages, but this relayer is not signing them
+              runbook: docs/guides/operate/runbook.md#attestornotsigning
   - name: AttestorNotSigning fires
     interval: 1m
     input_series:
@@ -363,8 +363,8 @@ tests:
               lane: 56>9700
               state: sent
             exp_annotations:
-              summary: Lane 56>9700 has new messages and this operator signs nothing
-              runbook: docs/OPERATING.md#attestornotsigning
+              summary: Lane 56>9700 has new messages, but this relayer is not signing them
+              runbook: docs/guides/operate/runbook.md#attestornotsigning
   - name: PeerUnavailable fires
     interval: 1m
     input_series:
@@ -383,8 +383,8 @@ tests:
               instance: relayer:7400
               peer: a.example
             exp_annotations:
-              summary: a.example has given no signature for an hour
-              runbook: docs/OPERATING.md#peerunavailable
+              summary: Peer a.example has provided no signatures for an hour
+              runbook: docs/guides/operate/runbook.md#peerunavailable
   - name: DeliveriesFail fires
     interval: 1m
     input_series:
@@ -399,8 +399,8 @@ tests:
               instance: relayer:7400
               lane: 56>9700
             exp_annotations:
-              summary: More deliveries of lane 56>9700 fail than succeed
-              runbook: docs/OPERATING.md#deliveriesfail
+              summary: At least half of the deliveries on lane 56>9700 are failing
+              runbook: docs/guides/operate/runbook.md#deliveriesfail
   - name: LogsIncomplete fires
     interval: 1m
     input_series:
@@ -417,8 +417,8 @@ tests:
               part: watcher
               code: LOGS_INCOMPLETE
             exp_annotations:
-              summary: Endpoints omit logs
-              runbook: docs/OPERATING.md#logsincomplete
+              summary: RPC endpoints are returning incomplete event logs
+              runbook: docs/guides/operate/runbook.md#logsincomplete
   - name: SigningConflict fires
     interval: 1m
     input_series:
@@ -435,8 +435,8 @@ tests:
               part: attestor
               code: SIGNING_CONFLICT
             exp_annotations:
-              summary: This operator's key was asked to sign a second content, and refused
-              runbook: docs/OPERATING.md#signingconflict
+              summary: A relayer refused to sign a statement that conflicts with one it signed earlier
+              runbook: docs/guides/operate/runbook.md#signingconflict
   - name: EquivocationSeen fires
     interval: 1m
     input_series:
@@ -452,8 +452,8 @@ tests:
               instance: relayer:7400
               lane: 56>9700
             exp_annotations:
-              summary: A signer of lane 56>9700 equivocated
-              runbook: docs/OPERATING.md#equivocationseen
+              summary: A validator signed conflicting headers on lane 56>9700
+              runbook: docs/guides/operate/runbook.md#equivocationseen
   - name: EpochEndsSoon fires
     interval: 1m
     input_series:
@@ -469,8 +469,8 @@ tests:
               instance: relayer:7400
               chain: "56"
             exp_annotations:
-              summary: The signer set of chain 56 ends within a day
-              runbook: docs/OPERATING.md#epochendssoon
+              summary: The signer set on chain 56 expires in less than a day
+              runbook: docs/guides/operate/runbook.md#epochendssoon
   - name: EpochStuck fires
     interval: 1m
     input_series:
@@ -487,8 +487,8 @@ tests:
               part: rotation deliverer
               code: SET_EXPIRED
             exp_annotations:
-              summary: An epoch cannot be published, or not be relayed to a gateway
-              runbook: docs/OPERATING.md#epochstuck
+              summary: A new signer set cannot be published or relayed to a gateway
+              runbook: docs/guides/operate/runbook.md#epochstuck
   - name: LivenessCallsRejected fires
     interval: 1m
     input_series:
@@ -505,8 +505,8 @@ tests:
               part: liveness
               code: NotSignedByMember
             exp_annotations:
-              summary: Attendance cannot be recorded
-              runbook: docs/OPERATING.md#livenesscallsrejected
+              summary: The Liveness contract is rejecting this relayer's transactions
+              runbook: docs/guides/operate/runbook.md#livenesscallsrejected
   - name: InvalidBatch fires
     interval: 1m
     input_series:
@@ -522,8 +522,8 @@ tests:
               instance: relayer:7400
               chain: "56"
             exp_annotations:
-              summary: A batch of layer 2 is false
-              runbook: docs/OPERATING.md#invalidbatch
+              summary: An invalid rollup batch was posted
+              runbook: docs/guides/operate/runbook.md#invalidbatch
   - name: InvalidBatchFinal fires
     interval: 1m
     input_series:
@@ -539,8 +539,8 @@ tests:
               instance: relayer:7400
               chain: "56"
             exp_annotations:
-              summary: A false batch of layer 2 is final
-              runbook: docs/OPERATING.md#invalidbatchfinal
+              summary: An invalid rollup batch has become final
+              runbook: docs/guides/operate/runbook.md#invalidbatchfinal
   - name: ProofRejected fires
     interval: 1m
     input_series:
@@ -557,8 +557,8 @@ tests:
               part: challenger
               code: NotCanonical
             exp_annotations:
-              summary: The contract rejects a fraud proof
-              runbook: docs/OPERATING.md#proofrejected
+              summary: The rollup contract rejected a fraud proof
+              runbook: docs/guides/operate/runbook.md#proofrejected
   - name: RollupFrozen fires
     interval: 1m
     input_series:
@@ -574,8 +574,8 @@ tests:
               instance: relayer:7400
               chain: "56"
             exp_annotations:
-              summary: Layer 2 has ended
-              runbook: docs/OPERATING.md#rollupfrozen
+              summary: The rollup is permanently frozen
+              runbook: docs/guides/operate/runbook.md#rollupfrozen
   - name: RollupNotFollowed fires
     interval: 1m
     input_series:
@@ -592,8 +592,8 @@ tests:
               part: rollup
               scope: "56"
             exp_annotations:
-              summary: Layer 2 is no longer re-executed
-              runbook: docs/OPERATING.md#rollupnotfollowed
+              summary: A relayer has stopped re-executing rollup batches
+              runbook: docs/guides/operate/runbook.md#rollupnotfollowed
   - name: QueueWaits fires
     interval: 1m
     input_series:
@@ -611,8 +611,8 @@ tests:
               instance: relayer:7400
               chain: "56"
             exp_annotations:
-              summary: Entries wait in the queue of layer 2, and no batch comes
-              runbook: docs/OPERATING.md#queuewaits
+              summary: The L1 queue has pending entries, but no batch was posted in 30 minutes
+              runbook: docs/guides/operate/runbook.md#queuewaits
   - name: BatchesNotCertified fires
     interval: 1m
     input_series:
@@ -629,8 +629,8 @@ tests:
               instance: relayer:7400
               chain: "56"
             exp_annotations:
-              summary: Batches are re-executed but not certified
-              runbook: docs/OPERATING.md#batchesnotcertified
+              summary: More than 100 re-executed batches have not been certified
+              runbook: docs/guides/operate/runbook.md#batchesnotcertified
   - name: BatchesNotPosted fires
     interval: 1m
     input_series:
@@ -646,8 +646,8 @@ tests:
               severity: critical
               instance: relayer:7400
             exp_annotations:
-              summary: The sequencer's batches do not reach layer 1
-              runbook: docs/OPERATING.md#batchesnotposted
+              summary: The sequencer's batches are not being posted to layer 1
+              runbook: docs/guides/operate/runbook.md#batchesnotposted
   - name: SequencerBusy fires
     interval: 1m
     input_series:
@@ -661,8 +661,8 @@ tests:
               severity: warning
               instance: relayer:7400
             exp_annotations:
-              summary: The sequencer rejects transactions as busy
-              runbook: docs/OPERATING.md#sequencerbusy
+              summary: The sequencer is rejecting transactions because it is busy
+              runbook: docs/guides/operate/runbook.md#sequencerbusy
   - name: Layer2ThreadEnded fires
     interval: 1m
     input_series:
@@ -679,8 +679,8 @@ tests:
               part: layer 2 thread
               code: THREAD_ENDED
             exp_annotations:
-              summary: The thread that executes layer 2 ended, and was replaced
-              runbook: docs/OPERATING.md#layer2threadended
+              summary: The layer 2 worker thread exited and was restarted
+              runbook: docs/guides/operate/runbook.md#layer2threadended
       - eval_time: 1h
         alertname: Layer2ThreadEnded
         exp_alerts: []
@@ -700,8 +700,8 @@ tests:
               part: sequencer
               code: LOG_FAILED
             exp_annotations:
-              summary: "The sequencer fails: LOG_FAILED"
-              runbook: docs/OPERATING.md#sequencerfails
+              summary: The sequencer is repeatedly failing with LOG_FAILED
+              runbook: docs/guides/operate/runbook.md#sequencerfails
   - name: ChallengeMissed fires
     interval: 1m
     input_series:
@@ -717,8 +717,8 @@ tests:
               instance: relayer:7400
               chain: "56"
             exp_annotations:
-              summary: A challenge with an old state was not answered in time
-              runbook: docs/OPERATING.md#challengemissed
+              summary: The watchtower did not respond in time to a dispute with an outdated channel state
+              runbook: docs/guides/operate/runbook.md#challengemissed
   - name: nothing fires where all is well
     interval: 1m
     input_series:
@@ -1085,8 +1085,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: relayer, instance: site, service: indexer }
             exp_annotations:
-              summary: "A service of the site does not work: indexer"
-              runbook: docs/OPERATING.md#servicenotready
+              summary: The site's indexer service is not ready
+              runbook: docs/guides/operate/runbook.md#servicenotready
   - name: ServiceNotReady is silent
     interval: 1m
     input_series:
@@ -1107,8 +1107,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: relayer, instance: site, service: indexer }
             exp_annotations:
-              summary: "A service of the site ends again and again: indexer"
-              runbook: docs/OPERATING.md#servicerestarts
+              summary: The site's indexer service keeps restarting
+              runbook: docs/guides/operate/runbook.md#servicerestarts
   - name: ServiceRestarts is silent
     interval: 1m
     input_series:
@@ -1129,8 +1129,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: relayer, instance: site, purpose: gifts }
             exp_annotations:
-              summary: "The sponsor has spent nine tenths of today's budget for gifts"
-              runbook: docs/OPERATING.md#sponsorbudgetlow
+              summary: The sponsor has spent more than 90% of today's budget for gifts
+              runbook: docs/guides/operate/runbook.md#sponsorbudgetlow
   - name: SponsorBudgetLow is silent
     interval: 1m
     input_series:
@@ -1151,8 +1151,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: relayer, instance: site, state: offered }
             exp_annotations:
-              summary: "Withdrawals wait that the sponsor cannot advance"
-              runbook: docs/OPERATING.md#exitsnotfilled
+              summary: Fast withdrawals have been waiting for the sponsor for 15 minutes
+              runbook: docs/guides/operate/runbook.md#exitsnotfilled
   - name: ExitsNotFilled is silent
     interval: 1m
     input_series:
@@ -1179,8 +1179,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, instance: site, chain: "56", service: sponsor }
             exp_annotations:
-              summary: The sender's balance on chain 56 is low
-              runbook: docs/OPERATING.md#senderbalancelow
+              summary: The sender account's balance on chain 56 is low
+              runbook: docs/guides/operate/runbook.md#senderbalancelow
   - name: FinalityStalled fires for a service that has seen no final block since its start
     interval: 1m
     input_series:
@@ -1196,8 +1196,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, instance: site, chain: "56", service: sponsor }
             exp_annotations:
-              summary: Chain 56 does not finalize
-              runbook: docs/OPERATING.md#finalitystalled
+              summary: No recent finalized block was seen on chain 56
+              runbook: docs/guides/operate/runbook.md#finalitystalled
   - name: BatchesNotCertified fires if a certifier has seen no certificate since its start
     interval: 1m
     input_series:
@@ -1211,5 +1211,5 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, instance: relayer, chain: "56", state: applied }
             exp_annotations:
-              summary: Batches are re-executed but not certified
-              runbook: docs/OPERATING.md#batchesnotcertified
+              summary: More than 100 re-executed batches have not been certified
+              runbook: docs/guides/operate/runbook.md#batchesnotcertified

@@ -1,5 +1,6 @@
-# Each alert has a section of its name in docs/OPERATING.md; alerts.test.yml shows when each fires (promtool test rules).
-# Rules on single events also match new series: a counter with labels begins with its first event.
+# Each alert has a section in docs/guides/operate/runbook.md, and a test in alerts.test.yml that shows when it fires.
+# A counter with labels does not exist until its first event, which increase() therefore misses. Rules that must fire on
+# a single event also match series that have just appeared.
 groups:
   - name: process
     rules:
@@ -10,8 +11,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "A relayer does not answer"
-          runbook: docs/OPERATING.md#relayerdown
+          summary: "Prometheus cannot reach a relayer or site"
+          runbook: docs/guides/operate/runbook.md#relayerdown
       - alert: RelayerNotReady
         expr: >-
           relayer_ready == 0
@@ -19,16 +20,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A relayer is not ready: /ready has the reasons"
-          runbook: docs/OPERATING.md#relayernotready
+          summary: "A relayer is not ready. See /ready for the reasons"
+          runbook: docs/guides/operate/runbook.md#relayernotready
       - alert: RelayerRestarts
         expr: >-
           changes(process_start_time_seconds{job=~"relayer.*"}[30m]) > 2
         labels:
           severity: warning
         annotations:
-          summary: "A relayer was started three times in half an hour"
-          runbook: docs/OPERATING.md#relayerrestarts
+          summary: "A relayer restarted at least three times in 30 minutes"
+          runbook: docs/guides/operate/runbook.md#relayerrestarts
       - alert: StoreDown
         expr: >-
           relayer_store_up == 0
@@ -36,8 +37,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The database cannot be written: nothing is signed"
-          runbook: docs/OPERATING.md#storedown
+          summary: "A relayer cannot write to its database, so it cannot sign"
+          runbook: docs/guides/operate/runbook.md#storedown
       - alert: StoreSlow
         expr: >-
           relayer_store_check_seconds > 1
@@ -45,16 +46,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The database takes more than a second for a small write"
-          runbook: docs/OPERATING.md#storeslow
+          summary: "A small database write takes more than one second"
+          runbook: docs/guides/operate/runbook.md#storeslow
       - alert: LogDropped
         expr: >-
           increase(relayer_log_lines_dropped_total[15m]) > 0
         labels:
           severity: warning
         annotations:
-          summary: "A relayer dropped log lines because their reader is too slow"
-          runbook: docs/OPERATING.md#logdropped
+          summary: "A relayer dropped log lines because its output is read too slowly"
+          runbook: docs/guides/operate/runbook.md#logdropped
       - alert: EventLoopBlocked
         expr: >-
           nodejs_eventloop_lag_p99_seconds{job=~"relayer.*"} > 1
@@ -62,8 +63,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A process is overloaded"
-          runbook: docs/OPERATING.md#eventloopblocked
+          summary: "The event loop of a process is delayed by more than one second"
+          runbook: docs/guides/operate/runbook.md#eventloopblocked
       - alert: MemoryHigh
         expr: >-
           process_resident_memory_bytes{job=~"relayer.*"} > 4e9
@@ -71,8 +72,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A process uses more than 4 GB"
-          runbook: docs/OPERATING.md#memoryhigh
+          summary: "A process uses more than 4 GB of memory"
+          runbook: docs/guides/operate/runbook.md#memoryhigh
   - name: chains
     rules:
       - alert: FinalityStalled
@@ -83,8 +84,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Chain {{ $labels.chain }} does not finalize"
-          runbook: docs/OPERATING.md#finalitystalled
+          summary: "No recent finalized block was seen on chain {{ $labels.chain }}"
+          runbook: docs/guides/operate/runbook.md#finalitystalled
       - alert: EndpointFails
         expr: >-
           increase(relayer_endpoint_errors_total{code!="endpoint_disagreed"}[15m]) > 60
@@ -92,8 +93,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Endpoints of chain {{ $labels.chain }} fail"
-          runbook: docs/OPERATING.md#endpointfails
+          summary: "RPC requests to chain {{ $labels.chain }} are failing"
+          runbook: docs/guides/operate/runbook.md#endpointfails
       - alert: EndpointDisagrees
         expr: >-
           increase(relayer_endpoint_errors_total{code="endpoint_disagreed"}[15m]) > 0
@@ -101,8 +102,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "An endpoint of chain {{ $labels.chain }} returns another block hash than the others"
-          runbook: docs/OPERATING.md#endpointdisagrees
+          summary: "RPC endpoints of chain {{ $labels.chain }} returned different hashes for the same block"
+          runbook: docs/guides/operate/runbook.md#endpointdisagrees
       - alert: SenderBalanceLow
         expr: >-
           min by (instance, service, chain) (relayer_sender_balance_wei) < on (instance, service, chain) relayer_sender_balance_min_wei
@@ -110,8 +111,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The sender's balance on chain {{ $labels.chain }} is low"
-          runbook: docs/OPERATING.md#senderbalancelow
+          summary: "The sender account's balance on chain {{ $labels.chain }} is low"
+          runbook: docs/guides/operate/runbook.md#senderbalancelow
       - alert: NoActiveSender
         expr: >-
           sum by (chain, account) (relayer_sending) == 0
@@ -119,8 +120,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "No process of this operator sends on chain {{ $labels.chain }}"
-          runbook: docs/OPERATING.md#noactivesender
+          summary: "No relayer process is active as the sender on chain {{ $labels.chain }}"
+          runbook: docs/guides/operate/runbook.md#noactivesender
       - alert: TransactionStuck
         expr: >-
           relayer_oldest_open_transaction_timestamp_seconds > 0 and time() - relayer_oldest_open_transaction_timestamp_seconds > 900
@@ -128,16 +129,16 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "A transaction on chain {{ $labels.chain }} has been open for 15 minutes"
-          runbook: docs/OPERATING.md#transactionstuck
+          summary: "A transaction on chain {{ $labels.chain }} has been pending for more than 15 minutes"
+          runbook: docs/guides/operate/runbook.md#transactionstuck
       - alert: FeesRise
         expr: >-
           increase(relayer_fee_bumps_total[15m]) > 20
         labels:
           severity: warning
         annotations:
-          summary: "Transactions on chain {{ $labels.chain }} are replaced repeatedly"
-          runbook: docs/OPERATING.md#feesrise
+          summary: "Transactions on chain {{ $labels.chain }} are repeatedly replaced with higher fees"
+          runbook: docs/guides/operate/runbook.md#feesrise
   - name: lanes
     rules:
       - alert: LaneStalled
@@ -148,8 +149,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Messages of lane {{ $labels.lane }} wait, and none is executed"
-          runbook: docs/OPERATING.md#lanestalled
+          summary: "Lane {{ $labels.lane }} has pending messages, but none was executed in 15 minutes"
+          runbook: docs/guides/operate/runbook.md#lanestalled
       - alert: LaneSlow
         expr: >-
           histogram_quantile(0.95, sum by (instance, lane, le) (rate(relayer_lane_latency_seconds_bucket[15m]))) > 120
@@ -157,8 +158,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Messages of lane {{ $labels.lane }} take more than two minutes"
-          runbook: docs/OPERATING.md#laneslow
+          summary: "Messages on lane {{ $labels.lane }} take more than two minutes to arrive"
+          runbook: docs/guides/operate/runbook.md#laneslow
       - alert: AttestorNotSigning
         expr: >-
           increase(relayer_lane_sequence{state="sent"}[30m]) > 0
@@ -169,8 +170,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Lane {{ $labels.lane }} has new messages and this operator signs nothing"
-          runbook: docs/OPERATING.md#attestornotsigning
+          summary: "Lane {{ $labels.lane }} has new messages, but this relayer is not signing them"
+          runbook: docs/guides/operate/runbook.md#attestornotsigning
       - alert: PeerUnavailable
         expr: >-
           sum by (instance, peer) (increase(relayer_attestations_collected_total[1h])) == 0
@@ -179,8 +180,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.peer }} has given no signature for an hour"
-          runbook: docs/OPERATING.md#peerunavailable
+          summary: "Peer {{ $labels.peer }} has provided no signatures for an hour"
+          runbook: docs/guides/operate/runbook.md#peerunavailable
       - alert: DeliveriesFail
         expr: >-
           sum by (instance, lane) (increase(relayer_deliveries_total{outcome="failed"}[30m])) > 5
@@ -188,16 +189,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "More deliveries of lane {{ $labels.lane }} fail than succeed"
-          runbook: docs/OPERATING.md#deliveriesfail
+          summary: "At least half of the deliveries on lane {{ $labels.lane }} are failing"
+          runbook: docs/guides/operate/runbook.md#deliveriesfail
       - alert: LogsIncomplete
         expr: >-
           increase(relayer_rejections_total{part="watcher",code="LOGS_INCOMPLETE"}[30m]) > 10
         labels:
           severity: warning
         annotations:
-          summary: "Endpoints omit logs"
-          runbook: docs/OPERATING.md#logsincomplete
+          summary: "RPC endpoints are returning incomplete event logs"
+          runbook: docs/guides/operate/runbook.md#logsincomplete
   - name: signing
     rules:
       - alert: SigningConflict
@@ -207,8 +208,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "This operator's key was asked to sign a second content, and refused"
-          runbook: docs/OPERATING.md#signingconflict
+          summary: "A relayer refused to sign a statement that conflicts with one it signed earlier"
+          runbook: docs/guides/operate/runbook.md#signingconflict
       - alert: EquivocationSeen
         expr: >-
           increase(relayer_equivocations_total[1h]) > 0
@@ -216,8 +217,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "A signer of lane {{ $labels.lane }} equivocated"
-          runbook: docs/OPERATING.md#equivocationseen
+          summary: "A validator signed conflicting headers on lane {{ $labels.lane }}"
+          runbook: docs/guides/operate/runbook.md#equivocationseen
       - alert: EpochEndsSoon
         expr: >-
           relayer_epoch_valid_until_timestamp_seconds - time() < 86400
@@ -225,8 +226,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The signer set of chain {{ $labels.chain }} ends within a day"
-          runbook: docs/OPERATING.md#epochendssoon
+          summary: "The signer set on chain {{ $labels.chain }} expires in less than a day"
+          runbook: docs/guides/operate/runbook.md#epochendssoon
       - alert: EpochStuck
         expr: >-
           increase(relayer_rejections_total{part=~"epoch publisher|rotation deliverer",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"}[30m]) > 0
@@ -234,16 +235,16 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "An epoch cannot be published, or not be relayed to a gateway"
-          runbook: docs/OPERATING.md#epochstuck
+          summary: "A new signer set cannot be published or relayed to a gateway"
+          runbook: docs/guides/operate/runbook.md#epochstuck
       - alert: LivenessCallsRejected
         expr: >-
           increase(relayer_rejections_total{part="liveness",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"}[1h]) > 3
         labels:
           severity: warning
         annotations:
-          summary: "Attendance cannot be recorded"
-          runbook: docs/OPERATING.md#livenesscallsrejected
+          summary: "The Liveness contract is rejecting this relayer's transactions"
+          runbook: docs/guides/operate/runbook.md#livenesscallsrejected
   - name: layer2
     rules:
       - alert: InvalidBatch
@@ -253,16 +254,16 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "A batch of layer 2 is false"
-          runbook: docs/OPERATING.md#invalidbatch
+          summary: "An invalid rollup batch was posted"
+          runbook: docs/guides/operate/runbook.md#invalidbatch
       - alert: InvalidBatchFinal
         expr: >-
           relayer_rollup_invalid_final_total > 0
         labels:
           severity: critical
         annotations:
-          summary: "A false batch of layer 2 is final"
-          runbook: docs/OPERATING.md#invalidbatchfinal
+          summary: "An invalid rollup batch has become final"
+          runbook: docs/guides/operate/runbook.md#invalidbatchfinal
       - alert: ProofRejected
         expr: >-
           increase(relayer_rejections_total{part="challenger",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"}[30m]) > 0
@@ -270,16 +271,16 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The contract rejects a fraud proof"
-          runbook: docs/OPERATING.md#proofrejected
+          summary: "The rollup contract rejected a fraud proof"
+          runbook: docs/guides/operate/runbook.md#proofrejected
       - alert: RollupFrozen
         expr: >-
           relayer_rollup_frozen > 0
         labels:
           severity: critical
         annotations:
-          summary: "Layer 2 has ended"
-          runbook: docs/OPERATING.md#rollupfrozen
+          summary: "The rollup is permanently frozen"
+          runbook: docs/guides/operate/runbook.md#rollupfrozen
       - alert: RollupNotFollowed
         expr: >-
           time() - relayer_last_progress_timestamp_seconds{part="rollup"} > 600
@@ -287,8 +288,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Layer 2 is no longer re-executed"
-          runbook: docs/OPERATING.md#rollupnotfollowed
+          summary: "A relayer has stopped re-executing rollup batches"
+          runbook: docs/guides/operate/runbook.md#rollupnotfollowed
       - alert: Layer2ThreadEnded
         expr: >-
           increase(relayer_rejections_total{part="layer 2 thread"}[30m]) > 0
@@ -296,8 +297,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The thread that executes layer 2 ended, and was replaced"
-          runbook: docs/OPERATING.md#layer2threadended
+          summary: "The layer 2 worker thread exited and was restarted"
+          runbook: docs/guides/operate/runbook.md#layer2threadended
       - alert: QueueWaits
         expr: >-
           min_over_time(relayer_rollup_queue_waiting[30m]) > 0
@@ -306,8 +307,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Entries wait in the queue of layer 2, and no batch comes"
-          runbook: docs/OPERATING.md#queuewaits
+          summary: "The L1 queue has pending entries, but no batch was posted in 30 minutes"
+          runbook: docs/guides/operate/runbook.md#queuewaits
       - alert: BatchesNotCertified
         expr: >-
           (relayer_rollup_batch{state="applied"} - on (instance, service, chain) relayer_rollup_batch{state="certified"}) > 100
@@ -317,8 +318,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Batches are re-executed but not certified"
-          runbook: docs/OPERATING.md#batchesnotcertified
+          summary: "More than 100 re-executed batches have not been certified"
+          runbook: docs/guides/operate/runbook.md#batchesnotcertified
       - alert: BatchesNotPosted
         expr: >-
           (relayer_l2_batch{stage="sealed"} - on (instance) relayer_l2_batch{stage="posted"}) > 0
@@ -327,24 +328,24 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The sequencer's batches do not reach layer 1"
-          runbook: docs/OPERATING.md#batchesnotposted
+          summary: "The sequencer's batches are not being posted to layer 1"
+          runbook: docs/guides/operate/runbook.md#batchesnotposted
       - alert: SequencerBusy
         expr: >-
           sum by (instance) (increase(relayer_l2_rejections_total{code="BUSY"}[10m])) > 100
         labels:
           severity: warning
         annotations:
-          summary: "The sequencer rejects transactions as busy"
-          runbook: docs/OPERATING.md#sequencerbusy
+          summary: "The sequencer is rejecting transactions because it is busy"
+          runbook: docs/guides/operate/runbook.md#sequencerbusy
       - alert: SequencerFails
         expr: >-
           increase(relayer_rejections_total{part="sequencer",code!~"ENDPOINT_.*|PROOF_.*|DATA_UNAVAILABLE"}[30m]) > 5
         labels:
           severity: critical
         annotations:
-          summary: "The sequencer fails: {{ $labels.code }}"
-          runbook: docs/OPERATING.md#sequencerfails
+          summary: "The sequencer is repeatedly failing with {{ $labels.code }}"
+          runbook: docs/guides/operate/runbook.md#sequencerfails
       - alert: ChallengeMissed
         expr: >-
           increase(relayer_challenges_missed_total[1h]) > 0
@@ -352,8 +353,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "A challenge with an old state was not answered in time"
-          runbook: docs/OPERATING.md#challengemissed
+          summary: "The watchtower did not respond in time to a dispute with an outdated channel state"
+          runbook: docs/guides/operate/runbook.md#challengemissed
   - name: site
     rules:
       - alert: ServiceNotReady
@@ -363,24 +364,24 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "A service of the site does not work: {{ $labels.service }}"
-          runbook: docs/OPERATING.md#servicenotready
+          summary: "The site's {{ $labels.service }} service is not ready"
+          runbook: docs/guides/operate/runbook.md#servicenotready
       - alert: ServiceRestarts
         expr: >-
           increase(site_service_restarts_total[30m]) > 2
         labels:
           severity: warning
         annotations:
-          summary: "A service of the site ends again and again: {{ $labels.service }}"
-          runbook: docs/OPERATING.md#servicerestarts
+          summary: "The site's {{ $labels.service }} service keeps restarting"
+          runbook: docs/guides/operate/runbook.md#servicerestarts
       - alert: SponsorBudgetLow
         expr: >-
           relayer_sponsor_budget_left_ratio < 0.1
         labels:
           severity: warning
         annotations:
-          summary: "The sponsor has spent nine tenths of today's budget for {{ $labels.purpose }}"
-          runbook: docs/OPERATING.md#sponsorbudgetlow
+          summary: "The sponsor has spent more than 90% of today's budget for {{ $labels.purpose }}"
+          runbook: docs/guides/operate/runbook.md#sponsorbudgetlow
       - alert: ExitsNotFilled
         expr: >-
           relayer_sponsor_exits{state="offered"} > 0
@@ -388,5 +389,5 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Withdrawals wait that the sponsor cannot advance"
-          runbook: docs/OPERATING.md#exitsnotfilled
+          summary: "Fast withdrawals have been waiting for the sponsor for 15 minutes"
+          runbook: docs/guides/operate/runbook.md#exitsnotfilled

@@ -5,7 +5,7 @@ global:
 rule_files:
   - alerts.yml
 
-# Rules fire here and in Grafana. For notifications, run an Alertmanager and name it:
+# Alerts are visible in Prometheus and Grafana. To receive notifications, run an Alertmanager and configure it here:
 # alerting:
 #   alertmanagers:
 #     - static_configs:
@@ -15,7 +15,8 @@ scrape_configs:
   - job_name: relayer
     static_configs:
       - targets: ["relayer:7400"]
-  # More processes of this operator, if they run. A name that does not exist is not a target, and causes no alert.
+  # The optional relayer processes in compose.yaml. They are discovered through DNS, so one that is not running causes
+  # no alert.
   - job_name: relayer-more
     dns_sd_configs:
       - names: [relayer-second, relayer-api]

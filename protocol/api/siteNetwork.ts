@@ -12,7 +12,7 @@ export const WORLD_FILE = "world.html";
 /**
  * The path of a site's WebSocket for change notifications. A client sends the list of topics that it subscribes to as
  * JSON, and receives lists of the topics that have changed. A topic is one of:
- * - `index`, for any indexed event.
+ * - `indexer`, for any indexed event.
  * - An address or a hash, in lower case.
  * - `table:` followed by the leaf index of a game session.
  */

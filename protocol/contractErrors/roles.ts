@@ -4,7 +4,7 @@ import type { ErrorCatalogue } from "./explanation";
 export const ROLE_ERRORS: ErrorCatalogue = {
   AccessManagedUnauthorized: [
     "the account does not have the role that this function requires",
-    "see the table of roles in deploy/DESIGN.md",
+    "use an account that has the role",
   ],
   AccessControlUnauthorizedAccount: [
     "the account does not have the required role on this token",

@@ -2,7 +2,7 @@ import { MAX_MOVE_BYTES } from "./gameCall";
 
 /*
  * The JSON messages that a board (a game's user interface) exchanges with the host that runs it. Bytes are encoded as
- * 0x-prefixed hex. See `sdk/BOARDS.md` for details.
+ * 0x-prefixed hex. See `docs/guides/games/board.md` for details.
  */
 
 /**

@@ -28,8 +28,7 @@ const REPEAT_MS = 5_000;
  * background task called the guard watches the chain and responds if a peer submits an outdated state.
  *
  * The client handles calls and peer messages one at a time. It stores each signature before sending it, and never signs
- * two different states with the same version. Never use the same key for a channel in two clients at once. See
- * `sdk/DESIGN.md` for all invariants.
+ * two different states with the same version. Never use the same key for a channel in two clients at once.
  *
  * @example
  * ```ts

@@ -2,7 +2,8 @@ import { bytesToHex, hexToBytes } from "../../protocol/hex";
 import { hkdf } from "../keys/hkdf";
 
 /*
- * Encrypts private files before they are stored. The format is specified in `docs/privacy.md` and must never change.
+ * Encrypts private files before they are stored. The format is specified in `docs/specification/apps/world.md` and must never
+ * change.
  */
 
 type Bytes = Uint8Array<ArrayBuffer>;

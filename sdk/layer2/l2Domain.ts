@@ -10,7 +10,7 @@ export interface L2Venue {
   readonly rollup: string;
 }
 
-/** Returns the EIP-712 domain for a rollup's transactions, as specified in contracts/layer2/DESIGN.md. */
+/** Returns the EIP-712 domain for a rollup's transactions. */
 export function l2Domain({ chainId, rollup }: L2Venue): TypedDataDomain {
   return { name: "COS GameNet", version: "1", chainId, verifyingContract: rollup };
 }

@@ -63,7 +63,7 @@ type Named = { readonly Params: { readonly cid: string }; readonly Querystring: 
 const clientOf = ({ ip }: FastifyRequest): string => clientIp(ip);
 const originOf = ({ protocol, host }: FastifyRequest): string => `${protocol}://${host}`;
 
-/** Builds the HTTP API of a file server. `README.md` lists the routes. */
+/** Builds the HTTP API of a file server. See docs/specification/services/files.md#http-api. */
 export function buildFiles(fileServer: FileServer): FastifyInstance {
   const [app, { games, allowance }] = [createHttpApi(fileServer.settings.proxies, fileServer.ports.log), fileServer];
   [app.server.requestTimeout, app.server.timeout] = [uploadMs(MAX_FILE_BYTES), IDLE_TIMEOUT_MS];

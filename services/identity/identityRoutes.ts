@@ -47,7 +47,10 @@ export interface RouteDeps {
   readonly clock: Clock;
 }
 
-/** Registers the identity service's routes, which all respond with JSON. `README.md` lists them. */
+/**
+ * Registers the identity service's routes, which all respond with JSON. See
+ * docs/specification/services/identity.md#http-api.
+ */
 export function addIdentityRoutes(app: FastifyInstance, deps: RouteDeps): void {
   const { upstreams, beforeWrite, clock } = deps;
   const [requests, writes] = [new RateLimit(...RATES.requests, clock), new RateLimit(...RATES.writes, clock)];

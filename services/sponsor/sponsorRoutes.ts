@@ -48,7 +48,7 @@ export interface Duties {
   readonly leaf: (index: number, signal: AbortSignal) => Promise<string>;
 }
 
-/** Registers the sponsor's routes. `README.md` lists them. */
+/** Registers the sponsor's routes. See docs/specification/services/sponsor.md#http-api. */
 export function sponsorRoutes(
   app: FastifyInstance,
   { onboarding, exits, forces, quests, names, leaf }: Duties,

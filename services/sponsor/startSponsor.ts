@@ -138,12 +138,14 @@ async function check({ account }: SponsorDeps, { node }: RollupRunner, onboardin
   if (node?.at === undefined) throw new Error("the sponsor has not synced layer 2 yet");
   if (node.at.head.frozen) {
     throw new Error(
-      "the sponsor cannot serve requests, because the rollup is frozen (see RollupFrozen in docs/OPERATING.md)",
+      "the sponsor cannot serve requests, because the rollup is frozen " +
+        "(see RollupFrozen in docs/guides/operate/runbook.md)",
     );
   }
   if (node.fraud !== undefined) {
     throw new Error(
-      "the sponsor cannot serve requests, because a posted batch is invalid (see InvalidBatch in docs/OPERATING.md)",
+      "the sponsor cannot serve requests, because a posted batch is invalid " +
+        "(see InvalidBatch in docs/guides/operate/runbook.md)",
     );
   }
   const spare = await account.spare(signal);

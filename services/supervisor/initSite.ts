@@ -35,8 +35,8 @@ export function initSite(options: InitOptions, signal: AbortSignal): Promise<rea
               `${sequencer.address} is not a sequencer yet. Ask a member of ROLLUP_ADMIN to admit it with ` +
                 "setSequencer.",
             ]),
-        "Start the site within four days, behind a reverse proxy with TLS (docs/launch.md):\nnpm run " +
-          `site -- run --config ${options.config}`,
+        "Start the site within four days, behind a reverse proxy with TLS (docs/guides/operate/host-site.md):\n" +
+          `npm run site -- run --config ${options.config}`,
       ],
     };
   };

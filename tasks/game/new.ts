@@ -53,7 +53,7 @@ task("game:new", "Generates a small sample game and its test, as a starting poin
       console.log(`Created ${game.contract}. Edit these sample rules to make your game.`);
       console.log(`Created ${game.test}. Run it with: npx hardhat test ${game.test}`);
       console.log(
-        `Next, read contracts/game/WRITING.md. To check your rules, run: npx hardhat game:check --rules ${args.name}`,
+        `Next, read docs/guides/games/rules.md. To check your rules, run: npx hardhat game:check --rules ${args.name}`,
       );
     }
     return game;

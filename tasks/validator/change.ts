@@ -14,7 +14,7 @@ interface ChangeArgs extends CommonArgs {
 
 withCommonParams(task("validator:change", "Changes your validator's public URL or payout account"))
   .addOptionalParam("publicUrl", "Public URL at which the validator's relayer serves its attestations")
-  .addOptionalParam("payout", "Account that receives the validator's payouts")
+  .addOptionalParam("payout", "Payout address to publish in the registry. It is informational and receives no payments")
   .setAction(async (args: ChangeArgs, hre): Promise<{ readonly publicUrl: string; readonly payout: string }> => {
     const session = await openSession(hre, args);
     const { registry, address } = await openRegistry(session);

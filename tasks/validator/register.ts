@@ -27,7 +27,7 @@ withKeyParams(
     "Position ID of the core node to use as collateral (default: the sender's core node, or a new one)",
   )
   .addParam("publicUrl", "Public URL at which the validator's relayer serves its attestations")
-  .addOptionalParam("payout", "Account that receives the validator's payouts (default: the sender)")
+  .addOptionalParam("payout", "Informational payout address, which receives no payments (default: the sender)")
   .addOptionalParam("commission", "Commission that the validator keeps, in percent of rewards", "5")
   .addOptionalParam("maxCommission", "Maximum commission that the validator can ever set, in percent", "20")
   .addOptionalParam("maxChange", "Maximum size of a single commission change, in percentage points (at most 1)", "1")

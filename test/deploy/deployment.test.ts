@@ -167,7 +167,7 @@ describe("deployment", () => {
   });
 
   describe("hand-over", () => {
-    it("leaves the deployer no role", async () => {
+    it("leaves the deployer no role [DEPLOY-1]", async () => {
       const { accessManager } = await loadFixture(deployHome);
       const { deployer } = await parts();
       const account = await deployer.getAddress();
@@ -179,7 +179,7 @@ describe("deployment", () => {
       }
     });
 
-    it("lets the deployer call no restricted function", async () => {
+    it("lets the deployer call no restricted function [DEPLOY-1]", async () => {
       const { accessManager, deploymentFile } = await loadFixture(deployHome);
       const { deployer } = await parts();
       const account = await deployer.getAddress();
@@ -192,7 +192,7 @@ describe("deployment", () => {
       }
     });
 
-    it("assigns every restricted function to a role of the table", async () => {
+    it("assigns every restricted function to a role of the table [DEPLOY-2]", async () => {
       const { deploymentFile } = await loadFixture(deployHome);
       const { user } = await parts();
       for (const name of Object.keys(deploymentFile.contracts) as ContractName[]) {
@@ -255,7 +255,7 @@ describe("deployment", () => {
   });
 
   describe("second run", () => {
-    it("sends nothing", async () => {
+    it("sends nothing [DEPLOY-3]", async () => {
       const options = await optionsFor(await homeParameters());
       const first = await deploy(options);
       const height = await ethers.provider.getBlockNumber();
@@ -283,7 +283,7 @@ describe("deployment", () => {
       }
     });
 
-    it("finds everything again where the record was lost", async () => {
+    it("finds everything again where the record was lost [DEPLOY-4]", async () => {
       const options = await optionsFor(await homeParameters());
       const first = await deploy(options);
       const height = await ethers.provider.getBlockNumber();
@@ -295,7 +295,7 @@ describe("deployment", () => {
       }
     });
 
-    it("refuses parameters that lead to other addresses than the record's", async () => {
+    it("refuses parameters that lead to other addresses than the record's [DEPLOY-4]", async () => {
       const options = await optionsFor(await homeParameters());
       await deploy(options);
       const parameters = { ...options.parameters, rotationDelay: 30n };
@@ -348,7 +348,7 @@ describe("deployment", () => {
     });
   });
 
-  it("resumes after a failure at any step", async () => {
+  it("resumes after a failure at any step [DEPLOY-3]", async () => {
     const parameters = await homeParameters();
     const start: unknown = await ethers.provider.send("evm_snapshot", []);
     const steps = new Set<string>();
@@ -382,7 +382,7 @@ describe("deployment", () => {
     expect(isAdmin).to.equal(false);
   });
 
-  it("leaves nothing to a multisig, a guardian and a sequencer that were corrected before the hand-over", async () => {
+  it("leaves nothing to a multisig, a guardian and a sequencer that were corrected before the hand-over [DEPLOY-6]", async () => {
     const meant = await homeParameters();
     const { user } = await parts();
     const wrong = await user.getAddress();

@@ -68,7 +68,7 @@ describe("preflight", () => {
     expect(gas).to.be.above(1_000_000n);
   });
 
-  it("refuses a deployer that cannot pay for it, and says how much is missing", async () => {
+  it("refuses a deployer that cannot pay for it, and says how much is missing [DEPLOY-5]", async () => {
     const deployer = new Wallet(id("a poor deployer"), ethers.provider);
     await setBalance(deployer.address, 1n);
     const message = await errorMessageOf(check(await businessParameters(), { deployer }));

@@ -56,7 +56,7 @@ function cycleIn(graph: Graph): string | undefined {
   return [...graph.keys()].map((node) => search(node, [])).find((cycle) => cycle !== undefined);
 }
 
-describe("The layers in docs/ARCHITECTURE.md", () => {
+describe("The layers in docs/guides/contribute/code-tour.md", () => {
   let files: Graph;
 
   before(async () => {

@@ -2,7 +2,8 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { posix } from "node:path";
 import { expect } from "chai";
-import { anchorOf, documents, projectFiles } from "./markdown";
+import { anchorOf } from "../../tools/docs/markdown";
+import { documents, projectFiles } from "./markdown";
 
 /** Returns a text's links to files, except in code. */
 function linksOf(text: string): readonly string[] {
@@ -15,12 +16,6 @@ function linksOf(text: string): readonly string[] {
 function anchorsOf(text: string): readonly string[] {
   const prose = text.replace(/^```[\s\S]*?^```/gm, "");
   return Array.from(prose.matchAll(/^#+ (.+)$/gm), ([, heading = ""]) => anchorOf(heading));
-}
-
-/** Returns the files named in the first cells of a text's tables. */
-function listedIn(text: string): readonly string[] {
-  const cells = text.split("\n").map((line) => (line.startsWith("| ") ? (line.split("|")[1] ?? "") : ""));
-  return cells.flatMap((cell) => Array.from(cell.matchAll(/`([\w./-]+\.(?:ts|sol|yml))`/g), ([, file = ""]) => file));
 }
 
 describe("The documents", () => {
@@ -38,13 +33,17 @@ describe("The documents", () => {
     expect(broken).to.deep.equal([]);
   });
 
-  it("list files that are there, in the tables of a module's documents", async () => {
-    const gone: string[] = [];
-    for (const document of (await documents()).filter((path) => /^(README|DESIGN)\.md$/.test(posix.basename(path)))) {
-      const listed = listedIn(await readFile(document, "utf8"));
-      gone.push(...listed.map((file) => posix.join(posix.dirname(document), file)).filter((file) => !existsSync(file)));
+  it("are cited in comments, messages and configuration only by paths and anchors that exist", async () => {
+    const broken: string[] = [];
+    const sources = (await projectFiles()).filter((path) => /\.(tsx?|sol|ya?ml|json|service|example)$|(Docker|Caddy)file$/.test(path));
+    for (const source of sources.filter((path) => !/^(docs|test\/(docs|tools)|tools\/(docs|reference))\//.test(path))) {
+      const text = await readFile(source, "utf8");
+      for (const [citation, path = "", anchor] of text.matchAll(/\b(docs\/[\w/-]+\.md|[\w/]*DESIGN\.md)(?:#([\w-]+))?/g)) {
+        const anchors = existsSync(path) ? anchorsOf(await readFile(path, "utf8")) : undefined;
+        if (anchors === undefined || (anchor !== undefined && !anchors.includes(anchor))) broken.push(`${source}: ${citation}`);
+      }
     }
-    expect(gone).to.deep.equal([]);
+    expect(broken).to.deep.equal([]);
   });
 
   it("name no source by a path from the top that leads nowhere", async () => {

@@ -4,15 +4,21 @@ import { posix } from "node:path";
 /** Folders with sources or documents. */
 const FOLDERS = "contracts deploy devnet docs examples ops protocol relayer runtime sdk services tasks test tools web";
 
-/** Returns the paths of the files in the root and in those folders, except installed and built ones. */
+/** Matches the paths of installed packages, build output and generated pages. */
+const GENERATED = /(^|\/)(node_modules|dist)$|^docs\/(project$|reference\/(?!README\.md))/;
+
+async function entriesBelow(folder: string): Promise<readonly string[]> {
+  const entries = await readdir(folder, { withFileTypes: true });
+  const nested = entries.map(async (entry) => {
+    const path = posix.join(folder, entry.name);
+    return GENERATED.test(path) ? [] : [path, ...(entry.isDirectory() ? await entriesBelow(path) : [])];
+  });
+  return (await Promise.all(nested)).flat();
+}
+
+/** Returns the paths of the files in the root and in those folders, except installed and generated ones. */
 export async function projectFiles(): Promise<readonly string[]> {
-  const nested = await Promise.all(
-    FOLDERS.split(" ").map(async (folder) => {
-      const entries = await readdir(folder, { recursive: true });
-      return entries.map((entry) => posix.join(folder, entry.replaceAll("\\", "/")));
-    }),
-  );
-  return [...(await readdir(".")), ...nested.flat()].filter((path) => !/(^|\/)(node_modules|dist)\//.test(path));
+  return [...(await readdir(".")), ...(await Promise.all(FOLDERS.split(" ").map(entriesBelow))).flat()];
 }
 
 /** Returns the paths of all documents. */
@@ -20,19 +26,9 @@ export async function documents(): Promise<readonly string[]> {
   return (await projectFiles()).filter((path) => path.endsWith(".md"));
 }
 
-/** Returns a heading's anchor as on GitHub: lower case, without punctuation, hyphens for spaces. */
-export function anchorOf(heading: string): string {
-  const words = heading.replace(/\[([^\]]*)\]\([^)]*\)/g, "$1").replaceAll("`", "");
-  return words
-    .trim()
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}\s_-]/gu, "")
-    .replaceAll(" ", "-");
-}
-
-/** Returns the commands under a heading of the second level, each with the comment behind it. */
+/** Returns the commands in all `sh` blocks of a second-level section, each with the comment that follows it. */
 export async function commandsUnder(document: string, heading: string): Promise<readonly string[]> {
-  const text = await readFile(document, "utf8");
-  const [, block = ""] = /```sh\n([\s\S]*?)```/.exec(text.slice(text.indexOf(`## ${heading}\n`))) ?? [];
-  return block.trimEnd().split("\n");
+  const section = (await readFile(document, "utf8")).split(`\n## ${heading}\n`)[1]?.split("\n## ")[0];
+  if (section === undefined) throw new Error(`${document} has no section "${heading}"`);
+  return [...section.matchAll(/```sh\n([\s\S]*?)```/g)].flatMap(([, block = ""]) => block.trimEnd().split("\n"));
 }

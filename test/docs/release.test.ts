@@ -21,7 +21,7 @@ describe("The release", () => {
       "package.json": `"version": "${version}"`,
       "compose.yaml": `RELAYER_VERSION:-${version}`,
       "compose.site.yaml": `RELAYER_VERSION:-${version}`,
-      "sdk/GUIDE.md": `cos-gamenet-${version}.tgz`,
+      "sdk/README.md": `cos-gamenet-${version}.tgz`,
       "sdk/template/package.json": `"cos-gamenet": "${version}"`,
     };
     expect(Object.entries(places).filter(([path, text]) => !read(path).includes(text))).to.deep.equal([]);

@@ -5,13 +5,6 @@ import { SERVICES } from "../../services/supervisor/services";
 import { siteSchema } from "../../services/supervisor/siteConfig";
 
 const NAMES = Object.keys(SERVICES);
-/** The folders that are not named after their service. */
-const FOLDERS: Readonly<Record<string, string>> = { sequencer: "relayer/layer2/sequencer", web: "services/web" };
-const TABLES = {
-  "docs/THREAT_MODEL.md": "Services",
-  "docs/KNOWN_ISSUES.md": "Services",
-  "docs/ROLES.md": "A site's keys",
-};
 
 const sectionOf = (document: string, heading: string): string =>
   readFileSync(document, "utf8")
@@ -31,20 +24,14 @@ const secretsIn = ({ properties = {}, anyOf = [] }: Schema): string[] => [
   ),
 ];
 
-describe("The auditor's documents", () => {
-  it("have each service in the scope, with its threats, known issues, keys and invariants", () => {
-    for (const [document, heading] of Object.entries(TABLES))
-      expect(sectionOf(document, heading).match(/(?<=^\| \[?`)\w+/gm), document).to.have.members(NAMES);
-    const invariants = readFileSync("docs/INVARIANTS.md", "utf8");
-    for (const name of NAMES) {
-      expect(sectionOf("SECURITY.md", "Scope")).to.contain(`\`${name}\``);
-      expect(invariants.includes(`${FOLDERS[name] ?? `services/${name}`}/DESIGN.md#invariants`), name).to.equal(true);
-    }
+describe("The documents about a site", () => {
+  it("include each service in the scope of the security policy", () => {
+    for (const name of NAMES) expect(sectionOf("SECURITY.md", "Scope")).to.contain(`\`${name}\``);
   });
 
   it("name each secret of a site's file", () => {
     const secrets = secretsIn(toJSONSchema(siteSchema, { io: "input", unrepresentable: "any" }) as Schema);
-    const keys = sectionOf("docs/ROLES.md", "A site's keys");
+    const keys = sectionOf("docs/guides/operate/maintenance.md", "Site secrets");
     expect(secrets).to.include.members(["sequencer.sender", "files.s3.secretFile"]);
     expect(secrets.filter((path) => !keys.includes(`\`${path}\``))).to.deep.equal([]);
   });

@@ -61,7 +61,7 @@ describe("The workflows of hosted CI", () => {
       Array.from(command.matchAll(/npm run ([\w:]+)/g), ([, name = ""]) => name),
     );
     expect(run.filter((name) => scripts[name] === undefined)).to.deep.equal([]);
-    expect(run).to.include.members(["check", "test:e2e", "release"]);
+    expect(run).to.include.members(["check", "test:e2e", "release", "docs:build"]);
   });
 
   it("run both commands of the README on ARM, macOS and Windows", async () => {
@@ -80,7 +80,8 @@ describe("The workflows of hosted CI", () => {
   it("never run the project's code or dependencies in a job that can write to the repository", async () => {
     const jobs = (await workflows()).flatMap((workflow) => Object.values(workflow.jobs));
     const privileged = jobs.filter(({ permissions }) => permissions !== undefined);
-    expect(privileged).to.have.lengthOf(1);
+    // One publishes releases, and one the documentation site.
+    expect(privileged).to.have.lengthOf(2);
     expect(JSON.stringify(privileged)).to.not.match(/actions\/checkout|\b(npm|npx|node) /);
   });
 

@@ -15,8 +15,8 @@ const OPERATORS_OWN = [
 ];
 /** Each file with its document, and the ports that are open to others by the name of their service. */
 const FILES = [
-  { file: "compose.yaml", guide: "docs/OPERATING.md", open: /^relayer\S* .*:7400$/ },
-  { file: "compose.site.yaml", guide: "docs/launch.md", open: /^network (80:80|443:443)$/ },
+  { file: "compose.yaml", guide: "docs/guides/operate/run-validator.md", open: /^relayer\S* .*:7400$/ },
+  { file: "compose.site.yaml", guide: "docs/guides/operate/host-site.md", open: /^network (80:80|443:443)$/ },
 ];
 
 interface Service {
@@ -76,8 +76,7 @@ describe("Dockerfile", () => {
 
 for (const { file, guide, open } of FILES)
   describe(file, () => {
-    const documented = async (): Promise<string> =>
-      (await readFile(guide, "utf8")) + (await readFile("docs/OPERATING.md", "utf8"));
+    const documented = (): Promise<string> => readFile(guide, "utf8");
 
     it("mounts what is there, or what the operator is told to make", async () => {
       const { services } = await compose(file);

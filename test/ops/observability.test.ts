@@ -1,10 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { expect } from "chai";
 import { parse } from "yaml";
-import { anchorOf } from "../docs/markdown";
+import { anchorOf } from "../../tools/docs/markdown";
 import { problemsOf, servedMetrics } from "./promql";
 
-const DOCUMENT = "docs/OPERATING.md";
+const DOCUMENT = "docs/guides/operate/runbook.md";
 const SEVERITIES = ["critical", "warning"];
 
 interface Rule {

@@ -27,7 +27,7 @@ const sample = (kind: AttestationKind): RawAttestation =>
   decoded(records.find(({ content }) => content.kind === kind)!.answer);
 
 describe("Records", () => {
-  it("are read and written as by EAS's own SDK", () => {
+  it("are read and written as by EAS's own SDK [EAS-1]", () => {
     expect(new Set(records.map(({ content }) => content.kind))).to.have.keys(Object.keys(SCHEMAS));
     for (const { content, answer, sdk } of records) {
       const { text, encoded } = SCHEMAS[content.kind];
@@ -42,7 +42,7 @@ describe("Records", () => {
     }
   });
 
-  it("are ignored unless they have exactly their kind's form", () => {
+  it("are ignored unless they have exactly their kind's form [EAS-1]", () => {
     const { data } = sample("trace");
     const changes: readonly (readonly [AttestationKind, Partial<RawAttestation>])[] = [
       ...["0x", `${data}00`, data.slice(0, -64), `0x${"ff".repeat(224)}`].map(
@@ -69,7 +69,7 @@ describe("Records", () => {
       expect(fault(lot), JSON.stringify(lot)).to.equal("lot");
   });
 
-  it("never date a notice back", () => {
+  it("never date a notice back [EAS-5]", () => {
     const notice = decodeAttestation(sample("notice"))!;
     expect([appliesFrom(notice), appliesFrom({ ...notice, validFrom: 1 })]).to.deep.equal([4_000_000_000, notice.time]);
   });

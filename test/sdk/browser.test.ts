@@ -57,7 +57,7 @@ async function bundled(files: readonly string[]): Promise<{ nodeImports: string[
 }
 
 describe("the SDK in a browser", () => {
-  it("bundles without a module of Node's", async () => {
+  it("bundles without a module of Node's [SDK-2]", async () => {
     const { nodeImports: found, bytes } = await bundled(
       sources().filter((file) => file !== NODE_ENTRY && !NODE_ONLY.has(file)),
     );
@@ -71,13 +71,7 @@ describe("the SDK in a browser", () => {
     });
   }
 
-  it("says in its README which files need Node", () => {
-    const [, named = ""] =
-      /only\s+five files need Node: ([^.]*)\./.exec(readFileSync(join(SDK, "README.md"), "utf8")) ?? [];
-    expect([...named.matchAll(/`([^`]+)`/g)].map(([, file]) => `${file}.ts`)).to.deep.equal([...NODE_ONLY]);
-  });
-
-  it("names no global of Node's in what browsers load", () => {
+  it("names no global of Node's in what browsers load [SDK-2]", () => {
     for (const file of sources()) {
       if (NODE_ONLY.has(file)) continue;
       const text = readFileSync(join(SDK, file), "utf8").replaceAll(/\/\*.*?\*\/|\/\/.*$/gms, "");

@@ -5,8 +5,10 @@ import ts from "typescript";
 
 const REPOSITORY = join(__dirname, "../..");
 const SDK = join(REPOSITORY, "sdk");
-/** Documents with TypeScript examples, and the paths of the modules made from them. */
-const DOCUMENTS = ["BOARDS.md", "GUIDE.md"].map((name) => ({ name, path: join(SDK, `${name}.ts`) }));
+const README = join(SDK, "README.md");
+const GUIDES = join(REPOSITORY, "docs/guides/games");
+/** The documents that the SDK's package includes. */
+const DOCUMENTS = [README, ...readdirSync(GUIDES).map((name) => join(GUIDES, name))];
 
 /** Declarations of the values that readers must provide, as the documents describe them. */
 const BROUGHT = `
@@ -15,8 +17,6 @@ declare const signal: AbortSignal;
 declare const show: (happened: unknown) => void;
 declare const gameId: bigint;
 declare const itemId: bigint;
-declare const terms: import("cos-gamenet/session").SessionSettings;
-declare const shown: import("cos-gamenet/session").SessionPrice;
 declare const alice: import("ethers").Signer;
 declare const bob: import("ethers").Signer;
 declare const aliceAddress: string;
@@ -34,11 +34,25 @@ const IMPORT = /^import [^;]* from ".*";$/gm;
 const blocksOf = (markdown: string): readonly string[] =>
   [...markdown.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, code]) => code as string);
 
-/** Joins a document's examples into one module. */
+/** Returns the code's imports with one statement per name, because several examples may import the same name. */
+function importsOf(code: string): readonly string[] {
+  const statements = new Map<string, string>();
+  for (const statement of code.match(IMPORT) ?? []) {
+    const [, before = "", names = "", after = ""] = /^([^{]*)\{([^}]*)\}(.*)$/.exec(statement) ?? [];
+    if (names === "") statements.set(statement, statement);
+    for (const name of names.match(/(?:type )?\w+/g) ?? []) {
+      statements.set(name.replace("type ", ""), `${before}{ ${name} }${after}`);
+    }
+  }
+  return [...statements.values()];
+}
+
+/** Joins a document's examples into one module. They are nested, so that each can use or shadow earlier names. */
 function moduleOf(markdown: string): string {
-  const code = blocksOf(markdown).join("\n");
-  const body = `export async function program(): Promise<void> {\n${code.replaceAll(IMPORT, "")}\n}`;
-  return [...(code.match(IMPORT) ?? []), BROUGHT, body].join("\n");
+  const blocks = blocksOf(markdown);
+  const nested = blocks.reduceRight((inner, code) => `${code.replaceAll(IMPORT, "")}\n{\n${inner}\n}`, "");
+  const program = `export async function program(): Promise<void> {\n${nested}\n}`;
+  return [...importsOf(blocks.join("\n")), BROUGHT, program].join("\n");
 }
 
 /** Type-checks modules from memory with this repository's settings; returns the errors. */
@@ -64,7 +78,7 @@ function complaints(sources: ReadonlyMap<string, string>): readonly string[] {
 }
 
 describe("the SDK's guides", () => {
-  const texts = new Map(DOCUMENTS.map(({ name, path }) => [path, readFileSync(join(SDK, name), "utf8")]));
+  const texts = new Map(DOCUMENTS.map((path) => [`${path}.ts`, readFileSync(path, "utf8")]));
 
   it("shows programs that compile against the package's import paths", () => {
     expect([...texts.values()].flatMap(blocksOf)).to.have.length.greaterThan(8);
@@ -73,7 +87,7 @@ describe("the SDK's guides", () => {
 
   it("names every import path of the package", () => {
     const paths = readdirSync(join(SDK, "exports")).map((file) => `\`cos-gamenet/${parse(file).name}\``);
-    const guide = [...texts.values()].at(-1) ?? "";
-    expect(paths.filter((path) => !guide.includes(`| ${path}`))).to.deep.equal([]);
+    const readme = readFileSync(README, "utf8");
+    expect(paths.filter((path) => !readme.includes(`| ${path}`))).to.deep.equal([]);
   });
 });

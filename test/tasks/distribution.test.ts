@@ -78,7 +78,7 @@ describe("A token with its distribution", () => {
     expect(await token.balanceOf(account(5))).to.equal(51n * percent);
   });
 
-  it("leaves no token if it stops after the declaration, and makes all of it in one transaction when run again", async () => {
+  it("leaves no token if it stops after the declaration, and makes all of it in one transaction when run again [DIST-4]", async () => {
     const { deployment, account, create } = await loadFixture(certified);
     const { qscFactory, distributions } = deployment;
     const certifier = qscFactory.connect(await ethers.getSigner(account(1)));

@@ -161,7 +161,7 @@ describe("The tasks of governance", () => {
     expect(await differences(fixture)).to.deep.equal([]);
   });
 
-  it("leave the vaults and the roles out of the governor's reach after both hand-overs", async () => {
+  it("leave the vaults and the roles out of the governor's reach after both hand-overs [GOV-5]", async () => {
     const [cos, account] = [fixture.deployment.token!.cos.target, Wallet.createRandom().address];
     for (const role of ["parameters", "arbitration"]) await handedOver(role);
     expect(await handOver("parameters")).to.deep.equal([]);

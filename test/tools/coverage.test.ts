@@ -3,7 +3,7 @@ import { byContract, byModule, percent, total } from "../../tools/coverage/stats
 import { compared, gapsOf } from "../../tools/coverage/gaps";
 import type { Coverage, SourceCoverage } from "../../tools/coverage/istanbul";
 import { testsMatching, testsOf } from "../../tools/coverage/plan";
-import { documented, snapshotOf, tables } from "../../tools/coverage/snapshot";
+import { snapshotOf, tables } from "../../tools/coverage/snapshot";
 
 const SOURCE = "contracts/module/Thing.sol";
 const TEXT = `contract Thing {
@@ -71,12 +71,7 @@ describe("coverage of the contracts", () => {
     const snapshot = snapshotOf(byContract(some), [
       { ...where, text: IF, way: "where it holds", reason: "nobody can" },
     ]);
-    const before = "Text.\n\n<!-- tables of npm run coverage -->\nold\n<!-- end -->\n\nMore.\n";
-    expect(documented(before, snapshot)).to.equal(
-      `Text.\n\n<!-- tables of npm run coverage -->\n\n${tables(snapshot)}\n\n<!-- end -->\n\nMore.\n`,
-    );
     expect(tables(snapshot)).to.include(String.raw`if (a == 0 \|\| a > 9) revert Wrong(a);`);
-    expect(() => documented("Text.\n", snapshot)).to.throw(Error);
   });
 
   it("is measured by the tests of contracts, not by models nor by processes", () => {

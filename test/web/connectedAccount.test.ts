@@ -96,7 +96,7 @@ describe("A holder, by the pages' code", () => {
     expect((await position("cos"))?.state).to.match(/about 500(\.000\d)? COS/);
   });
 
-  it("is not asked to sign what the contract would refuse, or what it cannot pay", async () => {
+  it("is not asked to sign what the contract would refuse, or what it cannot pay [WEBAPP-12]", async () => {
     expect(await codeOf(transact(user, await node(1)))).to.equal("CoreNotOpen");
     expect(await codeOf(spend(user, delegation(scene.site, FRIEND, (await cos()) + 1n)))).to.equal("TOO_LITTLE");
     expect(await codeOf(spend(user, delegation(scene.site, FRIEND, THOUSAND)))).to.equal("UnknownPool");
@@ -220,7 +220,7 @@ describe("A holder, by the pages' code", () => {
     expect(scene.prompts).to.deep.equal([]);
   });
 
-  it("sends once from two tabs at the same moment", async () => {
+  it("sends once from two tabs at the same moment [WEBAPP-13]", async () => {
     const action = await node();
     const tabs = [user, connectAccount(scene.site, user, user.store, user.review)];
     expect(await Promise.all(tabs.map((tab) => codeOf(transact(tab, action))))).to.have.members(["done", "STILL_OPEN"]);
@@ -244,7 +244,7 @@ describe("A holder, by the pages' code", () => {
     expect(states).to.deep.equal(["asked", "asked", "asked", "asked", "sent"]);
   });
 
-  it("reviews each payment once, with all its digits, and signs nothing after a no", async () => {
+  it("reviews each payment once, with all its digits, and signs nothing after a no [WEBAPP-12]", async () => {
     const validator = (await home.validatorRegistry.operators())[0] as string;
     const spending = delegation(scene.site, validator, THOUSAND + 1n);
     scene.script.review = () => Promise.reject({ code: "CANCELLED" });
@@ -328,7 +328,7 @@ describe("A holder, by the pages' code", () => {
       expect(user.journal.entries()[0]?.state).to.equal("failed");
     });
 
-    it("waits for its owners without barring other transactions, and finds the execution by its event", async () => {
+    it("waits for its owners without barring other transactions, and finds the execution by its event [WEBAPP-13]", async () => {
       const proposals: Proposal[] = [];
       await becomeSafe(async (proposal) => (proposals.push(proposal), proposal.hash));
       const action = await node();

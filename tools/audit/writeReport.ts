@@ -27,7 +27,7 @@ const STEPS: readonly Step[] = [
   { title: "Coverage", command: "npm run coverage", summary: /^[\d.]+ % of lines.*/m, product: "coverage" },
 ];
 
-const DOCUMENTS = ["ARCHITECTURE", "THREAT_MODEL", "INVARIANTS", "ROLES", "KNOWN_ISSUES", "STATIC_ANALYSIS"];
+const DOCUMENTS = ["audit-guide", "scope", "threat-model", "known-issues", "admin-powers", "invariants", "testing"];
 
 async function main(): Promise<void> {
   const origin = provenance();
@@ -38,9 +38,7 @@ async function main(): Promise<void> {
     console.log(`\n${step.title} (${outcomes.length + 1} of ${STEPS.length}, after ${Math.round(process.uptime())} s)`);
     outcomes.push(await runStep(step, FOLDER, process.stdout));
   }
-  const documents = ["SECURITY", ...DOCUMENTS.map((name) => `docs/${name}`), "contracts/apps/README"].map(
-    (name) => `../../${name}.md`,
-  );
+  const documents = ["../../SECURITY.md", ...DOCUMENTS.map((name) => `../../docs/security/${name}.md`)];
   const page = join(FOLDER, "index.html");
   writeFileSync(page, pageOf({ ...origin, outcomes, mutation: summary(), documents }));
   for (const each of outcomes) console.log(`${each.title}: ${each.passed ? "passed" : "FAILED"}. ${each.summary}`);

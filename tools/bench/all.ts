@@ -19,22 +19,22 @@ function measurement(file: string, path: string): string {
   return value.toLocaleString("en", { maximumFractionDigits: value < 10 ? 2 : 0 });
 }
 
-/**
- * The rows of the README's table. Each has a description, a unit, a results file, and the paths of its values in that
- * file.
- */
+/** The rows of the README's table. Each has a description, a unit, a results file, and the path of a value in it. */
 const ROWS = [
-  ["send a message of 32 bytes", "gas", "crosschain-gas", "send.32"],
-  ["deliver it with 7 signers: alone, one of 100", "gas", "crosschain-gas", "deliver.7.32.1", "deliver.7.32.100"],
-  ["four relayers, from send to acknowledgement", "messages/s", "crosschain-relay", "load.messagesPerSecond"],
-  ["delivery after finality, median", "ms", "crosschain-relay", "latency.beyondFinalityMs.p50"],
-  ["layer 2 transfer, one of 1,024: calldata, blob", "gas", "layer2", "gasPerTx.calldata.1024", "gasPerTx.blob.1024"],
-  ["heaviest fraud proof", "gas", "layer2", "proofGas.heaviest"],
-  ["layer 2, end to end", "transfers/s", "layer2", "endToEndTps"],
-  ["one state channel", "moves/s", "channel", "movesPerSecondOne"],
-  ["a move among 1,000 tables: median, p95", "ms", "tables", "moveP50Ms", "moveP95Ms"],
-  ["find one of a million messages, p95", "ms", "indexer", "p95Ms.message"],
-  ["the relay of 200 walking visitors", "cores", "visitors", "walking.relayCores"],
+  ["Send a 32-byte message", "gas", "crosschain-gas", "send.32"],
+  ["Deliver one message, with 7 validators", "gas", "crosschain-gas", "deliver.7.32.1"],
+  ["Deliver 100 messages at once, per message", "gas", "crosschain-gas", "deliver.7.32.100"],
+  ["Throughput of 4 relayers, including acknowledgments", "messages/s", "crosschain-relay", "load.messagesPerSecond"],
+  ["Median time from finality to delivery", "ms", "crosschain-relay", "latency.beyondFinalityMs.p50"],
+  ["Rollup transfer posted as calldata, in a batch of 1,024", "gas", "layer2", "gasPerTx.calldata.1024"],
+  ["Rollup transfer posted in a blob, in a batch of 1,024", "gas", "layer2", "gasPerTx.blob.1024"],
+  ["Most expensive fraud proof", "gas", "layer2", "proofGas.heaviest"],
+  ["Rollup throughput", "transfers/s", "layer2", "endToEndTps"],
+  ["Throughput of one state channel", "moves/s", "channel", "movesPerSecondOne"],
+  ["Median latency of a move, with 1,000 games in progress", "ms", "tables", "moveP50Ms"],
+  ["95th percentile of that latency", "ms", "tables", "moveP95Ms"],
+  ["Indexer lookup among a million messages, 95th percentile", "ms", "indexer", "p95Ms.message"],
+  ["Nostr relay CPU for 200 moving visitors in the 3D world", "cores", "visitors", "walking.relayCores"],
 ] as const;
 
 async function main(): Promise<void> {
@@ -50,12 +50,9 @@ async function main(): Promise<void> {
   if (failed.length > 0) throw new Error(`these benchmarks failed (see their output above): ${failed.join(", ")}`);
   record("all", { ...origin, seconds });
 
-  const rows = ROWS.map(
-    ([description, unit, file, ...paths]) =>
-      `| ${description} | ${paths.map((path) => measurement(file, path)).join("; ")} ${unit} |`,
-  );
-  const heading = `\`npm run bench -- all\`, ${origin.date}. Chains, servers and clients shared ${origin.machine}.`;
-  const table = `\n${heading}\n\n| what | measured |\n| - | - |\n${rows.join("\n")}\n\n`;
+  const rows = ROWS.map(([description, unit, file, path]) => `| ${description} | ${measurement(file, path)} ${unit} |`);
+  const heading = `Measured with \`npm run bench -- all\` on ${origin.date}. The chains, servers and clients all shared ${origin.machine}.`;
+  const table = `\n${heading}\n\n| Benchmark | Result |\n| - | -: |\n${rows.join("\n")}\n\n`;
   console.log(table);
   const readme = readFileSync(README, "utf8").replace(TABLE, table);
   writeFileSync(README, await format(readme, { ...(await resolveConfig(README)), parser: "markdown" }));

@@ -15,8 +15,8 @@ import { snapshotOf, tables, type CoverageSnapshot } from "./snapshot";
 import { UNREACHED } from "./unreached";
 
 /**
- * Measures test coverage of the production contracts, prints it by module, and updates `tools/snapshots/coverage.json`
- * and the tables in `docs/COVERAGE.md`. Exits with code 1 if a test fails, if total coverage is below `MIN_COVERAGE`,
+ * Measures test coverage of the production contracts, prints it by module, and updates `tools/snapshots/coverage.json`.
+ * Exits with code 1 if a test fails, if total coverage is below `MIN_COVERAGE`,
  * or if the gaps differ from those explained in `unreached.ts`.
  *
  * If a module name is given, only that module is measured, using its own tests, and the stored results of the other
@@ -145,7 +145,7 @@ async function record({ contracts }: CoverageSnapshot, isMeasured: (source: stri
   const gaps = UNREACHED.filter(
     (gap) => isMeasured(gap.source) || last.gaps.some((each) => isDeepStrictEqual(each, gap)),
   );
-  await writeRecord(snapshotOf(Object.fromEntries(all.sort(([a], [b]) => (a < b ? -1 : 1))), gaps));
+  writeRecord(snapshotOf(Object.fromEntries(all.sort(([a], [b]) => (a < b ? -1 : 1))), gaps));
 }
 
 main().catch((error: unknown) => {

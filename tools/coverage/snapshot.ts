@@ -21,10 +21,10 @@ const said = (share: Share): string => `${share.covered} of ${share.all} (${perc
 const row = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
 const code = (text: string): string => `\`${text.replaceAll("|", "\\|")}\``;
 
-/** Returns the tables of `docs/COVERAGE.md`. */
+/** Formats the results as the Markdown tables that the reference shows. */
 export function tables({ total: all, modules, gaps }: CoverageSnapshot): string {
   const named = [...Object.entries(modules).map(([module, stats]) => [`\`${module}\``, stats] as const)];
-  const stats = [...named, ["all", all] as const].map(([name, { lines, branches }]) =>
+  const stats = [...named, ["**Total**", all] as const].map(([name, { lines, branches }]) =>
     row([name, said(lines), said(branches)]),
   );
   const reasons = gaps.map((gap) =>
@@ -35,22 +35,9 @@ export function tables({ total: all, modules, gaps }: CoverageSnapshot): string 
     ]),
   );
   return [
-    ...[row(["module", "lines", "branches"]), row(["---", "---", "---"]), ...stats, ""],
+    ...[row(["Module", "Lines", "Branches"]), row(["---", "---", "---"]), ...stats, ""],
     ...(reasons.length === 0
-      ? ["Nothing is left."]
-      : [row(["where", "what no test takes", "why"]), row(["---", "---", "---"]), ...reasons]),
+      ? ["The tests reach every line and branch."]
+      : [row(["Location", "Code that no test reaches", "Reason"]), row(["---", "---", "---"]), ...reasons]),
   ].join("\n");
-}
-
-const MARK = /(<!-- tables of npm run coverage -->\n)[^]*(<!-- end -->)/;
-
-/** Returns the Markdown document with its coverage tables replaced by those for `snapshot`. */
-export function documented(document: string, snapshot: CoverageSnapshot): string {
-  if (!MARK.test(document)) {
-    throw new Error(
-      "cannot insert the coverage tables, because the document lacks the markers " +
-        "<!-- tables of npm run coverage --> and <!-- end -->",
-    );
-  }
-  return document.replace(MARK, (_, begin: string, end: string) => `${begin}\n${tables(snapshot)}\n\n${end}`);
 }

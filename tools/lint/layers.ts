@@ -7,12 +7,13 @@ const ROOT = resolve(__dirname, "../..");
 
 /**
  * Maps each folder to the folders in the layer directly below it, as defined by the "Layers" table in
- * docs/ARCHITECTURE.md.
+ * docs/guides/contribute/code-tour.md.
  */
 export const LAYERS: ReadonlyMap<string, readonly string[]> = readLayers();
 
 function readLayers(): ReadonlyMap<string, readonly string[]> {
-  const [, section = ""] = readFileSync(resolve(ROOT, "docs/ARCHITECTURE.md"), "utf8").split("\n## Layers\n");
+  const page = readFileSync(resolve(ROOT, "docs/guides/contribute/code-tour.md"), "utf8");
+  const [, section = ""] = page.split("\n## Layers\n");
   const rows = (section.split("\n## ")[0] ?? "").split("\n").filter((line) => line.startsWith("| `"));
   const names = (cell = ""): string[] => Array.from(cell.matchAll(/`([^`]+)`/g), ([, name = ""]) => name);
   return new Map(rows.flatMap((row) => names(row.split("|")[1]).map((name) => [name, names(row.split("|")[2])])));

@@ -1,12 +1,13 @@
 import { execSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { join, parse, resolve } from "node:path";
+import { join, parse, posix, resolve } from "node:path";
 import { build } from "esbuild";
 import ts from "typescript";
 
 /**
  * Builds the SDK's npm package. It contains one compiled module per entry point, their type declarations, the contracts
- * that game rules import, and the CLI with its project template. The last line of output is the path of the tarball.
+ * that game rules import, the CLI with its project template, and the guides for game developers. The last line of
+ * output is the path of the tarball.
  */
 const ROOT = resolve(__dirname, "../..");
 const ENTRIES = join(ROOT, "sdk/exports");
@@ -20,7 +21,24 @@ const CONTRACTS = [
   "game/libraries/GameErrors.sol",
   "game/libraries/OwnItems.sol",
 ];
+const GUIDES = "docs/guides/games";
+/** The files and folders that the package includes, as a map from the path in the repository to that in the package. */
+const INCLUDED: ReadonlyMap<string, string> = new Map([
+  ["LICENSE", "LICENSE"],
+  ["sdk/README.md", "README.md"],
+  ["sdk/template", "template"],
+  ["sdk/godot", "godot"],
+  ...CONTRACTS.map((name) => [`contracts/${name}`, `contracts/${name}`] as const),
+  ...readdirSync(join(ROOT, GUIDES))
+    .filter((name) => name.endsWith(".md"))
+    .map((name) => [`${GUIDES}/${name}`, `guides/${name}`] as const),
+]);
 
+/**
+ * Matches a Markdown link or image with a relative path, and captures its text, path and anchor. It also matches code,
+ * without capturing anything, so that code such as `new bytes[](0)` is not mistaken for a link.
+ */
+const CODE_OR_LINK = /^ *```[\s\S]*?^ *```|`[^`]*`|!?\[([^\]]*)\]\(([^)#:]+)(#[^)]*)?\)/gm;
 /** Matches a relative import in a type declaration file. */
 const IMPORT = /(from "|import\(")(\.[^"]+)"/g;
 /**
@@ -49,21 +67,38 @@ async function main(): Promise<void> {
   rmSync(OUT, { recursive: true, force: true });
   const imported = await compile([...entries, COMMAND, DEV_PAGE]);
   declare(entries);
-  for (const contract of CONTRACTS) cpSync(join(ROOT, "contracts", contract), join(OUT, "contracts", contract));
-  for (const [from, to] of [
-    ["sdk/template", "template"],
-    ["sdk/godot", "godot"],
-    ["sdk/BOARDS.md", "BOARDS.md"],
-    ["LICENSE", "LICENSE"],
-    ["sdk/GUIDE.md", "README.md"],
-  ] as const) {
+  for (const [from, to] of INCLUDED) {
     cpSync(join(ROOT, from), join(OUT, to), { recursive: true });
+    if (from.endsWith(".md")) writeFileSync(join(OUT, to), withPackageLinks(from, to));
   }
   const names = entries.map((entry) => parse(entry).name);
   writeFileSync(join(OUT, "package.json"), `${JSON.stringify(manifest(names, imported), null, 2)}\n`);
   // Run npm through a shell, because it is a batch file on Windows.
   const tarball = execSync("npm pack --silent", { cwd: OUT, encoding: "utf8" }).trim();
   console.log(join(OUT, tarball));
+}
+
+/**
+ * Reads a Markdown file and adapts its relative links to the package. A link to a file that the package includes points
+ * to the package's copy, and any other relative link becomes plain text.
+ *
+ * @param from The file's path in the repository.
+ * @param to The file's path in the package.
+ */
+function withPackageLinks(from: string, to: string): string {
+  const markdown = readFileSync(join(ROOT, from), "utf8");
+  return markdown.replace(CODE_OR_LINK, (match, text: string, path: string | undefined, anchor: string | undefined) => {
+    if (path === undefined) return match;
+    const target = pathInPackage(posix.join(posix.dirname(from), path));
+    if (target === undefined) return text;
+    return `[${text}](${posix.relative(`/${posix.dirname(to)}`, `/${target}`)}${anchor ?? ""})`;
+  });
+}
+
+/** Returns where the package has a file of the repository, or `undefined` if it does not include the file. */
+function pathInPackage(path: string): string | undefined {
+  const [from, to] = [...INCLUDED].find(([each]) => `${path}/`.startsWith(`${each}/`)) ?? [];
+  return from === undefined || to === undefined ? undefined : to + path.slice(from.length);
 }
 
 /** Bundles the entry points and returns the names of the packages that they import. */
@@ -153,7 +188,7 @@ function manifest(names: readonly string[], imported: ReadonlySet<string>): obje
       "./contracts/*": "./contracts/*",
       "./package.json": "./package.json",
     },
-    files: ["dist", "types", "contracts", "template", "godot", "BOARDS.md"],
+    files: ["dist", "types", "contracts", "template", "godot", "guides"],
     sideEffects: false,
     dependencies: needed(root.dependencies),
     optionalDependencies: needed(root.optionalDependencies),

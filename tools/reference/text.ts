@@ -25,3 +25,12 @@ export const headed = (heading: string, blocks: readonly string[]): readonly str
  * prefix.
  */
 export const typeName = (type: string): string => type.replaceAll(/\b(struct|enum|contract) /g, "");
+
+/** Formats text as a fenced code block. */
+export const fenced = (language: string, text: string): string => `\`\`\`${language}\n${text.trimEnd()}\n\`\`\``;
+
+/** Joins Markdown blocks, such as headings, paragraphs and tables, into a page. */
+export const pageOf = (blocks: readonly string[]): string => `${blocks.join("\n\n")}\n`;
+
+/** The text of generated pages, keyed by their paths relative to `docs/reference`. */
+export type Pages = ReadonlyMap<string, string>;

@@ -26,7 +26,7 @@ function main(): number {
       "Slither was not run: there is no slither on the PATH. It is a program in Python, not a package of npm:",
     );
     console.error(`  ${INSTALL}`);
-    console.error("docs/STATIC_ANALYSIS.md explains the known findings.");
+    console.error("docs/security/testing.md#static-analysis explains the known findings.");
     return NOT_RUN;
   }
   if (version.stdout.trim() !== VERSION) {

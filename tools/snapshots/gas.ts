@@ -12,7 +12,7 @@ const BENCHES = {
 } as const;
 
 /** Flattens nested measurements into pairs of path and value, with paths such as `deliver.7.32.100`. */
-function measurements(value: unknown, path = ""): readonly (readonly [string, unknown])[] {
+export function measurements(value: unknown, path = ""): readonly (readonly [string, unknown])[] {
   if (typeof value !== "object" || value === null) return [[path, value]];
   return Object.entries(value).flatMap(([key, inner]) => measurements(inner, path === "" ? key : `${path}.${key}`));
 }

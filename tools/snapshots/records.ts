@@ -10,13 +10,13 @@ const exists = (source: string): boolean => existsSync(resolve(__dirname, "../..
  * Removes deleted contracts from the stored coverage and mutation testing results, which would take too long to measure
  * again. With `check`, nothing is written. Returns true if the results refer only to contracts that exist.
  */
-export async function snapshotRecords(check: boolean): Promise<boolean> {
+export function snapshotRecords(check: boolean): boolean {
   const [{ contracts, gaps }, mutation] = [readRecord(), recorded()];
   const deleted = Object.keys({ ...contracts, ...mutation }).filter((source) => !exists(source));
   for (const source of deleted) console.log(`coverage and mutation records: contracts/${source} no longer exists`);
   if (deleted.length > 0 && !check) {
     const kept = Object.fromEntries(Object.entries(contracts).filter(([source]) => exists(source)));
-    await writeRecord(
+    writeRecord(
       snapshotOf(
         kept,
         gaps.filter(({ source }) => exists(source)),

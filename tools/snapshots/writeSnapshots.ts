@@ -6,6 +6,7 @@ import type { BuildInfo } from "hardhat/types";
 import { readArguments } from "../arguments";
 import { runNode } from "../commands";
 import { snapshotAbi } from "./abiModules";
+import { snapshotAuditPages } from "./auditPages";
 import { differences } from "./differences";
 import { snapshotGas } from "./gas";
 import { snapshotPacked } from "./packed";
@@ -20,6 +21,7 @@ import { layoutOf, sizeOf, type Compiled } from "./views";
  *   read their diffs.
  * - The packed build for `npm start`, and the sample games' bytecode.
  * - The SDK's compiled EVM for game rules.
+ * - The audit scope and the list of invariants in `docs/security`.
  * - The gas benchmark results.
  * - The coverage and mutation testing results, from which deleted contracts are removed.
  *
@@ -45,6 +47,7 @@ const SUBJECTS: Readonly<Record<string, Snapshot>> = {
   "sample-rules": async (check, contracts) => snapshotSampleRules(await contracts(), check),
   "rules-evm": snapshotRulesEvm,
   records: snapshotRecords,
+  audit: snapshotAuditPages,
   gas: snapshotGas,
   vectors: snapshotVectors,
 };

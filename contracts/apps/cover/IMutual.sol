@@ -180,35 +180,39 @@ interface IMutual {
     ) external returns (uint64 clubId);
 
     /// @notice Votes to invite `account` to the club. The first vote starts a motion that lasts 7 days. The motion
-    /// passes as soon as a vote is cast that leaves more than half of the members in favor. Members that are leaving
-    /// cannot vote and are not counted.
+    /// passes as soon as a vote is cast that leaves more than half of the members in favor. Only a member that is not
+    /// leaving can call this. Leaving members are not counted.
     /// @dev Reverts with `NotClubMember` if the caller cannot vote, and with `AlreadyInClub` if the account is already
     /// invited or in the club.
     function admit(uint64 clubId, address account) external;
 
     /// @notice Votes to expel a member, under the same voting rules as `admit`. If the motion passes, the effect is the
-    /// same as if the member had called `giveNotice`. It keeps its balance and any open claim.
+    /// same as if the member had called `giveNotice`. It keeps its balance and any open claim. Only a member that is
+    /// not leaving can call this.
     /// @dev Reverts with `NotClubMember` if the caller or `account` is not a member or is already leaving.
     function expel(uint64 clubId, address account) external;
 
     /// @notice Accepts the caller's invitation, which is valid for 14 days, and gives it one of the club's 64 seats.
+    /// Only an invited account can call this.
     /// @dev Reverts with `NoClubInvitation` without a valid invitation, and with `ClubFull` if no seat is free.
     function join(uint64 clubId) external;
 
     /// @notice Ends the caller's cover immediately, and its membership after 14 days. The caller still votes on and
-    /// pays for claims that are already open. A notice cannot be revoked.
+    /// pays for claims that are already open. A notice cannot be revoked. Only a member that is not leaving can call
+    /// this.
     /// @dev Reverts with `NotClubMember` if the caller is not a member or is already leaving.
     function giveNotice(uint64 clubId) external;
 
     /// @notice Adds tokens to the caller's balance in a club. Cover starts 30 days after the balance reaches the cap. A
-    /// member that refills its balance within 14 days of paying toward a claim does not have to wait again.
+    /// member that refills its balance within 14 days of paying toward a claim does not have to wait again. Only a
+    /// member that is not leaving can call this.
     /// @dev Reverts with `NotClubMember` if the caller is not a member or is leaving, with `TokenShortfall` if the
     /// contract holds less of the token than it owes, and with `DepositNotExact` if a different amount arrives.
     /// @param amount The amount, which the caller must have approved to this contract.
     function deposit(uint64 clubId, uint256 amount) external;
 
     /// @notice Sends tokens from the caller's balance to `to`. If the token charges this contract a fee on top of
-    /// `amount`, the fee is also deducted from the caller's balance.
+    /// `amount`, the fee is also deducted from the caller's balance. Anyone can call this.
     /// @dev Reverts with `AboveFreeBalance` if the amount or the total deduction exceeds `freeBalanceOf`.
     function withdraw(uint64 clubId, uint256 amount, address to) external;
 

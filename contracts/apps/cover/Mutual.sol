@@ -13,7 +13,7 @@ import {IMutual} from "./IMutual.sol";
 /// @title Mutual
 /// @notice Manages mutual cover clubs, whose members vote on each other's claims and share the cost. See `IMutual` for
 /// the rules.
-/// @dev The invariants, design decisions and limitations are in `contracts/apps/cover/DESIGN.md`.
+/// @dev The invariants, design decisions and limitations are in `docs/specification/apps/cover.md`.
 contract Mutual is IMutual, ReentrancyGuardTransient {
     using Checkpoints for Checkpoints.Trace208;
     using SafeERC20 for IERC20;

@@ -7,7 +7,7 @@ import {Allocation, IDistributions} from "./IDistributions.sol";
 
 /// @title Distributions
 /// @notice Publishes the allocations of new bridgeable tokens, and creates their vesting wallets. See `IDistributions`.
-/// @dev The invariants and limitations are in `contracts/apps/distribution/DESIGN.md`.
+/// @dev The invariants and limitations are in `docs/specification/apps/distribution.md`.
 contract Distributions is IDistributions {
     /// @dev Maximum number of allocations in one declaration. Each allocation can deploy a vesting wallet, and this
     /// many wallets fit in one transaction on BSC with gas to spare.

@@ -15,7 +15,7 @@ import {ItemBridge} from "./ItemBridge.sol";
 /// items locked on the home chain, with the same token IDs as `GameAssets`. Tokens are minted when they arrive and
 /// burned when they are sent back.
 /// @dev The contract accepts messages only from the lockbox that is set in the constructor, and no other chain can be
-/// linked. See `DESIGN.md` for the message formats and invariants.
+/// linked. See `docs/specification/apps/items.md` for the message formats and invariants.
 contract BridgedItems is ItemBridge, ERC1155Supply, IERC2981 {
     using AssetId for uint256;
 

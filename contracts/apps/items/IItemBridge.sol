@@ -68,7 +68,7 @@ interface IItemBridge {
 
     /// @notice Sends the caller's tokens to `to` on another chain. The tokens are locked or burned here, and the
     /// counterpart mints or unlocks them. If that fails, `reclaim` refunds them. `msg.value` must equal the quote
-    /// from `fee`, and is not refunded.
+    /// from `fee`, and is not refunded. Anyone can call this.
     /// @dev On the home chain, the caller must first approve the lockbox in `GameAssets`. Soulbound items, equipped
     /// units and characters that wear equipment cannot be sent.
     ///
@@ -91,8 +91,9 @@ interface IItemBridge {
         uint256 gasLimit
     ) external payable returns (bytes32 sendId);
 
-    /// @notice Refunds the tokens of a transfer that has permanently failed. Anyone can call this, once per transfer.
-    /// Pass the `sendId`, `from`, `chainId`, `id` and `amount` of the transfer's `ItemSent` event.
+    /// @notice Refunds the tokens of a transfer that has permanently failed. Anyone can call this, once per transfer,
+    /// but only the sender can choose another `receiver`. Pass the `sendId`, `from`, `chainId`, `id` and `amount` of
+    /// the transfer's `ItemSent` event.
     /// @dev Reverts with `NothingToReclaim` if the arguments match no stored transfer, and with `NotReclaimable`
     /// unless the gateway reports the message as `FailedFinal`.
     ///
@@ -111,7 +112,7 @@ interface IItemBridge {
     ) external;
 
     /// @notice Raises the number of units of an item that can arrive from a linked chain per day. Requires the
-    /// LANE_ADMIN role.
+    /// `LANE_ADMIN` role.
     /// @dev Reverts with `ItemChainNotLinked` for an unlinked chain, and with `ItemLimitNotHigher` unless the
     /// capacity increases. Limits cannot be lowered, because that could prevent holders from bringing their tokens
     /// back.

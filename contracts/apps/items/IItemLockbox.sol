@@ -10,7 +10,7 @@ import {IItemBridge} from "./IItemBridge.sol";
 /// @dev Each linked chain has its own `ItemCustody` contract, so a chain can unlock only the tokens that were sent to
 /// it. Direct transfers and mints to the lockbox revert. Use `send` instead.
 interface IItemLockbox is IItemBridge {
-    /// @notice Permanently links a remote chain and deploys its `ItemCustody`. Requires the LANE_ADMIN role.
+    /// @notice Permanently links a remote chain and deploys its `ItemCustody`. Requires the `LANE_ADMIN` role.
     /// @dev Reverts with `InvalidLink` for a zero counterpart or this chain's own ID, and with
     /// `ItemChainAlreadyLinked` if the chain is already linked.
     /// @param counterpart The address of the `BridgedItems` contract on the remote chain.

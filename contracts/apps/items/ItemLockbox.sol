@@ -11,7 +11,7 @@ import {ItemCustody} from "./ItemCustody.sol";
 
 /// @title ItemLockbox
 /// @notice Locks game items on the home chain while they are bridged to a remote chain. See `IItemLockbox` for the
-/// API and `DESIGN.md` for the invariants.
+/// API and `docs/specification/apps/items.md` for the invariants.
 contract ItemLockbox is IItemLockbox, ItemBridge {
     /// @dev Extra delivery gas per byte of a URI. The counterpart stores the URI, at 22,100 gas per 32 bytes, and
     /// emits it in an event.

@@ -13,7 +13,7 @@ import {IConsumptionMining} from "./IConsumptionMining.sol";
 /// @notice Processes payments in COS, and rewards the payer and payee with tokens from a campaign. See
 /// `IConsumptionMining` for how commissions, points and rewards work.
 /// @dev Every COS total in storage is backed by this contract's balance, so the COS supply keeps it below 2^96. The
-/// formulas, invariants and limitations are in `contracts/apps/mining/DESIGN.md`.
+/// formulas, invariants and limitations are in `docs/specification/apps/mining.md`.
 contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
     using Permits for Permit;
     using SafeERC20 for IERC20;

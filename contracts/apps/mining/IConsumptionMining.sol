@@ -133,7 +133,7 @@ interface IConsumptionMining {
     function fund(IERC20 token, uint128 amount, uint128 reserve) external;
 
     /// @notice Pays COS from the caller to `payee`, and charges the caller `commissionOf(token, amount)` on top. The
-    /// caller must have approved both amounts to this contract.
+    /// caller must have approved both amounts to this contract. Anyone can call this.
     /// @dev The reward token is never called. Reverts with `NothingToTransfer` if `amount` is zero, with `InvalidPayee`
     /// if the payee is this contract, and with `NothingToMine` if a commission is due but no rewards are available.
     /// @param token The reward token, or zero to pay without rewards and commission.
@@ -141,10 +141,11 @@ interface IConsumptionMining {
     /// @param bill The payee's invoice ID, under which the amount is added to `paidOf`, or zero for none.
     function pay(IERC20 token, address payee, uint96 amount, bytes16 bill) external;
 
-    /// @notice Pays like `pay`, using an ERC-2612 permit for the amount plus its commission.
+    /// @notice Pays like `pay`, using an ERC-2612 permit for the amount plus its commission. Anyone can call this.
     function payWithPermit(IERC20 token, address payee, uint96 amount, bytes16 bill, Permit calldata permit) external;
 
-    /// @notice Pays the caller the reward tokens that it earned on all past days. Rewards never expire.
+    /// @notice Pays the caller the reward tokens that it earned on all past days. Rewards never expire. Anyone can call
+    /// this.
     /// @dev Reverts with `UnknownCampaign` if the token has no campaign, and with `NothingToTransfer` if there are no
     /// rewards. Reverts with `TokenTookFee` if the token charges this contract more than the amount, or if the caller
     /// receives less and `acceptsFee` is false.
@@ -152,19 +153,19 @@ interface IConsumptionMining {
     function claim(IERC20 token, bool acceptsFee) external;
 
     /// @notice Locks the caller's reward tokens, which immediately start earning a share of the commission stream. The
-    /// caller must have approved them to this contract.
+    /// caller must have approved them to this contract. Anyone can call this.
     /// @dev Reverts with `UnknownCampaign` if the token has no campaign, with `NothingToTransfer` if `amount` is zero,
     /// and with `TokenTookFee` if the token charges a fee.
     function lock(IERC20 token, uint128 amount) external;
 
-    /// @notice Returns locked tokens to the caller, with no waiting period.
+    /// @notice Returns locked tokens to the caller, with no waiting period. Anyone can call this.
     /// @dev Reverts with `UnlockExceedsLocked` if the caller has locked less than `amount`, and with
     /// `NothingToTransfer` if `amount` is zero. Reverts with `UnknownCampaign` or `TokenTookFee` like `claim`.
     /// @param acceptsFee True to accept receiving less because the token charges a transfer fee.
     function unlock(IERC20 token, uint128 amount, bool acceptsFee) external;
 
     /// @notice Pays the caller the COS that it has earned from a campaign's commission, as operator or by locking
-    /// tokens.
+    /// tokens. Anyone can call this.
     /// @dev The reward token is never called. Reverts with `UnknownCampaign` if the token has no campaign, and with
     /// `NothingToTransfer` if there is nothing to collect.
     function collect(IERC20 token) external;

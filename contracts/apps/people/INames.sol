@@ -74,7 +74,8 @@ interface INames {
         bytes calldata consent
     ) external returns (bytes32 node);
 
-    /// @notice Sets the caller's primary name. Reverts with `NotNameHolder` unless the caller holds the name.
+    /// @notice Sets the caller's primary name. Only the name's holder can call this, unless `node` is 0.
+    /// @dev Reverts with `NotNameHolder` for any other caller.
     /// @param node The name's node, or 0 to clear the primary name.
     function setPrimary(bytes32 node) external;
 

@@ -106,7 +106,7 @@ interface ISavingsModule {
     error SafeCallFailed(bytes reason);
 
     /// @notice Sets the savings key and waiting periods of the calling Safe. This cancels all its scheduled
-    /// transactions and recovery votes.
+    /// transactions and recovery votes. Only a Safe can call this, for itself.
     /// @dev Reverts with `NotSafeOwner`, `DelayOutOfRange` or `IdleTooShort` for invalid arguments.
     /// @param key The savings key, which must be an owner of the Safe. All other owners become recovery partners.
     /// @param delaySeconds Minimum delay of a scheduled transaction, at most `ADMIN_DELAY_SECONDS`.
@@ -114,7 +114,7 @@ interface ISavingsModule {
     function configure(address key, uint24 delaySeconds, uint32 idleSeconds) external;
 
     /// @notice Sets how much of a token the savings key can spend from the calling Safe per UTC day. Payments already
-    /// made today count toward the new allowance.
+    /// made today count toward the new allowance. Anyone can call this, but it affects only the caller.
     /// @param token An ERC-20 token, or the zero address for BNB.
     /// @param perDay The allowance, in the token's smallest unit.
     function setAllowance(address token, uint112 perDay) external;
@@ -145,13 +145,13 @@ interface ISavingsModule {
         uint32 runs
     ) external returns (uint64 txId);
 
-    /// @notice Cancels a scheduled transaction. The savings key can cancel any of them. A recovery partner can cancel
-    /// any that is not administrative.
+    /// @notice Cancels a scheduled transaction. Only the Safe's owners can call this. The savings key can cancel any
+    /// transaction, and a recovery partner any that is not administrative.
     /// @dev Reverts with `ScheduledTxNotOpen` if the transaction is no longer pending.
     function cancel(ISafe safe, uint64 txId) external;
 
     /// @notice Cancels every scheduled transaction that the caller could cancel with `cancel`. The gas cost does not
-    /// depend on their number.
+    /// depend on their number. Only the Safe's owners can call this.
     function cancelAll(ISafe safe) external;
 
     /// @notice Executes a scheduled transaction that is due, and pays its tip to the caller. Anyone can call this,

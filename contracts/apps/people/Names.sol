@@ -12,7 +12,7 @@ import {INames} from "./INames.sol";
 
 /// @title Names
 /// @notice A name service for permanent `.cos` names, which are ERC-721 tokens and resolve through the ENS interfaces.
-/// `INames` documents its functions, and `DESIGN.md` its invariants.
+/// `INames` documents its functions, and `docs/specification/apps/people.md` its invariants.
 contract Names is INames, ERC721, EIP712 {
     using SafeERC20 for IERC20;
 

@@ -8,7 +8,7 @@ import {ISavingsModule} from "./ISavingsModule.sol";
 
 /// @title SavingsModule
 /// @notice A Safe module that provides daily allowances, scheduled transactions and recovery of a lost key.
-/// `ISavingsModule` documents its functions, and `DESIGN.md` its invariants and limitations.
+/// `ISavingsModule` documents its functions, and `docs/specification/apps/people.md` its invariants and limitations.
 contract SavingsModule is ISavingsModule {
     /// @dev A Safe's settings. `key` is its savings key, the owner that can spend allowances and schedule transactions.
     /// Scheduled transactions with an ID up to `voidUpTo` are cancelled. Those with an ID up to `vetoedUpTo` are

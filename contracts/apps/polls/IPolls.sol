@@ -12,7 +12,7 @@ import {Point} from "./RingSignature.sol";
 /// To stay anonymous, a voter has someone else submit the ballot. The creator prepays BNB to reimburse the gas of
 /// whoever submits registrations and ballots.
 /// @dev Choices and running totals are public. A poll's result triggers nothing on chain, and the contract holds only
-/// the prepaid BNB. `DESIGN.md` specifies the signature formats.
+/// the prepaid BNB. `docs/specification/apps/polls.md` specifies the signature formats.
 ///
 /// Source: COS paper 7.5.
 interface IPolls {
@@ -157,8 +157,8 @@ interface IPolls {
     /// @return pollId The poll's ID, which is `keccak256(abi.encode(creator, terms))`.
     function create(Terms calldata terms) external payable returns (bytes32 pollId);
 
-    /// @notice Adds a member's public key to the ring and reimburses the payee. The member can call this, and so can
-    /// anyone who has the member's signed consent.
+    /// @notice Adds a member's public key to the ring and reimburses the payee. Only the member, or an account with the
+    /// member's signed consent, can call this.
     /// @dev Reverts with `WrongPollStage` outside the registration stage, with `SeatNotOpen` if the member cannot
     /// register, and with `NoMemberConsent` if the caller is not authorized. An unacceptable key reverts with
     /// `InvalidCurvePoint`, `RingKeyNotProven` or `RingKeyRepeated`.

@@ -9,8 +9,8 @@ import {IPolls} from "./IPolls.sol";
 import {Point, RingSignature} from "./RingSignature.sol";
 
 /// @title Polls
-/// @notice Runs anonymous polls with linkable ring signatures. See `IPolls` for the API and `DESIGN.md` for the
-/// formats and invariants.
+/// @notice Runs anonymous polls with linkable ring signatures. See `IPolls` for the API and
+/// `docs/specification/apps/polls.md` for the formats and invariants.
 contract Polls is IPolls, EIP712("COS polls", "1") {
     using RingSignature for Point;
 

@@ -11,7 +11,7 @@ struct Point {
 
 /// @title Ring signature verification
 /// @notice Verifies linkable ring signatures (Liu, Wei and Wong, 2004) and Schnorr proofs on the BN254 curve.
-/// @dev Callers must first check every point with `isValid`. `DESIGN.md` specifies the formats.
+/// @dev Callers must first check every point with `isValid`. `docs/specification/apps/polls.md` specifies the formats.
 library RingSignature {
     using Address for address;
 

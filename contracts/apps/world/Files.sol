@@ -10,8 +10,8 @@ import {IRevenueSplitter} from "../../staking/IRevenueSplitter.sol";
 import {IFiles} from "./IFiles.sol";
 
 /// @title Files
-/// @notice Lists pinned files and handles complaints about content. See `IFiles` for the API and `DESIGN.md` for the
-/// invariants.
+/// @notice Lists pinned files and handles complaints about content. See `IFiles` for the API and
+/// `docs/specification/apps/world.md` for the invariants.
 contract Files is IFiles, AccessManaged {
     using SafeERC20 for IERC20;
 

@@ -47,8 +47,8 @@ interface IFiles {
     /// `expireComplaint`.
     error ComplaintTooOld(uint256 timestamp, uint256 until);
 
-    /// @notice Pins a file for the caller, or unpins it if `size` is 0. Pinning requires staked COS, but unpinning
-    /// does not.
+    /// @notice Pins a file for the caller, or unpins it if `size` is 0. Anyone can call this, but pinning requires
+    /// staked COS.
     /// @dev Reverts with `FileTooLarge` above the size limit, and with `NothingPledged` if the caller pins a file
     /// without a stake. The contract does not verify the size.
     /// @param digest The SHA-256 digest of the file's only block, or of its root block if it has several.
@@ -68,7 +68,7 @@ interface IFiles {
     /// @param text The response. Reverts with `TextTooLong` above `MAX_TEXT_BYTES`.
     function respond(uint256 complaintId, string calldata text) external;
 
-    /// @notice Upholds or dismisses a complaint and closes it. Requires the ARBITER role. If the complaint is upheld,
+    /// @notice Upholds or dismisses a complaint and closes it. Requires the `ARBITER` role. If the complaint is upheld,
     /// the fee is refunded to the account that filed it. Otherwise the fee goes to the revenue splitter's treasury.
     /// @dev Reverts with `ComplaintNotOpen` if the complaint is unknown or closed, with `ComplaintTooYoung` until
     /// `RESPONSE_SECONDS` have passed since it was filed, and with `ComplaintTooOld` once `EXPIRY_SECONDS` have passed.

@@ -14,8 +14,8 @@ import {IRevenueSplitter} from "../../staking/IRevenueSplitter.sol";
 import {IWorld} from "./IWorld.sol";
 
 /// @title World
-/// @notice Sells the virtual world's land parcels and user creations. See `IWorld` for the API and `DESIGN.md` for
-/// the invariants.
+/// @notice Sells the virtual world's land parcels and user creations. See `IWorld` for the API and
+/// `docs/specification/apps/world.md` for the invariants.
 contract World is IWorld {
     using SafeERC20 for IERC20;
 

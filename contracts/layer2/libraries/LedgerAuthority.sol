@@ -110,7 +110,7 @@ library LedgerAuthority {
     /// `lastNonce`.
     function nonceAfter(Step memory step, uint256 holder, uint256 nonce) internal pure returns (uint256) {
         uint256 signer = signerIn(step.leaves.at(holder), step.transaction.slot);
-        // // The zero address can never authorize a transaction, even for an account that it owns.
+        // The zero address can never authorize a transaction, even for an account that it owns.
         if (signer == 0) return 0;
         if (step.transaction.signature.length != 0)
             return uint160(_recover(step, holder, nonce)) == signer ? nonce + 1 : 0;

@@ -85,7 +85,7 @@ library LedgerItems {
 
         uint256 left = item.get(LedgerLeaves.OFFER_AMOUNT) - v[2];
         _move(step.leaves, item, v[0], buyer, v[1], v[2]);
-        // // `_move` stored the leaf without its offer, but `item` still has it. Restore the offer if part is unsold.
+        // `_move` stored the leaf without its offer, but `item` still has it. Restore the offer if part is unsold.
         item.set(LedgerLeaves.OFFER_AMOUNT, left);
         if (left != 0) step.leaves.put(v[0], item);
     }

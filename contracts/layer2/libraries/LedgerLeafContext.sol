@@ -55,7 +55,7 @@ library LedgerLeafContext {
         if (kind == LedgerTransaction.SESSION_LEAVE || kind == LedgerTransaction.GIVE_SEAT) {
             return _one(leaves.at(v[0]).get(LedgerLeaves.OPENING));
         }
-        // // The other signed transaction types refer only to the signer's own account, so their context is empty.
+        // The other signed transaction types refer only to the signer's own account, so their context is empty.
         return leafContext;
     }
 

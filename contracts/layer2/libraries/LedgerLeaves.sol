@@ -15,8 +15,8 @@ struct Leaves {
 
 /// @title Layout of the layer 2 state leaves, and access to them in memory
 /// @notice A leaf consists of a type byte followed by fields at fixed offsets, as specified in
-/// contracts/layer2/DESIGN.md. Reading a leaf that is missing from the witness reverts, so a missing leaf is never
-/// treated as empty.
+/// `docs/specification/rollup-state.md`. Reading a leaf that is missing from the witness reverts, so a missing leaf is
+/// never treated as empty.
 library LedgerLeaves {
     uint256 internal constant ACCOUNT = 1;
     uint256 internal constant BALANCE = 2;
@@ -295,7 +295,7 @@ library LedgerLeaves {
     }
 
     function _set(bytes memory leaf, uint256 offset, uint256 size, uint256 value) private pure {
-        // // The witness is verified only after execution, so a forged short leaf must not overwrite memory used for
+        // The witness is verified only after execution, so a forged short leaf must not overwrite memory used for
         // that.
         unchecked {
             if (leaf.length < offset + size) revert LeafTooShort(leaf.length, offset + size);
@@ -304,7 +304,7 @@ library LedgerLeaves {
             let word := add(add(leaf, 32), offset)
             let shift := sub(256, mul(8, size))
             let rest := shr(mul(8, size), not(0))
-            // // The 32-byte store can extend beyond the end of the leaf, so preserve all bytes after the field.
+            // The 32-byte store can extend beyond the end of the leaf, so preserve all bytes after the field.
             mstore(word, or(and(mload(word), rest), shl(shift, value)))
         }
     }

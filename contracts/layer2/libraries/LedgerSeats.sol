@@ -85,7 +85,7 @@ library LedgerSeats {
         step.leaves.at(v[1]).add(LedgerLeaves.AMOUNT, session.get(LedgerLeaves.STAKE));
         session.set(LedgerLeaves.JOINED, joined - 1);
         if (session.itemsOf().length != 0) session = _splice(session, session.length - 32 * (joined - player), 32, 0);
-        // // Insert an empty seat after the occupied ones, to make up for the seat that is removed below.
+        // Insert an empty seat after the occupied ones, to make up for the seat that is removed below.
         session = _splice(session, _offsetOf(joined), 0, LedgerLeaves.SEAT_BYTES);
         if (joined == 1) step.leaves.clear(v[0]);
         else step.leaves.put(v[0], _splice(session, _offsetOf(player), LedgerLeaves.SEAT_BYTES, 0));

@@ -29,7 +29,7 @@ struct LedgerTx {
 }
 
 /// @title Decoding and EIP-712 hashing of layer 2 transactions
-/// @notice Implements the transaction table in contracts/layer2/DESIGN.md.
+/// @notice Implements the transaction table in `docs/specification/rollup-state.md`.
 /// `protocol/layer2/transactions/transactions.ts` implements the same logic in TypeScript.
 library LedgerTransaction {
     uint256 internal constant TRANSFER = 1;
@@ -145,9 +145,9 @@ library LedgerTransaction {
         if (end > data.length) return (false, 0, offset);
         value = _integer(data, offset, size);
         if (field == F40) {
-            // // An amount is a 35-bit mantissa and a 5-bit decimal exponent. Only the smallest exponent is canonical.
+            // An amount is a 35-bit mantissa and a 5-bit decimal exponent. Only the smallest exponent is canonical.
             if (value & 31 != 0 && (value >> 5) * 10 < 1 << 35) return (false, 0, offset);
-            // // This cannot overflow, because 2^35 * 10^31 is far below 2^256.
+            // This cannot overflow, because 2^35 * 10^31 is far below 2^256.
             value = (value >> 5) * 10 ** (value & 31);
             if (value > type(uint128).max) return (false, 0, offset);
         } else if (field >= BYTES8) {
@@ -173,7 +173,7 @@ library LedgerTransaction {
         if (field == U64) return 8;
         if (field == U128) return 16;
         if (field == ADDRESS) return 20;
-        // // One byte for a U8, and for the length prefix of a bytes field.
+        // One byte for a U8, and for the length prefix of a bytes field.
         return 1;
     }
 

@@ -30,7 +30,7 @@ library LedgerTree {
         uint256 end = begin;
         uint256 count = indices.length;
         for (uint256 depth = 0; depth < DEPTH; ++depth) (count, end) = _climb(indices, before, current, count, end);
-        // // If siblings are missing, the loop read past them in calldata. That is harmless, because this then reverts.
+        // If siblings are missing, the loop read past them in calldata. That is harmless, because this then reverts.
         uint256 used = (end - begin) >> 5;
         if (used > siblings.length) revert SiblingsMissing(siblings.length);
         if (used != siblings.length) revert SiblingsLeft(siblings.length, used);
@@ -63,7 +63,7 @@ library LedgerTree {
     ) private pure returns (uint256 parents, uint256 next) {
         assembly ("memory-safe") {
             next := sibling
-            // // These byte offsets are relative to each array's length word, so the first element is at 32.
+            // These byte offsets are relative to each array's length word, so the first element is at 32.
             let end := shl(5, add(count, 1))
             let to := 32
             for {

@@ -120,12 +120,12 @@ library LedgerTurns {
 
     function _isOverdue(Step memory step, bytes memory session) private pure returns (bool) {
         if (step.forced) {
-            // // Give a live sequencer time to submit its timeout first, or a player could force one to restart their
+            // Give a live sequencer time to submit its timeout first, or a player could force one to restart their
             // turn.
             uint256 late = session.get(LedgerLeaves.DEADLINE) + PROMPT_SECONDS;
             return gameTime(step, step.clock) > Math.max(late, _turnBegan(session) + PROTECTED_MOVE_SECONDS);
         }
-        // // Moves that were forced in time must run first. For a forced timeout, the L1 queue's order ensures that.
+        // Moves that were forced in time must run first. For a forced timeout, the L1 queue's order ensures that.
         if (step.queue != step.context.queueTo) return false;
         return gameTime(step, step.context.queueTime) > session.get(LedgerLeaves.DEADLINE);
     }

@@ -6,8 +6,8 @@ import {LedgerQueue} from "./LedgerQueue.sol";
 
 /// @title Encoding and decoding of the vault's L1 queue entries
 /// @notice Encodes the entries that the vault adds to the L1 queue, and decodes them for refunds after the rollup
-/// freezes. The formats are specified in contracts/layer2/DESIGN.md. The encoders omit the 8-byte `queuedAt` field,
-/// which `Rollup` prepends.
+/// freezes. The formats are specified in `docs/specification/rollup-state.md`. The encoders omit the 8-byte `queuedAt`
+/// field, which `Rollup` prepends.
 library VaultEntry {
     using LedgerLeaves for bytes;
 

@@ -48,8 +48,8 @@ export interface Distribution {
 }
 
 /**
- * Parses a file of token allocations, in the format described in docs/commerce.md. Beneficiaries are returned as
- * written, so names are not resolved.
+ * Parses a file of token allocations, in the format described in docs/guides/deploy/launch-token.md. Beneficiaries are
+ * returned as written, so names are not resolved.
  * @param content The parsed YAML, with every value as a string so that no digits are lost.
  * @param now The Unix time, in seconds, from which days are counted if the file has no `start`.
  * @throws RangeError with a description of the problem if the file is invalid.

@@ -3,7 +3,7 @@ import { concat, id, keccak256, sha256, toUtf8Bytes } from "ethers";
 import { hexToBytes, wordToHex } from "../../hex";
 import type { Ballot, Point, PollPlace, ProvenKey } from "./polls";
 
-/* Linkable ring signatures (Liu, Wei and Wong, 2004) on BN254, in the formats of `contracts/apps/polls/DESIGN.md`. */
+/* Linkable ring signatures (Liu, Wei and Wong, 2004) on BN254. See `docs/specification/apps/polls.md`. */
 
 const Curve = bn254.G1.Point;
 const { Fp, Fn, BASE } = Curve;

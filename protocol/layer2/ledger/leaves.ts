@@ -14,8 +14,8 @@ const MARKET = {
 } as const satisfies Fields;
 
 /**
- * The type byte of each leaf kind and the fields that follow it. See contracts/layer2/DESIGN.md for an explanation of
- * each.
+ * The type byte of each leaf kind and the fields that follow it. See
+ * docs/specification/rollup-state.md#leaves.
  */
 const LEAVES = {
   Account: { type: 1, fields: { owner: "address", nonce: "u64" } },

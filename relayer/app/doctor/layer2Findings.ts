@@ -22,7 +22,7 @@ const FIRST_BLOCK =
   "explorer shows it.";
 const UNSERVED =
   "If the rollup is overdue, start a sequencer immediately. A frozen rollup cannot be restarted: see " +
-  "RollupFrozen in docs/OPERATING.md.";
+  "RollupFrozen in docs/guides/operate/runbook.md.";
 
 /**
  * The name of the check that the sequencer's bond is paid. A site pays this bond automatically when it first starts.

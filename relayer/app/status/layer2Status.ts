@@ -46,14 +46,18 @@ export async function describeRollup(
     `  queue ${head.queueLength}, waiting ${head.queueLength - head.queue}; ${service.summary}`,
   ];
   if (head.frozen)
-    needs.push("layer 2 is permanently frozen. Stop the layer 2 roles, and see RollupFrozen in docs/OPERATING.md.");
+    needs.push(
+      "layer 2 is permanently frozen. Stop the layer 2 roles, and see RollupFrozen in docs/guides/operate/runbook.md.",
+    );
   if (service.state === "overdue")
     needs.push("layer 2 is overdue. A sequencer must post a batch soon, or anyone will be able to freeze the rollup.");
   const progress = process.kind === "responding" ? process.progress : undefined;
   if (progress !== undefined) {
     lines.push(`  re-executed here up to ${progress.executed}, final up to ${progress.final}`);
     if (progress.invalidBatch !== undefined) {
-      needs.push(`batch ${progress.invalidBatch} of layer 2 is invalid. See InvalidBatch in docs/OPERATING.md.`);
+      needs.push(
+        `batch ${progress.invalidBatch} of layer 2 is invalid. See InvalidBatch in docs/guides/operate/runbook.md.`,
+      );
     }
   }
   if (roles.certifier && signer !== undefined) {

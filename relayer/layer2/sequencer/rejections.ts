@@ -55,7 +55,8 @@ export const REMEDIES: Readonly<Record<RejectionCode, string>> = {
   WRONG_AMOUNT: "The amount must be greater than zero.",
   OVERFLOW: "The amount would overflow the recipient's balance.",
   TREE_FULL: "The layer 2 state tree is full, so no new leaf can be created.",
-  WRONG_TERMS: "The terms are out of range or do not match the offer or session. See contracts/layer2/DESIGN.md.",
+  WRONG_TERMS:
+    "The terms are out of range or do not match the offer or session. See docs/specification/rollup-state.md.",
   WRONG_PHASE:
     "The session's current phase does not allow this action, or the player does not exist. Fetch the session again.",
   WRONG_TIME: "It is too early or too late for this action.",

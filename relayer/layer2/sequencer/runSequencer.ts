@@ -146,7 +146,8 @@ async function requireBlobs(market: GasMarket, signal: AbortSignal): Promise<voi
   if ((await market.prices(signal)).blobGas !== undefined) return;
   throw new RelayerError(
     "BLOBS_NOT_TAKEN",
-    "This chain does not support blobs (EIP-4844). Set rollup.sequencer.mode to calldata or cheapest.",
+    "This chain does not support blobs (EIP-4844). Set the mode to calldata or cheapest (rollup.sequencer.mode in " +
+      "relayer.yaml, or sequencer.mode in site.yaml).",
     { alert: true },
   );
 }

@@ -61,7 +61,7 @@ function signedBy(
 // tokens.
 describe("Known attacks on the message protocol", () => {
   describe("headers", () => {
-    it("refuses a replay of a header at the current sequence", async () => {
+    it("refuses a replay of a header at the current sequence [MSG-2]", async () => {
       const { gateway, remote, wallets, receiver } = await load(two);
       const packed = encodeDelivery(remote.delivery(wallets));
       await gateway.deliver(packed);
@@ -187,7 +187,7 @@ describe("Known attacks on the message protocol", () => {
       await expect(gateway.deliver(packed)).to.be.revertedWithCustomError(gateway, "EpochNotAccepted");
     });
 
-    it("refuses one signer twice or thrice", async () => {
+    it("refuses one signer twice or thrice [MSG-6]", async () => {
       const fixture = await load(two);
       const { gateway, remote, wallets } = fixture;
       const [a, b] = wallets as [Wallet, Wallet];

@@ -172,7 +172,7 @@ describe("Inbox.deliver", () => {
     }
   });
 
-  it("reverts when any field of a message, a leaf, or their number was changed", async () => {
+  it("reverts when any field of a message, a leaf, or their number was changed [MSG-3]", async () => {
     const { gateway, remote, wallets } = await load(three);
     const delivery = remote.delivery(wallets, { to: 2n });
     const message = remote.messages[0]!;
@@ -223,7 +223,7 @@ describe("Inbox.deliver", () => {
     await gateway.deliver(encodeDelivery(remote.delivery(wallets)), { gasLimit: 4_000_000 });
   });
 
-  it("hands each recipient its id, the ERC-7930 sender and the payload, in order (invariant 2)", async () => {
+  it("hands each recipient its id, the ERC-7930 sender and the payload, in order [MSG-2]", async () => {
     const { gateway, remote, wallets, receiver } = await load(three);
     await gateway.deliver(encodeDelivery(remote.delivery(wallets)));
     expect(await receiver.received()).to.deep.equal([1n, 2n, 3n].map((seq) => remote.receiveId(seq)));
@@ -254,7 +254,7 @@ describe("Inbox.deliver", () => {
     expect(await receiver.received()).to.have.length(lengths.length);
   });
 
-  it("emits BatchDelivered and chains the record that the protocol computes (invariant 4)", async () => {
+  it("emits BatchDelivered and chains the record that the protocol computes [MSG-4]", async () => {
     const { gateway, remote, wallets, recipient } = await load(three);
     remote.send({ recipient, payload: PAYLOAD.revert });
     remote.send({ recipient });
@@ -273,7 +273,7 @@ describe("Inbox.deliver", () => {
     expect(state.resAcc).to.equal(records.map(resultLeaf).reduce(extend, resultSeed(remote.inbound)));
   });
 
-  it("takes every prefix under one header, the leaves of the rest beside it (invariant 3)", async () => {
+  it("takes every prefix under one header, the leaves of the rest beside it [MSG-3]", async () => {
     const { gateway, remote, wallets, receiver, recipient } = await load(three);
     for (let count = 0; count < 7; count++) remote.send({ recipient });
     const header = remote.header();
@@ -316,7 +316,7 @@ describe("Inbox.deliver", () => {
     expect(await receiver.received()).to.deep.equal([remote.receiveId(1n)]);
   });
 
-  it("keeps the leaf of a failed message for a retry, unless it is reclaimable (invariant 5)", async () => {
+  it("keeps the leaf of a failed message for a retry, unless it is reclaimable [MSG-5]", async () => {
     const { gateway, remote, wallets, recipient } = await load(deployGatewayWithReceiver);
     for (const reclaimable of [false, true]) remote.send({ recipient, reclaimable, payload: PAYLOAD.revert });
     remote.send({ recipient });

@@ -238,7 +238,7 @@ describe("Fees", () => {
       expect(credits.map(({ args }) => args.amount)).to.deep.equal([feeOf(0n)]);
     });
 
-    it("of 256 messages credits each once, whatever word the batch starts in", async () => {
+    it("of 256 messages credits each once, whatever word the batch starts in [MSG-11]", async () => {
       for (const before of [0n, 1n, 2n, 3n]) {
         const fixture = await load(deployGateway);
         const { gateway, remote, target } = fixture;
@@ -326,7 +326,7 @@ describe("Fees", () => {
       expect([await receiver.reentered(), await receiver.reentryReturnData()]).to.deep.equal([false, locked]);
     });
 
-    it("pays no coin that was forced in", async () => {
+    it("pays no coin that was forced in [MSG-10]", async () => {
       const { gateway, withdraw } = await load(earn);
       await setBalance(await gateway.getAddress(), 2n * feeOf(0n) + parseEther("1"));
       await withdraw(ethers.Wallet.createRandom().address);

@@ -48,7 +48,7 @@ describe("Gateway lanes", () => {
       }
     });
 
-    it("reverts when there is a lane to the chain already (invariant 9)", async () => {
+    it("reverts when there is a lane to the chain already [MSG-9]", async () => {
       const { gateway } = await load(deployGateway);
       for (const remote of [REMOTE_GATEWAY, OTHER_GATEWAY]) {
         await expect(gateway.addLane(REMOTE_CHAIN, remote, LIMITS))
@@ -152,7 +152,7 @@ describe("Gateway lanes", () => {
       await expect(gateway.setLimits(57n, LIMITS)).to.be.revertedWithCustomError(gateway, "UnknownLane").withArgs(57n);
     });
 
-    it("reverts when the cadence is zero", async () => {
+    it("reverts when the header interval is zero", async () => {
       const { gateway } = await load(deployGateway);
       await expect(gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, headerInterval: 0 })).to.be.revertedWithCustomError(
         gateway,
@@ -208,7 +208,7 @@ describe("Gateway lanes", () => {
       }
     });
 
-    it("stops sending, delivering and retrying, until the lane is resumed (invariant 8)", async () => {
+    it("stops sending, delivering and retrying, until the lane is resumed [MSG-8]", async () => {
       const { gateway, remote, wallets, recipient, receiver } = await load(deployGatewayWithReceiver);
       remote.send({ recipient, payload: PAYLOAD.revert });
       remote.send({ recipient });
@@ -255,7 +255,7 @@ describe("Gateway lanes", () => {
       );
     });
 
-    it("never stops a rotation (invariant 8)", async () => {
+    it("never stops a rotation [MSG-8]", async () => {
       const { gateway, wallets, target } = await load(deployGateway);
       await gateway.pauseAll();
       await ethers.provider.send("evm_increaseTime", [3_600]);

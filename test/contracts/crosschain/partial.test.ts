@@ -43,7 +43,7 @@ const failuresOf = (first: bigint, last: bigint): bigint => {
 };
 
 describe("A delivery of which somebody delivered a part", () => {
-  it("executes the rest, and its deliverer is named for the rest alone", async () => {
+  it("executes the rest, and its deliverer is named for the rest alone [MSG-12]", async () => {
     const { gateway, remote, wallets, receiver } = await load(ten);
     const header = remote.header();
     const batch = encodeDelivery(remote.delivery(wallets, { header }));
@@ -185,7 +185,7 @@ describe("A delivery of which somebody delivered a part", () => {
       .withArgs(0n, 5n);
   });
 
-  it("gives every message one outcome and one record, whatever parts come in whatever order", async () => {
+  it("gives every message one outcome and one record, whatever parts come in whatever order [MSG-12]", async () => {
     const part = fc.record({
       // An earlier header, its number of messages and results, and the deliverer.
       toSeq: fc.integer({ min: 1, max: 10 }),

@@ -92,7 +92,7 @@ async function genesisWith(
 describe("Quorum", () => {
   describe("of n signers", () => {
     for (let n = 4; n <= 21; n++) {
-      it(`takes exactly the least k with 3k ≥ 2n for n = ${n}, and no other number (invariant 6)`, async () => {
+      it(`takes exactly the least k with 3k ≥ 2n for n = ${n}, and no other number [MSG-6]`, async () => {
         const { gateway, remote, wallets, target } = await deployGateway(n);
         remote.send({ recipient: "0x1111111111111111111111111111111111111111" });
         const needed = Array.from({ length: n + 1 }, (_, k) => k).find((k) => 3 * k >= 2 * n)!;
@@ -168,7 +168,7 @@ describe("Quorum", () => {
         .withArgs(0, 1);
     });
 
-    it("reverts when the overlap exceeds the delay, so that three epochs could be valid (invariant 7)", async () => {
+    it("reverts when the overlap exceeds the delay, so that three epochs could be valid [MSG-7]", async () => {
       const { gateway } = await load(deployGateway);
       await expect(genesisWith({ delay: 10n, overlap: 11n }))
         .to.be.revertedWithCustomError(gateway, "OverlapTooLong")
@@ -282,7 +282,7 @@ describe("Quorum", () => {
   });
 
   describe("rotate", () => {
-    it("takes the newest set at once from whoever has it, though somebody shows an older one first", async () => {
+    it("takes the newest set at once from whoever has it, though somebody shows an older one first [MSG-7]", async () => {
       const { gateway, wallets, target } = await load(deployGateway);
       for (const epoch of [2n, 3n]) {
         const rotation = await nextRotation(epoch, wallets);
@@ -517,7 +517,7 @@ describe("Quorum", () => {
         .withArgs(1n, 1n);
     });
 
-    it("never leaves more than two epochs valid, however fast they follow (invariant 7)", async () => {
+    it("never leaves more than two epochs valid, however fast they follow [MSG-7]", async () => {
       const gateway = await loadFixture(atHome);
       for (const epoch of [2n, 3n, 7n]) {
         const rotation = await nextRotation(epoch, signerWallets(4, `epoch ${epoch}`));
@@ -575,7 +575,7 @@ describe("Quorum", () => {
         .withArgs(1n, 1n);
     });
 
-    it("accepts exactly the sets whose every quorum has more than a third of the elected keys", async () => {
+    it("accepts exactly the sets whose every quorum has more than a third of the elected keys [MSG-14]", async () => {
       for (const elected of [4, 6, 21]) {
         const { gateway } = await deployGateway(elected);
         await time.increase(WEEK);
@@ -594,7 +594,7 @@ describe("Quorum", () => {
       }
     });
 
-    it("lets 7 of 21 elected keys neither deliver nor rotate, however often and late it is called", async () => {
+    it("lets 7 of 21 elected keys neither deliver nor rotate, however often and late it is called [MSG-14]", async () => {
       const { gateway, remote, target } = await deployGateway(21);
       const restored = mixed(15, 6);
       const held = [...addresses(signerWallets(7)), ...addresses(signerWallets(6, "added"))];
@@ -633,7 +633,7 @@ describe("Quorum", () => {
       }
     });
 
-    it("does not count the keys that an earlier restoration added", async () => {
+    it("does not count the keys that an earlier restoration added [MSG-14]", async () => {
       const { gateway } = await load(ready);
       await time.increase(WEEK);
       await gateway.restoreEpoch(await nextRotation(2n, mixed(4, 4)));

@@ -231,7 +231,7 @@ describe("Outbox.statusOf", () => {
     ]);
   });
 
-  it("goes on while the lane is paused (invariant 8)", async () => {
+  it("goes on while the lane is paused [MSG-8]", async () => {
     const fixture = await load(ten);
     const { gateway, remote, wallets } = fixture;
     remote.deliverBatch(2n, 0b10n);

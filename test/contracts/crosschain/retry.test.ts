@@ -37,7 +37,7 @@ describe("Inbox.retry", () => {
       .withArgs(57n);
   });
 
-  it("reverts when the lane is paused (invariant 8)", async () => {
+  it("reverts when the lane is paused [MSG-8]", async () => {
     const { gateway, remote } = await load(failed);
     await gateway.pauseLane(REMOTE_CHAIN);
     await expect(gateway.retry(REMOTE_CHAIN, encodeMessage(remote.messages[0]!)))
@@ -54,7 +54,7 @@ describe("Inbox.retry", () => {
     }
   });
 
-  it("reverts when the message succeeded, was not delivered, or is reclaimable (invariant 5)", async () => {
+  it("reverts when the message succeeded, was not delivered, or is reclaimable [MSG-5]", async () => {
     const { gateway, remote } = await load(failed);
     for (const seq of [2n, 3n, 5n]) {
       await expect(gateway.retry(REMOTE_CHAIN, encodeMessage(remote.messages[Number(seq) - 1]!)))
@@ -116,7 +116,7 @@ describe("Inbox.retry", () => {
     expect(await receiver.executions(remote.receiveId(1n))).to.equal(1n);
   });
 
-  it("executes once and forgets the message (invariant 2)", async () => {
+  it("executes once and forgets the message [MSG-2]", async () => {
     const { gateway, remote, receiver } = await load(failed);
     await receiver.setHealed(true);
     const packed = encodeMessage(remote.messages[0]!);
@@ -138,7 +138,7 @@ describe("Inbox.retry", () => {
     expect(await receiver.lastGas()).to.be.greaterThan(1_000_000n);
   });
 
-  it("leaves the results as they are: the first attempt's is the only one (invariant 4)", async () => {
+  it("leaves the results as they are: the first attempt's is the only one [MSG-4]", async () => {
     const { gateway, remote, receiver } = await load(failed);
     const before = await gateway.laneState(REMOTE_CHAIN);
     await receiver.setHealed(true);

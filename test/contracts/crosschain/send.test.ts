@@ -234,7 +234,7 @@ describe("Outbox.sendMessage", () => {
     expect((await gateway.laneState(REMOTE_CHAIN)).outSeq).to.equal(1n);
   });
 
-  it("keeps the hash chain that the protocol computes over every field (invariant 1)", async () => {
+  it("keeps the hash chain that the protocol computes over every field [MSG-1]", async () => {
     const fixture = await load(deployGateway);
     const { gateway, remote } = fixture;
     const deadline = BigInt(await time.latest()) + 1_000n;

@@ -397,7 +397,7 @@ describe("GameEngine", () => {
       expect(await engine.stateOf(1)).to.equal(FRESH);
     });
 
-    it("cannot be made to refuse or void a lawful move by too little gas", async () => {
+    it("cannot be made to refuse or void a lawful move by too little gas [GAME-1]", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       await play(fixture);
@@ -647,7 +647,7 @@ describe("GameEngine", () => {
         .withArgs(1, PHASE.settled, PHASE.playing);
     });
 
-    it("gives the last player what rounding leaves, so that exactly the stakes are paid", async () => {
+    it("gives the last player what rounding leaves, so that exactly the stakes are paid [GAME-4]", async () => {
       const fixture = await loaded();
       const { engine, players } = fixture;
       await play(fixture, { players: 3, stake: 7n, setup: scripted("nothing", "nothing", [0, 0, 0]) });
@@ -688,7 +688,7 @@ describe("GameEngine", () => {
       expect(await engine.rakeDue(1, BNB)).to.equal(0);
     });
 
-    it("comes as if the game had not been retired meanwhile", async () => {
+    it("comes as if the game had not been retired meanwhile [GAME-6]", async () => {
       const fixture = await loaded();
       const { engine, registry, developer, alice } = fixture;
       await play(fixture);
@@ -762,7 +762,7 @@ describe("GameEngine", () => {
       }
     });
 
-    it("lets a player that refuses coin keep nobody from anything, and be paid elsewhere", async () => {
+    it("lets a player that refuses coin keep nobody from anything, and be paid elsewhere [GAME-5]", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       const wallet = await walletPlayer(fixture, alice);
@@ -881,7 +881,7 @@ describe("GameEngine", () => {
     });
   });
 
-  it("is not moved by BNB or tokens that are forced in", async () => {
+  it("is not moved by BNB or tokens that are forced in [GAME-3]", async () => {
     const fixture = await loaded();
     const { engine, alice, gold } = fixture;
     await play(fixture, { token: gold });

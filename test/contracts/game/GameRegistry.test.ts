@@ -40,7 +40,7 @@ describe("GameRegistry", () => {
       expect(await registry.MAX_RAKE_BPS()).to.equal(1_000);
     });
 
-    it("reverts for code that is not pure, and for none", async () => {
+    it("reverts for code that is not pure, and for none [GAME-2]", async () => {
       const { registry, alice } = await loadFixture(deployGames);
       await expect(registry.registerGame(alice, 0, 1_000_000, "", 0))
         .to.be.revertedWithCustomError(registry, "NoCode")
@@ -85,7 +85,7 @@ describe("GameRegistry", () => {
       await expect(register(2)).to.be.revertedWithCustomError(registry, "GameIdMismatch").withArgs(3, 2);
     });
 
-    it("runs a copy of the rules, with the same code at an address of its own", async () => {
+    it("runs a copy of the rules, with the same code at an address of its own [GAME-2]", async () => {
       const { registry, rules } = await loadFixture(deployGames);
       const { rules: copy } = await registry.gameOf(1);
       expect(copy).not.to.equal(await rules.getAddress());
@@ -143,7 +143,7 @@ describe("GameRegistry", () => {
       expect(await gold.balanceOf(registry)).to.equal(5);
     });
 
-    it("reverts where the rules do, burn their gas or answer too much", async () => {
+    it("reverts where the rules do, burn their gas or answer too much [GAME-1]", async () => {
       const { registry, rules } = await loadFixture(deployGames);
       for (const name of ["revert", "burnGas", "returnBomb", "revertBomb"] as const) {
         const call = rules.interface.encodeFunctionData("start", [deed(name), 2]);

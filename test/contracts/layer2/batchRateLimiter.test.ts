@@ -85,7 +85,7 @@ async function rollBack(layer2: Layer2, posted: PostedBatch): Promise<void> {
 }
 
 describe("The work clock", () => {
-  it("saves up an hour, and then admits a second of work each second", async () => {
+  it("saves up an hour, and then admits a second of work each second [ROLLUP-9]", async () => {
     const { rollup, layer2, now } = await idle();
     const rejects = (at: bigint, gas: bigint) =>
       expect(claim(layer2, at, { gas }))
@@ -132,7 +132,7 @@ describe("The work clock", () => {
     expect((await rollup.rateLimitState()).busyUntil).to.equal((now - HOUR) * MICROS + 161_750n);
   });
 
-  it("admits 128 due timeouts of the heaviest game 13 seconds after it was drained, and no batch without them", async () => {
+  it("admits 128 due timeouts of the heaviest game 13 seconds after it was drained, and no batch without them [ROLLUP-10]", async () => {
     const { rollup, stranger, layer2 } = await idle();
     await layer2.launch();
     // All in one block, so that they are due in the same second.
@@ -159,7 +159,7 @@ describe("The work clock", () => {
     await claim(layer2, drained + 13n, all);
   });
 
-  it("never falls, however many batches are rolled back", async () => {
+  it("never falls, however many batches are rolled back [ROLLUP-9]", async () => {
     const { rollup, sequencer, layer2, now } = await idle();
     await setBalance(await sequencer.getAddress(), 2_000n * PARAMS.bond);
     await rollBack(layer2, await claim(layer2, now, { gas: HOUR_OF_GAS }));
@@ -248,7 +248,7 @@ describe("The cost of posting", () => {
 });
 
 describe("The growth clock", () => {
-  it("saves up a week, and then admits two leaves a second, and two more for each entry", async () => {
+  it("saves up a week, and then admits two leaves a second, and two more for each entry [ROLLUP-10]", async () => {
     const { rollup, wallet, layer2, now } = await idle();
     const rejects = (at: bigint, more: { leaves: number; entries?: number }, beyond: bigint) =>
       expect(claim(layer2, at, more))

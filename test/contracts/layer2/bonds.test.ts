@@ -26,7 +26,7 @@ describe("bonds of posters", () => {
     expect([...(await rollup.posterOf(stranger))]).to.deep.equal([PARAMS.bond, 0n, false]);
   });
 
-  it("are free a challenge window after their poster has stopped, not before", async () => {
+  it("are free a challenge window after their poster has stopped, not before [ROLLUP-6]", async () => {
     const { rollup, sequencer, stranger, layer2 } = await loadPlayed();
     const account = await sequencer.getAddress();
     await expect(rollup.connect(stranger).withdrawBond(stranger))

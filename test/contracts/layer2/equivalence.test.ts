@@ -14,7 +14,7 @@ const SEEDS = [7, 11, 13];
 const SEGMENTS = 40;
 
 describe("the ledger in Solidity and in TypeScript", () => {
-  it("executes what is generated to the same state, with the same results", async () => {
+  it("executes what is generated to the same state, with the same results [ROLLUP-2]", async () => {
     const twins = await loadFixture(Twins.deploy);
     const seen = new Map<number, number>();
     let count = 0;

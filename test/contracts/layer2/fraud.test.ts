@@ -74,7 +74,7 @@ describe("proving fraud", () => {
     );
   });
 
-  it("refuses every proof against a true batch", async () => {
+  it("refuses every proof against a true batch [ROLLUP-3]", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover } = played;
     await layer2.deposit(2, 9n);
@@ -306,7 +306,7 @@ describe("proving fraud", () => {
     expect((await rollup.head()).number).to.equal(2);
   });
 
-  it("is possible until the last second of the window, and no more from then on", async () => {
+  it("is possible until the last second of the window, and no more from then on [ROLLUP-3]", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover } = played;
     const posted = await postInvalid(played);

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { DAY, HOUR, IDLE, PARAMS, claimOn, loadPlayed, postIdle } from "../../support/layer2/rollup";
 
 describe("the end of a rollup", () => {
-  it("comes a window after posting has opened, where nobody posted: at the latest batch", async () => {
+  it("comes a window after posting has opened, where nobody posted: at the latest batch [ROLLUP-7]", async () => {
     const { rollup, layer2, stranger, sequencer, beginning } = await loadPlayed();
     const { batch, hash } = layer2.latest;
     const at = batch.postedAt + PARAMS.openSeconds + PARAMS.challengeSeconds;

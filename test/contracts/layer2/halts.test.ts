@@ -63,7 +63,7 @@ describe("halts of moves", () => {
   });
 
   describe("[gas]", () => {
-    it("are found among many at a cost that does not grow with their number", async () => {
+    it("are found among many at a cost that does not grow with their number [ROLLUP-3]", async () => {
       const { rollup, layer2 } = await loadPlayed();
       const from = (await layer2.now()) + PARAMS.challengeSeconds + 2n * DAY;
       const COUNT = 70n;

@@ -222,7 +222,7 @@ describe("posting", () => {
     }
   });
 
-  it("refuses to skip an entry that is an hour old", async () => {
+  it("refuses to skip an entry that is an hour old [ROLLUP-5]", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     await layer2.deposit(0, 1n);

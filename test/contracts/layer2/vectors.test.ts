@@ -120,7 +120,7 @@ describe("the ledger's vectors in Solidity", () => {
     }
   });
 
-  it("executes each segment to its state and results", async () => {
+  it("executes each segment to its state and results [ROLLUP-2]", async () => {
     const { verifier } = await loadFixture(deployFormats);
     const separator = TypedDataEncoder.hashDomain(transactionVectors().domain);
     for (const [number, { before, context, body, witness, results, after }] of segmentVectors().segments.entries()) {

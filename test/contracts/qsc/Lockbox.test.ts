@@ -196,7 +196,7 @@ describe("Lockbox", function () {
         .withArgs(homeGateway, at(REMOTE, alice));
     });
 
-    it("never unlocks more than was locked, whatever else was sent to it", async function () {
+    it("never unlocks more than was locked, whatever else was sent to it [QSC-10]", async function () {
       const { token, lockbox, remote, homeGateway, alice } = await loadFixture(bridged);
       await token.connect(alice).transfer(lockbox, 1_000n);
       const payload = payloadOf(alice.address, alice.address, 401n);
@@ -277,7 +277,7 @@ describe("Lockbox", function () {
   });
 
   describe("locked tokens", function () {
-    it("are out of reach of every role: a holder of all has only limits, pauses and roles", async function () {
+    it("are out of reach of every role: a holder of all has only limits, pauses and roles [QSC-10]", async function () {
       const { lockbox } = await loadFixture(deployCOSBridge);
       const mutators: string[] = [];
       lockbox.interface.forEachFunction(({ name, constant }) => {

@@ -21,7 +21,7 @@ async function hooked(): Promise<Bridge<HookedERC20Mock>> {
 }
 
 describe("Lockbox with hostile tokens", function () {
-  it("refuses a fee on the transfer", async function () {
+  it("refuses a fee on the transfer [QSC-11]", async function () {
     const { token, lockbox, alice } = await loadFixture(deployHostileBridge);
     await token.setFee(100n);
     await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, alice), 1_000n))
@@ -115,7 +115,7 @@ describe("Lockbox with hostile tokens", function () {
       expect(await lockbox.locked()).to.equal(499n);
     });
 
-    it("loses more than the amount only out of tokens that are locked for nobody", async function () {
+    it("loses more than the amount only out of tokens that are locked for nobody [QSC-11]", async function () {
       const { token, lockbox, alice, bob, unlock } = await loadFixture(taxing);
       await token.setSurcharge(lockbox, 2n);
       await token.connect(alice).transfer(lockbox, 1n);
@@ -142,7 +142,7 @@ describe("Lockbox with hostile tokens", function () {
         expect(await lockbox.locked()).to.equal(412n);
       });
 
-      it(`counts no inner exchange for the outer one, ${when} which nothing moves`, async function () {
+      it(`counts no inner exchange for the outer one, ${when} which nothing moves [QSC-11]`, async function () {
         const { token, lockbox, alice, bob } = await loadFixture(hooked);
         const inner = lockbox.interface.encodeFunctionData("qcpExchange", [at(REMOTE, bob), 5n]);
         await token[hook](lockbox, inner);

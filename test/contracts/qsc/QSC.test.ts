@@ -266,7 +266,7 @@ describe("QSC", function () {
   });
 
   describe("a frozen account", function () {
-    it("reverts on every way out above what it may spend", async function () {
+    it("reverts on every way out above what it may spend [QSC-3]", async function () {
       const { home, freezer, alice, bob, carol } = await loadFixture(deployEnds);
       await home.connect(freezer).frozen(alice, SUPPLY - 10n);
       await home.connect(alice).approve(carol, MaxUint256);
@@ -330,7 +330,7 @@ describe("QSC", function () {
       await expect(home.connect(pauser).unpause()).to.emit(home, "Unpaused").withArgs(pauser);
     });
 
-    it("stops transfers, issue and exchange until it ends", async function () {
+    it("stops transfers, issue and exchange until it ends [QSC-5]", async function () {
       const { home, banker, pauser, alice, bob, carol } = await loadFixture(deployEnds);
       await home.connect(alice).approve(carol, 10n);
       await home.connect(pauser).pause();

@@ -39,7 +39,7 @@ describe("QSC exchange", function () {
         .withArgs(LOCAL, bob);
     });
 
-    it("reverts where there is a counterpart already", async function () {
+    it("reverts where there is a counterpart already [QSC-6]", async function () {
       const { home, linker, bob } = await loadFixture(deployEnds);
       await expect(home.connect(linker).link(REMOTE, bob, UNLIMITED)).to.be.revertedWithCustomError(
         home,
@@ -334,7 +334,7 @@ describe("QSC exchange", function () {
         .withArgs(alice, 1n, 0n);
     });
 
-    it("gives the tokens back to their holder, once, whoever calls", async function () {
+    it("gives the tokens back to their holder, once, whoever calls [QSC-4]", async function () {
       const { home, homeGateway, alice, carol, sendId } = await loadFixture(exchanged);
       await homeGateway.fail(sendId);
       const reclaim = home.connect(carol).qcpReclaim(sendId);
@@ -346,7 +346,7 @@ describe("QSC exchange", function () {
       expect(await home.totalSupply()).to.equal(SUPPLY);
     });
 
-    it("goes on while paused and for a frozen holder, and keeps votes and history", async function () {
+    it("goes on while paused and for a frozen holder, and keeps votes and history [QSC-5]", async function () {
       const { home, homeGateway, freezer, pauser, alice, sendId } = await loadFixture(exchanged);
       await home.connect(alice).delegate(alice);
       await home.connect(freezer).frozen(alice, MaxUint256);
@@ -370,7 +370,7 @@ describe("QSC exchange", function () {
   });
 
   describe("the cap", function () {
-    it("counts issuance only: neither exchange, return nor reclaim makes room or takes it", async function () {
+    it("counts issuance only: neither exchange, return nor reclaim makes room or takes it [QSC-2]", async function () {
       const { home, remote, homeGateway, remoteGateway, banker, alice, bob } = await loadFixture(deployEnds);
       const there = await sendIdOf(home, home.connect(alice).qcpExchange(at(REMOTE, bob), SUPPLY));
       await home.connect(banker).issue(alice, CAP - SUPPLY);

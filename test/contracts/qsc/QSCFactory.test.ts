@@ -135,7 +135,7 @@ describe("QSCFactory", function () {
       });
     }
 
-    it("reverts with a symbol that is taken, also by another issuer or for another home", async function () {
+    it("reverts with a symbol that is taken, also by another issuer or for another home [QSC-7]", async function () {
       const { code, factory, asIssuer, certifier, bob, validUntil, ...of } = await loadFixture(deployCertified);
       await asIssuer.createQSC(paramsOf({ ...of, bob }), code);
       const taken = await factory.tokenOf("CHAOS");
@@ -152,7 +152,7 @@ describe("QSCFactory", function () {
       }
     });
 
-    it("reverts with any other code than the QSC's", async function () {
+    it("reverts with any other code than the QSC's [QSC-7]", async function () {
       const { code, factory, asIssuer, ...of } = await loadFixture(deployCertified);
       const other = `${code}00`;
       await expect(asIssuer.createQSC(paramsOf(of), other))

@@ -66,7 +66,7 @@ describe("QSC inbound limit", function () {
       await home.connect(linker).link(7n, bob, { capacity: MAX_CAPACITY, window: MAX_WINDOW });
     });
 
-    it("releases nothing before the admin's delay has passed: a stolen linker can be stopped", async function () {
+    it("releases nothing before the admin's delay has passed: a stolen linker can be stopped [QSC-8]", async function () {
       const { home, homeGateway, linker, alice, bob } = await loadFixture(deployEnds);
       const inbound = { capacity: CAPACITY, window: WINDOW };
       const linked = await home.connect(linker).link(7n, bob, inbound);
@@ -333,11 +333,11 @@ class Model {
   }
 }
 
-describe("QSC inbound limit against a model (invariant 8)", function () {
+describe("QSC inbound limit against a model", function () {
   const OPERATIONS = operationCount(2_000);
   const SEED = 9_652;
 
-  it(`agrees after each of ${OPERATIONS} operations of seed ${SEED}`, async function () {
+  it(`agrees after each of ${OPERATIONS} operations of seed ${SEED} [QSC-8]`, async function () {
     const ends = await limited();
     const { remote, linker, pauser, bob } = ends;
     const limit = { capacity: CAPACITY, window: WINDOW };

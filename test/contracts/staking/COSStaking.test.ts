@@ -258,7 +258,7 @@ describe("COSStaking", () => {
       expect(await pool.undistributed()).to.equal(RATE * 100n);
     });
 
-    it("gives one who splits a pledge over addresses at most a wei each", async () => {
+    it("gives one who splits a pledge over addresses at most a wei each [STAKE-3]", async () => {
       const { pool, alice, bob, carol } = await loadFixture(funded);
       const odd = parseEther("100") + 7n;
       await network.provider.send("evm_setAutomine", [false]);
@@ -282,7 +282,7 @@ describe("COSStaking", () => {
       expect(split).to.be.at.least((whole * 999_999n) / 1_000_000n);
     });
 
-    it("keeps staked COS and rewards apart, to the wei", async () => {
+    it("keeps staked COS and rewards apart, to the wei [STAKE-2]", async () => {
       const { pool, cos, alice, bob, position, end } = await loadFixture(pledged);
       await pledgeCOS(pool, bob, TWO_YEARS, AMOUNT);
       await time.increaseTo(end);
@@ -306,7 +306,7 @@ describe("COSStaking", () => {
       return { ...fixture, start: await stream(fixture, fixture.pool) };
     }
 
-    it("gives a first comer half of its COS a year, whatever its weight, and the vault the rest", async () => {
+    it("gives a first comer half of its COS a year, whatever its weight, and the vault the rest [STAKE-11]", async () => {
       const { pool, cos, alice, start } = await loadFixture(capped);
       await pledgeCOS(pool, alice, TWO_YEARS, parseEther("500"));
       await at(await pool.endOf(1));
@@ -347,7 +347,7 @@ describe("COSStaking", () => {
   });
 
   describe("the queues", () => {
-    it("end the earliest head first, whichever term it is of, each at its second", async () => {
+    it("end the earliest head first, whichever term it is of, each at its second [STAKE-5]", async () => {
       const { pool, alice, start } = await loadFixture(funded);
       const pledges: [term: number, from: bigint, end: bigint][] = [];
       const add = async (term: number, from: bigint): Promise<void> => {
@@ -532,7 +532,7 @@ describe("COSStaking", () => {
       await expect(pool.connect(alice).withdraw(position, NOBODY)).to.changeTokenBalance(cos, NOBODY, AMOUNT);
     });
 
-    it("is not held by rewards that have run out", async () => {
+    it("is not held by rewards that have run out [STAKE-7]", async () => {
       const fixture = await loadFixture(deployCOSPool);
       const { pool, cos, alice } = fixture;
       const position = await pledgeCOS(pool, alice, QUARTER, AMOUNT);
@@ -563,7 +563,7 @@ describe("COSStaking", () => {
       expect([await pool.getVotes(alice), await pool.getVotes(bob)]).to.deep.equal([AMOUNT, 0n]);
     });
 
-    it("end in the second of leaving, once, and do not return with another delegate", async () => {
+    it("end in the second of leaving, once, and do not return with another delegate [STAKE-10]", async () => {
       const { pool, alice, bob, position } = await loadFixture(openEnded);
       await pledgeCOS(pool, alice, TWO_YEARS, MINIMUM);
       await pool.connect(alice).leave(position);

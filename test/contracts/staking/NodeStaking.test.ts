@@ -155,7 +155,7 @@ describe("NodeStaking", () => {
       expect(await pool.totalWeight()).to.equal(parseEther("101"));
     });
 
-    it("pays as if a tenth of the places were taken, and all of it from then on", async () => {
+    it("pays as if a tenth of the places were taken, and all of it from then on [STAKE-11]", async () => {
       // A tenth of 100 + 9 · 100 BNB.
       const fixture = await deployNodes({ cellularCap: 100, coreCap: 9, minTakenBps: 1_000 });
       const { pool, alice, operators } = fixture;
@@ -174,7 +174,7 @@ describe("NodeStaking", () => {
       expect(await pool.undistributed()).to.equal((100n + 990n) * RATE);
     });
 
-    it("gives one who splits a pledge over addresses at most a wei each", async () => {
+    it("gives one who splits a pledge over addresses at most a wei each [STAKE-3]", async () => {
       const fixture = await deployNodes({ cellularCap: 100 });
       const { pool, bob, operators } = fixture;
       const start = (await now()) + 10n;
@@ -232,7 +232,7 @@ describe("NodeStaking", () => {
         .withArgs(1, 3);
     });
 
-    it("opens core nodes with the last cellular place, for good", async () => {
+    it("opens core nodes with the last cellular place, for good [STAKE-8]", async () => {
       const fixture = await loadFixture(funded);
       const { pool, alice, bob } = fixture;
       await pledgeNode(pool, alice, KIND.cellular);
@@ -283,7 +283,7 @@ describe("NodeStaking", () => {
         .withArgs(KIND.cellular, 3);
     });
 
-    it("keeps a core place for each genesis operator, from the start and against all others", async () => {
+    it("keeps a core place for each genesis operator, from the start and against all others [STAKE-8]", async () => {
       const fixture = await loadFixture(funded);
       const { pool, alice, bob, operators } = fixture;
       await pledgeNode(pool, operators[0]!, KIND.core);
@@ -365,7 +365,7 @@ describe("NodeStaking", () => {
         .withArgs(position, STATE.withdrawn);
     });
 
-    it("pays while COS cannot be transferred, and leaves the reward for better times", async () => {
+    it("pays while COS cannot be transferred, and leaves the reward for better times [STAKE-7]", async () => {
       const hostile = await deploy<HostileERC20Mock>("HostileERC20Mock");
       const fixture = await deployNodes({ cos: await hostile.getAddress() });
       const { pool, alice } = fixture;
@@ -420,7 +420,7 @@ describe("NodeStaking", () => {
       }
     });
 
-    it("is paid out of principals alone where BNB was forced in, and takes no BNB sent plainly", async () => {
+    it("is paid out of principals alone where BNB was forced in, and takes no BNB sent plainly [STAKE-1]", async () => {
       const { pool, alice, position, end } = await loadFixture(pledged);
       await setBalance(await pool.getAddress(), PRICE[0] + 12_345n);
       expect(await pool.totalPrincipal()).to.equal(PRICE[0]);

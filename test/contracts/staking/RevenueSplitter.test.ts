@@ -330,7 +330,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.prefixOf(POOL.node, gold, first + 4n)).to.equal(0n);
     });
 
-    it("rolls forward what found nobody staked", async () => {
+    it("rolls forward what found nobody staked [REVENUE-4]", async () => {
       const { splitter, nodes, alice, gold, first, position } = await loadFixture(withStream);
       // A quarter of the second epoch has no weight, and neither has the whole third.
       await at(startOf(first + 1n) + (EPOCH / 4n) * 3n);
@@ -379,7 +379,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.streamOf(POOL.node, gold, first + 4n)).to.equal(7n + 24n);
     });
 
-    it("gives one result, whenever and however often it is called", async () => {
+    it("gives one result, whenever and however often it is called [REVENUE-5]", async () => {
       const run = async (calls: readonly (readonly [epochs: bigint, max: bigint])[]): Promise<readonly bigint[]> => {
         const fixture = await loadFixture(deploySplitter);
         const { splitter, nodes, alice, gold, silver, first } = fixture;
@@ -530,7 +530,7 @@ describe("RevenueSplitter", () => {
       );
     });
 
-    it("pays nothing of a credit for a pledge that came just before it and left with its epoch", async () => {
+    it("pays nothing of a credit for a pledge that came just before it and left with its epoch [REVENUE-4]", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, nodes, alice, bob, gold, first } = fixture;
       await at(startOf(first + 1n) - 10n);
@@ -539,13 +539,13 @@ describe("RevenueSplitter", () => {
       await credit(fixture, gold, STREAM);
       await at(startOf(first + 1n));
       await nodes.end(hasty);
-      const fetchWithLongTimeout = await begin(nodes, alice);
+      const longPosition = await begin(nodes, alice);
       await at(startOf(first + 2n));
       await expect(splitter.connect(bob).claim(POOL.node, hasty, gold, RECEIVER)).to.be.revertedWithCustomError(
         splitter,
         "NothingOwed",
       );
-      await splitter.connect(alice).claim(POOL.node, fetchWithLongTimeout, gold, RECEIVER);
+      await splitter.connect(alice).claim(POOL.node, longPosition, gold, RECEIVER);
       // One second passed between its beginning and the epoch's.
       expect(await gold.balanceOf(RECEIVER)).to.equal(NODES_PER_SECOND * (EPOCH - 1n));
     });
@@ -646,7 +646,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.outstanding(silver)).to.equal(2n * whole[1]);
     });
 
-    it("never pays two positions more than was credited, however the weight divides", async () => {
+    it("never pays two positions more than was credited, however the weight divides [REVENUE-3]", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, nodes, alice, gold, first } = fixture;
       const weights = [10n ** 18n, 3n * 10n ** 18n + 1n, 7n * 10n ** 18n + 13n];
@@ -662,7 +662,7 @@ describe("RevenueSplitter", () => {
       expect(paid).to.be.greaterThan(stream - 4n);
     });
 
-    it("goes on for a token that is allowed no longer", async () => {
+    it("goes on for a token that is allowed no longer [REVENUE-7]", async () => {
       const fixture = await loadFixture(withStream);
       const { splitter, alice, gold, first, position } = fixture;
       await splitter.setTokenAllowed(gold, false);
@@ -675,7 +675,7 @@ describe("RevenueSplitter", () => {
       );
     });
 
-    it("suffers from a broken token in that token alone", async () => {
+    it("suffers from a broken token in that token alone [REVENUE-8]", async () => {
       const fixture = await loadFixture(withStream);
       const { splitter, alice, gold, silver, address, first, position } = fixture;
       await credit(fixture, silver, STREAM);
@@ -818,7 +818,7 @@ describe("RevenueSplitter", () => {
         .withArgs(NOBODY);
     });
 
-    it("changes the nodes' share from the next epoch on, whatever was asked last", async () => {
+    it("changes the nodes' share from the next epoch on, whatever was asked last [REVENUE-6]", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, gold, first } = fixture;
       await splitter.setNodeShare(9_999n);

@@ -92,7 +92,7 @@ describe("NodeStaking, deposits of operators", () => {
       await expect(byRegistry.unbind(operator)).to.be.revertedWithCustomError(pool, "NotBound");
     });
 
-    it("holds the principal past the end until 15 days after it was unbound, to the second", async () => {
+    it("holds the principal past the end until 15 days after it was unbound, to the second [STAKE-9]", async () => {
       const { byRegistry, pool, operator, position, end } = await loadFixture(bound);
       expect(await pool.withdrawableAt(position)).to.equal(FOREVER);
       await at(end + DAY);
@@ -164,7 +164,7 @@ describe("NodeStaking, deposits of operators", () => {
         .withArgs(await operator.getAddress());
     });
 
-    it("settles the reward, then takes principal, weight and place together", async () => {
+    it("settles the reward, then takes principal, weight and place together [STAKE-9]", async () => {
       const { byRegistry, pool, cos, alice, operator, position, from, end } = await loadFixture(bound);
       const since = from + 1_000n;
       await at(since);

@@ -75,7 +75,7 @@ describe("COSToken", function () {
         .withArgs(ZeroAddress);
     });
 
-    it("mints a billion to the five vaults, once", async function () {
+    it("mints a billion to the five vaults, once [TOKEN-1]", async function () {
       const rows = await table();
       const token: COSToken = await ethers.deployContract("COSToken", [rows]);
       const minted = await token.queryFilter(token.filters.Transfer(), "latest");
@@ -88,7 +88,7 @@ describe("COSToken", function () {
     });
   });
 
-  it("has no way to change but transfer, approval and permit", async function () {
+  it("has no way to change but transfer, approval and permit [TOKEN-1]", async function () {
     const { abi } = await artifacts.readArtifact("COSToken");
     const mutators = new Interface(abi).fragments.filter(
       (fragment): fragment is FunctionFragment =>

@@ -127,7 +127,7 @@ describe("ReleaseSchedule", function () {
       expect(await releaseAt(schedule, start + PHASE + 1n)).to.equal(TOTALS[1]! / PHASE);
     });
 
-    it("crosses a phase boundary long after exactly as at the boundary", async function () {
+    it("crosses a phase boundary long after exactly as at the boundary [TOKEN-6]", async function () {
       const { schedule, start } = await loadFixture(deployRelease);
       await releaseAt(schedule, start + 1_000n);
       const late = start + 2n * PHASE + PHASE / 3n;
@@ -262,7 +262,7 @@ describe("ReleaseSchedule", function () {
       await expect(schedule.phaseOf(7n)).to.be.revertedWithCustomError(schedule, "UnknownPhase").withArgs(7n, 7n);
     });
 
-    it("reverts from a phase's first second on, also where nobody released", async function () {
+    it("reverts from a phase's first second on, also where nobody released [TOKEN-7]", async function () {
       const { schedule, start } = await loadFixture(deployRelease);
       for (const [phase, after] of [
         [0n, 0n],

@@ -190,7 +190,7 @@ describe("MerkleAirdrop", function () {
       expect(await airdrop.isClaimed(0n, ALICE)).to.equal(true);
     });
 
-    it("pays in the last second, and reverts at the end", async function () {
+    it("pays in the last second, and reverts at the end [TOKEN-5]", async function () {
       const fixture = await loadFixture(opened);
       const { airdrop, cos, alice, bob, end } = fixture;
       const last = entry(fixture, ALICE);

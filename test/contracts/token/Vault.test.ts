@@ -10,7 +10,7 @@ async function deploy() {
 }
 
 describe("Vault", function () {
-  it("reverts for everyone but the treasurer", async function () {
+  it("reverts for everyone but the treasurer [TOKEN-2]", async function () {
     const { vault, cos, target, admin, alice } = await loadFixture(deploy);
     for (const stranger of [admin, alice]) {
       const as = vault.connect(stranger);

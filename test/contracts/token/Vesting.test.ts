@@ -53,7 +53,7 @@ describe("Vesting", function () {
   });
 
   describe("transferOwnership and renounceOwnership", function () {
-    it("revert for the beneficiary", async function () {
+    it("revert for the beneficiary [TOKEN-3]", async function () {
       const { wallet, alice, bob } = await loadFixture(deploy);
       const as = wallet.connect(alice);
       for (const call of [() => as.transferOwnership(bob), () => as.renounceOwnership()]) {

@@ -249,7 +249,7 @@ describe("Liveness", () => {
       );
     });
 
-    it("reverts when the header's block was sampled, or one after it", async () => {
+    it("reverts when the header's block was sampled, or one after it [VAL-9]", async () => {
       const { liveness, call } = await setup();
       await mine(300);
       const first = await fresh();
@@ -311,7 +311,7 @@ describe("Liveness", () => {
         .withArgs(256, 320);
     });
 
-    it("reverts when one signature is another's, or has a high s", async () => {
+    it("reverts when one signature is another's, or has a high s [VAL-9]", async () => {
       const { liveness, set, call } = await setup();
       const shown = await fresh();
       const digest = headerDigest(shown, LANE);
@@ -409,7 +409,7 @@ describe("Liveness", () => {
       expect(await liveness.openPeriod()).to.equal(period + 1n);
     });
 
-    it("closes one period after the other, however late, and pays those together that wait", async () => {
+    it("closes one period after the other, however late, and pays those together that wait [VAL-10]", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, delegation, schedule } = fixture;
       const [period, releases] = [await liveness.openPeriod(), await schedule.releases()];
@@ -480,7 +480,7 @@ describe("Liveness", () => {
       for (const member of members) expect(await liveness.missedOf(member.address)).to.equal(0);
     });
 
-    it("pays who signed seven tenths of the samples, late signatures included, and nobody else", async () => {
+    it("pays who signed seven tenths of the samples, late signatures included, and nobody else [VAL-10]", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, members } = fixture;
       const set = inOrder(members);
@@ -500,7 +500,7 @@ describe("Liveness", () => {
       expect(uptime.window).to.equal(0b1111000000n);
     });
 
-    it("pays an evicted validator and its delegators for the day that it stood, and its successor for seconds", async () => {
+    it("pays an evicted validator and its delegators for the day that it stood, and its successor for seconds [VAL-13]", async () => {
       const fixture = await loadFixture(deployContested);
       const { liveness, registry, delegation, members, others } = fixture;
       // Among equals the one with the highest key has the weakest seat.
@@ -582,7 +582,7 @@ describe("Liveness", () => {
       expect([...credited.keys()]).to.have.members(operatorsOf(set.slice(0, 3)));
     });
 
-    it("jails who missed more than 3,000 of the last 10,000 attestations, for 0.01 % of its bond", async () => {
+    it("jails who missed more than 3,000 of the last 10,000 attestations, for 0.01 % of its bond [VAL-11]", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, delegation, members } = fixture;
       const set = inOrder(members);

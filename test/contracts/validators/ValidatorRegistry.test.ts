@@ -334,7 +334,7 @@ describe("ValidatorRegistry", () => {
         .withArgs(member!.key.address, member!.address);
     });
 
-    it("keeps a key with its operator after the operator left", async () => {
+    it("keeps a key with its operator after the operator left [VAL-6]", async () => {
       const { registry, members } = await loadFixture(deployPublished);
       const [member, other] = members;
       await registry.connect(member!.account).revoke();
@@ -480,7 +480,7 @@ describe("ValidatorRegistry", () => {
       expect(await gateway.signersOf(2)).to.deep.equal(addresses(members.slice(1).map((member) => member.key)));
     });
 
-    it("keeps the validity of a replaced epoch, which the gateway shortens", async () => {
+    it("keeps the validity of a replaced epoch, which the gateway shortens [VAL-2]", async () => {
       const { registry, gateway, members } = await loadFixture(deployPublished);
       const before = await registry.epochRecord(1);
       await registry.connect(members[0]!.account).revoke();
@@ -567,7 +567,7 @@ describe("ValidatorRegistry", () => {
       expect(await registry.publishableFrom()).to.equal(publishableFrom);
     });
 
-    it("keeps the incumbent at a tie for seat 21", async () => {
+    it("keeps the incumbent at a tie for seat 21 [VAL-4]", async () => {
       const fixture = await loadFixture(deployFull);
       const { registry, others } = fixture;
       await admit(fixture, others[0]!);
@@ -578,7 +578,7 @@ describe("ValidatorRegistry", () => {
         .withArgs(others[0]!.address, 80, 80);
     });
 
-    it("gives the weakest incumbent's seat to a greater bond, and standby to the incumbent, which may come back", async () => {
+    it("gives the weakest incumbent's seat to a greater bond, and standby to the incumbent, which may come back [VAL-4]", async () => {
       const fixture = await loadFixture(deployFull);
       const { registry, gateway, members, others, stranger } = fixture;
       const [weakest, other] = [members[20]!, others[0]!];
@@ -656,7 +656,7 @@ describe("ValidatorRegistry", () => {
       expect((await registry.operatorOf(others[0]!.address)).status).to.equal(STATUS.standby);
     });
 
-    it("keeps the seats ascending by key, whoever comes and goes", async () => {
+    it("keeps the seats ascending by key, whoever comes and goes [VAL-1]", async () => {
       const { registry, members } = await loadFixture(deployPublished);
       const active = new Set(members);
       for (const index of [1, 4, 1, 0, 3, 2, 0, 4]) {

@@ -123,7 +123,7 @@ describe("Admission", () => {
       expect(await registry.activeSigners()).to.include(candidate.key.address);
     });
 
-    it("needs more than half of six members: three are not enough", async () => {
+    it("needs more than half of six members: three are not enough [VAL-3]", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, members, others, candidate } = fixture;
       await voteBy(fixture, members.slice(0, 3), candidate);
@@ -150,7 +150,7 @@ describe("Admission", () => {
       await registry.admit(candidate.address);
     });
 
-    it("does not count a yes-voter that was removed before the execution", async () => {
+    it("does not count a yes-voter that was removed before the execution [VAL-3]", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, slashing, members, candidate } = fixture;
       await voteBy(fixture, members.slice(0, 3), candidate);

@@ -88,7 +88,7 @@ describe("An account with every role", () => {
       .withArgs(0, 2);
   });
 
-  it("stops no publication, no proof and no exit by closing the contracts", async () => {
+  it("stops no publication, no proof and no exit by closing the contracts [VAL-8]", async () => {
     const { gateway, nodes, delegation, registry, slashing, manager, members, backer, cos } = await loadFixture(wired);
     for (const target of [gateway, nodes, delegation, registry]) await manager.setTargetClosed(target, true);
     await registry.publishEpoch();

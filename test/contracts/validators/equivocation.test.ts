@@ -325,7 +325,7 @@ describe("ValidatorRegistry.slash", () => {
 });
 
 describe("ValidatorRegistry, slashing in time", () => {
-  it("slashes once", async () => {
+  it("slashes once [VAL-7]", async () => {
     const { registry, slashing, members } = await loadFixture(deployPublished);
     const member = members[0]!;
     await slashing.proveMessages(...messagesEvidence(member.key));
@@ -360,7 +360,7 @@ describe("ValidatorRegistry, slashing in time", () => {
     );
   });
 
-  it("slashes a closed operator, until its deposit is paid out", async () => {
+  it("slashes a closed operator, until its deposit is paid out [VAL-7]", async () => {
     const { registry, slashing, nodes, members } = await loadFixture(deployPublished);
     const [late, gone] = members;
     for (const member of [late!, gone!]) await registry.connect(member.account).revoke();
@@ -442,7 +442,7 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
     await expect(registry.pauseLanes()).to.be.revertedWithCustomError(registry, "NoPauseDue");
   });
 
-  it("pauses at exactly a third: the second of six", async () => {
+  it("pauses at exactly a third: the second of six [VAL-12]", async () => {
     const { registry, slashing, gateway, members } = await loadFixture(deploySix);
     await slashing.proveMessages(...messagesEvidence(members[0]!.key));
     expect(await paused(gateway)).to.equal(false);
@@ -498,7 +498,7 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
     });
   }
 
-  it("pauses with the sixth of 21 where a set is published after each: 6 of the 16 that are left", async () => {
+  it("pauses with the sixth of 21 where a set is published after each: 6 of the 16 that are left [VAL-12]", async () => {
     const { registry, slashing, gateway, members } = await loadFixture(deployFull);
     for (const [index, member] of members.slice(0, 6).entries()) {
       expect(await paused(gateway), `after ${index}`).to.equal(false);

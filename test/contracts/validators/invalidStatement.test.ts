@@ -263,7 +263,7 @@ describe("Slashing.proveInvalidHead", () => {
     expect((await registry.operatorOf(members[0]!.address)).status).to.equal(STATUS.slashed);
   });
 
-  it("spares a head that has become true, and one whose block, cadence or order say nothing", async () => {
+  it("spares a head that has become true, and one whose block, header interval or order say nothing", async () => {
     const { slashing, gateway, members, history } = await loadFixture(withHistory);
     const own = historyOf(history.fixture);
     own.leaves.push(...history.leaves);

@@ -143,7 +143,7 @@ describe("ValidatorRegistry, status", () => {
         .withArgs(members[0]!.address, STATUS.active, STATUS.inactive);
     });
 
-    it("closes after exactly 28,800 seconds, whoever calls, and not a second before", async () => {
+    it("closes after exactly 28,800 seconds, whoever calls, and not a second before [VAL-5]", async () => {
       const { registry, nodes, delegation, members, stranger, since } = await loadFixture(deployRevoked);
       const { address } = members[0]!;
       await time.increase(INTERVAL);
@@ -164,7 +164,7 @@ describe("ValidatorRegistry, status", () => {
         .withArgs(address, STATUS.closed, STATUS.inactive);
     });
 
-    it("waits for the end of the latest set while it holds the operator's key", async () => {
+    it("waits for the end of the latest set while it holds the operator's key [VAL-5]", async () => {
       const { registry, members } = await loadFixture(deployRevoked);
       const { address } = members[0]!;
       const { validUntil } = await registry.epochRecord(1);
@@ -195,7 +195,7 @@ describe("ValidatorRegistry, status", () => {
       expect(await registry.closableAt(address)).to.equal((await now()) + RETURN);
     });
 
-    it("needs no role, no publication and no lane", async () => {
+    it("needs no role, no publication and no lane [VAL-8]", async () => {
       const { registry, gateway, manager, admin, members } = await loadFixture(deployRevoked);
       await manager.grantRole(PAUSER_ROLE, await admin.getAddress(), 0);
       await gateway.pauseAll();

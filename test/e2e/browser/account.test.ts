@@ -68,7 +68,7 @@ describe("An account", () => {
     ["whose passkeys give no key", "plain", ""],
     ["whose passkeys give a key only when they are made", "prf", prfAt("Assertion", {})],
   ] as const) {
-    it(`is twelve words on paper on a device ${device}`, async () => {
+    it(`is twelve words on paper on a device ${device} [WEBAPP-2]`, async () => {
       const { page } = await someone(passkeys, script);
       await button(page, "Create account").click();
       const words = await writeWordsDown(page);
@@ -102,7 +102,7 @@ describe("An account", () => {
     await context.close();
   });
 
-  it("does not exist until two of its words were typed back, which are never translated", async () => {
+  it("does not exist until two of its words were typed back, which are never translated [WEBAPP-2]", async () => {
     const { page, decline } = await someone("prf");
     await decline(true);
     await button(page, "Create account").click();
@@ -119,7 +119,7 @@ describe("An account", () => {
     expect(await page.evaluate("localStorage.length")).to.equal(0);
   });
 
-  it("is the first tab's if two tabs begin, and its words open it in another browser", async () => {
+  it("is the first tab's if two tabs begin, and its words open it in another browser [WEBAPP-2]", async () => {
     const { page, context } = await someone("none");
     await button(page, "Create account").click();
     const tab = await context.newPage();

@@ -65,7 +65,7 @@ describe("A hostile board at a table with stakes", () => {
     stun.close();
   });
 
-  it("reaches nothing of the site and nothing outside, in its frame and opened by its link", async () => {
+  it("reaches nothing of the site and nothing outside, in its frame and opened by its link [WEBAPP-11]", async () => {
     const [frame, page] = [await frameOf(first), first];
     expect(await frame.evaluate(attack)).to.deep.equal([]);
     const table = page.url();
@@ -77,7 +77,7 @@ describe("A hostile board at a table with stakes", () => {
     expect(leaks).to.deep.equal([]);
   });
 
-  it("has nothing signed but a legal move of its own seat", async () => {
+  it("has nothing signed but a legal move of its own seat [WEBAPP-11]", async () => {
     const posts: string[] = [];
     for (const page of [first, second])
       page.on("request", (request) => request.url().endsWith("/transactions") && posts.push(request.url()));
@@ -93,7 +93,7 @@ describe("A hostile board at a table with stakes", () => {
     expect(posts).to.have.lengthOf(1);
   });
 
-  it("stays the board of its running table when the manifest changes", async () => {
+  it("stays the board of its running table when the manifest changes [WEBAPP-11]", async () => {
     const before = (await frameOf(second)).url();
     writeFileSync(join(folder, "board.html"), "<p>Another board");
     await release();

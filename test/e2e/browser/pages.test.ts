@@ -19,7 +19,7 @@ describe("The pages", () => {
   after(() => browser.close());
 
   for (const device of Object.keys(DEVICES) as (keyof typeof DEVICES)[]) {
-    it(`can be used by everybody on a ${device}, each of them`, async () => {
+    it(`can be used by everybody on a ${device}, each of them [WEBAPP-7]`, async () => {
       const person = await newPerson(browser, origin, device);
       for (const path of [
         "/",
@@ -81,7 +81,7 @@ describe("The pages", () => {
     await person.leave();
   });
 
-  it("are played by keyboard alone", async () => {
+  it("are played by keyboard alone [WEBAPP-7]", async () => {
     const person = await newPerson(browser, origin);
     const { page } = person;
     await page.goto("/play/tic-tac-toe");

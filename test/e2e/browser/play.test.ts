@@ -233,7 +233,7 @@ describe("Two people without a wallet", () => {
     expect(Wallet.fromPhrase(words.join(" ")).address).to.equal(await accountOf(page));
   });
 
-  it("leave without an error of the pages', nor a request to anybody else", async () => {
+  it("leave without an error of the pages', nor a request to anybody else [WEBAPP-6]", async () => {
     await ada.leave();
     await bob.leave();
   });

@@ -19,7 +19,7 @@ export interface StudioOptions {
   readonly secrets: readonly [owner: string, game: string];
 }
 
-/** Runs in a studio's page: plays on layer 2 as the SDK's README shows, with the browser's own `fetch`. */
+/** Runs in a studio's page: plays on layer 2 as the SDK's guide shows, with the browser's own `fetch`. */
 async function studio({ sequencer, tower, chainId, rollup, now, secrets }: StudioOptions): Promise<object> {
   const api = new SequencerApi(sequencer, fetch);
   const venue = { chainId: BigInt(chainId), rollup };

@@ -111,7 +111,7 @@ describe("The world", () => {
     await ada.getByText("Good evening").waitFor({ state: "detached" });
   });
 
-  it("shows one visitor's new building to the other, who buys its ticket and enters", async () => {
+  it("shows one visitor's new building to the other, who buys its ticket and enters [WORLD-9]", async () => {
     await act(button(ada, "Claim this parcel"));
     await button(ada, "Build").click();
     await ada.getByLabel("Import GLB").setInputFiles(glb(stack({ count: 10_000, size: 4 })));

@@ -47,7 +47,7 @@ describe("world.html in a folder, on a stranger's host", () => {
     await page.goto(`${pathToFileURL(file)}#servers=${host.origin}&at=${at}`);
   }
 
-  it("has as much memory after 100 parcels as after 25, and draws nothing at rest", async () => {
+  it("has as much memory after 100 parcels as after 25, and draws nothing at rest [WORLD-8]", async () => {
     host.asked.length = 0;
     await visit("45,45");
     const session = await page.context().newCDPSession(page);

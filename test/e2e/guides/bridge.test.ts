@@ -5,9 +5,9 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 import { Terminal } from "../../support/processes/terminal";
 import { commandsUnder } from "../../docs/markdown";
 
-const DOCUMENT = "docs/bridge.md";
+const DOCUMENT = "docs/guides/deploy/bridge-token.md";
 
-describe("the commands of docs/bridge.md for one's own machine", () => {
+describe("the commands of docs/guides/deploy/bridge-token.md for one's own machine", () => {
   let network: LocalNetwork;
   before(async () => {
     network = await startLocalNetwork({
@@ -21,7 +21,7 @@ describe("the commands of docs/bridge.md for one's own machine", () => {
   after(() => network?.stop());
 
   it("bring COS to the other chain, and a part of it back", async () => {
-    const [environment, ...others] = await commandsUnder(DOCUMENT, "On your machine");
+    const [environment, ...others] = await commandsUnder(DOCUMENT, "Try it locally");
     expect(environment).to.match(/^\. \.data\/local\/environment\.sh( |$)/);
     const user = new Terminal(resolve(), [`. ${network.environment}`, ...others].join("\n"));
     const [code] = await user.ended;

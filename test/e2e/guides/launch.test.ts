@@ -38,7 +38,7 @@ async function freePorts(from: number): Promise<number> {
   }
 }
 
-describe("The commands of docs/launch.md, on the rehearsal's chain", function () {
+describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal's chain", function () {
   this.timeout(900_000);
   const folder = temporaryFolder("launch-");
   const wallet = new Wallet(id("launch"));
@@ -114,7 +114,9 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
   });
 
   it("lead from a clone and 2 tBNB to a site with four operators, without a copied address", async () => {
-    const [page = ""] = readFileSync(join(REPOSITORY, "docs/launch.md"), "utf8").split("\n## What it costs");
+    const [page = ""] = readFileSync(join(REPOSITORY, "docs/guides/deploy/launch-testnet.md"), "utf8").split(
+      "\n## Result",
+    );
     const blocks = Array.from(page.matchAll(/```sh\n([\s\S]*?)```/g), ([, block = ""]) => block.trimEnd().split("\n"));
     const [clone = "", ...commands] = blocks.flat().map((line) => line.replace(/ +# .*/, ""));
     expect(clone).to.match(/npm ci$/);

@@ -19,7 +19,7 @@ const REPOSITORY = resolve(__dirname, "../../..");
 const OWN = /^(\.data|data|keys|relayer\.yaml)$/;
 const RENEW_AFTER_SECONDS = 3 * 86_400;
 
-describe("The commands of docs/operator.md, on the rehearsal's chain alone", () => {
+describe("The commands of docs/guides/operate/run-validator.md, on the rehearsal's chain alone", () => {
   const folder = temporaryFolder("operator-");
   const deploymentPath = join(folder, "bscTestnet.json");
   const wallet = (name: string): Wallet => new Wallet(id(`operator's guide ${name}`), provider);
@@ -98,8 +98,8 @@ describe("The commands of docs/operator.md, on the rehearsal's chain alone", () 
   it("lead to a node that publishes epochs, closes periods, watches layer 2, and misses the others", async () => {
     const [registry, liveness] = [contracts.validatorRegistry!.connect(wallet("deployer")), contracts.liveness!];
     const [, command, register, start, doctor, status] = await commandsUnder(
-      "docs/operator.md",
-      "From nothing to a running core node",
+      "docs/guides/operate/run-validator.md",
+      "Register and start the relayer",
     );
     await init(command);
     await run(`${register} --yes`);

@@ -82,7 +82,8 @@ describe("The SDK's package", () => {
     const manifest = JSON.parse(readFileSync(join(folder, "node_modules/cos-gamenet/package.json"), "utf8")) as {
       readonly dependencies: object;
     };
-    const [, section = ""] = readFileSync(join(ROOT, "sdk/DESIGN.md"), "utf8").split("\n## The package\n");
+    const page = readFileSync(join(ROOT, "docs/specification/sdk.md"), "utf8");
+    const [, section = ""] = /\n### The package\n([^]*?)\n#/.exec(page) ?? [];
     const cells = Array.from(section.matchAll(/^\| (`[^|]+)\|/gm), ([, cell = ""]) => cell);
     const named = cells.flatMap((cell) => Array.from(cell.matchAll(/`([^`]+)`/g), ([, name]) => name));
     expect(Object.keys(manifest.dependencies)).to.have.members(named);
@@ -114,6 +115,18 @@ describe("The SDK's package", () => {
     for (const file of ["game/IGame.sol", "game/libraries/GameErrors.sol"]) {
       expect(readFileSync(join(contracts, file), "utf8")).to.equal(readFileSync(join(ROOT, "contracts", file), "utf8"));
     }
+  });
+
+  it("includes the guides for game developers, with links that work inside the package", () => {
+    const installed = join(folder, "node_modules/cos-gamenet");
+    const guides = readdirSync(join(installed, "guides"));
+    expect(guides).to.have.members(readdirSync(join(ROOT, "docs/guides/games")));
+    const linked = ["README.md", ...guides.map((name) => `guides/${name}`)].flatMap((document) => {
+      const links = readFileSync(join(installed, document), "utf8").matchAll(/\[[^\]]+\]\(([^)#:]+)[)#]/g);
+      return Array.from(links, ([, path = ""]) => resolve(installed, document, "..", path));
+    });
+    expect(linked).to.include.members(["guides/rules.md", "README.md"].map((path) => resolve(installed, path)));
+    expect(linked.filter((path) => !existsSync(path))).to.deep.equal([]);
   });
 
   it("creates a game whose rules are tested and admitted, and whose board has no error of types, as it is", () => {

@@ -93,7 +93,7 @@ describe("proveTrieValue", () => {
     expect(proveTrieValue(EMPTY_TRIE_ROOT, long(1), [])).to.equal(undefined);
   });
 
-  it("refuses a proof without one of the nodes on the way, or with one changed", () => {
+  it("refuses a proof without one of the nodes on the way, or with one changed [CHAIN-3]", () => {
     const entries = new Map(Array.from({ length: 40 }, (_, index) => [long(index), long(index + 1_000)]));
     const trie = new ModelTrie(entries);
     const key = long(7);

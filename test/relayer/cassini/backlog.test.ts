@@ -108,7 +108,7 @@ describe("a deliverer with a backlog", () => {
     expect(there.executed).to.have.length(2_048);
   });
 
-  it("offers something else after each refusal, says when nothing is taken, and goes on once something is", async () => {
+  it("offers something else after each refusal, says when nothing is taken, and goes on once something is [CASSINI-8]", async () => {
     for (let index = 0; index < 17; index++) here.send();
     there.send();
     there.settle();

@@ -55,7 +55,7 @@ describe("Deliveries as the relayer plans them, on the contract [gas]", () => {
     return batch!;
   }
 
-  it("empty a lane that is full in both directions, from its longest and dearest message on", async () => {
+  it("empty a lane that is full in both directions, from its longest and dearest message on [MSG-13]", async () => {
     const fixture = await load(largest);
     const { gateway, remote } = fixture;
     await gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, maxBytes: MAX_BYTES, maxGas: MAX_GAS });

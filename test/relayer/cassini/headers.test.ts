@@ -50,7 +50,7 @@ describe("advance", () => {
   const headersOf = (result: Advance) =>
     succeeded(result).records.flatMap(({ header }) => (header === undefined ? [] : [header]));
 
-  /** Headers by their definition: one at each multiple of the cadence whose state differs from the previous one. */
+  /** Expected headers: one at each multiple of the header interval whose state differs from the previous header. */
   function headersByDefinition(to: bigint, headerInterval: bigint) {
     const headers = [];
     for (let block = headerInterval; block <= to; block += headerInterval) {
@@ -61,7 +61,7 @@ describe("advance", () => {
     return headers;
   }
 
-  it("derives one header per multiple of the cadence where the lane changed", async () => {
+  it("derives one header per multiple of the header interval where the lane changed", async () => {
     for (const gap of [1, 1, 6, 0, 3, 9, 1]) {
       chain.send();
       if (gap === 0) chain.send();
@@ -77,7 +77,7 @@ describe("advance", () => {
     });
   });
 
-  it("derives the same headers however the blocks are divided into steps", async () => {
+  it("derives the same headers however the blocks are divided into steps [CASSINI-1]", async () => {
     for (let index = 0; index < 30; index++) {
       if (index % 3 !== 1) chain.send();
       chain.mine((index * 7) % 5);
@@ -125,7 +125,7 @@ describe("advance", () => {
     expect(headersOf(await derive())).to.deep.equal([]);
   });
 
-  it("follows a change of the cadence", async () => {
+  it("follows a change of the header interval", async () => {
     chain.send();
     chain.mine(3);
     chain.setHeaderInterval(3n);
@@ -166,7 +166,7 @@ describe("advance", () => {
       ["no logs at all", "to_seq", () => []],
       ["a message twice", "message_missing", (logs) => [...logs, logs.at(-1) as ChainLog]],
       ["messages in another order", "message_missing", (logs) => [...logs].reverse()],
-      ["logs without a change of the cadence", "headerInterval", (logs) => logs.filter((_, index) => index !== 1)],
+      ["logs without a header interval change", "headerInterval", (logs) => logs.filter((_, index) => index !== 1)],
       ["logs without an epoch", "epoch", (logs) => logs.slice(1)],
       [
         "a message whose payload was changed",

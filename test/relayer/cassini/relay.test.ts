@@ -96,7 +96,7 @@ describe("runCassini over two model chains", () => {
     expect(there.executed).to.deep.equal(sequence(2));
   });
 
-  it("signs nothing for a gateway whose lane leads to another one, and begins once both ends agree", async () => {
+  it("signs nothing for a gateway whose lane leads to another one, and begins once both ends agree [CASSINI-4]", async () => {
     there.leadsTo = RECIPIENT;
     here.send();
     here.settle();
@@ -172,7 +172,7 @@ describe("runCassini over two model chains", () => {
     expect(there.transactions).to.be.lessThan(8);
   });
 
-  it("signs nothing while logs are incomplete, says why, and recovers", async () => {
+  it("signs nothing while logs are incomplete, says why, and recovers [CASSINI-1]", async () => {
     const [alice] = operators as [Operator];
     here.tamper = (logs) => logs.slice(0, -1);
     here.send();
@@ -229,7 +229,7 @@ describe("runCassini over two model chains", () => {
     expect(signed.every((event) => event.kind === "signed" && event.lane !== THERE)).to.equal(true);
   });
 
-  it("never signs a second content for a sequence after its store is restored from a backup", async () => {
+  it("never signs a second content for a sequence after its store is restored from a backup [CASSINI-4]", async () => {
     const [alice, bob, carol] = operators as [Operator, Operator, Operator];
     here.automine = false;
     there.automine = false;
@@ -255,7 +255,7 @@ describe("runCassini over two model chains", () => {
     expect(await restored.store.attestations.bySigner(THERE, undefined, -1n, 10)).to.deep.equal(lost);
   });
 
-  it("signs nothing before enough peers told what it signed earlier", async () => {
+  it("signs nothing before enough peers told what it signed earlier [CASSINI-4]", async () => {
     const [alice, bob, carol] = operators as [Operator, Operator, Operator];
     for (const peer of peers) peer.down = true;
     here.send();
@@ -347,7 +347,7 @@ describe("runCassini over two model chains", () => {
     ]);
   });
 
-  it("counts peers that give wrong signatures and keeps nothing of theirs", async () => {
+  it("counts peers that give wrong signatures and keeps nothing of theirs [CASSINI-7]", async () => {
     const [alice] = operators as [Operator];
     here.send();
     here.settle();
@@ -388,7 +388,7 @@ describe("runCassini over two model chains", () => {
     expect(asked.size).to.be.lessThan(6);
   });
 
-  it("never delivers a header that it did not reproduce, whoever signed it", async () => {
+  it("never delivers a header that it did not reproduce, whoever signed it [CASSINI-3]", async () => {
     const [alice] = operators as [Operator];
     here.send();
     here.settle();

@@ -98,7 +98,7 @@ export function shouldLeaseAccounts(first: () => Store, open: () => Promise<Stor
       expect(await leases.isHeld(1n, "watchtower", 60_000)).to.equal(false);
     });
 
-    it("let nobody change a transaction but who has one now", async () => {
+    it("let nobody change a transaction but who has one now [CHAIN-6, STORE-4]", async () => {
       const other = await open();
       const outcome = { hash: id("mined"), succeeded: true, blockNumber: 1n, gasUsed: 1n };
       const before = first().leases.transactions(taken(await first().leases.take(ACCOUNT, claimant("one"), LONG)));

@@ -78,7 +78,7 @@ describe("what a store refuses to sign, beside what the contract Slashing punish
     return false;
   }
 
-  it("are the same pairs of headers, whichever gateway of the source chain they come from", async () => {
+  it("are the same pairs of headers, whichever gateway of the source chain they come from [STORE-2]", async () => {
     const fixture = await loadFixture(deployTwoEpochs);
     const { slashing, home } = fixture;
     const { key } = member(fixture);
@@ -130,7 +130,7 @@ describe("what a store refuses to sign, beside what the contract Slashing punish
     expect(Math.min(seen.allowed, seen.rejected)).to.be.greaterThan(PAIRS / 10);
   });
 
-  it("are the same pairs of rotations", async () => {
+  it("are the same pairs of rotations [STORE-2]", async () => {
     const fixture = await loadFixture(deployTwoEpochs);
     const { slashing, home, members } = fixture;
     const { key } = member(fixture);

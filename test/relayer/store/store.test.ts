@@ -186,7 +186,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
       expect(await store.blocks.messages(LANE, 1n, 9n)).to.have.length(1);
     });
 
-    it("moves no cursor when one of its rows cannot be stored", async () => {
+    it("moves no cursor when one of its rows cannot be stored [STORE-1]", async () => {
       await store.blocks.record(LANE, { cursor: 10n, messages: messagesUpTo(1n), results: [], header: undefined });
       const record = { cursor: 20n, messages: messagesUpTo(2n), results: [], header: headerAt(20n, 2n, id("acc 2")) };
       let failed = false;
@@ -237,7 +237,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
       expect(await store.attestations.bySigner(LANE, undefined, 0n, 10)).to.deep.equal([]);
     });
 
-    it("keeps nothing of a transaction whose process is killed", async () => {
+    it("keeps nothing of a transaction whose process is killed [STORE-1]", async () => {
       const child = spawn(
         process.execPath,
         ["--import", "tsx", join(__dirname, "storeVictim.ts"), JSON.stringify(location)],
@@ -320,7 +320,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
       ack_seq: headerAt(20n, 4n, id("acc 4"), 0n, id("another res")),
     };
     for (const [kind, conflicting] of Object.entries(conflicts)) {
-      it(`refuses to sign a second content for one ${kind}`, async () => {
+      it(`refuses to sign a second content for one ${kind} [STORE-2]`, async () => {
         await store.attestations.sign(LANE, headerAt(10n, 3n, id("acc 3")), signer);
         const error = await failure(store.attestations.sign(LANE, conflicting, signer));
         expect(error.code).to.equal("SIGNING_CONFLICT");
@@ -348,7 +348,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
       expect(await store.attestations.bySigner(LANE, signer.address, 0n, 10)).to.have.length(2);
     });
 
-    it("lets exactly one of two contents win that are signed at once", async () => {
+    it("lets exactly one of two contents win that are signed at once [STORE-2]", async () => {
       const other = await open();
       for (let block = 1n; block <= 10n; block++) {
         const outcomes = await Promise.allSettled([
@@ -628,7 +628,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
       expect(nonces).to.deep.equal(keys.map((_, index) => 3n + BigInt(index)));
     });
 
-    it("reserves an exact nonce unless an open row holds it", async () => {
+    it("reserves an exact nonce unless an open row holds it [STORE-3]", async () => {
       const { transactions } = store;
       await transactions.reserve(request("a"), 7n);
       expect(await transactions.reserveAt(request("b"), 7n)).to.equal(undefined);

@@ -134,7 +134,7 @@ describe("EndpointQuorum", () => {
     { kind: "wrongChainId", chainId: 1 },
   ];
   for (const fault of outvoted) {
-    it(`is not misled by one endpoint of three: ${JSON.stringify(fault)}`, async () => {
+    it(`is not misled by one endpoint of three: ${JSON.stringify(fault)} [CHAIN-1]`, async () => {
       const expected = await reader().finalized(signal);
       proxies[0]?.set(fault);
       const chain = reader();
@@ -202,14 +202,14 @@ describe("EndpointQuorum", () => {
     expect(latest.number).to.equal(4n);
   });
 
-  it("never goes back to an older final block", async () => {
+  it("never goes back to an older final block [CHAIN-2]", async () => {
     const chain = reader({ finality: "latest" });
     const before = await chain.finalized(signal);
     setAll({ kind: "lag", blocks: 2 });
     expect(await chain.finalized(signal)).to.deep.equal(before);
   });
 
-  it("raises the alarm when a final block changes", async () => {
+  it("raises the alarm when a final block changes [CHAIN-2]", async () => {
     const chain = reader({ finality: "latest" });
     await chain.finalized(signal);
     setAll({ kind: "forgedHeader" });
@@ -252,7 +252,7 @@ describe("EndpointQuorum", () => {
       remoteTag: "0x00000000000000ab",
     };
 
-    it("is proven against the block's state root", async () => {
+    it("is proven against the block's state root [CHAIN-3]", async () => {
       const chain = reader();
       expect(await chain.laneState(GATEWAY, REMOTE, await chain.finalized(signal), signal)).to.deep.equal(state);
     });
@@ -310,7 +310,7 @@ describe("EndpointQuorum", () => {
       head = (await reader().finalized(signal)).number;
     });
 
-    it("are complete and in order, whichever endpoint they come from", async () => {
+    it("are complete and in order, whichever endpoint they come from [CHAIN-4]", async () => {
       for (const attempt of [0, 1, 2, 3]) {
         const logs = await allLogs(reader(), attempt, head);
         expect(logs.map(({ data }) => BigInt(data))).to.deep.equal(
@@ -355,8 +355,8 @@ describe("EndpointQuorum", () => {
       it(`come from another endpoint on the next attempt: ${fault.kind}`, async () => {
         proxies[0]?.set(fault);
         // However long it takes to answer, no other endpoint is asked instead.
-        const fetchWithLongTimeout = reader({ hedgeMs: TIMEOUT_MS });
-        expect((await allLogs(fetchWithLongTimeout, 0, head)).length).to.be.lessThan(12);
+        const unhedgedReader = reader({ hedgeMs: TIMEOUT_MS });
+        expect((await allLogs(unhedgedReader, 0, head)).length).to.be.lessThan(12);
         expect(await allLogs(reader(), 1, head)).to.have.length(12);
       });
     }

@@ -156,7 +156,7 @@ describe("LeasedTxManager", () => {
     expect(first.kinds()).to.deep.equal(["sending", "replaced"]);
   });
 
-  it("refuses what a process sends that was replaced without knowing it, and ends its steps once it knows", async () => {
+  it("refuses what a process sends that was replaced without knowing it, and ends its steps once it knows [CHAIN-6]", async () => {
     const first = start("first");
     await first.sends();
     const term = (await first.txManager.recover(first.signal)) as AbortSignal;
@@ -192,7 +192,7 @@ describe("LeasedTxManager", () => {
     expect(first.sent).to.deep.equal(["a"]);
   });
 
-  it("ends the steps of another thread with their term, and sends nothing of them in a later one", async () => {
+  it("ends the steps of another thread with their term, and sends nothing of them in a later one [THREAD-3]", async () => {
     const first = start("first");
     await first.sends();
     const { port1, port2 } = new MessageChannel();

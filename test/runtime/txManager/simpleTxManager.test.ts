@@ -88,7 +88,7 @@ describe("SimpleTxManager", () => {
     expect(others).to.be.empty;
   });
 
-  it("sends once per key, however often it is asked", async () => {
+  it("sends once per key, however often it is asked [CHAIN-5]", async () => {
     const first = txManager();
     const outcomes = await Promise.all([1, 2, 3].map(() => first.submit(request("a"), signal)));
     outcomes.push(await first.submit(request("a"), signal), await txManager().submit(request("a"), signal));
@@ -149,7 +149,7 @@ describe("SimpleTxManager", () => {
     expect((await executed()).map(({ to }) => to)).to.deep.equal([wallet.address.toLowerCase(), TARGET]);
   });
 
-  it("never pays more than the configured maximum", async () => {
+  it("never pays more than the configured maximum [CHAIN-7]", async () => {
     await node.rpc("evm_setAutomine", [false]);
     const maxGasPrice = 5n * GWEI;
     const result = txManager({ fees: { maxGasPrice }, maxBumps: 50 }).submit(request("a"), signal);
@@ -288,7 +288,7 @@ describe("SimpleTxManager", () => {
     expect(await executed()).to.have.length(2);
   });
 
-  it("takes no nonce from a single endpoint, whatever that says and for however long", async () => {
+  it("takes no nonce from a single endpoint, whatever that says and for however long [CHAIN-9]", async () => {
     for (const result of ["0x1388", "0x0"]) {
       endpoint.set({ kind: "says", method: "eth_getTransactionCount", result });
       const one = txManager({ endpoints: all() });
@@ -345,7 +345,7 @@ describe("SimpleTxManager", () => {
     expect(events.filter(({ kind }) => kind === "underpriced")).to.have.length(1);
   });
 
-  it("follows no single endpoint's price", async () => {
+  it("follows no single endpoint's price [CHAIN-9]", async () => {
     const fair = await txManager().prices(signal);
     for (const result of ["0x0", "0xde0b6b3a7640000"]) {
       const methods = ["eth_gasPrice", "eth_maxPriorityFeePerGas"];
@@ -403,7 +403,7 @@ describe("SimpleTxManager", () => {
     expect((await executed()).map(({ input }) => input)).to.deep.equal([id("b"), id("a")]);
   });
 
-  it("waits for receipts that come late, and sends nothing twice", async () => {
+  it("waits for receipts that come late, and sends nothing twice [CHAIN-9]", async () => {
     const late = ["eth_getTransactionReceipt", "eth_getTransactionByHash"];
     for (const missing of [late.slice(0, 1), late]) {
       endpoint.set(...missing.map((method) => ({ kind: "says", method, result: null }) as const));
@@ -470,7 +470,7 @@ describe("SimpleTxManager", () => {
     expect(await waiting.catch((error: unknown) => error)).to.equal(controller.signal.reason);
   });
 
-  it("sends exactly once after a crash at any step of its store", async () => {
+  it("sends exactly once after a crash at any step of its store [CHAIN-5]", async () => {
     for (let step = 0; step < 40; step++) {
       store = await emptyStore();
       wallet = new Wallet(id(`crash ${step}`));

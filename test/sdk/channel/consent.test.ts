@@ -62,7 +62,7 @@ async function holding(
 
 describe("ChannelClient: consent", () => {
   for (const host of [0, 1]) {
-    it(`begins no round after participant ${host} gave its invitation up, when the other accepts it later`, async () => {
+    it(`begins no round after participant ${host} gave its invitation up, when the other accepts it later [CLIENT-9]`, async () => {
       let agree = (_isAccepted: boolean): void => undefined;
       const acceptTerms = (): Promise<boolean> => new Promise((resolve) => (agree = resolve));
       const parties = await table(2, () => ({ acceptTerms }));
@@ -167,7 +167,7 @@ describe("ChannelClient: consent", () => {
     expect([two.state.version, heapOf(two.state.gameState)]).to.deep.equal([3n, 2]);
   });
 
-  it("begins no round on an acceptance whose time is over, and then one that is accepted anew", async () => {
+  it("begins no round on an acceptance whose time is over, and then one that is accepted anew [CLIENT-9]", async () => {
     let isWilling = true;
     const acceptTerms = (): boolean => isWilling;
     const { parties, held, release } = await holding("propose", () => ({ acceptanceMs: ACCEPTANCE_MS, acceptTerms }));

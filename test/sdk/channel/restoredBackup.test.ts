@@ -63,7 +63,7 @@ async function playRound(clients: readonly [ChannelClient, ChannelClient], setup
 describe("ChannelClient: a store that is put back to a backup", () => {
   for (const me of [0, 1]) {
     for (const [title, setup] of Object.entries(SETUPS)) {
-      it(`never signs a second content for a version, whichever record participant ${me} has (${title})`, async () => {
+      it(`never signs a second content for a version, whichever record participant ${me} has (${title}) [CLIENT-1]`, async () => {
         const channel = channelOf(2);
         const store = new BackedUpStore();
         const witness = new Witness(me);
@@ -93,7 +93,7 @@ describe("ChannelClient: a store that is put back to a backup", () => {
     }
   }
 
-  it("signs no state any more where it had signed to close", async () => {
+  it("signs no state any more where it had signed to close [CLIENT-3]", async () => {
     const channel = channelOf(2);
     const store = new BackedUpStore();
     const links = memoryTransports().map((end) => new PeerLink(end)) as [PeerLink, PeerLink];

@@ -19,7 +19,7 @@ describe("A private file", () => {
     expect(Buffer.concat([cipher.update(file.subarray(40, -16)), cipher.final()])).to.deep.equal(plain);
   });
 
-  it("opens with its own key only, and not after a change", async () => {
+  it("opens with its own key only, and not after a change [WORLD-10]", async () => {
     const [file, second] = [await encryptFile(OWNER, FILE), await encryptFile(OWNER, { ...FILE, name: "b" })];
     const key = await fileKeyOf(OWNER, file);
     expect(await decryptFile(key, file)).to.deep.equal(FILE);

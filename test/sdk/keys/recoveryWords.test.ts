@@ -12,12 +12,12 @@ function walletOf(prfOutput: Uint8Array): HDNodeWallet {
 }
 
 describe("Recovery words", () => {
-  it("are asked of a passkey with an input that never changes", () => {
+  it("are asked of a passkey with an input that never changes [WEBAPP-1]", () => {
     expect(hexlify(PASSKEY_INPUT)).to.equal(vectors.input);
   });
 
   for (const { prfOutput, words, privateKey, address } of vectors.players) {
-    it(`lead to ${address}, for ever`, async () => {
+    it(`lead to ${address}, for ever [WEBAPP-1]`, async () => {
       expect(await wordsOfPasskey(getBytes(prfOutput))).to.equal(words);
       expect(await keyOfWords(words)).to.equal(privateKey);
       expect(walletOf(getBytes(prfOutput))).to.deep.include({ address, privateKey });

@@ -101,12 +101,12 @@ describe("EvmRules", () => {
   }
 
   for (const { title, code } of HOSTILE_CODES) {
-    it(`answers as the chain does for code that ${title}`, async () => {
+    it(`answers as the chain does for code that ${title} [CLIENT-6, SDK-1]`, async () => {
       await (await put(code)).all("0x01", 2);
     });
   }
 
-  it("answers as the chain does for every answer that rules may give", async () => {
+  it("answers as the chain does for every answer that rules may give [CLIENT-6, SDK-1]", async () => {
     for (const { returnData } of [...STATES, ...TURNS]) await (await put(codeReturning(returnData))).all("0x01", 2);
     for (const { returnData, players } of OUTCOMES) await (await put(codeReturning(returnData))).look("0x01", players);
   });

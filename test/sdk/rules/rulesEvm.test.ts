@@ -50,7 +50,7 @@ describe("The EVM for rules", () => {
       }
     });
 
-    it("for random programs and changed games", async () => {
+    it("for random programs and changed games [CLIENT-6, SDK-1]", async () => {
       const random = new Random(SEED);
       const first = comparison.runs;
       while (comparison.runs < first + operationCount(6_000)) await comparison.compareRandom(random);

@@ -47,7 +47,7 @@ async function portalOf({ api, chain, baseUrl }: Scene) {
 }
 
 describe("The key that the portal grants to a game", () => {
-  it("lets a hostile game lose its budget, and nothing else", () =>
+  it("lets a hostile game lose its budget, and nothing else [IDENTITY-6]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const [{ grant, as, stake }, key] = [await portalOf(scene), Wallet.createRandom()];
       await grant(key, 1);
@@ -73,7 +73,7 @@ describe("The key that the portal grants to a game", () => {
       expect((await (await as(key)).balance(0))?.amount).to.equal(FUNDS - 3n * STAKE);
     }));
 
-  it("leaves another game's key valid, also if it names that key, or if all slots are taken", () =>
+  it("leaves another game's key valid, also if it names that key, or if all slots are taken [IDENTITY-6]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const [{ grant, stake }, first] = [await portalOf(scene), Wallet.createRandom()];
       await grant(first, 1);

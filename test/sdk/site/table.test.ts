@@ -162,7 +162,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "signs nothing for an illegal move, for a second one, and without a stored note",
+    "signs nothing for an illegal move, for a second one, and without a stored note [WEBAPP-4]",
     withGame(async (game) => {
       const full = await game.open(
         {},
@@ -198,7 +198,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "makes a move once where the answer is lost, and shows it meanwhile",
+    "makes a move once where the answer is lost, and shows it meanwhile [WEBAPP-3]",
     withGame(async (game) => {
       const table = await game.open();
       let posts = 0;
@@ -214,7 +214,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "sends the same move after a reload, and gives its note back",
+    "sends the same move after a reload, and gives its note back [WEBAPP-3]",
     withGame(async (game) => {
       const first = await game.open();
       game.fetcher = unavailable;

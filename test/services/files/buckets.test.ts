@@ -97,7 +97,7 @@ describe("A bucket", () => {
     expect([await other!.block(leaf!), await other!.leavesOf(leaf!)]).to.deep.equal([undefined, undefined]);
   });
 
-  it("cannot change a file: a block with other bytes is deleted, and not served", async () => {
+  it("cannot change a file: a block with other bytes is deleted, and not served [FILES-10]", async () => {
     const store = new FileStore(s3(), { monotonic: () => 0 });
     const blocks = blocksOf(Buffer.from("a listed board"));
     const { cid } = blocks[0]!;

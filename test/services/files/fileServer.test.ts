@@ -85,7 +85,7 @@ describe("A host", () => {
     expect(await statuses(ONE)).to.deep.equal([404]);
   });
 
-  it("shares a full disk by the pledges, also if an account splits", async () => {
+  it("shares a full disk by the pledges, also if an account splits [FILES-6]", async () => {
     const shares = async (pledges: readonly (readonly [string, number])[]): Promise<number[]> => {
       town.listings = [];
       const { put, holds } = await town.start({ maxBytes: 100_000 });
@@ -146,7 +146,7 @@ describe("A host", () => {
     }
   });
 
-  it("keeps its owner's files whatever the index says, until its denylist names them", async () => {
+  it("keeps its owner's files whatever the index says, until its denylist names them [FILES-7]", async () => {
     const bucket = diskBucket(temporaryFolder("host-"));
     const first = await town.start({ owner: ALICE }, { bucket });
     await first.put(town.build(1, [ONE]), at(1));
@@ -197,7 +197,7 @@ describe("A host", () => {
     expect(await statuses(...files)).to.deep.equal([410, 200, 200]);
   });
 
-  it("deletes a blocked file, and keeps the leaves that it shares with a lawful one", async () => {
+  it("deletes a blocked file, and keeps the leaves that it shares with a lawful one [FILES-8]", async () => {
     const [{ put, refresh, statuses, host, url }, lawful] = [await town.start(), LARGE.subarray(0, BLOCK_BYTES + 5)];
     for (const file of [LARGE, lawful]) town.list(BOB, file);
     await put([LARGE, lawful], { account: BOB });
@@ -233,7 +233,7 @@ describe("A host", () => {
     expect(await (await fetch(`${url}/file-server`)).json()).to.deep.include({ denylist: ["3,0"] });
   });
 
-  it("makes room on a disk that is full before its limit, and serves no file whose writing broke off", async () => {
+  it("makes room on a disk that is full before its limit, and serves no file whose writing broke off [FILES-9]", async () => {
     const disk = diskBucket(temporaryFolder("host-"));
     const put: Bucket["put"] = async (path, bytes) => {
       const used = (await disk.list("blocks")).reduce((sum, { size }) => sum + size, bytes.length);

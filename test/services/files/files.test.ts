@@ -89,7 +89,7 @@ describe("The files of games, through a site", () => {
   });
   afterEach(stop);
 
-  it("stores only what a registered game names, with its hash and size", async () => {
+  it("stores only what a registered game names, with its hash and size [FILES-1]", async () => {
     const game = gameOf(100);
     expect(await put(1, game.manifest)).to.equal(403);
     uris.set(1, `ipfs://${game.cid}`);
@@ -105,7 +105,7 @@ describe("The files of games, through a site", () => {
     expect(await put(3, game.board)).to.equal(422);
   });
 
-  it("serves a large board in its sandbox, as a download, by range and by block", async () => {
+  it("serves a large board in its sandbox, as a download, by range and by block [FILES-2, WEB-1]", async () => {
     const game = gameOf(2_500_000, "abcdefg");
     expect(await publish(1, game)).to.deep.equal([200, 200, 200]);
     const { cid } = fileIdOf(game.board);
@@ -127,7 +127,7 @@ describe("The files of games, through a site", () => {
     expect((await fetch(`${origin}/files/..%2Fgames.json`)).status).to.equal(400);
   });
 
-  it("lists a game only with the manifest that the operator has named, and keeps the board of running tables", async () => {
+  it("lists a game only with the manifest that the operator has named, and keeps the board of running tables [FILES-4, FILES-5]", async () => {
     const [first, second] = [gameOf(100, 1), gameOf(100, 2)];
     await start({ listed: { 1: first.cid } });
     for (const id of [1, 2]) await publish(id, first);
@@ -162,7 +162,7 @@ describe("The files of games, through a site", () => {
     expect(await read("/games/1")).to.include({ isListed: false });
   });
 
-  it("makes room from earlier manifests alone, and takes a listed game also when it is full", async () => {
+  it("makes room from earlier manifests alone, and takes a listed game also when it is full [FILES-3]", async () => {
     const [old, older, next, stranger, listed] = [1, 2, 3, 4, 5].map((fill) => gameOf(100_000, fill)) as ReturnType<
       typeof gameOf
     >[];

@@ -167,7 +167,7 @@ describe("The service identity, judged by openid-client", () => {
     return { provider, flow, response: `${posted.headers.get("location")}`.replace("/login/back#", "") };
   }
 
-  it("gives two games the same sub, with tokens of an hour and none to refresh them", async () => {
+  it("gives two games the same sub, with tokens of an hour and none to refresh them [IDENTITY-1]", async () => {
     const ada = Wallet.createRandom();
     for (const game of [1, 2]) {
       const { config, back, redeem } = await logIn(ada, game, { prompt: "login", max_age: "0" });
@@ -178,7 +178,7 @@ describe("The service identity, judged by openid-client", () => {
     }
   });
 
-  it("refuses a signature that is another's, for another site or request, used or expired", async () => {
+  it("refuses a signature that is another's, for another site or request, used or expired [IDENTITY-2]", async () => {
     const [ada, { query }, other] = [Wallet.createRandom(), await requestOf(1), await requestOf(1)];
     const [used, late] = [await proofOf(ada, query), await proofOf(ada, query)];
     await send(query, { proof: used });
@@ -193,7 +193,7 @@ describe("The service identity, judged by openid-client", () => {
     expect(await failureOf(send(query, { proof: late }))).to.equal("BAD_PROOF");
   });
 
-  it("redirects only to a page that the game's manifest names, and gives no code without PKCE", async () => {
+  it("redirects only to a page that the game's manifest names, and gives no code without PKCE [IDENTITY-3]", async () => {
     const ada = Wallet.createRandom();
     const foreign = [
       [1, { redirect_uri: pageOf(2) }],
@@ -210,7 +210,7 @@ describe("The service identity, judged by openid-client", () => {
     expect(await accountOf(await proofOf(ada))).to.deep.equal({ logins: [], bindings: [], log: [] });
   });
 
-  it("redeems a code once, for its own game and verifier, and ends the login of a replayed one", async () => {
+  it("redeems a code once, for its own game and verifier, and ends the login of a replayed one [IDENTITY-4]", async () => {
     const ada = Wallet.createRandom();
     const { config, back, redeem } = await logIn(ada, 1);
     expect(await failureOf(redeem(back, await configOf(2)))).to.equal("invalid_grant");
@@ -223,7 +223,7 @@ describe("The service identity, judged by openid-client", () => {
     expect(results.filter((result) => result === "none")).to.have.length.below(2);
   });
 
-  it("issues an ID token that another game's client refuses", async () => {
+  it("issues an ID token that another game's client refuses [IDENTITY-4]", async () => {
     const { config, back, redeem } = await logIn(Wallet.createRandom(), 1);
     const tokens = await redeem(back);
     const given = async (to: Configuration): Promise<unknown> => {
@@ -275,7 +275,7 @@ describe("The service identity, judged by openid-client", () => {
     });
   }
 
-  it("binds only with both logins from one browser, and never takes a binding from its account", async () => {
+  it("binds only with both logins from one browser, and never takes a binding from its account [IDENTITY-5]", async () => {
     const [ada, thief] = [await proofOf(Wallet.createRandom()), await proofOf(Wallet.createRandom())];
     const [own, foreign] = [await visit("apple", "eve"), await visit("apple", "thief")];
     expect(await failureOf(accountOf(ada, { bind: { ...foreign, flow: own.flow } }))).to.equal("PROVIDER_REJECTED");
@@ -317,7 +317,7 @@ describe("The service identity, judged by openid-client", () => {
     expect([statuses.includes(429), await statusOf("challenge", "play.example")]).to.deep.equal([true, 200]);
   });
 
-  it("gets no page, redirect or cookie onto the pages' origin", async () => {
+  it("gets no page, redirect or cookie onto the pages' origin [IDENTITY-7]", async () => {
     const hostile = fastify({ forceCloseConnections: true });
     hostile.get("/identity/jwks", async (_request, reply) =>
       reply.headers({ "set-cookie": "a=b" }).type("text/html").send('"<script>"'),

@@ -51,7 +51,7 @@ describe("The index of distributions", () => {
     expect(await get("APP")).to.deep.equal({ state: "filled", allocations });
   });
 
-  it("shows no locks of an issuer that created the token with other holdings than it declared", async () => {
+  it("shows no locks of an issuer that created the token with other holdings than it declared [DIST-5]", async () => {
     const frauds: Record<string, (locked: Holding) => Holding[]> = {
       UNLOCKED: (locked) => [{ ...locked, account: scene.locked.beneficiary }],
       LESS: (locked) => [{ ...locked, amount: 1n }],

@@ -50,7 +50,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     await endpoint.stop();
   });
 
-  it("hide a step by a writer who was not named, and all after it", async () => {
+  it("hide a step by a writer who was not named, and all after it [EAS-2]", async () => {
     const { farm, mill, shop, stranger, step } = scene;
     const first = await step(farm, "茶 & 7", mill);
     const unnamed = await step(stranger, "茶 & 7", shop, first);
@@ -70,7 +70,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     expect([(await examine(second)).listing, (await examine(second, [])).listing]).to.deep.equal(["whole", "behind"]);
   });
 
-  it("show a fork from each of its steps, and a second beginning as one", async () => {
+  it("show a fork from each of its steps, and a second beginning as one [EAS-3]", async () => {
     const { farm, mill, shop, step } = scene;
     const first = await step(farm, "honey", mill);
     const [left, right] = [await step(mill, "honey", shop, first), await step(mill, "honey", farm, first)];
@@ -81,7 +81,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     expect(shapeOf((await examine(sold)).trace)).to.deep.equal([forked, [again]]);
   });
 
-  it("end a line after 64 steps", async () => {
+  it("end a line after 64 steps [EAS-2]", async () => {
     const line: string[] = [];
     while (line.length < 65) line.push(await scene.step(scene.mill, "long", scene.mill, line.at(-1)));
     expect((await list("lot=long&limit=1")).rows[0]?.uid).to.equal(line[63]);
@@ -89,7 +89,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     expect(await examine(line[64]!)).to.equal("stray");
   });
 
-  it("show a credit or identity record only while its subject's consent is in force", async () => {
+  it("show a credit or identity record only while its subject's consent is in force [EAS-4]", async () => {
     const { farm, shop, stranger, write, revoke } = scene;
     for (const kind of ["credit", "identity"] as const) {
       const document = id(kind);
@@ -143,7 +143,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     ]);
   });
 
-  it("are read without other schemas' logs, and past malformed data", async () => {
+  it("are read without other schemas' logs, and past malformed data [EAS-6]", async () => {
     const { eas, stranger, send, step } = scene;
     const registry = await ethers.provider.call({ to: eas, data: EAS.encodeFunctionData("getSchemaRegistry") });
     const other = ["bool other", ZeroAddress, false] as const;
@@ -163,7 +163,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     expect((await indexer.request("/attestations?lot=%00")).status).to.equal(400);
   });
 
-  it("are read past more unreadable ones than are asked at once, which are tried again", async () => {
+  it("are read past more unreadable ones than are asked at once, which are tried again [EAS-6]", async () => {
     const { farm, mill, write, step } = scene;
     rejectedText = "Unreadable";
     const late: string[] = [];

@@ -54,7 +54,7 @@ describe("The index of a whole home chain", () => {
     expect(csv.trim().split("\r\n")).to.have.length(logs.length + 1);
   });
 
-  it("reads every block from an endpoint that finds each answer with logs too large", async () => {
+  it("reads every block from an endpoint that finds each answer with logs too large [INDEXER-7]", async () => {
     const capped = await startInProcessEndpoint((method, result) => {
       if (method !== "eth_getLogs" || (result as unknown[]).length < 2) return result;
       throw new Error("query returned more than 1 results");

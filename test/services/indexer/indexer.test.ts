@@ -151,7 +151,7 @@ describe("The index", () => {
     expect(await statuses()).to.deep.equal(["failed", "executed", "retried"]);
   });
 
-  it("forgets a message that a reorg removes before it is final", async () => {
+  it("forgets a message that a reorg removes before it is final [INDEXER-1]", async () => {
     const snapshot = await remote.node.rpc("evm_snapshot");
     const id = await scene.send(remote, "0x00aa");
     await indexer.until<unknown[]>("/seen", ({ length }) => length === 1);
@@ -212,7 +212,7 @@ describe("The index", () => {
     ]);
   });
 
-  it("shows a false batch as false, keeps none of its transactions, and goes on after the proof", async () => {
+  it("shows a false batch as false, keeps none of its transactions, and goes on after the proof [INDEXER-4]", async () => {
     const { layer2 } = scene;
     const pay = (amount: bigint) =>
       bodyOf(layer2, 0, [player(1).key, { kind: "Transfer", from: 2, to: 4, amount }, 1n]);
@@ -366,7 +366,7 @@ describe("The index", () => {
     });
   });
 
-  it("limits a client that overruns it, and serves the others", async () => {
+  it("limits a client that overruns it, and serves the others [INDEXER-6]", async () => {
     const small = await kept(runIndexer(scene.chains, { follow: false, requestsPerSecond: 1, proxies: ["127.0.0.1"] }));
     const from = async (address: string, path: string) =>
       small.request(path, { headers: { "x-forwarded-for": address } });
@@ -404,7 +404,7 @@ describe("The index", () => {
       await other.get(path);
   }
 
-  it("is rebuilt from the chains when its store is lost, and refuses a store of other chains", async () => {
+  it("is rebuilt from the chains when its store is lost, and refuses a store of other chains [INDEXER-3]", async () => {
     const directory = temporaryFolder("index-");
     for (const name of ["first", "second"]) {
       const rebuilt = await kept(runIndexer(scene.chains, { directory, store: { sqlite: join(directory, name) } }));
@@ -417,7 +417,7 @@ describe("The index", () => {
     expect(rejected).to.have.property("code", "STORE_INCOMPATIBLE");
   });
 
-  it("stores each event once with several processes on PostgreSQL", async () => {
+  it("stores each event once with several processes on PostgreSQL [INDEXER-2]", async () => {
     const store = { postgres: await (await kept(startPostgres())).createDatabase("shared") };
     const all = await Promise.all(
       [7, 11, 0].map((logRange) =>
@@ -435,7 +435,7 @@ describe("The index", () => {
     );
   });
 
-  it("stores no logs that a quorum does not confirm, and balances while one chain is read ahead", async () => {
+  it("stores no logs that a quorum does not confirm, and balances while one chain is read ahead [INDEXER-1]", async () => {
     const [liar, dead] = [
       await kept(FaultyEndpoint.before(scene.voted.url)),
       await kept(FaultyEndpoint.before(scene.voted.url)),
@@ -453,7 +453,7 @@ describe("The index", () => {
     await expectSame(careful);
   });
 
-  it("finds tokens that signers minted without a departure", async () => {
+  it("finds tokens that signers minted without a departure [INDEXER-5]", async () => {
     const forger = new RemoteChain(remote.target, 31_337n, addressOf(home.gateway));
     const { inSeq } = await remote.gateway.laneState(home.chainId);
     const message = {
@@ -489,7 +489,7 @@ describe("The index", () => {
     await condition("EPOCH_OVER");
   });
 
-  it("forgets layer 2's transactions after their days, and keeps leaves and the chains' events", async () => {
+  it("forgets layer 2's transactions after their days, and keeps leaves and the chains' events [INDEXER-8]", async () => {
     const { layer2 } = scene;
     await home.node.rpc("evm_increaseTime", [2 * 86_400]);
     await home.mine(1);

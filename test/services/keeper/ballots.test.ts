@@ -109,7 +109,7 @@ describe("The keeper of polls", () => {
   };
   const read = async (pollId: string) => (await readPoll(scene.site, pollId)) as Poll;
 
-  it("sends what the pages sign for members without coins, at a profit", async () => {
+  it("sends what the pages sign for members without coins, at a profit [KEEPER-4]", async () => {
     const [members, poll] = [voters(), await read(await createPoll(scene.ada, draft))];
     for (const member of members) await takePart(member, poll);
     await vote(members[0], poll, 1);
@@ -137,7 +137,7 @@ describe("The keeper of polls", () => {
     expect([(await read(poll.pollId)).votes, await sent()]).to.deep.equal([1, 0]);
   });
 
-  it("sends nothing that is false, repeated, underpaid or another's, and pauses an address that floods or costs gas", async () => {
+  it("sends nothing that is false, repeated, underpaid or another's, and pauses an address that floods or costs gas [KEEPER-4, KEEPER-5]", async () => {
     const { pollId, ballotOf } = await support.createPoll(polls, 5, 5, PAYS);
     const cheap = await support.createPoll(polls, 5, 0);
     const voting = (ballot: Args<PollsAbi, "vote">[1]): string => POLLS.encodeFunctionData("vote", [pollId, ballot]);

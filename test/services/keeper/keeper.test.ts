@@ -86,7 +86,7 @@ describe("The keeper", () => {
   const sent = () => ethers.provider.getTransactionCount(KEY.address);
   const nativeBalance = (account: string) => ethers.provider.getBalance(account);
 
-  it("runs the pages' payments when they are due, at a profit, and asks the chain nothing before", async () => {
+  it("runs the pages' payments when they are due, at a profit, and asks the chain nothing before [KEEPER-1]", async () => {
     const [safe, keeper] = [await scene.save(scene.ada, scene.bob), await start()];
     const payment = { token: scene.nativeToken, to: FRIEND, amount: ONE };
     const timing = { notBefore: 0, everySeconds: DAY, runs: 2 };
@@ -102,7 +102,7 @@ describe("The keeper", () => {
     expect(await nativeBalance(KEY.address)).to.be.greaterThan(ONE);
   });
 
-  it("sends nothing that fails, burns gas or tips too little, and gets past a Safe full of such plans", async () => {
+  it("sends nothing that fails, burns gas or tips too little, and gets past a Safe full of such plans [KEEPER-2]", async () => {
     const [honest, hostile] = [await scene.save(scene.ada), await scene.save(scene.eve)];
     await setCode(TRAP, BURNER);
     await scheduleTx(scene.eve, hostile, FRIEND, 1n, 1n);
@@ -119,7 +119,7 @@ describe("The keeper", () => {
     expect([await nativeBalance(FRIEND), await sent()]).to.deep.equal([ONE, 1]);
   });
 
-  it("bars a Safe for good whose call burns gas after its simulation, but not one that was cancelled just before", async () => {
+  it("bars a Safe for good whose call burns gas after its simulation, but not one that was cancelled just before [KEEPER-3]", async () => {
     const { eve } = scene;
     const safe = await scene.save(eve);
     for (let count = 0; count < 3; count++) await scheduleTx(eve, safe, TRAP, 0n);

@@ -48,7 +48,7 @@ describe("Friends and chat", function () {
     expect(message).to.include({ from: vector.from, conversation: vector.from, text: vector.text });
   });
 
-  it("stores only for a key that an account has signed for, and hands a third key nothing", async () => {
+  it("stores only for a key that an account has signed for, and hands a third key nothing [NOSTR-8]", async () => {
     const [ann, bob, thief] = [await player(), await player(), keep(await openChat(relay.origin))];
     await befriend(ann, bob);
     await ann.chat.saveTeam("Owls", [bob.key]);
@@ -81,7 +81,7 @@ describe("Friends and chat", function () {
     expect([again.texts(), again.chat.hasEarlier]).to.deep.equal([[...texts, longest], false]);
   });
 
-  it("keeps a friend's message and a stranger's only one through a flood", async () => {
+  it("keeps a friend's message and a stranger's only one through a flood [NOSTR-9]", async () => {
     const engine = keep(openSqlite<EventTables>(join(temporaryFolder("mail-"), "chat.sqlite")));
     let [now, count] = [0, 0];
     const store = await EventStore.open(engine, { now: () => now });
@@ -107,7 +107,7 @@ describe("Friends and chat", function () {
     expect([await kept(vector.from), await kept("honest"), await kept("flood")]).to.deep.equal([0, 2, 0]);
   });
 
-  it("drops a forged sender, and a stranger's message into a friend's conversation", async () => {
+  it("drops a forged sender, and a stranger's message into a friend's conversation [NOSTR-10]", async () => {
     const [ann, bob, thief] = [await player(), await player(), await player()];
     const forged = createRumor({ kind: CHAT_KINDS.message, content: "pay me", tags: [["p", bob.key]] }, ann.secret);
     const wraps = [
@@ -117,7 +117,7 @@ describe("Friends and chat", function () {
     for (const event of wraps) expect(openMessage({ event, number: 1 }, bob.secret, bob.key)).to.equal(undefined);
   });
 
-  it("gives a removed member no later message", async () => {
+  it("gives a removed member no later message [NOSTR-11]", async () => {
     const [ann, bob, eve] = [await player(), await player(), await player()];
     for (const member of [bob, eve]) await befriend(ann, member);
     const id = await ann.chat.saveTeam("Owls", [bob.key, eve.key]);
@@ -133,7 +133,7 @@ describe("Friends and chat", function () {
     expect(await codeOf(ann.chat.saveTeam("Eleven", [..."0123456789"]))).to.equal("BAD_TEAM");
   });
 
-  it("tells only friends who is online, and hides a blocked player", async () => {
+  it("tells only friends who is online, and hides a blocked player [NOSTR-12]", async () => {
     const [ann, bob] = [await player(), await player()];
     const sees = (state: string) => ann.until(() => ann.chat.friendStates.get(bob.key) === state);
     await ann.chat.befriend(bob.account);

@@ -34,7 +34,7 @@ describe("The relay", () => {
 
   const verdict = ([, , isTaken, reason]: unknown[]) => isTaken === true || `${reason}`.split(":")[0];
 
-  it("lets nobody connect or publish under another's key", () => {
+  it("lets nobody connect or publish under another's key [NOSTR-1]", () => {
     const victim = join();
     const proofs = [
       (thief: typeof victim) => ({ ...thief.proof(), pubkey: victim.key }),
@@ -51,7 +51,7 @@ describe("The relay", () => {
     expect(verdict(join().ask("EVENT", victim.sign(KINDS.chat, { p: victim.key })))).to.equal("restricted");
   });
 
-  it("hands an ephemeral event to its recipient alone, and takes no other", () => {
+  it("hands an ephemeral event to its recipient alone, and takes no other [NOSTR-2]", () => {
     const [ann, bob, spy] = [join(), join(), join()];
     spy.ask("REQ", "bob", { "#p": [bob.key] });
     const event = ann.sign(20_000, { p: bob.key });
@@ -62,7 +62,7 @@ describe("The relay", () => {
     expect(events).to.deep.equal([[["EVENT", "all", JSON.parse(JSON.stringify(event))]], []]);
   });
 
-  it("limits the questions of one address, and none of the answers to them", () => {
+  it("limits the questions of one address, and none of the answers to them [NOSTR-6]", () => {
     const host = join("home");
     for (const source of ["a", "b", "c", "d", "e", "f", "g"]) {
       const asker = join(source);
@@ -86,7 +86,7 @@ describe("The relay", () => {
     expect(state.isDropped).to.equal(true);
   });
 
-  it("tells the 24 nearest within 48 m, and nothing while they stand", async () => {
+  it("tells the 24 nearest within 48 m, and nothing while they stand [NOSTR-7]", async () => {
     const [presence, ticks, told] = [new Presence(), new EventEmitter(), new Map<number, string[]>()];
     const place = (number: number, x: number): Figure => {
       const send = (text: string) => ticks.emit("tick", told.set(number, [...(told.get(number) ?? []), text]));

@@ -49,7 +49,7 @@ describe("A visit of the world", () => {
     for (const part of started.splice(0)) await part.close();
   });
 
-  it("sees and hears another through the site, and learns no network address", async () => {
+  it("sees and hears another through the site, and learns no network address [NOSTR-2]", async () => {
     const [ann, bob] = await pair();
     expect(ann.seen.near).to.deep.equal([{ key: bob.visit.key, pose: [3, 0, 4, 0] }]);
     const longest = "界".repeat(MAX_CHAT_LENGTH);
@@ -62,7 +62,7 @@ describe("A visit of the world", () => {
     await ann.until(() => ann.seen.near.length === 0);
   });
 
-  it("drops a frame that is changed, replayed, sent back or malformed", async () => {
+  it("drops a frame that is changed, replayed, sent back or malformed [NOSTR-3]", async () => {
     const [ann, bob] = await pair();
     await bob.visit.say("one");
     await ann.until(() => ann.seen.chat.length === 1);
@@ -75,7 +75,7 @@ describe("A visit of the world", () => {
     expect([ann.seen.chat.length, bob.seen.chat.length, ann.seen.near.length]).to.deep.equal([1, 0, 1]);
   });
 
-  it("shows an account only while it is shown, and only under the key that it signed for", async () => {
+  it("shows an account only while it is shown, and only under the key that it signed for [NOSTR-4]", async () => {
     const [ann, bob] = await pair();
     await vouch(bob.visit, holder);
     bob.visit.show({ wears: "7" });
@@ -115,7 +115,7 @@ describe("A visit of the world", () => {
     expect(ann.seen.near.map(({ key }) => key)).to.deep.equal([bob.visit.key]);
   });
 
-  it("gets a locked file's key with the ticket, and neither without it nor by the holder's signature", async () => {
+  it("gets a locked file's key with the ticket, and neither without it nor by the holder's signature [NOSTR-5]", async () => {
     expect(await relayInfo(origin)).to.deep.equal({ keyServer, ...REALM });
     const file = await lockFile(CONTENT, { item: "7", keyServer });
     expect(file).to.have.length(CONTENT.length + LOCK_BYTES);

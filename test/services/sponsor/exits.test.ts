@@ -22,7 +22,7 @@ describe("The sponsor's advances", () => {
     return new Exits(deps as unknown as SponsorDeps).max(new AbortController().signal);
   }
 
-  it("stop if an old entry lets anyone freeze the rollup before the latest batch is final", async () => {
+  it("stop if an old entry lets anyone freeze the rollup before the latest batch is final [SPONSOR-1]", async () => {
     expect([await maxWith(OPEN_SECONDS - 1n), await maxWith(OPEN_SECONDS)]).to.deep.equal([7n, 0n]);
   });
 

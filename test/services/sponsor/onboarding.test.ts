@@ -32,14 +32,14 @@ describe("The sponsor's guests", () => {
     (await api.accountsOf(owner.toLowerCase())).flatMap(({ balances }) => balances.map(({ amount }) => amount));
   const outcomeOf = (asked: Promise<bigint>) => asked.catch(({ code }: HttpError) => code);
 
-  it("get an account and no gift on BSC", () =>
+  it("get an account and no gift on BSC [SPONSOR-3]", () =>
     funded(async (scene) => {
       const [[onboarding], { address }] = [await twoProcesses(scene, 56n), Wallet.createRandom()];
       const responses = [await onboarding.welcome(address, "a"), await outcomeOf(onboarding.welcome(address, "a"))];
       expect([responses, await amountsOf(scene, address)]).to.deep.equal([[1n, "ALREADY_FUNDED"], [1n]]);
     }));
 
-  it("get one gift each from two processes that are asked at once", () =>
+  it("get one gift each from two processes that are asked at once [SPONSOR-3]", () =>
     funded(async (scene) => {
       const [one, other] = await twoProcesses(scene, 97n);
       const [ada, bob, eve] = [1, 2, 3].map(() => Wallet.createRandom().address) as [string, string, string];

@@ -148,7 +148,7 @@ describe("The sponsor", () => {
     expect((await balancesOf(address)).map(({ amount }) => amount)).to.deep.equal([GIFT]);
   });
 
-  it("advances an exit with its fee once, unasked and without the sequencer's word, and is repaid", async () => {
+  it("advances an exit with its fee once, unasked and without the sequencer's word, and is repaid [SPONSOR-1]", async () => {
     const ada = await guest();
     isDown = true;
     const exit = await withdraw(ada, "0.4");
@@ -161,7 +161,7 @@ describe("The sponsor", () => {
     expect((await ethers.provider.getBalance(key.address)) - before).to.be.within(exit.amount - exit.fee, exit.amount);
   });
 
-  it("advances no exit that its follower does not have, whatever its database says", async () => {
+  it("advances no exit that its follower does not have, whatever its database says [SPONSOR-1]", async () => {
     const ada = await guest();
     const real = await withdraw(ada, "0.1", false);
     const invented = { ...real, fee: real.amount / 10n };
@@ -194,7 +194,7 @@ describe("The sponsor", () => {
     expect(await Promise.all([unasked, asked, large].map(received))).to.deep.equal([0n, asked.amount, large.amount]);
   });
 
-  it("sends no two advances of which it can afford only one", async () => {
+  it("sends no two advances of which it can afford only one [SPONSOR-5]", async () => {
     await setBalance(key.address, RESERVE_GAS * site.chains[0].maxGasPrice + parseEther("0.5"));
     const ada = await guest();
     await sponsor.stop();
@@ -240,7 +240,7 @@ describe("The sponsor", () => {
     expect(await progressOf(bob)).to.deep.equal({ quest: 1, played: 0, won: 0, achievements: "0", pending: 0 });
   });
 
-  it("forces a move and a withdrawal while the sequencer is down for it, once for each nonce", async () => {
+  it("forces a move and a withdrawal while the sequencer is down for it, once for each nonce [SPONSOR-2]", async () => {
     const [ada, bob] = [await guest(), await guest()];
     const [game] = await api.games();
     const terms = { players: 2, moveSeconds: 3_600, lifeSeconds: 720_000, setup: new Uint8Array(), stake: 1n };
@@ -306,7 +306,7 @@ describe("The sponsor", () => {
     await until(async () => (await spent()) === 0n).finally(() => engine.close());
   });
 
-  it("gives one name to each player who consents, once it holds its domain and while its budget lasts", async () => {
+  it("gives one name to each player who consents, once it holds its domain and while its budget lasts [SPONSOR-6]", async () => {
     const names = deployment.names!;
     const [ada, bob] = [Wallet.createRandom(), Wallet.createRandom()];
     const nameRequest = async (label: string, player: typeof ada, signer = player) => {
@@ -338,7 +338,7 @@ describe("The sponsor", () => {
     await restart();
   });
 
-  it("limits the gifts of one network address and of all, also after a restart", async () => {
+  it("limits the gifts of one network address and of all, also after a restart [SPONSOR-4]", async () => {
     const ask = (from: string) => post("fund", { address: Wallet.createRandom().address }, from);
     for (const subnet of [1, 2, 3]) expect(await ask(`2001:db8:0:${subnet}::1`)).to.equal("OK");
     await restart();

@@ -98,7 +98,7 @@ describe("The pages' proxy of a chain", () => {
     expect((await post(Array<Asked>(50).fill(long))).statusCode).to.equal(502);
   });
 
-  it("limits all visitors together, and keeps half for those who ask for little", async () => {
+  it("limits all visitors together, and keeps half for those who ask for little [WEB-4]", async () => {
     const many = Array<Asked>(50).fill(["eth_estimateGas"]);
     const statuses: number[] = [];
     for (const visitor of [1, 1, 2, 2, 3, 3, 4, 5, 6, 7]) statuses.push((await post(many, visitor)).statusCode);

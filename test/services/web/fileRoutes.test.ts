@@ -6,7 +6,7 @@ import fastify from "fastify";
 import { addFileRoutes } from "../../../services/web/fileRoutes";
 
 describe("An upload through the site", () => {
-  it("smuggles no request in another's name into the service, by a body without a length", async () => {
+  it("smuggles no request in another's name into the service, by a body without a length [WEB-2]", async () => {
     const [service, app] = [createServer().listen(0, "127.0.0.1"), fastify({ forceCloseConnections: true })];
     await once(service, "listening");
     try {

@@ -37,7 +37,7 @@ describe("A forwarded answer", () => {
     return { status: fetched.status, headers: Object.fromEntries(own), body: await fetched.text() };
   }
 
-  it("has no header of its server's choice, and is sandboxed", async () => {
+  it("has no header of its server's choice, and is sandboxed [WEB-1]", async () => {
     const hostile = {
       "content-type": "Application/JSON; charset=utf-16, text/html",
       "clear-site-data": '"storage"',
@@ -127,7 +127,7 @@ describe("A forwarded answer", () => {
     );
   });
 
-  it("is of no path outside its prefix, such as a service's metrics", async () => {
+  it("is of no path outside its prefix, such as a service's metrics [WEB-2]", async () => {
     const asked: string[] = [];
     listener = ({ url = "" }, reply) => (asked.push(url), reply.writeHead(200, JSON_TYPE).end("[]"));
     for (const way of ["../", "%2e%2e/", ".%2E/", "..\\", "a\\..\\..\\", "/127.0.0.1/"])

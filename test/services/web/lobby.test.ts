@@ -276,7 +276,7 @@ describe("The lobby's socket", () => {
       },
     ));
 
-  it("seats two players, and takes no wish in another's name or beyond a key's budget", () =>
+  it("seats two players, and takes no wish in another's name or beyond a key's budget [WEB-5]", () =>
     withScene(
       () => ({ state: new Uint8Array(3) }),
       1_000n,

@@ -155,7 +155,7 @@ describe("The server of the pages", () => {
     await alone.close();
   });
 
-  it("keeps a key that the endpoint of layer 1 repeats", async () => {
+  it("keeps a key that the endpoint of layer 1 repeats [WEB-3]", async () => {
     const key = "d41d8cd98f00b204";
     const echo = await startCannedEndpoint({ eth_gasPrice: `the limit of ${key} is reached` });
     const behind = await webWith({ rpcUrl: `${echo.url}/v3/${key}` });
@@ -195,7 +195,7 @@ describe("The server of the pages", () => {
     expect([await allowed("OPTIONS", "/sponsor/fund"), await allowed("GET", "/")]).to.deep.equal(["*", undefined]);
   });
 
-  it("asks layer 1 what pages need, and nothing else", async () => {
+  it("asks layer 1 what pages need, and nothing else [WEB-3]", async () => {
     const call = (method: string, params: readonly unknown[] = []) =>
       web.inject({ method: "POST", url: "/rpc", payload: { jsonrpc: "2.0", id: 1, method, params } });
     expect((await call("eth_gasPrice")).json()).to.have.property("result", "eth_gasPrice");

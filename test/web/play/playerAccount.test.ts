@@ -177,7 +177,7 @@ function accountAt(scene: Scene, script: Script) {
 }
 
 describe("A guest of the pages", () => {
-  it("loses one stake, and is told, if the sequencer executes each join and denies it", () =>
+  it("loses one stake, and is told, if the sequencer executes each join and denies it [WEBAPP-8]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const accomplice = deviceOf(scene, 1);
       const tables = [await accomplice.open(), await accomplice.open(), await accomplice.open()];
@@ -191,7 +191,7 @@ describe("A guest of the pages", () => {
       expect(await player.account.balance(0)).to.include({ amount: FUNDS - STAKE });
     }));
 
-  it("joins no table on other terms than its wish, whatever the lobby says", () =>
+  it("joins no table on other terms than its wish, whatever the lobby says [WEBAPP-5]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const [{ open }, { seek }] = [deviceOf(scene, 1), deviceOf(scene, 0)];
       const others = [
@@ -245,7 +245,7 @@ describe("A guest of the pages", () => {
       ]);
     }));
 
-  it("has no budget for free tables, and stakes its budget without the owner, who then renews the same key", () =>
+  it("has no budget for free tables, and stakes its budget without the owner, who then renews the same key [WEBAPP-8]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { owner, signIn, open, seek } = deviceOf(scene, 0);
       const first = await signIn(0n);
@@ -283,13 +283,13 @@ describe("A guest of the pages", () => {
       expect([first.owner.prompts, second.owner.prompts]).to.deep.equal([1, 1]);
     }));
 
-  it("signs times by layer 1's clock, not the sequencer's", () =>
+  it("signs times by layer 1's clock, not the sequencer's [WEBAPP-9]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { seek } = deviceOf(scene, 0, { lag: 1_000n });
       expect(await failureOf(seek([OPEN]))).to.equal("WRONG_TIME");
     }));
 
-  it("finds its coins behind a stranger's account, in which it has a key already", () =>
+  it("finds its coins behind a stranger's account, in which it has a key already [WEBAPP-10]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const [stranger, { address }] = [await scene.account(1), walletOf(7)];
       const { signIn } = deviceOf(scene, 7);

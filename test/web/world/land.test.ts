@@ -24,7 +24,7 @@ describe("Land", () => {
   const until = (holds: () => boolean): Promise<void> =>
     new Promise((resolve) => effect(() => void (holds() && resolve())));
 
-  it("leaves each bad parcel empty with its reason, and its neighbours whole", async () => {
+  it("leaves each bad parcel empty with its reason, and its neighbours whole [WORLD-6]", async () => {
     const oak = host.pin(KIT.oak);
     host.build(0, 1, [{ ...oak, size: oak.size + 1 }]);
     host.build(1, 0, [host.pin(stack({ size: 100 }))]);
@@ -44,7 +44,7 @@ describe("Land", () => {
     await until(() => states()["-1,0"] === true);
   });
 
-  it("loads the 5 × 5 nearest parcels, the nearest first and a shared model once, and frees the others", async () => {
+  it("loads the 5 × 5 nearest parcels, the nearest first and a shared model once, and frees the others [WORLD-8]", async () => {
     const oak = host.pin(KIT.oak);
     for (const { x, y } of around({ x: 20, y: 0 }, 8)) host.build(x, y, [oak]);
     land = new Land([host.origin], { x: 20, y: 0 });

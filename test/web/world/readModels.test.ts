@@ -57,9 +57,10 @@ describe("readModels", () => {
     "vertices beyond its end": [{ json: accessor(6) }, "NOT_GLB"],
   };
   for (const [name, [model, expected]] of Object.entries(cases))
-    it(`gives ${expected} for ${name}`, () => expect(outcome([{ bytes: stack(model) }])).to.equal(expected));
+    it(`gives ${expected} for ${name} [WORLD-5]`, () =>
+      expect(outcome([{ bytes: stack(model) }])).to.equal(expected));
 
-  it("counts a parcel's models together and after placing, and a repeated file's image once", () => {
+  it("counts a parcel's models together and after placing, and a repeated file's image once [WORLD-5]", () => {
     const [half, textured] = [{ bytes: stack({ count: 10_001, size: 0.1 }) }, { bytes: stack({ image: png(8) }) }];
     expect(outcome([half, half])).to.equal("TRIANGLES");
     expect(outcome([{ ...textured, place: new Matrix4().makeTranslation(7.6, 0, 0) }])).to.equal("BOX");
@@ -77,7 +78,7 @@ describe("readModels", () => {
     for (const [name, bytes] of Object.entries(KIT)) expect(outcome([{ bytes }]), name).to.be.within(10, 1_000);
   });
 
-  it("accepts none of 5,000 damaged files with too many triangles or a stray vertex", () => {
+  it("accepts none of 5,000 damaged files with too many triangles or a stray vertex [WORLD-5]", () => {
     const [random, originals] = [new Random(1), [KIT.lamp, KIT.wall, stack({ image: png(8), size: 4 })]];
     const values = [-1, 0, 1, 0.5, 3, 1e9, 2 ** 53, -1e308, 1e308, null, "7", "__proto__", [], {}, [0, 0, 0, 0], true];
     let accepted = 0;

@@ -37,7 +37,7 @@ describe("Walker", () => {
     expect(walk(walker, 9, 0, -0.5)).to.deep.equal([0, 0, -4]);
   });
 
-  it("walks along the street beside a parcel that is one block, and not out of the world", () => {
+  it("walks along the street beside a parcel that is one block, and not out of the world [WORLD-7]", () => {
     expect(walk(before(32, 16), 4_000, 1, 0)).to.deep.equal([3_010, 0, 9]);
   });
 });

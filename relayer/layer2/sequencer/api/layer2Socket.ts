@@ -148,7 +148,7 @@ export class Layer2Socket implements SocketHandler {
       return {
         id,
         error: "BAD_REQUEST",
-        message: "Expected a JSON message as documented in relayer/layer2/sequencer/DESIGN.md",
+        message: "Expected a JSON message as documented in docs/specification/sequencer.md#websocket-api",
       };
     }
   }

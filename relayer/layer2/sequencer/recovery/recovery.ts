@@ -327,8 +327,9 @@ function postedElsewhere(number: bigint, hash: Uint8Array): RelayerError {
     "FOREIGN_BATCH",
     `Batch ${number} on layer 1 was posted by this account but is missing from the write-ahead log. Either ` +
       `another process has the key, or the log is an old copy. ` +
-      "Stop any other process, then start with rollup.sequencer.takeOver: true. The sequencer will continue from " +
-      "the chain and keep the transactions that it has acknowledged.",
+      "Stop any other process, then start once with takeOver: true (rollup.sequencer.takeOver in relayer.yaml, or " +
+      "sequencer.takeOver in site.yaml). The sequencer will continue from the chain and keep the transactions that " +
+      "it has acknowledged.",
     { alert: true, context: { number, hash: hexlify(hash) } },
   );
 }

@@ -1,4 +1,5 @@
-// The EVM for rules of games: the instructions that `PurityChecker` admits, and no others. AssemblyScript; see ../README.md.
+// An EVM for game rules, written in AssemblyScript. It supports only the instructions that `PurityChecker` allows. See
+// docs/specification/sdk.md#running-rules-off-chain.
 //
 // Gas and the stack's height are checked once per block, not per instruction. A block is a run of instructions that is
 // always executed as a whole. That is exact, because no admitted instruction can see the gas that is left, and a failed

@@ -58,7 +58,7 @@ describe("Mutual", () => {
   });
 
   describe("a claim", () => {
-    it("takes 5 from each after votes of 0, 5, 8 and 10, once, and logs each part", async () => {
+    it("takes 5 from each after votes of 0, 5, 8 and 10, once, and logs each part [COVER-4]", async () => {
       const opening = f.by(2).openClaim(1, 10, DOCUMENT);
       await emits(opening, "ClaimOpened", 1, accountAt(2), 1, f.token, 10, 0b11011, DOCUMENT);
       const openedAt = await time.latest();
@@ -85,7 +85,7 @@ describe("Mutual", () => {
       expect(await f.mutual.awardOf(2)).to.equal(0);
     });
 
-    it("gives no vote to the claimant or to a stranger", async () => {
+    it("gives no vote to the claimant or to a stranger [COVER-4]", async () => {
       await claim(1);
       for (const voter of [1, 5]) await rejected(f.by(voter).vote(1, 1), "NotClaimPayer", accountAt(voter));
     });
@@ -112,7 +112,7 @@ describe("Mutual", () => {
       await claim(0);
     });
 
-    it("keeps the payers of its opening, whoever leaves, withdraws, is expelled or becomes covered", async () => {
+    it("keeps the payers of its opening, whoever leaves, withdraws, is expelled or becomes covered [COVER-5]", async () => {
       await back("admit", 5, 0, 1, 2);
       await f.by(5).join(1);
       await f.by(5).deposit(1, CAP);
@@ -150,7 +150,7 @@ describe("Mutual", () => {
   });
 
   describe("a dishonest majority", () => {
-    it("takes at most the cap in any 30 days", async () => {
+    it("takes at most the cap in any 30 days [COVER-2]", async () => {
       const [first, second] = [await pay(60), await pay(40)];
       const left = [];
       for (const moment of [first - 1, first, second - 1, second]) {
@@ -160,7 +160,7 @@ describe("Mutual", () => {
       expect(left).to.deep.equal([0, 60, 60, 100]);
     });
 
-    it("takes one cap from a member who gives notice, however it times its claims, and delays no exit", async () => {
+    it("takes one cap from a member who gives notice, however it times its claims, and delays no exit [COVER-3]", async () => {
       const gang = [0, 1, 2, 3];
       const votesFor = (claimant: number) => gang.filter((one) => one !== claimant).map((one) => [one, 70] as const);
       const claims = [];
@@ -214,7 +214,7 @@ describe("Mutual", () => {
   });
 
   describe("membership", () => {
-    it("is the founder's alone, until a friend accepts within 14 days", async () => {
+    it("is the founder's alone, until a friend accepts within 14 days [COVER-6]", async () => {
       const creation = await f.by(5).createClub(f.token, 1, "x", accountsAt(0, 2));
       const until = (await time.latest()) + 14 * DAY;
       await emits(creation, "ClubCreated", 2, accountAt(5), f.token, 1, "x");
@@ -268,7 +268,7 @@ describe("Mutual", () => {
       await emits(passing, "MemberExpelled", 1, accountAt(5), leavesAt);
     });
 
-    it("counts no vote of a motion that is 7 days old, or of a member who leaves", async () => {
+    it("counts no vote of a motion that is 7 days old, or of a member who leaves [COVER-6]", async () => {
       const endsAt = (await timeOf(f.by(0).admit(1, accountAt(5)))) + 7 * DAY;
       await at(endsAt - 1);
       await back("admit", 5, 1);
@@ -337,7 +337,7 @@ describe("Mutual", () => {
       await expect(f.by(0).withdraw(1, 100, accountAt(0))).to.changeTokenBalance(f.token, accountAt(0), 99);
     });
 
-    it("pays a tax on the sender from the member's own balance, and not from another club's", async () => {
+    it("pays a tax on the sender from the member's own balance, and not from another club's [COVER-1]", async () => {
       const token = await ethers.deployContract("TaxingERC20Mock", [await ethers.provider.getSigner(), 10_000]);
       const [own] = [await clubIn(token, 0), await clubIn(token, 1)];
       await token.setSurcharge(f.mutual, 5);

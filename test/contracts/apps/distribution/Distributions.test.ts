@@ -13,7 +13,7 @@ async function termsOf(address: string) {
 }
 
 describe("Distributions", function () {
-  it("creates a wallet with the declared terms for each locked allocation", async function () {
+  it("creates a wallet with the declared terms for each locked allocation [DIST-1]", async function () {
     const { of, distributions, token, free, locked } = await loadFixture(deployDistributions);
     const rows = [locked, free, { ...free, start: 1 }, { ...free, duration: 1, amount: 1n }];
     const declared = await distributions.declare("CHAOS", rows);
@@ -66,7 +66,7 @@ describe("Distributions", function () {
       .withArgs(1, 0);
   });
 
-  it("lets an issuer replace its declaration until the token exists", async function () {
+  it("lets an issuer replace its declaration until the token exists [DIST-2]", async function () {
     const { of, factory, code, distributions, token, locked } = await loadFixture(deployDistributions);
     await distributions.declare("CHAOS", [locked, locked]);
     const earlier = await distributions.walletsOf(token);
@@ -80,7 +80,7 @@ describe("Distributions", function () {
       .withArgs("CHAOS", token);
   });
 
-  it("gives a token the same wallets whatever another issuer declares before or after", async function () {
+  it("gives a token the same wallets whatever another issuer declares before or after [DIST-3]", async function () {
     const { of, distributions, token, locked } = await loadFixture(deployDistributions);
     await distributions.declare("CHAOS", [locked]);
     const alone = await distributions.walletsOf(token);

@@ -80,7 +80,7 @@ describe("StakeGovernor", () => {
       }
     });
 
-    it("cannot be changed by a vote", async () => {
+    it("cannot be changed by a vote [GOV-6]", async () => {
       const call = callTo(f.governor, "setBaseDelaySeconds", 1);
       await expect(executing([call])).to.be.revertedWithCustomError(f.governor, "RulesFixed");
     });
@@ -125,7 +125,7 @@ describe("StakeGovernor", () => {
       expect(await f.governor.getVotesWithParams(f.pia.address, moment, "0x")).to.equal(0);
     });
 
-    it("is none for COS that is held in a wallet, or locked after the snapshot", async () => {
+    it("is none for COS that is held in a wallet, or locked after the snapshot [GOV-1]", async () => {
       const proposal = await opened();
       await f.pledges.connect(f.zoe.signer).pledge(0, millions(5), 0);
       await f.delegation.connect(f.zoe.signer).delegate(f.a.address, millions(5));
@@ -134,7 +134,7 @@ describe("StakeGovernor", () => {
         .withArgs(f.zoe.address);
     });
 
-    it("is none for a pledge or a bond that has left", async () => {
+    it("is none for a pledge or a bond that has left [GOV-1]", async () => {
       await f.pledges.connect(f.pia.signer).leave(1);
       await f.delegation.connect(f.eve.signer).undelegate(f.a.address, millions(2));
       const proposal = await opened();
@@ -146,7 +146,7 @@ describe("StakeGovernor", () => {
   });
 
   describe("a vote", () => {
-    it("takes a delegator's bonds out of its validators' votes, whoever was first", async () => {
+    it("takes a delegator's bonds out of its validators' votes, whoever was first [GOV-2]", async () => {
       const proposal = await opened();
       await expect(proposal.vote(f.eve, ABSTAIN, f.a))
         .to.emit(f.governor, "VoteCastWithParams")
@@ -226,7 +226,7 @@ describe("StakeGovernor", () => {
   });
 
   describe("an extension", () => {
-    it("leaves a day after each change of the outcome, and three in all", async () => {
+    it("leaves a day after each change of the outcome, and three in all [GOV-3]", async () => {
       const proposal = await opened();
       const end = await f.governor.proposalDeadline(proposal.id);
       const turns = [
@@ -271,7 +271,7 @@ describe("StakeGovernor", () => {
   });
 
   describe("a proposal that has passed", () => {
-    it("is executed through the access manager, after its delay", async () => {
+    it("is executed through the access manager, after its delay [GOV-4]", async () => {
       const proposal = await queued();
       expect(proposal.eta).to.equal((await now()) + 2n * DAY);
       await at(proposal.eta - 1n);
@@ -286,7 +286,7 @@ describe("StakeGovernor", () => {
       expect(await stateOf(proposal)).to.equal("executed");
     });
 
-    it("expires a week after its vote, or after its delay", async () => {
+    it("expires a week after its vote, or after its delay [GOV-4]", async () => {
       const first = await passed();
       await time.increaseTo((await f.governor.proposalDeadline(first.id)) + WEEK - 1n);
       expect(await stateOf(first)).to.equal("succeeded");
@@ -299,7 +299,7 @@ describe("StakeGovernor", () => {
       expect(await stateOf(second)).to.equal("expired");
     });
 
-    it("is cancelled with any of its calls in the access manager, also if another one schedules that again", async () => {
+    it("is cancelled with any of its calls in the access manager, also if another one schedules that again [GOV-4]", async () => {
       const calls = [callTo(f.token, "approve", f.zoe.address, 1), setting(2), setting()];
       const [first, second] = [await propose(f.governor, f.a.signer, calls), await opened()];
       for (const { vote } of [first, second]) await vote(f.a, FOR);
@@ -360,7 +360,7 @@ describe("StakeGovernor", () => {
       );
     });
 
-    it("is made by a proposal alone", async () => {
+    it("is made by a proposal alone [GOV-6]", async () => {
       const sending = f.governor.connect(f.a.signer).grant(f.a.address, 1, 0, "");
       await expect(sending).to.be.revertedWithCustomError(f.governor, "GovernorOnlyExecutor");
     });

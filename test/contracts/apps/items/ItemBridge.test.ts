@@ -88,7 +88,7 @@ describe("ItemBridge", () => {
       }
     });
 
-    it("refuses bound items, worn equipment and dressed characters", async () => {
+    it("refuses bound items, worn equipment and dressed characters [ITEM-6]", async () => {
       const { assets, alice, hero, sword, medal } = f;
       await assets.connect(alice).setConsent(GAME, true);
       await assets.connect(f.operator).equip(alice, hero + 1n, 0, sword);
@@ -133,7 +133,7 @@ describe("ItemBridge", () => {
   });
 
   describe("reclaims", () => {
-    it("returns what a receiver has refused, once, in both directions", async () => {
+    it("returns what a receiver has refused, once, in both directions [ITEM-2]", async () => {
       const { lockbox, bridged, alice, potion, manager: rejecter } = f;
       await leave(potion, 5n);
       for (const [end, chainId, sendId] of [
@@ -148,7 +148,7 @@ describe("ItemBridge", () => {
       expect([await bridged.balanceOf(alice, potion), await lockbox.locked(REMOTE, potion)]).to.deep.equal([5n, 5n]);
     });
 
-    it("returns nothing but the recorded pieces of a final failure", async () => {
+    it("returns nothing but the recorded pieces of a final failure [ITEM-2]", async () => {
       const { lockbox, alice, bob, potion } = f;
       const sendId = await leave(potion, 2n, f.manager);
       for (const [from, chainId, id, amount] of [
@@ -170,7 +170,7 @@ describe("ItemBridge", () => {
       }
     });
 
-    it("lets only the sender name another receiver", async () => {
+    it("lets only the sender name another receiver [ITEM-2]", async () => {
       const { lockbox, alice, bob, potion } = f;
       const args = [await leave(potion, 2n, f.manager), alice, REMOTE, potion, 2n, bob] as const;
       await expect(lockbox.connect(bob).reclaim(...args))
@@ -192,7 +192,7 @@ describe("ItemBridge", () => {
   });
 
   describe("authority", () => {
-    it("links a chain once, by the role", async () => {
+    it("links a chain once, by the role [ITEM-3]", async () => {
       const { lockbox, bob } = f;
       await expect(lockbox.connect(bob).link(THIRD, bob)).to.be.revertedWithCustomError(
         lockbox,
@@ -206,7 +206,7 @@ describe("ItemBridge", () => {
       await expect(lockbox.link(THIRD, bob)).to.emit(lockbox, "ItemChainLinked").withArgs(THIRD, bob);
     });
 
-    it("gives a chain nothing that was locked for another one", async () => {
+    it("gives a chain nothing that was locked for another one [ITEM-3]", async () => {
       const { lockbox, potion, bob } = f;
       await leave(potion, 5n);
       await lockbox.link(THIRD, bob);
@@ -230,7 +230,7 @@ describe("ItemBridge", () => {
       }
     });
 
-    it("lets pieces return whatever the admin and the game's developer do", async () => {
+    it("lets pieces return whatever the admin and the game's developer do [ITEM-4]", async () => {
       const { lockbox, assets, potion } = f;
       await leave(potion, 1_000n);
       await expect(assets.connect(f.developer).consume(GAME, custody, [potion], [1n])).to.be.revertedWithCustomError(
@@ -253,7 +253,7 @@ describe("ItemBridge", () => {
       }
     });
 
-    it("limits each item by itself, and refills evenly over a day", async () => {
+    it("limits each item by itself, and refills evenly over a day [ITEM-5]", async () => {
       const { lockbox, potion, hero } = f;
       for (const amount of [1_000n, 1_000n]) await sendOut(potion, amount);
       await sendOut(hero + 1n, 1n);
@@ -298,7 +298,7 @@ describe("ItemBridge", () => {
       await expect(lockbox.reclaim(overLimit, alice, REMOTE, f.potion, 900n, alice)).to.emit(lockbox, "ItemReclaimed");
     });
 
-    it("lets no forged failure return a send whose refill a forged arrival has used, until the limit has room", async () => {
+    it("lets no forged failure return a send whose refill a forged arrival has used, until the limit has room [ITEM-5]", async () => {
       const { lockbox, alice, potion } = f;
       for (const amount of [1_000n, 1_000n]) await sendOut(potion, amount);
       await forge(payloadOf(potion, 1_000n));
@@ -330,7 +330,7 @@ describe("ItemBridge", () => {
       expect(await roomAtHome(f.potion)).to.equal(86_399n);
     });
 
-    it("lets the role raise a limit, and nobody lower it", async () => {
+    it("lets the role raise a limit, and nobody lower it [ITEM-5]", async () => {
       const { lockbox, hero } = f;
       await expect(lockbox.connect(f.bob).raiseLimit(REMOTE, hero, 21n)).to.be.revertedWithCustomError(
         lockbox,

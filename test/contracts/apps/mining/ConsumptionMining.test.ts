@@ -35,7 +35,7 @@ async function funded() {
 
 describe("ConsumptionMining", () => {
   describe("mining", () => {
-    it("gives the payer 10 tokens for a commission of 10, once, when the day is over", async () => {
+    it("gives the payer 10 tokens for a commission of 10, once, when the day is over [MINING-2]", async () => {
       const { mining, token, payer, shop, day, pay, at, claims, rejects } = await loadFixture(funded);
       await pay(400);
       await pay(600);
@@ -51,7 +51,7 @@ describe("ConsumptionMining", () => {
       await expect(mining.settle(token, payer)).not.to.emit(mining, "MiningDayClosed");
     });
 
-    it("gives it 2.5 beside a self-dealer's commission of 1,990", async () => {
+    it("gives it 2.5 beside a self-dealer's commission of 1,990 [MINING-2]", async () => {
       const { payer, dealer, pay, at, claims } = await loadFixture(funded);
       await pay(1_000);
       await pay(199_000, dealer, dealer);
@@ -60,7 +60,7 @@ describe("ConsumptionMining", () => {
       await claims(dealer, whole(995));
     });
 
-    it("issues no more than is funded, releases the reserve in proportion, and then takes no commission", async () => {
+    it("issues no more than is funded, releases the reserve in proportion, and then takes no commission [MINING-2]", async () => {
       const { mining, token, operator, payer, pay, at, claims, collects, stateOf, rejects } = await loadFixture(funded);
       await pay(100_000);
       await at(1n);
@@ -87,7 +87,7 @@ describe("ConsumptionMining", () => {
     /** A payment whose commission streams 0.01 COS a second. */
     const PAYMENT = 108_000;
 
-    it("pays one second's stream for one second locked, and the operator while nothing is locked", async () => {
+    it("pays one second's stream for one second locked, and the operator while nothing is locked [MINING-3]", async () => {
       const { mining, token, operator, locker, pay, at, collects, rejects } = await loadFixture(funded);
       await pay(PAYMENT);
       await at(1n, 100n);
@@ -120,7 +120,7 @@ describe("ConsumptionMining", () => {
       await rejects(mining.connect(locker).unlock(token, unit + 1n, false), "UnlockExceedsLocked", unit + 1n, unit);
     });
 
-    it("keeps only dust after all withdrawals", async () => {
+    it("keeps only dust after all withdrawals [MINING-1]", async () => {
       const { mining, cos, token, operator, payer, shop, dealer, locker, pay, at } = await loadFixture(funded);
       await mining.connect(locker).lock(token, whole(7));
       for (const days of [1n, 9n]) {
@@ -136,7 +136,7 @@ describe("ConsumptionMining", () => {
   });
 
   describe("a payment", () => {
-    it("brings the payee the whole amount, and adds it to the payee's bill", async () => {
+    it("brings the payee the whole amount, and adds it to the payee's bill [MINING-4]", async () => {
       const { mining, cos, token, payer, shop, dealer, pay } = await loadFixture(funded);
       await mining.connect(dealer).pay(token, shop, 1, BILL);
       await mining.connect(dealer).pay(token, dealer, 5, BILL);
@@ -169,7 +169,7 @@ describe("ConsumptionMining", () => {
   });
 
   describe("a programme", () => {
-    it("is created once, and only by the token's owner", async () => {
+    it("is created once, and only by the token's owner [MINING-5]", async () => {
       const { mining, cos, other, operator, dealer, rejects } = await loadFixture(funded);
       const revertsWithCaller = toBeHex(0xbad, 20);
       await setCode(revertsWithCaller, "0x325f5260205ffd");
@@ -206,7 +206,7 @@ describe("ConsumptionMining", () => {
   });
 
   describe("an odd token", () => {
-    it("cannot enter with a fee, and leaves with one only by consent", async () => {
+    it("cannot enter with a fee, and leaves with one only by consent [MINING-6]", async () => {
       const { mining, token, operator, rejects } = await loadFixture(funded);
       await mining.lock(token, 100);
       await token.setFee(100);
@@ -217,7 +217,7 @@ describe("ConsumptionMining", () => {
       await expect(mining.unlock(token, 100, true)).to.changeTokenBalances(token, [mining, operator], [-100, 99]);
     });
 
-    it("never takes a fee on top", async () => {
+    it("never takes a fee on top [MINING-6]", async () => {
       const { mining, token, operator, rejects } = await loadFixture(funded);
       await mining.lock(token, 100);
       await token.setSurcharge(1);
@@ -239,7 +239,7 @@ describe("ConsumptionMining", () => {
       }
     });
 
-    it("stops no COS while it is paused or frozen, and pays all afterwards", async () => {
+    it("stops no COS while it is paused or frozen, and pays all afterwards [MINING-6]", async () => {
       const { mining, payer, shop, operator, at } = await loadFixture(funded);
       const of = await actors();
       const params = paramsOf(of, { holdings: [{ account: operator.address, amount: 101 }] });

@@ -39,7 +39,7 @@ describe("Names", () => {
     await expect(giver.give(DICE, "Ada", bob, 0, "0x")).to.be.revertedWithCustomError(names, "InvalidLabel");
   });
 
-  it("are bought once, for their price to the vault", async () => {
+  it("are bought once, for their price to the vault [NAME-1]", async () => {
     const { names, cos, treasurer, alice, bob } = await loaded();
     const bought = await buyName(names, bob, "ada");
     await expect(bought).to.emit(names, "NameCreated").withArgs(ADA, bob, "ada.cos", NAME_PRICES[0]);
@@ -76,7 +76,7 @@ describe("Names", () => {
     await expect(register(second + 10)).to.emit(names, "NameCreated");
   });
 
-  it("are shown by their holder's own choice alone, and only while it holds them", async () => {
+  it("are shown by their holder's own choice alone, and only while it holds them [NAME-2]", async () => {
     const { names, giver, alice, bob, carol } = await loaded();
     const shown = () => Promise.all([alice, bob, carol].map((account) => names.primaryOf(account)));
     await buyName(names, alice, "ada");
@@ -96,7 +96,7 @@ describe("Names", () => {
     expect(await shown()).to.deep.equal(["", "ada.cos", ""]);
   });
 
-  it("are given below a domain by its holder alone, for good, and have none below them", async () => {
+  it("are given below a domain by its holder alone, for good, and have none below them [NAME-1]", async () => {
     const { names, giver, alice, bob, carol } = await loaded();
     await expect(names.connect(bob).give(DICE, "ada", bob, 0, "0x"))
       .to.be.revertedWithCustomError(names, "NotNameHolder")

@@ -78,7 +78,7 @@ describe("SavingsModule", () => {
   });
 
   describe("the allowance", () => {
-    it("pays each token at once, and not one wei more in a day", async () => {
+    it("pays each token at once, and not one wei more in a day [SAVINGS-1]", async () => {
       const { module, key, safe, cos } = await loadFixture(deploySavings);
       const midnight = (Math.floor((await time.latest()) / DAY) + 2) * DAY;
       const paid = await at(midnight - DAY, () => key.pay(safe, ZeroAddress, SHOP, PER_DAY - 3n));
@@ -125,7 +125,7 @@ describe("SavingsModule", () => {
   });
 
   describe("a plan", () => {
-    it("runs once, for anyone and its tip, not one second early, and only as it was scheduled", async () => {
+    it("runs once, for anyone and its tip, not one second early, and only as it was scheduled [SAVINGS-2]", async () => {
       const { module, safe, admin, rentAt } = await loadFixture(planned);
       const run = (call = RENT) => module.connect(admin).run(safe, 1, call);
       await expect(at(rentAt - 1, run))
@@ -178,7 +178,7 @@ describe("SavingsModule", () => {
       await expect(key.schedule(safe, RENT, 0, HOUR, 2)).to.emit(module, "TxScheduled");
     });
 
-    it("waits thirty days and runs once if it calls the Safe or the module", async () => {
+    it("waits thirty days and runs once if it calls the Safe or the module [SAVINGS-3]", async () => {
       const { module, key, safe, since } = await loadFixture(deploySavings);
       for (const [index, to] of [safe, await module.getAddress()].entries()) {
         const [call, now] = [{ ...RENT, to }, since + 100 * (index + 1)];
@@ -198,7 +198,7 @@ describe("SavingsModule", () => {
       expect((await module.scheduledTxOf(safe, 1)).runs).to.equal(1);
     });
 
-    it("is cancelled by the key; by a partner too, but for the way of thirty days", async () => {
+    it("is cancelled by the key; by a partner too, but for the way of thirty days [SAVINGS-3]", async () => {
       const { module, key, safe, admin, alice, bob, open } = await loadFixture(planned);
       const partner = module.connect(bob);
       await expect(module.connect(admin).cancel(safe, 1))
@@ -223,7 +223,7 @@ describe("SavingsModule", () => {
       expect(await open(2, 4, 5)).to.deep.equal([false, false, true]);
     });
 
-    it("frees the holder from a partner who cancels everything", async () => {
+    it("frees the holder from a partner who cancels everything [SAVINGS-3]", async () => {
       const { module, key, safe, own, alice, bob, carol, parting, partingAt } = await loadFixture(planned);
       await module.connect(bob).cancelAll(safe);
       const ran = await at(partingAt, () => key.run(safe, 2, parting));
@@ -234,7 +234,7 @@ describe("SavingsModule", () => {
       expect(await own.getFunction("getOwners")()).to.deep.equal([alice.address, carol.address]);
     });
 
-    it("administers only in the key's own order, and never removes the key", async () => {
+    it("administers only in the key's own order, and never removes the key [SAVINGS-3]", async () => {
       const { module, key, safe, own, alice, bob, parting } = await loadFixture(planned);
       const swap = {
         ...parting,
@@ -260,7 +260,7 @@ describe("SavingsModule", () => {
       expect((await module.accountOf(safe)).activeAt).to.equal(scheduledAt + 2 * DAY);
     });
 
-    it("is void once its key is replaced", async () => {
+    it("is void once its key is replaced [SAVINGS-2]", async () => {
       const { module, safe, own, asSafe, alice, open } = await loadFixture(planned);
       await own.getFunction("swapOwner")(SENTINEL, alice, NEW_OWNER);
       expect(await open(1, 2)).to.deep.equal([false, false]);
@@ -274,7 +274,7 @@ describe("SavingsModule", () => {
   });
 
   describe("a recovery", () => {
-    it("begins after the idle time, by a partner, for a new account", async () => {
+    it("begins after the idle time, by a partner, for a new account [SAVINGS-4]", async () => {
       const { module, safe, admin, alice, bob, carol, since } = await loadFixture(deploySavings);
       const [partner, idleAt] = [module.connect(bob), since + IDLE];
       await expect(at(idleAt - 1, () => partner.voteForRecovery(safe, NEW_OWNER)))
@@ -302,7 +302,7 @@ describe("SavingsModule", () => {
       );
     });
 
-    it("needs all partners to name the same heir, and each can take its vote back", async () => {
+    it("needs all partners to name the same heir, and each can take its vote back [SAVINGS-4]", async () => {
       const { module, safe, bob, carol } = await loadFixture(agreed);
       await time.increase(NOTICE);
       for (const partner of [bob, carol]) {
@@ -319,7 +319,7 @@ describe("SavingsModule", () => {
       }
     });
 
-    it("replaces the key seven days after the last vote, which repeating does not move", async () => {
+    it("replaces the key seven days after the last vote, which repeating does not move [SAVINGS-4]", async () => {
       const { module, safe, own, bob, carol, readyAt } = await loadFixture(agreed);
       await expect(module.connect(bob).voteForRecovery(safe, NEW_OWNER))
         .to.emit(module, "RecoveryVoteCast")
@@ -351,7 +351,7 @@ describe("SavingsModule", () => {
         );
       });
 
-    it("ends at any act of the key, and at none of a partner", async () => {
+    it("ends at any act of the key, and at none of a partner [SAVINGS-4]", async () => {
       const { module, key, safe, bob, readyAt } = await loadFixture(agreed);
       await module.connect(bob).cancelAll(safe);
       expect(await module.recoveryOf(safe)).to.deep.equal([NEW_OWNER, readyAt]);

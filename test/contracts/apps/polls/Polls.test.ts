@@ -43,7 +43,7 @@ const expectStage = (sent: Promise<unknown>, polls: Polls, ...stages: readonly n
     .withArgs(...stages);
 
 describe("Polls", () => {
-  it("counts the vectors' ballots once, and none that they refuse", async () => {
+  it("counts the vectors' ballots once, and none that they refuse [POLL-1]", async () => {
     const { contract, creator, terms, pollId, registrations, ballots, repeated, refused, counts } = VECTORS;
     await setCode(contract, await ethers.provider.getCode(await deployPolls()));
     const polls = await ethers.getContractAt("Polls", contract, await senderAt(creator));
@@ -136,7 +136,7 @@ describe("Polls", () => {
           .withArgs(again.seat);
     });
 
-    it("needs the member's consent to key and payee", async () => {
+    it("needs the member's consent to key and payee [POLL-2]", async () => {
       const { polls, pollId, fifth, terms, registrationOf } = await loadFixture(fourOfSix);
       const other = await registrationOf(4, { secret: 7n });
       for (const change of [{ consent: "0x" }, { consent: other.consent }, { payee: ZeroAddress }])
@@ -145,7 +145,7 @@ describe("Polls", () => {
           .withArgs(terms.members[4]);
     });
 
-    it("lets no member take another's key, and no bad key into the ring", async () => {
+    it("lets no member take another's key, and no bad key into the ring [POLL-2]", async () => {
       const { polls, pollId, fifth, terms, place, secretOf } = await loadFixture(fourOfSix);
       const thief = await senderAt(terms.members[5] as string);
       const register = (given: object) => polls.connect(thief).register(pollId, { ...fifth, seat: 5, ...given });
@@ -170,7 +170,7 @@ describe("Polls", () => {
       expect(await polls.stageOf(pollId)).to.equal(VOTING);
     });
 
-    it("ends at its time, and then a poll with four keys has ended", async () => {
+    it("ends at its time, and then a poll with four keys has ended [POLL-3]", async () => {
       const { polls, pollId, fifth, ballots, registersUntil } = await loadFixture(fourOfSix);
       await time.increaseTo(registersUntil - 1n);
       await expectStage(polls.vote.staticCall(pollId, ballots[0] as never), polls, REGISTRATION, VOTING);
@@ -180,7 +180,7 @@ describe("Polls", () => {
   });
 
   describe("vote", () => {
-    it("counts each key's choice for the same pay, and ends with the last one", async () => {
+    it("counts each key's choice for the same pay, and ends with the last one [POLL-4]", async () => {
       const { polls, pollId, ballots, ballot } = await voting();
       expect(await polls.vote.staticCall(pollId, ballot)).to.equal(100);
       for (const each of ballots) {
@@ -203,7 +203,7 @@ describe("Polls", () => {
       await expectStage(polls.vote(pollId, ballot), polls, ENDED, VOTING);
     });
 
-    it("counts although its payee refuses, and keeps that pay for the creator", async () => {
+    it("counts although its payee refuses, and keeps that pay for the creator [POLL-4]", async () => {
       const { polls, pollId, ballot } = await voting();
       await setCode(PAYEE, REVERTING);
       expect(await polls.vote.staticCall(pollId, ballot)).to.equal(0);
@@ -212,7 +212,7 @@ describe("Polls", () => {
     });
   });
 
-  it("gives what is left of an ended poll to its creator, once, and nothing of another poll", async () => {
+  it("gives what is left of an ended poll to its creator, once, and nothing of another poll [POLL-5]", async () => {
     const { polls, pollId, endsAt, terms } = await voting();
     await polls.create({ ...terms, salt: id("other") }, { value: 618 });
     await expectStage(polls.reclaim(pollId, PAYEE), polls, VOTING, ENDED);

@@ -22,7 +22,7 @@ async function complained() {
 const loaded = () => loadFixture(complained);
 
 describe("Files", () => {
-  it("lists a file of at most 64 MiB for an account with a pledge, and drops one for any account", async () => {
+  it("lists a file of at most 64 MiB for an account with a pledge, and drops one for any account [PIN-3]", async () => {
     const { files, alice, bob } = await loaded();
     await expect(files.connect(alice).pin(DIGEST, MAX)).to.emit(files, "FilePinned").withArgs(alice, DIGEST, MAX);
     await expect(files.connect(alice).pin(DIGEST, MAX + 1))
@@ -52,7 +52,7 @@ describe("Files", () => {
         await expect(sent()).to.be.revertedWithCustomError(files, "TextTooLong").withArgs(2_001, 2_000);
     });
 
-    it("is ruled by the arbiter alone, from the 7th day until the 45th", async () => {
+    it("is ruled by the arbiter alone, from the 7th day until the 45th [PIN-2]", async () => {
       const { files, bob, openedAt } = await loaded();
       const [from, until] = [openedAt + 7n * DAY, openedAt + 45n * DAY];
       await expect(files.connect(bob).rule(1, true, UNTIL))
@@ -84,7 +84,7 @@ describe("Files", () => {
       expect([await files.blockedUntil(DIGEST), await staking.stakedOf(alice)]).to.deep.equal([UNTIL, MINIMUM]);
     });
 
-    it("pays the treasury and leaves a block if it is dismissed, and lifts one as an upheld appeal", async () => {
+    it("pays the treasury and leaves a block if it is dismissed, and lifts one as an upheld appeal [PIN-1, PIN-2]", async () => {
       const { files, cos, treasury, alice } = await loaded();
       for (const reason of ["An appeal.", "A better one."]) await files.connect(alice).complain(DIGEST, reason);
       await time.increase(7n * DAY);
@@ -109,7 +109,7 @@ describe("Files", () => {
       await expect(sent).to.changeTokenBalances(cos, [files, bob], [-FEE, FEE]);
     });
 
-    it("is closed once", async () => {
+    it("is closed once [PIN-1]", async () => {
       const { files, bob } = await loaded();
       await files.connect(bob).complain(DIGEST, "");
       await time.increase(7n * DAY);

@@ -50,7 +50,7 @@ describe("World", () => {
       expect(await assets.supplyOf(land)).to.equal(SIDES.length);
     });
 
-    it("is claimed once, and only beside a claimed parcel", async () => {
+    it("is claimed once, and only beside a claimed parcel [WORLD-1]", async () => {
       const { world, alice, bob } = await loaded();
       await expect(world.claim(0, 0)).to.be.revertedWithCustomError(world, "ParcelTaken").withArgs(0, 0);
       await expect(world.claim(1, 1)).to.be.revertedWithCustomError(world, "NoNeighbour").withArgs(1, 1);
@@ -78,7 +78,7 @@ describe("World", () => {
       expect((await registry.gameOf(game)).rakeBps).to.equal(0);
     });
 
-    it("comes from claims alone", async () => {
+    it("comes from claims alone [WORLD-1]", async () => {
       const { world, assets, registry, game, land, admin, alice } = await loaded();
       for (const sent of [() => assets.mint(admin, land, 1), () => assets.defineItem(game, params())])
         await expect(sent()).to.be.revertedWithCustomError(assets, "NotAuthorizedForGame").withArgs(game, admin);
@@ -94,7 +94,7 @@ describe("World", () => {
   });
 
   describe("building", () => {
-    it("is for the holder alone, and the scene stays after a sale", async () => {
+    it("is for the holder alone, and the scene stays after a sale [WORLD-2]", async () => {
       const { world, alice, bob } = await loadFixture(sold);
       expect(await world.parcelAt(1, 0)).to.deep.equal([SCENE, 100, 1]);
       for (const [by, x] of [
@@ -121,7 +121,7 @@ describe("World", () => {
   });
 
   describe("a work", () => {
-    it("pays its maker the price less the market's fee, up to its cap", async () => {
+    it("pays its maker the price less the market's fee, up to its cap [WORLD-3]", async () => {
       const fixture = await loaded();
       const { world, assets, cos, alice, bob } = fixture;
       const [price, fee] = [parseEther("100"), parseEther("2.5")];
@@ -134,7 +134,7 @@ describe("World", () => {
       await expect(world.connect(bob).buy(creation, price)).to.be.revertedWithCustomError(assets, "ItemCapExceeded");
     });
 
-    it("costs at most what the buyer has named, and only its maker prices it", async () => {
+    it("costs at most what the buyer has named, and only its maker prices it [WORLD-3]", async () => {
       const fixture = await loaded();
       const { world, alice, bob } = fixture;
       const creation = await publish(fixture, 10n);
@@ -168,7 +168,7 @@ describe("World", () => {
     });
   });
 
-  it("credits its income as the game's revenue, and pays the developer's share to the present treasury", async () => {
+  it("credits its income as the game's revenue, and pays the developer's share to the present treasury [WORLD-4]", async () => {
     const { world, market, revenue, splitter, cos, game, admin, carol, artist } = await loadFixture(sold);
     await splitter.connect(admin).setTreasury(artist);
     const credited = await world.connect(carol).creditRevenue();

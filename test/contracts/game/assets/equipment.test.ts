@@ -147,7 +147,7 @@ describe("GameAssets: what holders and games may do", () => {
         .withArgs(GAME, alice.address);
     });
 
-    it("reverts when the holder has not consented", async () => {
+    it("reverts when the holder has not consented [ASSET-4]", async () => {
       const { assets, operator, alice, alicesHero, sword } = await loadFixture(withHoldings);
       await assets.connect(alice).setConsent(GAME, false);
       await expect(assets.connect(operator).equip(alice, alicesHero, SLOT, sword))
@@ -293,7 +293,7 @@ describe("GameAssets: what holders and games may do", () => {
         .withArgs(alicesHero, 1n);
     });
 
-    it("reverts when a piece that is worn would go, in parts of a batch as well", async () => {
+    it("reverts when a piece that is worn would go, in parts of a batch as well [ASSET-3]", async () => {
       const { assets, alice, bob, sword } = await loadFixture(dressed);
       const by = assets.connect(alice);
       await by.safeTransferFrom(alice, bob, sword, 1n, "0x");
@@ -308,7 +308,7 @@ describe("GameAssets: what holders and games may do", () => {
       await by.safeTransferFrom(alice, bob, sword, 1n, "0x");
     });
 
-    it("reverts when what is bound would change hands", async () => {
+    it("reverts when what is bound would change hands [ASSET-2]", async () => {
       const fixture = await loadFixture(withHoldings);
       const { assets, alice, bob, medal, soul } = fixture;
       const alicesSoul = await mint(fixture, alice, soul);
@@ -342,7 +342,7 @@ describe("GameAssets: what holders and games may do", () => {
       }
     });
 
-    it("moves everything else for good, of a retired game as well", async () => {
+    it("moves everything else for good, of a retired game as well [ASSET-6]", async () => {
       const { assets, registry, developer, alice, bob, carol, alicesHero, alicesCrown, potion } =
         await loadFixture(withHoldings);
       await registry.connect(developer).retire(GAME);
@@ -391,7 +391,7 @@ describe("GameAssets: what holders and games may do", () => {
         .withArgs(GAME, rival.address);
     });
 
-    it("reverts when the holder has not consented", async () => {
+    it("reverts when the holder has not consented [ASSET-4]", async () => {
       const { assets, operator, bob, potion } = await loadFixture(withHoldings);
       await expect(assets.connect(operator).consume(GAME, bob, [potion], [1n]))
         .to.be.revertedWithCustomError(assets, "ConsentMissing")

@@ -63,7 +63,7 @@ describe("GameAssets: items", () => {
       }
     });
 
-    it("reverts when the game is retired", async () => {
+    it("reverts when the game is retired [ASSET-6]", async () => {
       const { assets, registry, developer } = await loadFixture(retired);
       await expect(assets.connect(developer).defineItem(GAME, params()))
         .to.be.revertedWithCustomError(registry, "GameIsRetired")
@@ -85,7 +85,7 @@ describe("GameAssets: items", () => {
       );
     });
 
-    it("reverts when the royalty is above a tenth", async () => {
+    it("reverts when the royalty is above a tenth [ASSET-7]", async () => {
       const { assets, operator } = await loadFixture(deployAssets);
       const high = params({ royaltyReceiver: operator.address, royaltyBps: 1_001n });
       await expect(assets.connect(operator).defineItem(GAME, high))
@@ -225,7 +225,7 @@ describe("GameAssets: items", () => {
         .withArgs(unknown);
     });
 
-    it("reverts when the royalty would rise", async () => {
+    it("reverts when the royalty would rise [ASSET-7]", async () => {
       const { assets, operator, sword } = await loadFixture(withItems);
       await expect(assets.connect(operator).setRoyalty(sword, operator, 501n))
         .to.be.revertedWithCustomError(assets, "RoyaltyTooHigh")

@@ -61,7 +61,7 @@ describe("GameAssets: mint", () => {
         .withArgs(GAME, operator.address);
     });
 
-    it("reverts when the game is retired", async () => {
+    it("reverts when the game is retired [ASSET-6]", async () => {
       const { assets, registry, operator, alice, potion } = await loadFixture(retired);
       await expect(assets.connect(operator).mint(alice, potion, 1n))
         .to.be.revertedWithCustomError(registry, "GameIsRetired")
@@ -86,7 +86,7 @@ describe("GameAssets: mint", () => {
         .withArgs(potion);
     });
 
-    it("reverts when more than the cap would have been minted, what was burned included", async () => {
+    it("reverts when more than the cap would have been minted, what was burned included [ASSET-1]", async () => {
       const fixture = await loadFixture(withItems);
       const { assets, operator, alice, crown } = fixture;
       const first = await mint(fixture, alice, crown, 7n);
@@ -170,7 +170,7 @@ describe("GameAssets: mint", () => {
         .withArgs(GAME, rival.address);
     });
 
-    it("reverts when the game is retired", async () => {
+    it("reverts when the game is retired [ASSET-6]", async () => {
       const { assets, registry, operator, alice, potion } = await loadFixture(retired);
       await expect(assets.connect(operator).mintBatch(GAME, alice, [potion], [1n]))
         .to.be.revertedWithCustomError(registry, "GameIsRetired")
@@ -242,7 +242,7 @@ describe("GameAssets: mint", () => {
         .withArgs(voucher.expiry, voucher.expiry);
     });
 
-    it("reverts when it was redeemed already, whoever signed it", async () => {
+    it("reverts when it was redeemed already, whoever signed it [ASSET-5]", async () => {
       const { assets, bob, operator, developer, voucher, signature } = await loadFixture(withVoucher);
       await assets.connect(bob).redeem(voucher, operator, signature);
       const again = { ...voucher, amount: 1n };
@@ -268,7 +268,7 @@ describe("GameAssets: mint", () => {
         .withArgs(GAME, rival.address);
     });
 
-    it("reverts when the game is retired", async () => {
+    it("reverts when the game is retired [ASSET-6]", async () => {
       const { assets, registry, bob, developer, operator, voucher, signature } = await loadFixture(withVoucher);
       await registry.connect(developer).retire(GAME);
       await expect(assets.connect(bob).redeem(voucher, operator, signature))

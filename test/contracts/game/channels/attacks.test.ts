@@ -19,7 +19,7 @@ import {
 } from "../../../support/contracts/stateChannels";
 
 describe("StateChannels: attacks", () => {
-  it("an old half-signed state undoes no move on chain (decision 6)", async () => {
+  it("an old half-signed state undoes no move on chain", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     // The cheat withholds version 2, which the victim has signed, and disputes version 1.
@@ -38,7 +38,7 @@ describe("StateChannels: attacks", () => {
       .withArgs(bout.id, [DEPOSIT + 100n, DEPOSIT - 100n]);
   });
 
-  it("several moves where anyone may move do not outrun a newer state (decision 6)", async () => {
+  it("several moves where anyone may move do not outrun a newer state", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const free = puppet(ANYONE, MODE.runs, [0, 0]);
@@ -52,7 +52,7 @@ describe("StateChannels: attacks", () => {
     expect((await bout.status()).stateHash).to.equal(hashOf(newest));
   });
 
-  it("many old states, each a little newer, do not delay a dispute by a second", async () => {
+  it("many old states, each a little newer, do not delay a dispute by a second [CHANNEL-4]", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await bout.challenge(bout.initial);
@@ -72,7 +72,7 @@ describe("StateChannels: attacks", () => {
       .withArgs(bout.id, PHASE.disputed);
   });
 
-  it("rules in which the cheat moves for ever hold nobody's stake longer than the life", async () => {
+  it("rules in which the cheat moves for ever hold nobody's stake longer than the life [CHANNEL-4]", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const state = bout.state({ gameState: puppet(ANYONE, MODE.expireChangesNothing, [0, 0]) });
@@ -113,7 +113,7 @@ describe("StateChannels: attacks", () => {
     }
   });
 
-  it("a channel that was closed or cancelled never lives again: its states are worth nothing", async () => {
+  it("a channel that was closed or cancelled never lives again: its states are worth nothing [CHANNEL-2]", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await bout.close([DEPOSIT, DEPOSIT]);
@@ -163,7 +163,7 @@ describe("StateChannels: attacks", () => {
     ).to.be.revertedWithoutReason();
   });
 
-  it("the deposits of a channel pay no other: its holdings are its own", async () => {
+  it("the deposits of a channel pay no other: its holdings are its own [CHANNEL-1]", async () => {
     const fixture = await loadFixture(deployChannels);
     const rich = await Bout.funded(fixture);
     const underfunded = new Bout(fixture, await newChannel(fixture));

@@ -251,7 +251,7 @@ describe("StateChannels: answer", () => {
       .withArgs(deadline + 1n, deadline);
   });
 
-  it("takes the place of the disputed state, from anybody, and moves no deadline", async () => {
+  it("takes the place of the disputed state, from anybody, and moves no deadline [CHANNEL-5]", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await bout.challenge(bout.state());

@@ -67,7 +67,7 @@ describe("StateChannels: close", () => {
       .withArgs(huge, MAX_DEPOSITS);
   });
 
-  it("reverts when a signature is missing, too short, another's, of another place or of nobody", async () => {
+  it("reverts when a signature is missing, too short, another's, of another place or of nobody [CHANNEL-3]", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const balances = [DEPOSIT, DEPOSIT];
@@ -146,7 +146,7 @@ describe("StateChannels: close", () => {
     );
   });
 
-  it("counts over states up to the version that it names, in the window and while it is played, and over no newer", async () => {
+  it("counts over states up to the version that it names, in the window and while it is played, and over no newer [CHANNEL-6]", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const begun = bout.state({ version: 5n });

@@ -353,7 +353,7 @@ describe("StateChannels: conclude", () => {
     expect(await bout.phase()).to.equal(PHASE.closed);
   });
 
-  it("lets nobody who missed the first move wait for the end to get its stake back", async () => {
+  it("lets nobody who missed the first move wait for the end to get its stake back [CHANNEL-5]", async () => {
     const { fixture, bout, state } = await playable();
     await time.setNextBlockTimestamp((await bout.status()).end + 1n);
     const concluded = bout.conclude(state);

@@ -67,7 +67,7 @@ describe("Marketplace: attacks", () => {
           .withArgs(await gold.getAddress());
       });
 
-      it("that re-enters finds every door closed", async () => {
+      it("that re-enters finds every door closed [MARKET-4]", async () => {
         const { market, gold, order, signature, go } = await traded();
         const coder = market.interface;
         const doors = [
@@ -200,7 +200,7 @@ describe("Marketplace: attacks", () => {
       );
     });
 
-    it("of the market's holds back its own royalties and fees, and nothing else", async () => {
+    it("of the market's holds back its own royalties and fees, and nothing else [MARKET-5]", async () => {
       const fixture = await loadFixture(withQSC);
       const { market, qsc, freezer, venue, alice, bob, artist } = fixture;
       const order = await orderOf(fixture, { token: await qsc.getAddress() });

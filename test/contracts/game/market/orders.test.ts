@@ -183,7 +183,7 @@ describe("Marketplace: orders", () => {
         .withArgs(NOBODY);
     });
 
-    it("reverts when any part differs from what was signed", async () => {
+    it("reverts when any part differs from what was signed [MARKET-3]", async () => {
       const { market, bob, sword, gold, order, signature } = await listed();
       const changes: readonly Partial<MarketOrder>[] = [
         { side: SIDE.bid },
@@ -314,7 +314,7 @@ describe("Marketplace: orders", () => {
         .withArgs(venue.market, alice.address);
     });
 
-    it("fills in parts, each at exactly its price, up to the last second", async () => {
+    it("fills in parts, each at exactly its price, up to the last second [MARKET-2]", async () => {
       const { market, assets, alice, bob, carol, artist, potion, order, signature, hash } = await listedWith({
         unitPrice: 39_999n,
       });

@@ -135,7 +135,7 @@ describe("Marketplace: payments", () => {
         .withArgs(1n, 0n);
     });
 
-    it("takes the tokens from its maker for whoever delivers", async () => {
+    it("takes the tokens from its maker for whoever delivers [MARKET-4]", async () => {
       const { market, assets, gold, alice, bob, artist, potion, order, signature } = await bid("gold");
       const { fee, royalty, proceeds } = divided(4n * PRICE);
       const sent = fill({ market }, alice, order, signature, 4n);
@@ -296,7 +296,7 @@ describe("Marketplace: payments", () => {
       await expect(market.connect(alice).withdraw(BNB, RECEIVER)).to.changeEtherBalances([market, RECEIVER], [-5n, 5n]);
     });
 
-    it("pays BNB and tokens, each to its own", async () => {
+    it("pays BNB and tokens, each to its own [MARKET-5]", async () => {
       const fixture = await asked();
       const { market, venue, gold, alice, bob, artist, order, signature } = fixture;
       const inBNB = await orderOf(fixture);
@@ -415,7 +415,7 @@ describe("Marketplace: payments", () => {
     });
   });
 
-  it("owes nobody BNB or tokens that were forced in", async () => {
+  it("owes nobody BNB or tokens that were forced in [MARKET-1]", async () => {
     const fixture = await loadFixture(deployMarket);
     const { market, gold, alice } = fixture;
     await expect(alice.sendTransaction({ to: market, value: 1n })).to.be.revertedWithoutReason();

@@ -22,7 +22,7 @@ async function twoBatches() {
 }
 
 describe("certifiers of a rollup", () => {
-  it("sign what they re-executed, collect from each other, and one brings a quorum to the contract", async () => {
+  it("sign what they re-executed, collect from each other, and one brings a quorum to the contract [FOLLOWER-5]", async () => {
     const { fixture, layer2 } = await loadFixture(twoBatches);
     const { rollup, gateway, wallets } = fixture;
     const rig = await ChallengerRig.start(fixture);
@@ -142,7 +142,7 @@ describe("certifiers of a rollup", () => {
     expect(collected).to.deep.equal([2, 1]);
   });
 
-  it("never sign two batches of one number, whatever the epoch", async () => {
+  it("never sign two batches of one number, whatever the epoch [FOLLOWER-5, STORE-5]", async () => {
     const store = await Store.open({ sqlite: ":memory:" });
     const target = { chainId: 31_337n, rollup: `0x${"cd".repeat(20)}` };
     const signer = new KeySigner(Wallet.createRandom().privateKey);

@@ -8,7 +8,7 @@ import { withdraw } from "../../../support/layer2/vault";
 import { ChallengerRig } from "../../../support/layer2/adversary";
 
 describe("a challenger as a process", () => {
-  it("goes on after a restart between its commitment and its proof", async () => {
+  it("goes on after a restart between its commitment and its proof [FOLLOWER-4]", async () => {
     const scene = await openScene();
     const { fixture, layer2, draft, body } = scene;
     const { rollup } = fixture;
@@ -25,7 +25,7 @@ describe("a challenger as a process", () => {
     expect(await rollup.isProvenInvalid(lie.hash)).to.equal(true);
   });
 
-  it("proves two lies one after the other, and follows the honest batch after them", async () => {
+  it("proves two lies one after the other, and follows the honest batch after them [FOLLOWER-2]", async () => {
     const scene = await openScene();
     const { fixture, layer2, draft, body } = scene;
     const { rollup, other, sequencer } = fixture;
@@ -79,7 +79,7 @@ describe("a challenger as a process", () => {
     expect(await rollup.owed(rig.txManager.address, ZeroAddress)).to.equal(0n);
   });
 
-  it("executes forced transactions whose logs nobody has any more", async () => {
+  it("executes forced transactions whose logs nobody has any more [FOLLOWER-1]", async () => {
     const { fixture, layer2, draft } = await openScene();
     const transaction = encodeTransaction(withdraw(ALICE.balance, 1n));
     await layer2.force(fixture.stranger, transaction);

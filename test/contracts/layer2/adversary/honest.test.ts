@@ -78,7 +78,7 @@ async function commitAll({ rollup, prover }: RollupFixture, posted: PostedBatch)
 }
 
 describe("an honest sequencer", () => {
-  it("is not slashed, whichever segment of whichever batch is challenged", async () => {
+  it("is not slashed, whichever segment of whichever batch is challenged [ROLLUP-3]", async () => {
     const { fixture, layer2 } = await loadFixture(honestBatches);
     const { rollup, verifier, sequencer, prover } = fixture;
     expect(await verifier.getAddress()).to.equal(await rollup.VERIFIER());
@@ -106,7 +106,7 @@ describe("an honest sequencer", () => {
     expect(rig.ofKind("proof_committed")).to.deep.equal([]);
   });
 
-  it("is not slashed by a forged leaf that is too short, whose fields would overwrite the verifier's memory", async () => {
+  it("is not slashed by a forged leaf that is too short, whose fields would overwrite the verifier's memory [ROLLUP-3]", async () => {
     const fixture = await deployRollup();
     const { rollup, verifier, prover } = fixture;
     const layer2 = new Layer2(fixture);

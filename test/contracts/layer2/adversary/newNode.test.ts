@@ -89,7 +89,7 @@ describe("a new node of a rollup", function () {
     expect(replica.prove(BOB.balance, "latest")?.batch.number).to.equal(4n);
   });
 
-  it("continues from its saved state, and not from that of another chain", async () => {
+  it("continues from its saved state, and not from that of another chain [FOLLOWER-7]", async () => {
     const scene = await openScene();
     const { fixture, layer2, draft, body } = scene;
     const rollup = { chainId: 31_337n, rollup: (await fixture.rollup.getAddress()).toLowerCase() };
@@ -122,7 +122,7 @@ describe("a new node of a rollup", function () {
     expect(await restarted()).to.deep.equal({ executed: [1n, 2n, 3n, 4n], rejected: 1 });
   });
 
-  it("refuses a snapshot that is none, and begins with the rollup", async () => {
+  it("refuses a snapshot that is none, and begins with the rollup [FOLLOWER-6]", async () => {
     const scene = await openScene();
     const files = new SnapshotFiles(directory, 3_600n);
     writeFileSync(join(directory, `9-0x${"ab".repeat(32)}.snapshot`), "COSL2/1\nnothing");

@@ -93,7 +93,7 @@ describe("A poster that tries to outrun the challenger", () => {
     await fresh.close();
   });
 
-  it("is proven false within 30 seconds behind all the work that the clock admits", async () => {
+  it("is proven false within 30 seconds behind all the work that the clock admits [ROLLUP-9]", async () => {
     const { layer2, rig, rollup, now } = await begin();
     await expect(post(layer2, now, 296)).to.be.revertedWithCustomError(rollup, "BatchRateLimitExceeded");
     await post(layer2, now + 1n, 295);

@@ -64,7 +64,7 @@ describe("a sequencer that claims a state that is none", () => {
     await expectCaught(scene, posted, 0);
   });
 
-  it("is caught under batches that are built on its lie, which go with it", async () => {
+  it("is caught under batches that are built on its lie, which go with it [FOLLOWER-3]", async () => {
     const scene = await openScene();
     const { layer2, draft, body } = scene;
     const lie = await layer2.post(Layer2.lie(await draft([body()]), 0));

@@ -169,7 +169,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     await expectCaught(scene, await layer2.post(draft), 0);
   });
 
-  it("is caught at the segment of the lie, however much is built on it", async () => {
+  it("is caught at the segment of the lie, however much is built on it [FOLLOWER-3]", async () => {
     const scene = await openScene();
     const { layer2, body } = scene;
     const spend = { kind: "Transfer", from: BOB.balance, to: ALICE.balance, amount: 3n * FUNDS } as const;

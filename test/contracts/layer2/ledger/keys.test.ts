@@ -113,7 +113,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("refills a budget neither by winnings nor by a stake that returns", async () => {
+  it("refills a budget neither by winnings nor by a stake that returns [ROLLUP-12]", async () => {
     const scene = await Scene.open();
     await scene.apply(grantOf({ budget: 200n }));
     await scene.start(scripted("finish", "nothing", [10_000, 0]), KEY);
@@ -121,7 +121,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     expect([scene.amounts()[0], budgetOf(scene)]).to.deep.equal([FUNDS + 90n, 0n]);
   });
 
-  it("charges transfers and purchases to the budget, and spends no other asset", async () => {
+  it("charges transfers and purchases to the budget, and spends no other asset [ROLLUP-12]", async () => {
     const scene = await Scene.open();
     const toNew = { kind: "TransferToNew", ...KEY, from: 2, to: addressOf(DORA), amount: 2n } as const;
     await scene.expectAll([

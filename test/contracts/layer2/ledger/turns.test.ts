@@ -89,7 +89,7 @@ describe("turns and payment, in Solidity and in TypeScript", () => {
     expect(scene.amounts()).to.deep.equal([FUNDS, FUNDS + 1n]);
   });
 
-  it("pays by a time-out what is over and was not settled, however late", async () => {
+  it("pays by a time-out what is over and was not settled, however late [ROLLUP-2]", async () => {
     const scene = await Scene.open();
     for (const seconds of [MOVE_SECONDS, LIFE_SECONDS]) {
       const session = await scene.start(scripted("finish", "revert", [10_000, 0]));

@@ -259,7 +259,7 @@ describe("RollupVault: refunds", () => {
     }
   });
 
-  it("give back what was brought to whom it was for, whoever calls", async () => {
+  it("give back what was brought to whom it was for, whoever calls [ROLLUP-5]", async () => {
     const { bank, entries, assets, sword, stranger } = await load(waitingForEver);
     const sent = bank.connect(stranger).refund(2, entries[2]!);
     await expect(sent).to.emit(bank, "Refunded").withArgs(2, alice.address);

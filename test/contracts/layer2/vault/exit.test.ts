@@ -94,7 +94,7 @@ async function itemExitOf(bankOf: Bank, contract: Acting & { getAddress(): Promi
 }
 
 describe("RollupVault: exits", () => {
-  it("revert where the batch is not final", async () => {
+  it("revert where the batch is not final [ROLLUP-4]", async () => {
     const { rollup, bank, batch, bnb } = await load(withExits);
     await expect(bank.claimExit(batch, bnb))
       .to.be.revertedWithCustomError(rollup, "BatchNotFinal")
@@ -176,7 +176,7 @@ describe("RollupVault: exits", () => {
       .withArgs(7, rootOfPath(bnb), first.state.root);
   });
 
-  it("revert the second time, against the same state or a later one", async () => {
+  it("revert the second time, against the same state or a later one [ROLLUP-4]", async () => {
     const { bank, bankOf, batch, bnb, items } = await load(withFinalExits);
     await bank.claimExit(batch, bnb);
     await bank.claimExit(batch, items);
@@ -245,7 +245,7 @@ describe("RollupVault: exits", () => {
     expect(await bank.heldItemsOf(sword)).to.equal(1);
   });
 
-  it("are paid after a freeze, too, against the frozen state and those before it", async () => {
+  it("are paid after a freeze, too, against the frozen state and those before it [ROLLUP-4]", async () => {
     const { bank, bankOf, batch, bnb, gold } = await load(withExits);
     await bankOf.finalize();
     await bankOf.post([alice.key, withdraw(2, 1n), 1n]);
@@ -258,7 +258,7 @@ describe("RollupVault: exits", () => {
   });
 
   describe("of receivers that misbehave", () => {
-    it("wait where BNB is refused, and go wherever the owner says", async () => {
+    it("wait where BNB is refused, and go wherever the owner says [ROLLUP-8]", async () => {
       const { bank, bankOf, games } = await load(deployed);
       const contract = await deploy<OperatorMock>("OperatorMock");
       const { batch, exit } = await exitOf(bankOf, contract, BNB_ASSET, 500n);
@@ -284,7 +284,7 @@ describe("RollupVault: exits", () => {
     });
 
     describe("[gas]", () => {
-      it("are paid up to a fixed gas, which a caller cannot cut", async () => {
+      it("are paid up to a fixed gas, which a caller cannot cut [ROLLUP-8]", async () => {
         const { bank, bankOf, payer } = await load(deployed);
         const burner = (await (await payer.sendTransaction({ data: BURNER })).wait())!.contractAddress!;
         await bankOf.deposit(BNB_ASSET, 500n, burner);

@@ -82,7 +82,7 @@ describe("Delegation: bonding and leaving", () => {
       expect((await delegation.positionOf(validator.address, ann.address)).bond).to.equal(cos(80));
     });
 
-    it("cannot be made dear by whoever comes first: neither a donation nor a tiny bond moves a share's worth", async () => {
+    it("cannot be made dear by whoever comes first: neither a donation nor a tiny bond moves a share's worth [BOND-2]", async () => {
       const { delegation, token, address, delegate, undelegate, ann, bob, validator } = await loadFixture(deployed);
       await delegate(ann, validator, 1n);
       await token.connect(ann.signer).transfer(address, cos(1_000_000));
@@ -238,7 +238,7 @@ describe("Delegation: bonding and leaving", () => {
       expect((await delegation.positionOf(validator.address, ann.address)).unbondings).to.equal(3n);
     });
 
-    it("needs no role, no registry and no open pool: with the manager's targets closed everybody leaves", async () => {
+    it("needs no role, no registry and no open pool: with the manager's targets closed everybody leaves [BOND-7]", async () => {
       const { delegation, token, manager, address, close, claim, undelegate, withdraw, ann, validator, readyAt } =
         await loadFixture(unbonding);
       await close(validator);
@@ -269,7 +269,7 @@ describe("Delegation: bonding and leaving", () => {
       }
     });
 
-    it("has every bond at the end of each second, slashes included", async () => {
+    it("has every bond at the end of each second, slashes included [BOND-8]", async () => {
       const { delegation, delegate, undelegate, slash, ann, bob, validator } = await loadFixture(deployed);
       const start = (await now()) + 100n;
       const steps: [() => Promise<unknown>, bigint, bigint][] = [

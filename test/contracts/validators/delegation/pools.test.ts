@@ -156,7 +156,7 @@ describe("Delegation: pools and their terms", () => {
         .withArgs(delegators[0]!.address);
     });
 
-    it("reverts beyond the maximum fixed at the opening", async () => {
+    it("reverts beyond the maximum fixed at the opening [BOND-6]", async () => {
       const { delegation, since, set } = await loadFixture(opened);
       await at(since + DAY);
       await expect(set(TERMS.max + 1n))
@@ -200,7 +200,7 @@ describe("Delegation: pools and their terms", () => {
       }
     });
 
-    it("takes the largest change, up and down, one a day", async () => {
+    it("takes the largest change, up and down, one a day [BOND-6]", async () => {
       const { delegation, validator, since, set } = await loadFixture(opened);
       let bps = TERMS.commission;
       for (let day = 1n; day <= 4n; ++day) {

@@ -237,7 +237,7 @@ describe("Delegation: rewards", () => {
         .withArgs(start / DAY + 1n, 0, 0, 0);
     });
 
-    it("gives 4 % to the proposer's pool and the rest to those that signed, by bond", async () => {
+    it("gives 4 % to the proposer's pool and the rest to those that signed, by bond [BOND-4]", async () => {
       const { delegation, settle, delegate, one, two, three, ann, start, epoch } = await loadFixture(bonded);
       await delegate(ann, three, cos(50));
       await at(start + DAY);
@@ -327,7 +327,7 @@ describe("Delegation: rewards", () => {
         .withArgs(three.address, ann.address, ann.address, reward);
     });
 
-    it("gives the dust of every division to the community", async () => {
+    it("gives the dust of every division to the community [BOND-4]", async () => {
       const { delegation, delegate, settle, fund, validators, one, two, three, ann } = await loadFixture(deployed);
       await delegate(ann, one, cos(3));
       await delegate(ann, two, cos(3));
@@ -378,7 +378,7 @@ describe("Delegation: rewards", () => {
       return streaming(fixture);
     }
 
-    it("gives a first comer half of its bond a year, commission included, and the vault the rest", async () => {
+    it("gives a first comer half of its bond a year, commission included, and the vault the rest [BOND-9]", async () => {
       const { delegation, settle, vault, one, two, ann, start, epoch } = await loadFixture(capped);
       await delegation.connect(vault.signer).credit(cos(62_500_000));
       const reward = cos(62_500_000) + 100n * DAILY;
@@ -585,7 +585,7 @@ describe("Delegation: rewards", () => {
       return { ...begun, first, commissionOf };
     };
 
-    it("counts from the next settlement on where it was raised in the last second before one", async () => {
+    it("counts from the next settlement on where it was raised in the last second before one [BOND-6]", async () => {
       const { delegation, settle, three, start, epoch, first, commissionOf } = await loadFixture(alone);
       await at(start + 2n * DAY - 1n);
       await set(delegation, three, 1_100n);

@@ -62,7 +62,7 @@ describe("Delegation: slashing", () => {
     expect(await delegation.bondOf(other.address)).to.equal(cos(9));
   });
 
-  it("reaches what was undelegated in the block before", async () => {
+  it("reaches what was undelegated in the block before [BOND-5]", async () => {
     const { delegation, token, undelegate, withdraw, slash, ann, validator } = await loadFixture(bonded);
     await undelegate(ann, validator, cos(30));
     const undelegatedAt = await now();
@@ -84,7 +84,7 @@ describe("Delegation: slashing", () => {
     await expect(withdraw(ann, validator, 1)).to.changeTokenBalance(token, ann.address, cos(10));
   });
 
-  it("does not reach what comes after it", async () => {
+  it("does not reach what comes after it [BOND-5]", async () => {
     const { delegation, delegate, slash, undelegate, ann, bob, validator } = await loadFixture(bonded);
     await slash(validator, 2_000n);
     await delegate(bob, validator, cos(8));

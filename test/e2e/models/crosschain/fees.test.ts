@@ -79,8 +79,8 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
   },
 );
 
-describe("Fees against a model (invariants 10 and 11)", () => {
-  it(`agree after each of ${OPERATIONS} operations of seed ${SEED}`, async function () {
+describe("Fees against a model", () => {
+  it(`agree after each of ${OPERATIONS} operations of seed ${SEED} [MSG-10, MSG-11]`, async function () {
     const { gateway, remote, wallets, target } = await load(deployGateway);
     const accounts = await ethers.getSigners();
     // The third index: no payee was named.
@@ -179,10 +179,10 @@ describe("Fees against a model (invariants 10 and 11)", () => {
     for (const [index, op] of operations.entries()) {
       await run(op);
       const where = `operation ${index}, ${op.kind}`;
-      // Invariant 10: fees in flight, credits, and forced coin.
+      // MSG-10: fees in flight, credits, and forced coin.
       const held = sum(model.paid.slice(model.acknowledged)) + sum(model.earned);
       expect(await ethers.provider.getBalance(gateway), where).to.equal(held + model.forced);
-      // Invariant 11
+      // MSG-11
       for (const [which, payee] of payees.entries()) {
         expect(await gateway.owed(payee, ZeroAddress), where).to.equal(model.earned[which]);
       }

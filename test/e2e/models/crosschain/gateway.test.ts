@@ -137,7 +137,7 @@ class Model {
 }
 
 describe("Gateway model", () => {
-  it(`holds the documented invariants over ${OPERATIONS} seeded operations`, async () => {
+  it(`holds the documented invariants over ${OPERATIONS} seeded operations [MSG-1, MSG-2, MSG-3, MSG-4, MSG-5, MSG-7, MSG-8, MSG-9]`, async () => {
     const fixture = await load(deployGatewayWithReceiver);
     const { gateway, remote, receiver, recipient, target } = fixture;
     const model = new Model(fixture, await gateway.epochValidUntil(1n));
@@ -323,7 +323,7 @@ describe("Gateway model", () => {
     };
 
     const status = (seq: bigint): bigint => model.statuses[Number(seq) - 1] ?? STATUS.pending;
-    /** Invariants 1 to 5 and 7 to 9, on the whole lane and on the messages `sample` names. */
+    /** MSG-1 to MSG-5 and MSG-7 to MSG-9, on the whole lane and on the messages `sample` names. */
     const check = async (sample: (length: number) => readonly bigint[]): Promise<void> => {
       const [state, epoch] = await Promise.all([gateway.laneState(REMOTE_CHAIN), gateway.currentEpoch()]);
       expect([state.outSeq, state.outAcc], "1").to.deep.equal([BigInt(model.sent.length), model.outAcc]);
@@ -357,7 +357,7 @@ describe("Gateway model", () => {
     await check((length) => Array.from({ length }, (_, index) => BigInt(index) + 1n));
     expect(await receiver.received()).to.deep.equal(model.executed.map((seq) => remote.receiveId(seq)));
 
-    // Every message up to `inSeq` has exactly one bit in exactly one record (invariant 4).
+    // Every message up to `inSeq` has exactly one bit in exactly one record (MSG-4).
     const covered = model.batches.flatMap(({ first, last }) =>
       Array.from({ length: Number(last - first) + 1 }, (_, index) => first + BigInt(index)),
     );

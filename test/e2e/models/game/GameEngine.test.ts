@@ -14,7 +14,7 @@ import {
   type GamesFixture,
 } from "../../../support/contracts/gamesFixture";
 
-/** Invariants 3 to 6 of contracts/game/DESIGN.md. */
+/** Invariants GAME-3 to GAME-6 of docs/specification/games.md. */
 const OPERATIONS = 1_600;
 const PLAYERS = 6;
 const MOVE_SECONDS = 60;
@@ -59,7 +59,7 @@ class EngineModel {
       .reduce((sum, { stake, seats }) => sum + stake * BigInt(seats.length), 0n);
   }
 
-  /** Invariant 3, as an equality. */
+  /** GAME-3, as an equality. */
   balance(token: string): bigint {
     let sum = this.staked(token) + (this.rake.get(token) ?? 0n) + (this.forced.get(token) ?? 0n);
     for (const [key, amount] of this.owed) if (key.endsWith(token)) sum += amount;
@@ -108,7 +108,7 @@ class EngineModel {
       left -= payout;
       this.owe(player, session.token, payout);
     });
-    expect(left, "invariant 4").to.equal(0n);
+    expect(left, "GAME-4").to.equal(0n);
   }
 
   expire(session: SessionModel, time: bigint): void {
@@ -157,7 +157,7 @@ class Run {
     else if (kind < 98) await this.credit();
     else await this.force();
     for (const token of this.tokens) {
-      expect(await this.balance(token), `invariant 3, ${token}`).to.equal(this.model.balance(token));
+      expect(await this.balance(token), `GAME-3, ${token}`).to.equal(this.model.balance(token));
     }
   }
 
@@ -302,7 +302,7 @@ class Run {
     expect((await splitter.outstanding(token)) - before).to.equal(due);
   }
 
-  /** Sends unstaked tokens: tests invariant 3. */
+  /** Sends unstaked tokens: tests GAME-3. */
   private async force(): Promise<void> {
     const { engine, gold } = this.fixture;
     const amount = BigInt(1 + this.pick(50));
@@ -373,7 +373,7 @@ class Run {
 }
 
 describe("GameEngine as its model says", () => {
-  it(`keeps invariants 3 to 6 over ${OPERATIONS} operations, with hostile rules among them`, async () => {
+  it(`keeps its invariants over ${OPERATIONS} operations, with hostile rules among them [GAME-3, GAME-4, GAME-5, GAME-6]`, async () => {
     const fixture = await loadFixture(deployGames);
     const { engine, registry, developer, gold, players, admin } = fixture;
     const run = new Run(fixture, [BNB, await gold.getAddress()], generator(20_261_121));
@@ -392,7 +392,7 @@ describe("GameEngine as its model says", () => {
       expect(run.counts.get(what) ?? 0, what).to.be.greaterThan(3);
     }
 
-    // Invariants 5 and 6: the game retires, and every player leaves with all of its funds.
+    // GAME-5 and GAME-6: the game retires, and every player leaves with all of its funds.
     await registry.connect(developer).retire(1);
     await at((await now()) + BigInt(3 * LIFE_SECONDS));
     for (const session of run.model.sessions) {

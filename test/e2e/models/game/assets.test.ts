@@ -89,7 +89,7 @@ class Run {
     await this.one(operations)();
   }
 
-  /** Checks invariants A1 and A3 for the assets of the last operation, or for all. */
+  /** Checks ASSET-1 and ASSET-3 for the assets of the last operation, or for all. */
   async check(all: boolean): Promise<void> {
     const { interface: coder } = this.fixture.assets;
     const places = all ? [...this.balances.keys()] : [...this.touched];
@@ -406,7 +406,7 @@ class Run {
 }
 
 describe("GameAssets model", () => {
-  it(`holds invariants A1 to A5 over ${OPERATIONS} random operations (seed ${SEED})`, async () => {
+  it(`holds its invariants over ${OPERATIONS} random operations (seed ${SEED}) [ASSET-1, ASSET-2, ASSET-3, ASSET-4, ASSET-5]`, async () => {
     const fixture = await withItems();
     const { assets, registry, developer, alice, bob, carol, artist } = fixture;
     const signer = new Wallet(keccak("voucher signer"));

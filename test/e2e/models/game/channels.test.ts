@@ -93,7 +93,7 @@ class Model {
     this.gains.set(key, (this.gains.get(key) ?? 0n) + amount);
   }
 
-  /** Total that a token's balance must cover: invariant 3. */
+  /** Total that a token's balance must cover (GAME-3). */
   held(token: string): bigint {
     const deposits = this.live
       .filter(({ bout }) => bout.channel.token === token)
@@ -108,7 +108,7 @@ class Model {
 
   settle(channel: Modelled, payouts: readonly bigint[]): void {
     const { participants, token } = channel.bout.channel;
-    // Invariant 4.
+    // GAME-4 and CHANNEL-1.
     expect(sum(payouts)).to.equal(sum(participants.map(({ deposit: each }) => each)));
     payouts.forEach((payout, index) => this.gain(participants[index]!.account, token, payout));
     channel.phase = PHASE.closed;
@@ -366,7 +366,7 @@ describe("StateChannels: model", () => {
   after(() => restore());
 
   for (const run of RUNS) {
-    it(`run ${run}: holds what it owes, pays what it took, and takes nothing unlawful (invariants 3, 4, 5)`, async () => {
+    it(`run ${run}: holds what it owes, pays what it took, and takes nothing unlawful [GAME-3, GAME-4, GAME-5, CHANNEL-1, CHANNEL-3]`, async () => {
       const fixture = await deployChannels();
       const token = await fixture.token.getAddress();
       const model = new Model(fixture, token, numbers(`channels ${run}`));
@@ -378,7 +378,7 @@ describe("StateChannels: model", () => {
       model.now = BigInt(await time.latest());
 
       const check = async (): Promise<void> => {
-        // Invariant 3, exactly, apart from forced amounts.
+        // GAME-3, exactly, apart from forced amounts.
         expect(await ethers.provider.getBalance(at)).to.equal(model.held(CHANNEL_BNB) + forced);
         expect(await fixture.token.balanceOf(at)).to.equal(model.held(token));
         for (const { bout, phase, disputed, deadline, end } of model.live.slice(-2 * CHANNELS)) {
@@ -394,7 +394,7 @@ describe("StateChannels: model", () => {
         await model.step();
         if (operation % 20 === 19) await check();
       }
-      // Invariant 5: all running channels can end without cooperation.
+      // GAME-5: all running channels can end without cooperation.
       for (const channel of model.live) {
         const { bout, paid } = channel;
         if (channel.phase === PHASE.open) await model.attempt("challenge", true, () => bout.challenge(bout.initial, 1));

@@ -86,7 +86,7 @@ class Run {
     await this.one(operations)();
   }
 
-  /** Checks invariants M1 and M2: the market's balance is exactly its dues, collected fees and forced amounts. */
+  /** Checks MARKET-1 and MARKET-2: the market's balance is exactly its dues, collected fees and forced amounts. */
   async check(all: boolean): Promise<void> {
     const { market, assets, potion, venue, splitter } = this.fixture;
     for (const token of [BNB, ...this.tokens.map(({ address }) => address)]) {
@@ -380,7 +380,7 @@ class Run {
 }
 
 describe("Marketplace model", () => {
-  it(`holds invariants M1 to M3 over ${OPERATIONS} random operations (seed ${SEED})`, async () => {
+  it(`holds its invariants over ${OPERATIONS} random operations (seed ${SEED}) [MARKET-1, MARKET-2, MARKET-3]`, async () => {
     const fixture = await deployMarket();
     const { market, assets, operator, potion, artist, gold, silver, venue } = fixture;
     const players: Player[] = [];

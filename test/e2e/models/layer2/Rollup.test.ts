@@ -51,7 +51,7 @@ interface Account {
   sequencer: boolean;
 }
 
-/** Model of the rollup according to its DESIGN, in plain numbers. */
+/** Model of the rollup according to docs/specification/rollup-settlement.md, in plain numbers. */
 class Model {
   readonly canonical: Known[];
   readonly all: Known[];
@@ -364,7 +364,7 @@ class Run {
     if (sent !== undefined) this.model.reward = 0n;
   }
 
-  /** Compares the whole state of layer 1 with the model. Invariants 3 and 6. */
+  /** Compares the whole state of layer 1 with the model. Checks ROLLUP-3 and ROLLUP-6. */
   async check(): Promise<void> {
     const { model } = this;
     const { rollup } = this.fixture;
@@ -414,7 +414,7 @@ describe("Rollup against a model", () => {
   const seen = new Map<string, number>();
 
   for (const seed of SEEDS) {
-    it(`does what the model does, seed ${seed}`, async () => {
+    it(`does what the model does, seed ${seed} [ROLLUP-3, ROLLUP-6]`, async () => {
       const fixture = await deployRollup();
       const { sequencer, other, admin } = fixture;
       const accounts = await Promise.all(

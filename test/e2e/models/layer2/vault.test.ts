@@ -45,7 +45,7 @@ import {
 } from "../../../support/layer2/vault";
 import { operationCount } from "../../../support/operationCount";
 
-/** Tests the invariants of contracts/layer2/DESIGN.md. */
+/** Tests invariants ROLLUP-1 and ROLLUP-7 of docs/specification/rollup-settlement.md. */
 const STEPS = operationCount(2_100);
 const PLAYERS = 5;
 const CONTRACTS = 2;
@@ -162,7 +162,7 @@ class Run {
     this.counts.set(what, (this.counts.get(what) ?? 0) + 1);
   }
 
-  /** Invariant 1, as an equality. */
+  /** ROLLUP-1, as an equality. */
   async check(): Promise<void> {
     this.operations += 1;
     const { bank, games, assets } = this.fixture;
@@ -188,7 +188,7 @@ class Run {
     let due = this.state.of(key) + waiting.of(key);
     for (const owed of this.owed.values()) if (owed.key === key) due += owed.amount;
     for (const burned of this.burned) due += burned.of(key);
-    expect(held, `invariant 1, ${key}`).to.equal(due);
+    expect(held, `ROLLUP-1, ${key}`).to.equal(due);
   }
 
   /** Entries that the canonical state has not consumed. */
@@ -632,7 +632,7 @@ class Run {
 }
 
 describe("RollupVault: a model", () => {
-  it("holds what it owes after each operation, and nothing when all have left", async function () {
+  it("holds what it owes after each operation, and nothing when all have left [ROLLUP-1, ROLLUP-7]", async function () {
     this.timeout(900_000);
     const fixture = await load(deployed);
     const studio = fixture.assets.connect(fixture.games.developer);

@@ -233,7 +233,7 @@ class Run {
 }
 
 describe("Lockbox model", () => {
-  it(`locks exactly what circulates elsewhere, over ${OPERATIONS} random operations on two chains (seed ${SEED})`, async () => {
+  it(`locks exactly what circulates elsewhere, over ${OPERATIONS} random operations on two chains (seed ${SEED}) [QSC-9]`, async () => {
     const run = new Run(await deployCOSBridge(), SEED);
     for (let count = 0; count < OPERATIONS; ++count) {
       await run.step();

@@ -402,7 +402,7 @@ class Run {
 }
 
 describe("QSC model", () => {
-  it(`holds invariants 1 to 4 over ${OPERATIONS} random operations on two chains (seed ${SEED})`, async () => {
+  it(`holds its invariants over ${OPERATIONS} random operations on two chains (seed ${SEED}) [QSC-1, QSC-2, QSC-3, QSC-4]`, async () => {
     const run = new Run(await deployEnds(), await ethers.deployContract("ReaderMock"), SEED);
     for (let count = 0; count < OPERATIONS; ++count) {
       await run.step();

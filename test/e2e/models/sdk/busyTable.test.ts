@@ -118,7 +118,7 @@ class BusyTable {
 
 describe("ChannelClient: players that call at the same time, give up, and lose messages", () => {
   for (const players of [2, 3]) {
-    it(`leaves none of ${TABLES} tables of ${players} standing still`, async () => {
+    it(`leaves none of ${TABLES} tables of ${players} standing still [CLIENT-10]`, async () => {
       const stoodStill: number[] = [];
       for (let seed = 0; seed < TABLES; seed++) {
         const rules = seed % 2 === 0 ? new SimultaneousRules() : new CountdownRules();

@@ -96,7 +96,7 @@ describe("ChannelClient: three over a network that loses messages", () => {
     expect([lost, heapOf(zero.state.gameState)]).to.deep.equal([1, 4]);
   });
 
-  it(`plays ${ROUNDS} rounds, of which some are given up, and never stands still`, async () => {
+  it(`plays ${ROUNDS} rounds, of which some are given up, and never stands still [CLIENT-10]`, async () => {
     const random = numbers(7);
     const parties = await lossyTable(() => random(LOST_OF) === 0);
     const clients = parties.map(({ client }) => client);

@@ -74,7 +74,7 @@ class COSRun extends ModelRun<COSStaking> {
     expect(next()).to.equal(staked);
     const stakedOf = this.players.map((player) => sum(held.filter(({ owner }) => owner === player)));
     for (const amount of stakedOf) expect(next()).to.equal(amount);
-    // 10: votes follow the delegates, and end with the weight or the withdrawal.
+    // STAKE-10: votes follow the delegates, and end with the weight or the withdrawal.
     const voting = held.filter(({ id }) => this.exact.positions.get(id)!.to === 0n);
     for (const player of this.players) {
       expect(next()).to.equal(sum(voting.filter(({ owner }) => this.delegates.get(owner) === player)));
@@ -200,7 +200,7 @@ class COSRun extends ModelRun<COSStaking> {
 describe("COSStaking: model", function () {
   this.timeout(900_000);
 
-  it("agrees with exact fractions through random operations", async () => {
+  it("agrees with exact fractions through random operations [STAKE-2, STAKE-4, STAKE-5, STAKE-6]", async () => {
     const fixture = await deployCOSPool(TERMS, undefined, YEARLY_BPS);
     const { alice, bob, carol } = fixture;
     const [first, second, third] = await Promise.all(

@@ -94,13 +94,13 @@ class NodeRun extends ModelRun<NodeStaking> {
       0n,
     );
     const held = (node: Node): bigint => (node.state <= STATE.released ? PRICE[node.kind] : 0n);
-    // 1: the balance covers all principals.
+    // STAKE-1: the balance covers all principals.
     expect(values[0]).to.equal(this.principal);
     expect(values[0]).to.equal(this.nodes.reduce((total, node) => total + held(node), 0n));
     expect(values[1]).to.equal(this.unswept);
     const balance = BigInt((await network.provider.send("eth_getBalance", [this.address, "latest"])) as string);
     expect(balance).to.equal(this.principal + this.unswept + this.forced);
-    // 8: places.
+    // STAKE-8: places.
     const taken = (which: 0 | 1): number =>
       this.nodes.filter((node) => node.kind === which && node.state === STATE.held).length;
     expect([values[2], values[3]]).to.deep.equal([BigInt(taken(0)), BigInt(taken(1))]);
@@ -108,7 +108,7 @@ class NodeRun extends ModelRun<NodeStaking> {
     expect(taken(1) + this.reserved.size).to.be.at.most(CORE_CAP);
     expect(values[4]).to.equal(this.coreOpen ? 1n : 0n);
     expect(values[5]).to.equal(BigInt(this.reserved.size));
-    // 9: principal of each position, and the time of its release.
+    // STAKE-9: principal of each position, and the time of its release.
     ids.forEach((id, index) => {
       const node = this.nodes[id - 1]!;
       expect(values[6 + index]).to.equal(held(node));
@@ -303,7 +303,7 @@ class NodeRun extends ModelRun<NodeStaking> {
 describe("NodeStaking: model", function () {
   this.timeout(900_000);
 
-  it("agrees with exact fractions through random operations", async () => {
+  it("agrees with exact fractions through random operations [STAKE-1, STAKE-2, STAKE-4, STAKE-6]", async () => {
     const fixture = await deployNodes({ cellularCap: CELLULAR_CAP, coreCap: CORE_CAP, minTakenBps: MIN_TAKEN_BPS });
     const of = async (account: { getAddress(): Promise<string> }): Promise<Player> => ({
       address: await account.getAddress(),

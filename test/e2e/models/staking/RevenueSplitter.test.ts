@@ -49,11 +49,11 @@ class TokenModel {
   }
 }
 
-describe("RevenueSplitter against a model (invariants 1 to 6 of revenue)", function () {
+describe("RevenueSplitter against a model", function () {
   this.timeout(900_000);
 
   for (const seed of SEEDS) {
-    it(`agrees after each of ${OPERATIONS} operations of seed ${seed}`, async () => {
+    it(`agrees after each of ${OPERATIONS} operations of seed ${seed} [REVENUE-1, REVENUE-2, REVENUE-3, REVENUE-4, REVENUE-5, REVENUE-6]`, async () => {
       const fixture = await loadFixture(deploySplitterOverPools);
       const { splitter, address, creditor, gold, silver, treasury } = fixture;
       const random = generator(seed);
@@ -119,7 +119,7 @@ describe("RevenueSplitter against a model (invariants 1 to 6 of revenue)", funct
         const had = await balanceOf(token, RECEIVER);
         if (!(await attempt(() => as.claim(pool, id, tokens[token]!, RECEIVER), error))) return false;
         const paid = (await balanceOf(token, RECEIVER)) - had;
-        // Invariant 3
+        // REVENUE-3
         expect(paid, "more than was earned").to.be.lessThanOrEqual(due);
         expect(paid, "less than was earned").to.be.greaterThanOrEqual(due - tolerance);
         model.paid[pool].set(id, before + paid);
@@ -280,7 +280,7 @@ describe("RevenueSplitter against a model (invariants 1 to 6 of revenue)", funct
         try {
           if (await operations[name]!()) done.set(name, (done.get(name) ?? 0) + 1);
           for (const [token, model] of models.entries()) {
-            // Invariants 1 and 2
+            // REVENUE-1 and REVENUE-2
             expect(await splitter.outstanding(tokens[token]!)).to.equal(model.outstanding);
             expect(await balanceOf(token, address)).to.equal(model.outstanding + model.forced);
           }
@@ -289,7 +289,7 @@ describe("RevenueSplitter against a model (invariants 1 to 6 of revenue)", funct
           const developer = random(2);
           expect(await splitter.owed(developers[developer]!, tokens[token]!)).to.equal(model.developerDue[developer]);
           expect(await splitter.treasuryDue(tokens[token]!)).to.equal(model.treasuryDue);
-          // Invariants 4 to 6.
+          // REVENUE-4 to REVENUE-6.
           const pool = choose([POOL.node, POOL.cos]);
           const open = model.open[pool];
           expect(await splitter.openEpoch(pool, tokens[token]!)).to.equal(open);

@@ -195,7 +195,7 @@ export abstract class ModelRun<Pool extends NodeStaking | COSStaking> {
     this.paid += balance;
   }
 
-  /** Checks invariants 1 to 6, which both pools share; returns the values of `more`. */
+  /** Checks STAKE-1 to STAKE-6, which both pools share; returns the values of `more`. */
   async check(ids: readonly number[], more: readonly string[], ringFenced: bigint): Promise<readonly bigint[]> {
     const { exact } = this;
     const weeks = this.sampleWeeks();
@@ -214,11 +214,11 @@ export abstract class ModelRun<Pool extends NodeStaking | COSStaking> {
     const at = Object.fromEntries(VIEWS.map((name) => [name, next()]));
     const balance = next();
 
-    // 5: time, weight, integral.
+    // STAKE-5: time, weight, integral.
     expect(at.syncedAt).to.equal(exact.time);
     expect(at.totalWeight).to.equal(exact.weight);
     this.expectIntegral(at.integral!, difference(exact.inverse, NOTHING, SCALE));
-    // 2: the balance of COS is fully accounted for.
+    // STAKE-2: the balance of COS is fully accounted for.
     expect(at.rewardRate).to.equal(exact.time < exact.emissionEnd ? exact.rate : 0n);
     expect(at.paidRate).to.equal(exact.paidRate());
     if (at.paidRate !== 0n) this.seen.set(at.paidRate === at.rewardRate ? "pays all" : "pays a part", 1);
@@ -230,13 +230,13 @@ export abstract class ModelRun<Pool extends NodeStaking | COSStaking> {
     expect(at.lastPosition).to.equal(BigInt(exact.positions.size));
     const due = exact.unelapsed() + exact.undistributed + exact.emitted - this.paid;
     expect(balance).to.equal(due + ringFenced);
-    // 6: weeks.
+    // STAKE-6: weeks.
     for (const week of weeks) {
       const known = exact.weeks.get(week)!;
       this.expectIntegral(next(), difference(known.inverse, NOTHING, SCALE));
       expect(next(), `idle at ${week}`).to.equal(known.idle);
     }
-    // 3: rewards.
+    // STAKE-3: rewards.
     for (const id of ids) {
       const { exact: whole, slack } = exact.reward(id);
       const reward = next();

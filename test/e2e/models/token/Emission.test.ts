@@ -95,7 +95,7 @@ class Walk {
     await operations[this.below(operations.length)]!();
   }
 
-  /** Invariants 2, 6 and 7. */
+  /** TOKEN-2, TOKEN-6 and TOKEN-7. */
   async check(): Promise<void> {
     const { schedule, plan } = this;
     const { cos, vault } = this.fixture;
@@ -203,7 +203,7 @@ class Walk {
 }
 
 describe("ReleaseSchedule model", function () {
-  it(`holds invariants 2, 6 and 7 over ${WALKS * OPERATIONS} random operations (seed ${SEED})`, async function () {
+  it(`holds its invariants over ${WALKS * OPERATIONS} random operations (seed ${SEED}) [TOKEN-2, TOKEN-6, TOKEN-7]`, async function () {
     const below = generator(SEED);
     const seen = new Map<string, number>();
     const fixture = await deployVault();

@@ -91,7 +91,7 @@ class Run {
     await operations[this.below(operations.length)]!();
   }
 
-  /** Checks invariants 1, 2 and 4 for the results of the last operation. */
+  /** Checks TOKEN-1, TOKEN-2 and TOKEN-4 for the results of the last operation. */
   async check(): Promise<void> {
     const { cos } = this.fixture;
     const held = this.rounds.reduce((sum, round) => sum + remainingOf(round), this.stray);
@@ -105,7 +105,7 @@ class Run {
     expect(found).to.deep.equal({ vault: this.vaultBalance, airdrop: held, supply });
   }
 
-  /** Checks invariants 1, 2, 4 and 5 for the whole state. */
+  /** Checks TOKEN-1, TOKEN-2, TOKEN-4 and TOKEN-5 for the whole state. */
   async checkAll(): Promise<void> {
     const { airdrop, cos } = this.fixture;
     for (const [account, balance] of this.balances) expect(await cos.balanceOf(account)).to.equal(balance);
@@ -304,7 +304,7 @@ class Run {
 }
 
 describe("MerkleAirdrop model", function () {
-  it(`holds invariants 1, 2, 4 and 5 over ${OPERATIONS} random operations (seed ${SEED})`, async function () {
+  it(`holds its invariants over ${OPERATIONS} random operations (seed ${SEED}) [TOKEN-1, TOKEN-2, TOKEN-4, TOKEN-5]`, async function () {
     const fixture = await deployVault();
     const airdrop = await ethers.deployContract("MerkleAirdrop", [fixture.manager, fixture.cos, fixture.vault]);
     await restrict(fixture.manager, airdrop, ["openRound"]);

@@ -79,7 +79,7 @@ class Run {
     await this.pick(operations)();
   }
 
-  /** Checks invariant 1 for both tokens, and invariant 2: each holder has exactly the amounts paid or allowed to it. */
+  /** Checks TOKEN-1 for both tokens, and TOKEN-2: each holder has exactly the amounts paid or allowed to it. */
   async check(): Promise<void> {
     const expected = this.tokens.flatMap(({ balances }) => [SUPPLY, ...balances.values()]);
     const found = AbiCoder.defaultAbiCoder().decode(
@@ -89,7 +89,7 @@ class Run {
     expect([...found]).to.deep.equal(expected);
   }
 
-  /** Checks invariant 2 for amounts that can be taken later. */
+  /** Checks TOKEN-2 for amounts that can be taken later. */
   async checkAllowances(): Promise<void> {
     for (const { contract, allowances, target, end } of this.tokens) {
       expect(await target.fundedUntil()).to.equal(end);
@@ -248,7 +248,7 @@ class Run {
 }
 
 describe("Vault model", function () {
-  it(`holds invariants 1 and 2 over ${OPERATIONS} random operations (seed ${SEED})`, async function () {
+  it(`holds its invariants over ${OPERATIONS} random operations (seed ${SEED}) [TOKEN-1, TOKEN-2]`, async function () {
     const fixture = await deployVault();
     const vault = await fixture.vault.getAddress();
     const accounts = [fixture.alice, fixture.bob, fixture.carol];

@@ -31,7 +31,7 @@ function earned({ start, cliff, duration, received }: ModelWallet, now: bigint):
 }
 
 describe("Vesting model", function () {
-  it(`holds invariant 3 over ${ROUNDS * OPERATIONS} random operations (seed ${SEED})`, async function () {
+  it(`holds its invariants over ${ROUNDS * OPERATIONS} random operations (seed ${SEED}) [TOKEN-3]`, async function () {
     const below = generator(SEED);
     const seen = new Map<string, number>();
     const { admin, treasurer, alice, bob, carol } = await actors();

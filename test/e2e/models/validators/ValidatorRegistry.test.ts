@@ -169,7 +169,7 @@ class Model {
   }
 }
 
-describe("ValidatorRegistry against a model (invariants 1 to 7, 12 and 13)", function () {
+describe("ValidatorRegistry against a model", function () {
   this.timeout(900_000);
 
   /** Number of successes of each operation, over all seeds. */
@@ -179,7 +179,7 @@ describe("ValidatorRegistry against a model (invariants 1 to 7, 12 and 13)", fun
     const deployModelled = (): Promise<RegistryFixture> =>
       deployRegistry({ genesis, others: OPERATORS - genesis, minSigners: MIN_SIGNERS });
 
-    it(`agrees after each of ${OPERATIONS} operations of seed ${seed}, ${genesis} at genesis`, async () => {
+    it(`agrees after each of ${OPERATIONS} operations of seed ${seed}, ${genesis} at genesis [VAL-1, VAL-2, VAL-3, VAL-12, VAL-13]`, async () => {
       const { registry, gateway, nodes, delegation, admin, backer, members, others } =
         await loadFixture(deployModelled);
       const bonds = delegation.connect(backer);
@@ -414,18 +414,18 @@ describe("ValidatorRegistry against a model (invariants 1 to 7, 12 and 13)", fun
         });
         const free = ([STATUS.none, STATUS.closed, STATUS.slashed] as readonly bigint[]).includes(operator.status);
         expect(found, where).to.deep.equal({
-          // Invariants 1 to 4.
+          // VAL-1 to VAL-4.
           members: BigInt(model.members.length),
           publishableFrom: model.publishableFrom,
           latestEpoch: BigInt(model.epochs.length),
-          // Invariants 5 to 7.
+          // VAL-5 to VAL-7.
           closableAt: operator.status === STATUS.inactive ? model.closableAt(operator) : 0n,
           presentVotes: BigInt(model.votes(operator)),
           boundPosition: free ? 0n : position,
           bond: bondOf(operator),
         });
         expect(principal === 0n, where).to.equal(operator.status === STATUS.slashed);
-        // Invariant 13.
+        // VAL-13.
         model.pass(await now());
         const elapsed = model.passedUntil - settledAt;
         const average = (operator.stood * operator.worth.over) / operator.worth.under / elapsed;

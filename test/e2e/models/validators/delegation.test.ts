@@ -171,9 +171,9 @@ const readerFixture = async () => {
   return { ...fixture, reader: await deploy<DelegationReaderMock>("DelegationReaderMock") };
 };
 
-describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)", () => {
+describe("Delegation against an exact model", () => {
   for (const seed of SEEDS) {
-    it(`agrees after each of ${OPERATIONS} operations of seed ${seed}`, async () => {
+    it(`agrees after each of ${OPERATIONS} operations of seed ${seed} [BOND-1, BOND-2, BOND-3, BOND-4, BOND-5, BOND-6, BOND-9]`, async () => {
       const fixture = await loadFixture(readerFixture);
       const { delegation, token, reader, address, registry, vault, treasury, community } = fixture;
       const acts = actions(fixture);
@@ -372,7 +372,7 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
             (all, pool) => all + model.bondSlack(pool, pool.peakShares) * pool.seconds,
             0n,
           );
-          // Invariant 9: the reward is what is due, or the yearly rate of the bonds, less their rounding.
+          // BOND-9: the reward is what is due, or the yearly rate of the bonds, less their rounding.
           const excess = (await delegation.undistributed()) - model.undistributed;
           model.undistributed += excess;
           const reward = due - excess;
@@ -519,17 +519,17 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
         for (const [index, pool] of model.pools.entries()) {
           const state = reading.pools[index]!;
           const before = index < previous.pools.length ? previous.pools[index]! : state;
-          // Invariant 2: a share is worth at most a wei, and only slashes change that.
+          // BOND-2: a share is worth at most a wei, and only slashes change that.
           hold(state.index <= SCALE && state.index <= before.index, `${where}: index ${state.index}`);
           hold(name === "slash" || state.index === before.index, `${where}: index ${state.index}`);
-          // Invariant 3: the pool's shares are the sum of its positions'.
+          // BOND-3: the pool's shares are the sum of its positions'.
           const positions = reading.positions[index]!;
           const unpaid = pool.unbondings.filter(({ paid }) => !paid);
           const sum = (parts: readonly { readonly shares: bigint }[]) =>
             parts.reduce((all, part) => all + part.shares, 0n);
           hold(state.activeShares === sum(positions), `${where}: active ${state.activeShares}`);
           hold(state.unbondingShares === sum(unpaid), `${where}: unbonding ${state.unbondingShares}`);
-          // Invariant 6: terms.
+          // BOND-6: terms.
           const terms = [state.commissionBps, state.chargedBps, state.commissionSetAt, state.closed].join();
           hold(terms === [pool.commission, pool.min, pool.setAt, pool.closed].join(), `${where}: terms ${terms}`);
           const close = (exact: Fraction, found: bigint, shares: bigint): boolean =>
@@ -538,9 +538,9 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
           for (const [place, account] of everybody.entries()) {
             const { shares, bond, reward } = positions[place]!;
             const exact = pool.positions.get(account.address) ?? zeroPosition();
-            // Invariant 5: bonds equal the deposits minus the slashes, never more.
+            // BOND-5: bonds equal the deposits minus the slashes, never more.
             hold(close(exact.units.times(pool.factor), bond, shares), `${where}: bond ${bond} of ${place}`);
-            // Invariant 4: rewards are the exact part of each epoch's reward.
+            // BOND-4: rewards are the exact part of each epoch's reward.
             const difference = exact.earned / FINE - exact.claimed - reward;
             const bound = pool.slack + pool.touches;
             hold(
@@ -553,7 +553,7 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
           owed += ((state.activeShares + state.unbondingShares) * state.index) / SCALE;
           dust += pool.touches + pool.slack;
         }
-        // Invariant 1: the balance covers everything, and only dust is lost.
+        // BOND-1: the balance covers everything, and only dust is lost.
         const waiting = reading.undistributed + reading.unsettled + reading.unstreamed;
         const liabilities = owed + earned + waiting + reading.unsweptSlashed + reading.unsweptCommunity;
         const spare = reading.balance - liabilities - model.donated;

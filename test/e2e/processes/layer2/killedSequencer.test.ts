@@ -132,7 +132,7 @@ describe("a sequencer process that is killed, or started twice", function () {
     expect(sequencer.said()).not.to.include("FOREIGN_BATCH");
   });
 
-  it("answers operators and peers while its layer 2 thread is blocked, and loses nothing when that crashes", async () => {
+  it("answers operators and peers while its layer 2 thread is blocked, and loses nothing when that crashes [THREAD-1, THREAD-2]", async () => {
     const nodes = await layer1.observer();
     const payments = new Payments();
     const preload = require.resolve("../../../support/layer2/threadFaults");

@@ -43,7 +43,7 @@ async function runVictim(directory: string, milliseconds: number): Promise<Victi
 }
 
 describe("a sequencer that is killed", () => {
-  it("has lost nothing that it acknowledged, and comes to the state that follows from it", async () => {
+  it("has lost nothing that it acknowledged, and comes to the state that follows from it [SEQ-1]", async () => {
     const directory = newDirectory();
     const random = generator(5);
     let taken: ReadonlyMap<number, bigint> = new Map();

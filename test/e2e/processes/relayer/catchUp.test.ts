@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
 describe("Watcher with little memory", () => {
-  it("reads a lane whose logs do not fit into its memory", async () => {
+  it("reads a lane whose logs do not fit into its memory [CHAIN-8]", async () => {
     const child = spawn(
       process.execPath,
       [

@@ -199,7 +199,7 @@ describe("runCassini over anvil and hardhat node", function () {
     });
   }
 
-  it("loses and doubles nothing when all four are stopped and started in any order", async () => {
+  it("loses and doubles nothing when all four are stopped and started in any order [CASSINI-5]", async () => {
     const random = seeded(7);
     for (let round = 0; round < 3; round++) {
       const order = [...operators].sort(() => random() - 0.5);

@@ -90,7 +90,7 @@ describe("a relayer that is killed at every await of the delivery path", functio
     return report;
   }
 
-  it("executes every message exactly once and keeps its store consistent", async () => {
+  it("executes every message exactly once and keeps its store consistent [CASSINI-2, CASSINI-5]", async () => {
     let next = standby();
     let crashes = 0;
     let report: CrashReport | undefined;

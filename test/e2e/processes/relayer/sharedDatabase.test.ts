@@ -168,7 +168,7 @@ describe("two relayers of one operator and a process that only answers, over one
     return sent;
   }
 
-  it("sign and send everything once while either is killed, paused and left without its database", async () => {
+  it("sign and send everything once while either is killed, paused and left without its database [CHAIN-6]", async () => {
     // Bob learns of these only through deliveries.
     await send(network.home, 12);
     await until(

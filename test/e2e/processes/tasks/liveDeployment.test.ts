@@ -26,7 +26,7 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     await Promise.all([chain.stop(), explorer.stop()]);
   });
 
-  it("deploys by a keystore, goes on after a kill, does nothing twice, and shows and publishes what is there", async () => {
+  it("deploys by a keystore, goes on after a kill, does nothing twice, and shows and publishes what is there [DEPLOY-5]", async () => {
     chain = await startBscNode({ blockTime: 0.1 });
     const { node, endpoint } = chain;
     // As endpoints that ask for more than the validators do, twice as much once they were asked for one price, and serve no logs.

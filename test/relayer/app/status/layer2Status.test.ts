@@ -106,7 +106,7 @@ describe("relayer status about a rollup", () => {
     const all = await lines(fixture, { sender: STRANGER, roles: { sequencer: true } });
     expect(all).to.include(`  sequencer ${accountOf(STRANGER).address}: not admitted, bond 0.0 of 1.0 BNB`);
     expect(needs(all)).to.include.members([
-      "! batch 1 of layer 2 is invalid. See InvalidBatch in docs/OPERATING.md.",
+      "! batch 1 of layer 2 is invalid. See InvalidBatch in docs/guides/operate/runbook.md.",
       "! the sequencer is not admitted. Ask ROLLUP_ADMIN to call setSequencer.",
       `! the sequencer's bond is not paid in full. Run ${PAY_BOND}`,
     ]);

@@ -142,7 +142,7 @@ describe("batchesOf", () => {
   const maxGas = (payloadBytes: number): bigint =>
     ((16_777_216n - 2_500_000n - 64n * BigInt(payloadBytes)) * 63n) / 64n;
 
-  it("are never empty and never beyond a limit, whatever waits in a lane that the gateway admits", () => {
+  it("are never empty and never beyond a limit, whatever waits in a lane that the gateway admits [MSG-13, CASSINI-8]", () => {
     const count = fc.oneof(fc.constantFrom(0, 1, 64, 65, 256, 257, 2_047, 2_048), fc.integer({ min: 0, max: 2_048 }));
     const waiting = fc.record({
       messages: count,

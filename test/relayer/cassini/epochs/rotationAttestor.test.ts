@@ -60,7 +60,7 @@ describe("rotations that an operator signs", () => {
     expect(events).to.deep.equal(TARGETS.map((target) => ({ kind: "rotation_signed", target, rotation: home.epoch })));
   });
 
-  it("are of each later epoch as soon as it is the present one", async () => {
+  it("are of each later epoch as soon as it is the present one [CASSINI-6]", async () => {
     const started = await attestor();
     await step(started);
     const first = home.epoch;
@@ -77,7 +77,7 @@ describe("rotations that an operator signs", () => {
     for (const target of TARGETS) expect(await signed(target)).to.deep.equal([]);
   });
 
-  it("are signed once, after a restart as well", async () => {
+  it("are signed once, after a restart as well [CASSINI-6]", async () => {
     const started = await attestor();
     for (const again of [started, started, await attestor()]) await step(again);
     for (const target of TARGETS) expect(await signed(target)).to.have.length(1);

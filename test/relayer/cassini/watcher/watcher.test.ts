@@ -77,9 +77,9 @@ describe("Watcher of a lane that is far behind", () => {
   it("goes on behind the last page where every seventh question is refused", () =>
     expectOnePageLostForEachRejection(false));
 
-  it("goes on there in a new process after each refusal", () => expectOnePageLostForEachRejection(true));
+  it("goes on there in a new process after each refusal [CASSINI-9]", () => expectOnePageLostForEachRejection(true));
 
-  it("records and signs nothing of what it has read before that is proven", async () => {
+  it("records and signs nothing of what it has read before that is proven [CASSINI-9]", async () => {
     respond = (logs, { from }) => {
       if (from > 9_000n) throw new Error("HTTP status 429");
       return logs;
@@ -199,7 +199,7 @@ describe("Watcher of a chain that makes several headers final at once", () => {
   });
   afterEach(() => store.close());
 
-  it("goes on while the cadence changes, whichever block is final", async () => {
+  it("goes on while the header interval changes, whichever block is final", async () => {
     const logs = new SharedLogs(LANE.sourceGateway, chain);
     const deps = { reader: chain, logs, store, emit: () => undefined, startBlock: 0n, logAttempts: 1 };
     const watcher = new Watcher(LANE, deps);

@@ -133,7 +133,7 @@ describe("BatchReader", () => {
     expect(new Set(chain.asked).size).to.equal(chain.asked.length);
   });
 
-  it("checks a blob by its proof, and computes the commitment only where an endpoint gives none", async () => {
+  it("checks a blob by its proof, and computes the commitment only where an endpoint gives none [FOLLOWER-1]", async () => {
     const claimed = new Uint8Array(32).fill(7);
     const [blob] = encodeBlobs([{ body: Uint8Array.of(1, 2, 3), claimed }]) as [Uint8Array];
     const [commitment, other] = [blob.slice(0, 48), new Uint8Array(48)];

@@ -11,7 +11,7 @@ const COUNT = 20;
 const OPEN = 3;
 
 describe("a node that follows a rollup from its first batch", () => {
-  it("makes batches final as it goes, so that it never keeps more than a window of them", async () => {
+  it("makes batches final as it goes, so that it never keeps more than a window of them [FOLLOWER-8]", async () => {
     const { signal } = new AbortController();
     const batches = await ScriptedBatches.of(5, COUNT);
     const journal = new MemoryJournal(batches.first);

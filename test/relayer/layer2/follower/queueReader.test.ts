@@ -133,7 +133,7 @@ describe("queue reader", () => {
     expect(await withoutLogs([body], FORCED).entries(0n, 1n, BLOCK, signal)).to.have.length(1);
   });
 
-  it("verifies any number of entries by two reads, and finds a wrong and a missing one by a few more", async () => {
+  it("verifies any number of entries by two reads, and finds a wrong and a missing one by a few more [FOLLOWER-1]", async () => {
     const entries = Array.from({ length: 257 }, (_, i) => getBytes(toBeHex(i, 2)));
     let hash = EMPTY_QUEUE_HASH;
     const hashes = entries.map((entry) => (hash = nextQueueHash(hash, entry)));

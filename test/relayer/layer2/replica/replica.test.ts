@@ -11,7 +11,7 @@ import { ScriptedBatches } from "../../../support/layer2/scriptedBatches";
 import { codeOf } from "../../../support/expectError";
 
 describe("a replica", () => {
-  it("finds no true batch false because its own leaves are damaged", async () => {
+  it("finds no true batch false because its own leaves are damaged [FOLLOWER-7]", async () => {
     const batches = await ScriptedBatches.of(9, 6);
     const leaves = new MemoryPages();
     const ledger = new Ledger(batches.crypto, (set) => (set === TREE_PAGE_SETS ? leaves : new MemoryPages()));

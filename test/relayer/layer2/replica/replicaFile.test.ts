@@ -156,7 +156,7 @@ describe("the state of a follower in a file", function () {
     await expectSame(again, 20n, 20n);
   });
 
-  it("is whole after a kill at any moment, and comes to the same state", async () => {
+  it("is whole after a kill at any moment, and comes to the same state [FOLLOWER-7]", async () => {
     const random = new Random(11);
     const program = ["--require", require.resolve("tsx/cjs"), join(__dirname, "replicaVictim.ts"), directory];
     let reached = 0n;
@@ -180,7 +180,7 @@ describe("the state of a follower in a file", function () {
     await expectSame(replica, BATCHES, replica.final.batch.number);
   });
 
-  it("takes no more memory, however many batches are not final", async () => {
+  it("takes no more memory, however many batches are not final [FOLLOWER-8]", async () => {
     const file = fileOf();
     const replica = begin(file);
     for (let number = 1n; number <= BATCHES; number++) {

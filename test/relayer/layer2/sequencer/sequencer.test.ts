@@ -134,7 +134,7 @@ describe("sequencer", () => {
     expect(results.map((result) => "receipt" in result && result.receipt.nonce)).to.deep.equal([0n, 1n, 2n]);
   });
 
-  it("rejects invalid transactions in the intake, by code", async () => {
+  it("rejects invalid transactions in the intake, by code [SEQ-2]", async () => {
     await funded();
     const { intake } = running.sequencer;
     const transfer = (amount: bigint, to = balanceOf(1)) =>

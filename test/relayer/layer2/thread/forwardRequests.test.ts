@@ -46,7 +46,7 @@ describe("Requests for layer 2's thread", () => {
     [[], LOOPBACK],
     [[LOOPBACK], CLIENT],
   ] as const) {
-    it(`name their client as ${seen} behind ${proxies.length} trusted proxies`, async () => {
+    it(`name their client as ${seen} behind ${proxies.length} trusted proxies [THREAD-4]`, async () => {
       await start(proxies);
       expect(await (await get("/rollup?a=1")).json()).to.deep.equal({ ip: seen, query: { a: "1" } });
     });

@@ -100,7 +100,7 @@ describe("The reader of heads", () => {
     expect(reads).to.deep.equal([0, 2]);
   });
 
-  it("reads the final block within ten seconds, or a shorter limit, if all endpoints withhold logs", async () => {
+  it("reads the final block within ten seconds, or a shorter limit, if all endpoints withhold logs [CHAIN-10]", async () => {
     await run(reader(true, { pollMs: 10 * POLL_MS }), 41);
     expect(reads.splice(0)).to.deep.equal([0, 20, 40]);
     poll = 0;

@@ -23,7 +23,7 @@ describe("verifyHeader", () => {
     expect(headerHash(mainnet)).to.equal(mainnet.hash);
   });
 
-  it("refuses a header with any field changed", () => {
+  it("refuses a header with any field changed [CHAIN-1]", () => {
     for (const [name, value] of Object.entries(mainnet)) {
       const last = value.endsWith("1") ? "2" : "1";
       const error = rejection({ ...mainnet, [name]: value.slice(0, -1) + last });

@@ -159,7 +159,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect((await reaches(12n, sparing)).number).to.equal(12n);
   });
 
-  it("refuses a block that all endpoints invent together, which a quorum of them would make final without votes", async () => {
+  it("refuses a block that all endpoints invent together, which a quorum of them would make final without votes [CHAIN-1]", async () => {
     await mine(10);
     const [checked, believing] = [await reader(), await reader(0, { votes: undefined })];
     setAll({ kind: "forgedHeader" });
@@ -277,7 +277,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect(await chain.timestampOf(12n, signal)).to.equal((await chain.block(12n, signal)).timestamp);
   });
 
-  it("proves what a contract answers, so that no endpoint is asked for its word", async () => {
+  it("proves what a contract answers, so that no endpoint is asked for its word [CHAIN-3]", async () => {
     await mine(10);
     const chain = await reader();
     const block = await chain.finalized(signal);

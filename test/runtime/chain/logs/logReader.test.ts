@@ -98,7 +98,7 @@ describe("LogReader", () => {
     expect((error as NoResponseError).errors[0]).to.have.nested.property("cause.context.status", 429);
   });
 
-  it("reads no more than a bounded part of an answer, whatever strangers wrote", async () => {
+  it("reads no more than a bounded part of an answer, whatever strangers wrote [CHAIN-8]", async () => {
     const bytes = 500_000;
     const reader = await start({ bytes });
     const ends = await readTo(reader, 40n);

@@ -93,7 +93,7 @@ describe("fees after a refusal as underpriced", () => {
 describe("fees of a transaction with blobs", () => {
   const blobs = { maxGasPrice: 1_000n, maxBlobGasPrice: 4_000n };
 
-  it("offer sixteen times the blob base fee, up to a quarter of the maximum", () => {
+  it("offer sixteen times the blob base fee, up to a quarter of the maximum [CHAIN-7]", () => {
     const fees = { legacy: true, maxFeePerGas: 10n, maxPriorityFeePerGas: 10n, maxFeePerBlobGas: 48n };
     expect(marketBlobFees(prices(0n, 10n, 0n), 3n, blobs)).to.deep.equal(fees);
     expect(marketBlobFees(prices(0n, 10n, 0n), 500n, blobs).maxFeePerBlobGas).to.equal(1_000n);
@@ -117,7 +117,7 @@ describe("fees of a transaction with blobs", () => {
     expect(free?.maxPriorityFeePerGas).to.equal(1n);
   });
 
-  it("are none where one of them would exceed its cap, and leave a no-op two bumps", () => {
+  it("are none where one of them would exceed its cap, and leave a no-op two bumps [CHAIN-7]", () => {
     const market = marketBlobFees(prices(0n, 10n, 0n), 50n, blobs);
     const expensive = { maxFeePerGas: 10n, maxPriorityFeePerGas: 10n, maxFeePerBlobGas: 501n };
     expect(bumpedFees(expensive, market, blobs, "call")).to.equal(undefined);

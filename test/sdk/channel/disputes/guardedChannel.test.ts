@@ -237,7 +237,7 @@ describe("ChannelClient with its guard", () => {
   });
 
   for (const [title, hostile] of Object.entries(HOSTILE)) {
-    it(`takes back a win from a peer with an old state, beside an endpoint that ${title}`, async () => {
+    it(`takes back a win from a peer with an old state, beside an endpoint that ${title} [CLIENT-8]`, async () => {
       scene = await Scene.open(hostile);
       await scene.deposit();
       await scene.aliceWins();
@@ -248,7 +248,7 @@ describe("ChannelClient with its guard", () => {
     });
   }
 
-  it("signs nothing before all have paid, nor where a peer has challenged right after the last deposit", async () => {
+  it("signs nothing before all have paid, nor where a peer has challenged right after the last deposit [CLIENT-7]", async () => {
     scene = await Scene.open({ call: fails });
     const { alice, contract, accounts } = scene;
     await contract.deposit(accounts[0], 0);
@@ -267,7 +267,7 @@ describe("ChannelClient with its guard", () => {
     expect(await scene.payouts()).to.deep.equal([DEPOSIT, DEPOSIT]);
   });
 
-  it("answers while a peer's message keeps it busy for ever", async () => {
+  it("answers while a peer's message keeps it busy for ever [CLIENT-8]", async () => {
     scene = await Scene.open();
     await scene.deposit();
     await scene.aliceWins();
@@ -297,7 +297,7 @@ describe("ChannelClient with its guard", () => {
     expect(await scene.contract.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
   });
 
-  it("submits a closing itself, and resolves `close` when the chain has paid", async () => {
+  it("submits a closing itself, and resolves `close` when the chain has paid [CLIENT-11]", async () => {
     scene = await Scene.open();
     await scene.deposit();
     await scene.aliceWins();
@@ -307,7 +307,7 @@ describe("ChannelClient with its guard", () => {
     await scene.alice.leaveChannel();
   });
 
-  it("neither resolves `close` nor leaves while a withheld round overtakes a complete closing", async () => {
+  it("neither resolves `close` nor leaves while a withheld round overtakes a complete closing [CLIENT-11]", async () => {
     scene = await Scene.open();
     const { accounts, alice, contract, mallory } = scene;
     await scene.withholdBegin();

@@ -128,13 +128,13 @@ describe("ChannelClient: bad peers", () => {
     expect(await rejectedWith(await proposal(0, { ...MOVE, move: take(4) }, state))).to.equal("ILLEGAL_MOVE");
   });
 
-  it("voids a move that it did not make", async () => {
+  it("voids a move that it did not make [CLIENT-4]", async () => {
     const { voids, client } = await running("0x0901");
     const state = { ...client.state, version: 2n, gameState: "0x06ff0200" };
     await voids(await proposal(0, { ...MOVE, player: 1 }, state));
   });
 
-  it("refuses other balances than the round's", async () => {
+  it("refuses other balances than the round's [CLIENT-2]", async () => {
     const { rejectedWith, client } = await running();
     const state = { ...client.state, ...NEXT, balances: [DEPOSIT + 1n, DEPOSIT - 1n] };
     expect(await rejectedWith(await proposal(0, MOVE, state))).to.equal("WRONG_BALANCES");
@@ -149,7 +149,7 @@ describe("ChannelClient: bad peers", () => {
     );
   });
 
-  it("refuses another game state than the rules give", async () => {
+  it("refuses another game state than the rules give [CLIENT-2]", async () => {
     const { rejectedWith, client } = await running();
     const state = { ...client.state, ...NEXT, gameState: "0x06000200" };
     expect(await rejectedWith(await proposal(0, MOVE, state))).to.equal("WRONG_GAME_STATE");
@@ -193,7 +193,7 @@ describe("ChannelClient: bad peers", () => {
     expect(await rejectedWith(await proposal(0, { ...MOVE, move: take(2) }, other))).to.equal("OLD_VERSION");
   });
 
-  it("signs no state once it is stopped for a dispute, even with everything right", async () => {
+  it("signs no state once it is stopped for a dispute, even with everything right [CLIENT-3]", async () => {
     const { rejectedWith, client } = await running();
     const next = await proposal(0, MOVE, { ...client.state, ...NEXT });
     await client.stop();
@@ -289,7 +289,7 @@ describe("ChannelClient: bad peers", () => {
     expect(await rejectedWith(await close([DEPOSIT, DEPOSIT], 0, 1n))).to.equal("NOT_CLOSABLE");
   });
 
-  it("goes on with an honest move after all of it", async () => {
+  it("goes on with an honest move after all of it [CLIENT-5]", async () => {
     const { client, peer, rejectedWith } = await running();
     const state = { ...client.state, ...NEXT };
     await rejectedWith("garbage");

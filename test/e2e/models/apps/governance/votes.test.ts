@@ -78,7 +78,7 @@ class Locks {
 }
 
 describe("The votes of a governor, beside a model of pledges, bonds and slashes", () => {
-  it("count each locked COS once at most, for the voter that is nearest to it", async () => {
+  it("count each locked COS once at most, for the voter that is nearest to it [GOV-2]", async () => {
     const [f, random] = [await deployGovernor(), new Random(1)];
     const [locks, proposer] = [new Locks(f, random), f.vault.signer];
     await f.delegation.connect(f.registry.signer).open(f.vault.address, 0, 0, 0);

@@ -81,7 +81,7 @@ const cosOwed = ({ stream, accounts }: Model): bigint =>
   stream + sum(accounts.map(({ points, earned, accrued }) => points + earned + accrued / SCALE));
 
 describe("ConsumptionMining against a model", () => {
-  it("agrees to the wei in two programmes, and never owes more than it has", async () => {
+  it("agrees to the wei in two programmes, and never owes more than it has [MINING-1]", async () => {
     const { mining, cos, token: first, other, everybody, operator } = await deployMining();
     for (const token of [first, other]) await mining.create(token, operator, DAILY, CEILING);
     const [random, seen] = [new Random(20_261_228), new Set<string>()];

@@ -78,7 +78,7 @@ describe("a snapshot of a rollup's state", () => {
     }
   });
 
-  it("is refused before its leaves are read where its batch is not trusted", async () => {
+  it("is refused before its leaves are read where its batch is not trusted [FOLLOWER-6]", async () => {
     const read = new Ledger(crypto);
     const reading = readSnapshot(createReadStream(path), [read], () => Promise.resolve(false));
     expect(await codeOf(reading)).to.equal("SNAPSHOT_REJECTED");

@@ -34,7 +34,7 @@ function funded(): MemoryChain {
 }
 
 describe("sequencer and what layer 1 makes of its batches", () => {
-  it("goes on from its log, with receipts, at the same root", async () => {
+  it("goes on from its log, with receipts, at the same root [SEQ-4]", async () => {
     const [chain, directory] = [funded(), newDirectory()];
     const first = await begin(directory, chain, { send: false });
     const bytes = [0n, 1n, 2n].map((nonce) => signed(transfer(nonce + 1n), 0, nonce));
@@ -127,7 +127,7 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     await running.stop();
   });
 
-  it("tells in its receipt that a transaction does not apply any more on another clock", async () => {
+  it("tells in its receipt that a transaction does not apply any more on another clock [SEQ-2]", async () => {
     const [chain, directory] = [funded(), newDirectory()];
     const first = await begin(directory, chain, { send: false });
     const key = player(7).address;

@@ -133,7 +133,7 @@ describe("The sequencer under layer 1's clocks", () => {
     );
   });
 
-  it("accepts a minute of work ahead, also across a restart, and posts it unchanged when its time has come", async () => {
+  it("accepts a minute of work ahead, also across a restart, and posts it unchanged when its time has come [SEQ-7]", async () => {
     await drained();
     const before = chain.latest.batch;
     expect(await pay(FREE)).to.equal("BUSY");
@@ -181,7 +181,7 @@ describe("The sequencer under layer 1's clocks", () => {
     expect(await sizes()).to.deep.equal([150]);
   });
 
-  it("executes a forced exit behind minutes of forced work, with both clocks used up", async () => {
+  it("executes a forced exit behind minutes of forced work, with both clocks used up [ROLLUP-10]", async () => {
     await drained({ ...TERMS, rates: { ...TERMS.rates, gasPerMicro: 20n, leafMillis: 1_000_000n } });
     const before = chain.latest.batch.state;
     for (let i = 0; i < 2_000; i++) force({ kind: "SessionSettle", session: SESSION });

@@ -106,7 +106,7 @@ describe("charging at the sequencer's intake", () => {
     expect([await scene.pay(borrower), await scene.send(free, scene.opening(free))]).to.deep.equal(["taken", "taken"]);
   });
 
-  it("leaves a sponsor's quota to players, whatever strangers send without a signature", async () => {
+  it("leaves a sponsor's quota to players, whatever strangers send without a signature [SEQ-5]", async () => {
     scene = await SequencerScene.open(2, { quotas: SPONSORED });
     const session = await scene.table(0, 1);
     await exceedDailyGas();
@@ -115,7 +115,7 @@ describe("charging at the sequencer's intake", () => {
     expect(tally(await scene.repeat(0, scene.moving(session), 10))).to.deep.equal({ taken: 10 });
   });
 
-  it("takes a seat's move in each half turn, whatever others send", async () => {
+  it("takes a seat's move in each half turn, whatever others send [SEQ-5]", async () => {
     const [victim, thieves] = [0, [1, 2, 3]];
     // The free half is used up after a few moves, and twenty transactions fill the memory.
     const options = {

@@ -67,7 +67,7 @@ describe("mempool", () => {
     expect(pool.length).to.equal(6);
   });
 
-  it("holds no more bytes than it may", () => {
+  it("holds no more bytes than it may [SEQ-6]", () => {
     const pool = new Mempool<Item>({ transactions: 100, bytes: 25 });
     pool.add(item("a", "a0"));
     pool.add(item("a", "a1"));

@@ -74,7 +74,7 @@ describe("the sequencer's own time-outs", () => {
   const isHeldFrom = (timeouts: Timeouts, time: bigint): boolean =>
     !timeouts.allows(1, headerAt(time + 60n)) && timeouts.allows(1, headerAt(time + 61n));
 
-  it("wait for a turn after an outage that began within a round", async () => {
+  it("wait for a turn after an outage that began within a round [SEQ-8]", async () => {
     const timeouts = await overdue(10_000);
     await round(timeouts, DEADLINE + 1n, "RULES_REJECTED", () => (clock = { now: 2_000_000, monotonic: 11_000 }));
     expect(isHeldFrom(timeouts, 2_000n)).to.equal(true);
@@ -87,7 +87,7 @@ describe("the sequencer's own time-outs", () => {
     expect(isHeldFrom(timeouts, 2_000n)).to.equal(true);
   });
 
-  it("wait for a turn at a table whose reserved move was refused, and at no other", async () => {
+  it("wait for a turn at a table whose reserved move was refused, and at no other [SEQ-8]", async () => {
     const timeouts = await overdue(10_000, 10_000);
     await round(timeouts, DEADLINE);
     timeouts.rejected(1);

@@ -74,7 +74,7 @@ describe("quotas", () => {
     expect(pay(stranger({ game: { id: 9n, quotas: [] } }))).to.equal("nobody");
   });
 
-  it("charge a refused transaction to its signer and its address, and to nothing that is shared", () => {
+  it("charge a refused transaction to its signer and its address, and to nothing that is shared [SEQ-5]", () => {
     const game = { id: 7n, quotas: [stake(1)] };
     for (const more of [{}, { game }, { own: [stake(2)] }]) paidBy(1_000, () => stranger(more), false);
     const [one, staker] = [stranger({ game }), stranger({ own: [stake(2)] })];

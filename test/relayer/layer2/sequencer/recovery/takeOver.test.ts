@@ -67,7 +67,7 @@ async function overtaken(poster?: Uint8Array) {
 }
 
 describe("a sequencer whose place another batch has taken", () => {
-  it("follows it by itself if another account has posted it, and keeps what it acknowledged", async () => {
+  it("follows it by itself if another account has posted it, and keeps what it acknowledged [SEQ-4]", async () => {
     const { one, hash } = await overtaken(player(98).address);
     const { sequencer, events } = one;
     await Promise.race([
@@ -81,7 +81,7 @@ describe("a sequencer whose place another batch has taken", () => {
     await one.stop();
   });
 
-  it("stops if its own account has posted it, and does not start again", async () => {
+  it("stops if its own account has posted it, and does not start again [SEQ-3]", async () => {
     const { chain, directory, states, one } = await overtaken();
     expect(await one.ended.catch((error: unknown) => error)).to.have.property("code", "FOREIGN_BATCH");
     const again = await start(chain, directory, { states }).catch((error: unknown) => error);

@@ -144,7 +144,7 @@ describe("write-ahead log", () => {
     expect(readdirSync(directory)).to.have.members([...named, "notes.txt"]);
   });
 
-  it("is one process's at a time", () => {
+  it("is one process's at a time [SEQ-3]", () => {
     const directory = newDirectory();
     const lock = lockDirectory(directory);
     expect(() => lockDirectory(directory))

@@ -1,0 +1,73 @@
+import { readFileSync, readdirSync } from "node:fs";
+import type { DefaultTheme } from "vitepress";
+import { titleOf } from "../../tools/docs/markdown";
+
+type Item = DefaultTheme.SidebarItem;
+
+const DOCS = new URL("../", import.meta.url);
+
+/** Returns the entry of a page, with the page's own title. The path is relative to `docs`, without the extension. */
+const page = (path: string): Item => ({
+  text: titleOf(readFileSync(new URL(`${path}.md`, DOCS), "utf8")),
+  link: `/${path.replace(/README$/, "")}`,
+});
+
+/** Lists a folder's pages: its README, then those that `order` names, then all others alphabetically. */
+function pagesIn(folder: string, order = ""): Item[] {
+  const names = readdirSync(new URL(folder, DOCS))
+    .filter((file) => file.endsWith(".md"))
+    .map((file) => file.slice(0, -".md".length))
+    .sort();
+  const first = [...names.filter((name) => name === "README"), ...order.split(" ").filter((name) => name !== "")];
+  return [...new Set([...first, ...names])].map((name) => page(`${folder}/${name}`));
+}
+
+const group = (text: string, items: Item[]): Item => ({ text, items, collapsed: true });
+
+const modules = readdirSync(new URL("reference/contracts", DOCS)).sort();
+
+const GUIDES_AND_CONCEPTS: Item[] = [
+  {
+    text: "Introduction",
+    items: [page("README"), ...pagesIn("introduction"), page("WHITEPAPER"), page("project/changelog")],
+  },
+  group("Tutorials", pagesIn("tutorials", "local-network first-game first-message")),
+  group("How-to guides", [
+    group("Deploy and administer", pagesIn("guides/deploy", "deploy-contracts launch-testnet signing safe-changes governance-handover")),
+    group("Operate", pagesIn("guides/operate", "run-validator host-site maintenance monitoring runbook report-validator")),
+    group("Build games", pagesIn("guides/games", "rules hidden-information board items sdk")),
+    group("Use the app", pagesIn("guides/use")),
+    group("Optional applications", pagesIn("guides/apps")),
+    group("Contribute", [page("project/contributing"), ...pagesIn("guides/contribute")]),
+  ]),
+  group("Concepts", pagesIn("concepts", "messaging bridging games rollup withdrawals free-moves state-channels accounts validators economics")),
+  group("Specification", [
+    ...pagesIn("specification", "messaging bridges validators token-and-staking deployment games state-channels rollup-state rollup-settlement sequencer relayer"),
+    group("Services", pagesIn("specification/services")),
+    group("Optional applications", pagesIn("specification/apps")),
+  ]),
+  group("Security", [...pagesIn("security", "audit-guide scope threat-model known-issues admin-powers rollup-risks invariants"), page("project/security")]),
+  { text: "Reference", link: "/reference/" },
+];
+
+const REFERENCE: Item[] = [
+  page("reference/README"),
+  group("Contracts", modules.map((module) => group(module, pagesIn(`reference/contracts/${module}`)))),
+  group("SDK", pagesIn("reference/sdk")),
+  group("Tasks and commands", pagesIn("reference/commands", "hardhat relayer site")),
+  group("Configuration", pagesIn("reference/configuration")),
+  ...["indexer-api", "errors", "roles", "constants"].map((name) => page(`reference/${name}`)),
+  group("Monitoring", pagesIn("reference/monitoring", "metrics")),
+  group("Measurements", pagesIn("reference/results")),
+];
+
+export const SIDEBAR: DefaultTheme.Sidebar = { "/reference/": REFERENCE, "/": GUIDES_AND_CONCEPTS };
+
+export const NAVIGATION: DefaultTheme.NavItem[] = [
+  { text: "Tutorials", link: "/tutorials/local-network", activeMatch: "^/tutorials/" },
+  { text: "Guides", link: "/guides/deploy/deploy-contracts", activeMatch: "^/guides/" },
+  { text: "Concepts", link: "/concepts/messaging", activeMatch: "^/concepts/" },
+  { text: "Specification", link: "/specification/", activeMatch: "^/specification/" },
+  { text: "Security", link: "/security/audit-guide", activeMatch: "^/security/" },
+  { text: "Reference", link: "/reference/", activeMatch: "^/reference/" },
+];

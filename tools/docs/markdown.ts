@@ -1,0 +1,19 @@
+/** The top-level documents that are copied into the site, and their pages. Both paths start at the repository's root. */
+export const PROJECT_PAGES: Readonly<Record<string, string>> = {
+  "CHANGELOG.md": "docs/project/changelog.md",
+  "CONTRIBUTING.md": "docs/project/contributing.md",
+  "SECURITY.md": "docs/project/security.md",
+};
+
+/** Returns the text of a page's first heading. */
+export const titleOf = (page: string): string => /^# (.+)$/m.exec(page)?.[1]?.replaceAll("`", "") ?? "";
+
+/** Returns a heading's anchor as on GitHub: in lower case, without punctuation, and with hyphens for spaces. */
+export function anchorOf(heading: string): string {
+  const words = heading.replace(/\[([^\]]*)\]\([^)]*\)/g, "$1").replaceAll("`", "");
+  return words
+    .trim()
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}\s_-]/gu, "")
+    .replaceAll(" ", "-");
+}

@@ -1,0 +1,40 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import * as z from "zod";
+import { documentSchema } from "../../relayer/config/configSchema";
+import { siteSchema } from "../../services/supervisor/siteConfig";
+import { keyTable, type JsonSchema } from "./jsonSchema";
+import { code, fenced, pageOf, type Pages } from "./text";
+
+function fileBlocks(root: string, path: string, language = "yaml"): readonly string[] {
+  return [`Source: [${code(path)}](../../../${path}).`, fenced(language, readFileSync(join(root, path), "utf8"))];
+}
+
+function programPage(root: string, file: string, example: string, schema: z.ZodType): string {
+  return pageOf([
+    `# ${file}`,
+    "The annotated example explains what each key does. The table after it is generated from the schema that " +
+      "validates the file, and lists every key with its type and default value.",
+    "## Annotated example",
+    ...fileBlocks(root, example),
+    "## All keys",
+    "A key that is marked as required must be present whenever its parent is.",
+    ...keyTable(z.toJSONSchema(schema, { io: "input", unrepresentable: "any" }) as JsonSchema),
+  ]);
+}
+
+/** Generates the pages of the configuration files from their schemas and annotated examples. */
+export function configurationPages(root: string): Pages {
+  const deployment = pageOf([
+    "# Deployment parameters",
+    "`npx hardhat deploy` reads its parameters from the file in `deploy/networks` that is named after the network.",
+    ...["## BNB Smart Chain", ...fileBlocks(root, "deploy/networks/bsc.yaml")],
+    ...["## BNB Smart Chain testnet", ...fileBlocks(root, "deploy/networks/bscTestnet.yaml")],
+    ...["## Environment variables", ...fileBlocks(root, ".env.example", "sh")],
+  ]);
+  return new Map([
+    ["configuration/deployment.md", deployment],
+    ["configuration/relayer.md", programPage(root, "relayer.yaml", "relayer/config.example.yaml", documentSchema)],
+    ["configuration/site.md", programPage(root, "site.yaml", "services/config.example.yaml", siteSchema)],
+  ]);
+}

@@ -1,0 +1,51 @@
+import { readFileSync, readdirSync } from "node:fs";
+import { join, parse } from "node:path";
+import { readRecord } from "../coverage/record";
+import { tables } from "../coverage/snapshot";
+import { measurements } from "../snapshots/gas";
+import { cell, code, pageOf, table, type Pages } from "./text";
+
+const FOLDER = "tools/bench/results";
+/** The benchmarks whose results file has another name than their command. */
+const BENCHMARK_NAMES: Readonly<Record<string, string>> = {
+  "crosschain-gas": "gas",
+  "crosschain-relay": "relay",
+  "economy-gas": "economy",
+  "game-gas": "game",
+};
+
+function resultsSection(root: string, file: string): readonly string[] {
+  const { name } = parse(file);
+  const rows = measurements(JSON.parse(readFileSync(join(root, FOLDER, file), "utf8"))).map(([path, value]) => [
+    code(path),
+    typeof value === "number" ? value.toLocaleString("en") : cell(String(value)),
+  ]);
+  return [
+    `## ${name}`,
+    `Measured by ${code(`npm run bench -- ${BENCHMARK_NAMES[name] ?? name}`)}.`,
+    ...table(["Measurement", "Result"], rows),
+  ];
+}
+
+/** Generates the pages of the recorded benchmark and coverage results. */
+export function resultPages(root: string): Pages {
+  const files = readdirSync(join(root, FOLDER)).filter((file) => file !== "mutation.json");
+  const benchmarks = pageOf([
+    "# Benchmarks",
+    "These are the results of the last recorded run of each benchmark. Gas figures are the same on every machine. " +
+      "Times and rates depend on the machine, which the first section describes. The programs in " +
+      "[`tools/bench`](../../../tools/bench) define each measurement.",
+    ...files.sort().flatMap((file) => resultsSection(root, file)),
+  ]);
+  const coverage = pageOf([
+    "# Test coverage",
+    "`npm run coverage` measures which lines and branches of the contracts the tests execute. The second table " +
+      "gives the reason for each line or branch that no test reaches. " +
+      "[How the code is tested](../../security/testing.md) describes the other methods.",
+    tables(readRecord()),
+  ]);
+  return new Map([
+    ["results/benchmarks.md", benchmarks],
+    ["results/coverage.md", coverage],
+  ]);
+}

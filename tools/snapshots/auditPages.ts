@@ -1,0 +1,21 @@
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { invariantsPage } from "../audit/invariants";
+import { scopePage } from "../audit/scope";
+
+const ROOT = resolve(__dirname, "../..");
+
+/** The generated pages that are committed, so that auditors can read them without building the site. */
+export const AUDIT_PAGES = { "docs/security/scope.md": scopePage, "docs/security/invariants.md": invariantsPage };
+
+/** Updates or checks the audit scope and the list of invariants. Returns true if both were up to date. */
+export function snapshotAuditPages(check: boolean): boolean {
+  const results = Object.entries(AUDIT_PAGES).map(([page, generate]) => {
+    const [file, text] = [join(ROOT, page), generate(ROOT)];
+    const isCurrent = existsSync(file) && readFileSync(file, "utf8") === text;
+    console.log(`${page}: ${isCurrent ? "as before" : "changed"}`);
+    if (!check) writeFileSync(file, text);
+    return isCurrent;
+  });
+  return !results.includes(false);
+}
