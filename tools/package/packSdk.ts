@@ -1,16 +1,20 @@
 import { execSync } from "node:child_process";
-import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join, parse, resolve } from "node:path";
 import { build } from "esbuild";
 import ts from "typescript";
 
 /**
  * Builds the SDK's npm package. It contains one compiled module per entry point, their type declarations, the contracts
- * that game rules import, and the CLI with its project template. The last line of output is the path of the tarball.
+ * that game rules import, and the CLI with its project template. The tarball is written to the folder that the first
+ * argument names, or to `.data/sdk`. The last line of output is its path.
  */
 const ROOT = resolve(__dirname, "../..");
 const ENTRIES = join(ROOT, "sdk/exports");
-const OUT = join(ROOT, ".data/sdk");
+const DESTINATION = resolve(process.argv[2] ?? join(ROOT, ".data/sdk"));
+/** Each run assembles the package in its own folder, so that concurrent runs do not delete each other's files. */
+const OUT = mkdtempSync(join(tmpdir(), "sdk-"));
 const COMMAND = join(ROOT, "sdk/command/cosGamenet.ts");
 const DEV_PAGE = join(ROOT, "sdk/command/devPage.ts");
 /** The Solidity files that a game's rules contract imports. */
@@ -46,7 +50,6 @@ interface Manifest {
 
 async function main(): Promise<void> {
   const entries = readdirSync(ENTRIES).map((file) => join(ENTRIES, file));
-  rmSync(OUT, { recursive: true, force: true });
   const imported = await compile([...entries, COMMAND, DEV_PAGE]);
   declare(entries);
   for (const contract of CONTRACTS) cpSync(join(ROOT, "contracts", contract), join(OUT, "contracts", contract));
@@ -63,7 +66,8 @@ async function main(): Promise<void> {
   writeFileSync(join(OUT, "package.json"), `${JSON.stringify(manifest(names, imported), null, 2)}\n`);
   // Run npm through a shell, because it is a batch file on Windows.
   const tarball = execSync("npm pack --silent", { cwd: OUT, encoding: "utf8" }).trim();
-  console.log(join(OUT, tarball));
+  cpSync(join(OUT, tarball), join(DESTINATION, tarball));
+  console.log(join(DESTINATION, tarball));
 }
 
 /** Bundles the entry points and returns the names of the packages that they import. */
@@ -160,7 +164,9 @@ function manifest(names: readonly string[], imported: ReadonlySet<string>): obje
   };
 }
 
-main().catch((error: unknown) => {
-  console.error(error);
-  process.exitCode = 1;
-});
+main()
+  .catch((error: unknown) => {
+    console.error(error);
+    process.exitCode = 1;
+  })
+  .finally(() => rmSync(OUT, { recursive: true, force: true }));

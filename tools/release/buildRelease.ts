@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { Argument, Command } from "commander";
 import { checksumsOf, writeArchive } from "./archive";
 import { ROOT, readManifest } from "./manifest";
@@ -29,10 +29,7 @@ const PARTS = {
   programs: (output: string) =>
     pack(output, `${name}-programs-${version}-${process.platform}-${process.arch}`, stagePrograms),
   sdk: async (output: string) => {
-    const args = ["--require", "tsx/cjs", "tools/package/packSdk.ts"];
-    const printed = execFileSync(process.execPath, args, { cwd: ROOT, encoding: "utf8" });
-    const tarball = printed.trim().split("\n").at(-1) ?? "";
-    copyFileSync(tarball, join(output, basename(tarball)));
+    execFileSync(process.execPath, ["--require", "tsx/cjs", "tools/package/packSdk.ts", output], { cwd: ROOT });
   },
   // Loaded on demand, because the container image builds the programs without the contracts' sources.
   contracts: async (output: string) =>

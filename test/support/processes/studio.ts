@@ -47,7 +47,7 @@ export function startCommand(folder: string, ...args: readonly string[]): Runnin
 /** Packs the SDK as `npm run pack:sdk` does, and installs it. */
 export function openStudio(): Studio {
   const folder = temporaryFolder("studio-");
-  const output = run(ROOT, process.execPath, "--import", "tsx", "tools/package/packSdk.ts");
+  const output = run(ROOT, process.execPath, "--import", "tsx", "tools/package/packSdk.ts", folder);
   const tarball = output.trim().split("\n").at(-1) ?? "";
   writeFileSync(join(folder, "package.json"), JSON.stringify({ name: "studio", type: "module", private: true }));
   install(folder, tarball);
