@@ -1,5 +1,6 @@
 // Loads @nomicfoundation/hardhat-toolbox, or the parts of it that this command needs.
 import { loadsEverything, requestedTask } from "./tools/hardhat/plugins";
+import { getPriority } from "node:os";
 import { subtask, type HardhatUserConfig } from "hardhat/config";
 import {
   TASK_COMPILE_SOLIDITY_CHECK_ERRORS,
@@ -116,8 +117,8 @@ const config: HardhatUserConfig = {
   sourcify: { enabled: false },
   contractSizer: { strict: true, except: ["mocks/"] },
   // Three files at a time, each worker with a chain of its own: one of them often waits for other processes. The time
-  // limit ends what hangs; it measures nothing.
-  mocha: { timeout: 600_000, jobs: 3 },
+  // limit only ends a test that hangs. A run at a lowered priority may have to wait long for the CPU.
+  mocha: { timeout: getPriority() > 0 ? 3_600_000 : 600_000, jobs: 3 },
 };
 
 export default config;

@@ -1,15 +1,15 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { availableParallelism, constants, setPriority } from "node:os";
-import { join, sep } from "node:path";
+import { join } from "node:path";
 import { Command } from "commander";
 import { ensureBuilt } from "../../tools/build/targets.cjs";
 import { testFilesIn } from "../../tools/testFiles";
 import { filesOfShard, parseShard, type Shard } from "../../tools/testShards";
 
 // Entry point of `npm run test:e2e`. Browser tests run first. On a machine with enough cores, several groups of them
-// run at once, each on a network of its own. The other tests that start programs follow. Model tests only compute, so
-// they run in the background from the start and use the CPU time that is left.
+// run at once, each on a network of its own. The other tests that depend on real time follow. Tests that only compute
+// run in the background from the start, and use the CPU time during which the others wait for blocks.
 
 const HARDHAT = require.resolve("hardhat/internal/cli/bootstrap.js");
 const IN_WORKERS = [HARDHAT, "test", "--parallel", "--no-compile"];
@@ -17,6 +17,15 @@ const ON_ONE_NETWORK = [
   ...["--max-semi-space-size=64", require.resolve("mocha/bin/mocha.js"), "--timeout", "600000", "--exit"],
   ...["--require", "tsx/cjs", "--require", require.resolve("../support/beforeTests")],
   ...["--require", require.resolve("./browser/playground")],
+];
+
+/** The tests that only compute. Nothing in them waits for a deadline, so they pass however little CPU time they get. */
+const BACKGROUND = [
+  "anvil/contracts",
+  "guides/newGame.test.ts",
+  "guides/package.test.ts",
+  "models",
+  "processes/hardhat",
 ];
 
 /** Number of browser test files that make it worth starting another network. */
@@ -60,18 +69,21 @@ function startJob(name: string, args: readonly string[], priority?: number): Job
 /** Sorts the files of a shard into the three kinds that are run differently. Each kind is divided evenly. */
 function selectFiles(paths: readonly string[], shard: Shard) {
   const files = testFilesIn(paths);
-  const under = (folder: string): string[] => files.filter((file) => file.startsWith(join(__dirname, folder) + sep));
-  const [browser, models] = [under("browser"), under("models")];
-  const others = files.filter((file) => !browser.includes(file) && !models.includes(file));
+  const within = (places: readonly string[]): string[] => {
+    const selected = new Set(testFilesIn(places.map((place) => join(__dirname, place))));
+    return files.filter((file) => selected.has(file));
+  };
+  const [browser, background] = [within(["browser"]), within(BACKGROUND)];
+  const others = files.filter((file) => !browser.includes(file) && !background.includes(file));
   return {
     browser: filesOfShard(browser, shard),
-    models: filesOfShard(models, shard),
+    background: filesOfShard(background, shard),
     others: filesOfShard(others, shard),
   };
 }
 
 async function main(paths: string[], { grep, deep, shard }: Options): Promise<void> {
-  const { browser, models, others } = selectFiles(paths, shard);
+  const { browser, background, others } = selectFiles(paths, shard);
   if (deep) process.env.DEEP = "1";
   if (!(await startJob("Compilation", [HARDHAT, "compile"]).report())) process.exit(1);
   // Otherwise each of the concurrent processes would build the same files.
@@ -87,8 +99,8 @@ async function main(paths: string[], { grep, deep, shard }: Options): Promise<vo
 
   const maxNetworks = Math.max(1, Math.floor(availableParallelism() / CORES_PER_NETWORK));
   const count = Math.min(maxNetworks, Math.ceil(browser.length / FILES_PER_NETWORK));
-  console.log(`Test files: ${browser.length} browser, ${others.length} other, ${models.length} model`);
-  const background = start("Model tests", IN_WORKERS, models, constants.priority.PRIORITY_BELOW_NORMAL);
+  console.log(`Test files: ${browser.length} browser, ${others.length} other, ${background.length} in the background`);
+  const backgroundJobs = start("Background tests", IN_WORKERS, background, constants.priority.PRIORITY_LOW);
   const networks = Array.from({ length: count }, (_, at) => ({ index: at + 1, count }));
   await report(
     networks.flatMap((network) =>
@@ -96,7 +108,7 @@ async function main(paths: string[], { grep, deep, shard }: Options): Promise<vo
     ),
   );
   await report(start("Other tests", IN_WORKERS, others));
-  await report(background);
+  await report(backgroundJobs);
   if (results.includes(false)) {
     console.log("Some tests FAILED. Their reports are above.");
     process.exitCode = 1;
