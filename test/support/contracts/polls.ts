@@ -1,4 +1,4 @@
-import { Wallet, ZeroHash, id } from "ethers";
+import { Wallet, ZeroHash, id, type Signer } from "ethers";
 import { ethers } from "hardhat";
 import { consentData, pollIdOf, prepaymentOf, type Ballot, type PollTerms } from "../../../protocol/apps/polls/polls";
 import { proveKey, ringKeyOf, ringSecretOf, signBallot } from "../../../protocol/apps/polls/ringSignature";
@@ -15,7 +15,8 @@ function once<Value>(name: readonly unknown[], compute: () => Value): Value {
   return known.get(name.join()) as Value;
 }
 
-export const deployPolls = (): Promise<Polls> => ethers.deployContract("Polls", [REGISTRATION_SECONDS, VOTING_SECONDS]);
+export const deployPolls = (signer?: Signer): Promise<Polls> =>
+  ethers.deployContract("Polls", [REGISTRATION_SECONDS, VOTING_SECONDS], signer);
 
 /** Returns accounts without coins, in the order of their seats. */
 export const membersOf = (count: number): Wallet[] =>

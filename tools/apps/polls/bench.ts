@@ -1,3 +1,6 @@
+import { setBalance } from "@nomicfoundation/hardhat-network-helpers";
+import { Wallet, id, parseEther } from "ethers";
+import { ethers } from "hardhat";
 import { createPoll, deployPolls } from "../../../test/support/contracts/polls";
 import type { AppBench } from "../../bench/apps";
 import { gasOf, type GasReport } from "../../bench/receipts";
@@ -7,7 +10,12 @@ import { gasOf, type GasReport } from "../../bench/receipts";
  * the first vote.
  */
 async function pollGas(): Promise<GasReport> {
-  const [polls, gas] = [await deployPolls(), {} as Record<string, number>];
+  // A vote hashes the contract's address to a curve point, by trial and error. A dedicated deployer keeps that address,
+  // and therefore the gas, independent of the benchmarks that ran before.
+  const deployer = new Wallet(id("polls benchmark"), ethers.provider);
+  await setBalance(deployer.address, parseEther("1"));
+  const [creator] = await ethers.getSigners();
+  const [polls, gas] = [(await deployPolls(deployer)).connect(creator), {} as Record<string, number>];
   for (const size of [5, 64, 128]) {
     const { creation, pollId, registrationOf, ballotOf } = await createPoll(polls, size, size - 1);
     gas[`pollCreate${size}`] = await gasOf(Promise.resolve(creation));
