@@ -8,7 +8,9 @@ function renderDiagrams({ renderer: { rules } }: MarkdownRenderer): void {
   const { fence } = rules;
   rules.fence = (tokens, index, ...rest) => {
     const { info, content } = tokens[index]!;
-    return info.trim() === "mermaid" ? `<Diagram source="${encodeURIComponent(content)}" />` : fence!(tokens, index, ...rest);
+    return info.trim() === "mermaid"
+      ? `<Diagram source="${encodeURIComponent(content)}" />`
+      : fence!(tokens, index, ...rest);
   };
 }
 

@@ -23,7 +23,14 @@ function resolveLink(open: Token, close: Token, page: string): void {
     open.attrSet("href", `${SOURCE_URL}/${file}${hash}`);
   } else {
     // A reader of a local site has the checkout, so show where the file is.
-    Object.assign(open, { type: "source_open", tag: "span", attrs: [["class", "source-file"], ["title", file]] });
+    Object.assign(open, {
+      type: "source_open",
+      tag: "span",
+      attrs: [
+        ["class", "source-file"],
+        ["title", file],
+      ],
+    });
     Object.assign(close, { type: "source_close", tag: "span" });
   }
 }

@@ -33,26 +33,47 @@ const GUIDES_AND_CONCEPTS: Item[] = [
   },
   group("Tutorials", pagesIn("tutorials", "local-network first-game first-message")),
   group("How-to guides", [
-    group("Deploy and administer", pagesIn("guides/deploy", "deploy-contracts launch-testnet signing safe-changes governance-handover")),
-    group("Operate", pagesIn("guides/operate", "run-validator host-site maintenance monitoring runbook report-validator")),
+    group(
+      "Deploy and administer",
+      pagesIn("guides/deploy", "deploy-contracts launch-testnet signing safe-changes governance-handover"),
+    ),
+    group(
+      "Operate",
+      pagesIn("guides/operate", "run-validator host-site maintenance monitoring runbook report-validator"),
+    ),
     group("Build games", pagesIn("guides/games", "rules hidden-information board items sdk")),
     group("Use the app", pagesIn("guides/use")),
     group("Optional applications", pagesIn("guides/apps")),
     group("Contribute", [page("project/contributing"), ...pagesIn("guides/contribute")]),
   ]),
-  group("Concepts", pagesIn("concepts", "messaging bridging games rollup withdrawals free-moves state-channels accounts validators economics")),
+  group(
+    "Concepts",
+    pagesIn(
+      "concepts",
+      "messaging bridging games rollup withdrawals free-moves state-channels accounts validators economics",
+    ),
+  ),
   group("Specification", [
-    ...pagesIn("specification", "messaging bridges validators token-and-staking deployment games state-channels rollup-state rollup-settlement sequencer relayer"),
+    ...pagesIn(
+      "specification",
+      "messaging bridges validators token-and-staking deployment games state-channels rollup-state rollup-settlement sequencer relayer",
+    ),
     group("Services", pagesIn("specification/services")),
     group("Optional applications", pagesIn("specification/apps")),
   ]),
-  group("Security", [...pagesIn("security", "audit-guide scope threat-model known-issues admin-powers rollup-risks invariants"), page("project/security")]),
+  group("Security", [
+    ...pagesIn("security", "audit-guide scope threat-model known-issues admin-powers rollup-risks invariants"),
+    page("project/security"),
+  ]),
   { text: "Reference", link: "/reference/" },
 ];
 
 const REFERENCE: Item[] = [
   page("reference/README"),
-  group("Contracts", modules.map((module) => group(module, pagesIn(`reference/contracts/${module}`)))),
+  group(
+    "Contracts",
+    modules.map((module) => group(module, pagesIn(`reference/contracts/${module}`))),
+  ),
   group("SDK", pagesIn("reference/sdk")),
   group("Tasks and commands", pagesIn("reference/commands", "hardhat relayer site")),
   group("Configuration", pagesIn("reference/configuration")),

@@ -12,7 +12,9 @@ describe("The gas ceilings in docs/security/bounds.md", () => {
     expect(rows).not.to.be.empty;
     for (const [, ceiling = "", file = "", path = ""] of rows) {
       const gas = new Map(measurements(recorded(file))).get(path);
-      expect(gas, `${file}.${path}`).to.be.a("number").below(Number(ceiling.replaceAll(",", "")));
+      expect(gas, `${file}.${path}`)
+        .to.be.a("number")
+        .below(Number(ceiling.replaceAll(",", "")));
     }
   });
 });

@@ -41,7 +41,15 @@ describe("The generated pages for auditors", () => {
   });
 
   it("count neither comments nor blank lines as source lines", () => {
-    const lines = ["/// NatSpec", 'string a = "/*"; // "', "", "uint b; /* one", "two", "*/ uint c;", 'string d = "*/";'];
+    const lines = [
+      "/// NatSpec",
+      'string a = "/*"; // "',
+      "",
+      "uint b; /* one",
+      "two",
+      "*/ uint c;",
+      'string d = "*/";',
+    ];
     expect(countSourceLines(lines.join("\n"))).to.equal(4);
   });
 });

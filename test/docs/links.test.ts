@@ -35,12 +35,17 @@ describe("The documents", () => {
 
   it("are cited in comments, messages and configuration only by paths and anchors that exist", async () => {
     const broken: string[] = [];
-    const sources = (await projectFiles()).filter((path) => /\.(tsx?|sol|ya?ml|json|service|example)$|(Docker|Caddy)file$/.test(path));
+    const sources = (await projectFiles()).filter((path) =>
+      /\.(tsx?|sol|ya?ml|json|service|example)$|(Docker|Caddy)file$/.test(path),
+    );
     for (const source of sources.filter((path) => !/^(docs|test\/(docs|tools)|tools\/(docs|reference))\//.test(path))) {
       const text = await readFile(source, "utf8");
-      for (const [citation, path = "", anchor] of text.matchAll(/\b(docs\/[\w/-]+\.md|[\w/]*DESIGN\.md)(?:#([\w-]+))?/g)) {
+      for (const [citation, path = "", anchor] of text.matchAll(
+        /\b(docs\/[\w/-]+\.md|[\w/]*DESIGN\.md)(?:#([\w-]+))?/g,
+      )) {
         const anchors = existsSync(path) ? anchorsOf(await readFile(path, "utf8")) : undefined;
-        if (anchors === undefined || (anchor !== undefined && !anchors.includes(anchor))) broken.push(`${source}: ${citation}`);
+        if (anchors === undefined || (anchor !== undefined && !anchors.includes(anchor)))
+          broken.push(`${source}: ${citation}`);
       }
     }
     expect(broken).to.deep.equal([]);

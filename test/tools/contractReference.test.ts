@@ -67,7 +67,8 @@ describe("The generated contract reference", () => {
   });
 
   it("reports a second tag on a line, which the compiler takes for text", () => {
-    const hidden = "interface IBox {\n/// @param a One. @param b Two.\nfunction sum(uint8 a, uint8 b) external view;\n}";
+    const hidden =
+      "interface IBox {\n/// @param a One. @param b Two.\nfunction sum(uint8 a, uint8 b) external view;\n}";
     expect(referenceTo({ IBox: hidden }).problems).to.deep.equal([
       "IBox.sum(uint8,uint8) has two NatSpec tags on one line.",
     ]);

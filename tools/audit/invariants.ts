@@ -51,7 +51,8 @@ export function invariantsPage(root: string): string {
     return items.length === 0 ? [] : [`## ${titleOf(text)}`, `The full statements are in ${link}.`, items.join("\n")];
   });
   for (const [id, files] of cited) {
-    if (!defined.has(id)) problems.push(`${[...files].join(", ")} cites ${id}, which ${SPECIFICATION} does not define.`);
+    if (!defined.has(id))
+      problems.push(`${[...files].join(", ")} cites ${id}, which ${SPECIFICATION} does not define.`);
   }
   if (problems.length > 0) throw new Error(problems.join("\n"));
   const introduction = [

@@ -29,7 +29,11 @@ function sourcesOf(root: string): readonly SourceFile[] {
     .sort()
     .map((path) => {
       const source = readFileSync(join(root, "contracts", path), "utf8");
-      return { path, lines: countSourceLines(source), hasCode: /^((abstract )?contract|library|function) /m.test(source) };
+      return {
+        path,
+        lines: countSourceLines(source),
+        hasCode: /^((abstract )?contract|library|function) /m.test(source),
+      };
     });
 }
 
@@ -47,7 +51,9 @@ function summary(files: readonly SourceFile[]): readonly string[] {
 
 function modulesOf(files: readonly SourceFile[]): ReadonlyMap<string, readonly SourceFile[]> {
   const modules = new Set(files.map(({ path }) => moduleFolderOf(path)));
-  return new Map(Array.from(modules, (module) => [module, files.filter(({ path }) => moduleFolderOf(path) === module)]));
+  return new Map(
+    Array.from(modules, (module) => [module, files.filter(({ path }) => moduleFolderOf(path) === module)]),
+  );
 }
 
 /** Generates `docs/security/scope.md`, which lists the core contracts' files and their sizes. */

@@ -76,7 +76,10 @@ async function main(): Promise<void> {
   const sections: Readonly<Record<string, Pages>> = {
     contracts,
     sdk: sdkPages(),
-    "tasks-and-commands": new Map([["commands/hardhat.md", tasksPage(Object.values(tasks))], ...(await programPages())]),
+    "tasks-and-commands": new Map([
+      ["commands/hardhat.md", tasksPage(Object.values(tasks))],
+      ...(await programPages()),
+    ]),
     configuration: configurationPages(ROOT),
     "http-apis": new Map([["indexer-api.md", indexerApiPage()]]),
     errors: new Map([["errors.md", errorsPage()]]),

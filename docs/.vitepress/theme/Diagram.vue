@@ -13,7 +13,12 @@ async function draw(): Promise<void> {
     // Mermaid measures its labels, so the page's font must have loaded.
     const [{ default: mermaid }] = await Promise.all([import("mermaid"), document.fonts.ready]);
     const fontFamily = getComputedStyle(document.body).fontFamily;
-    mermaid.initialize({ startOnLoad: false, suppressErrorRendering: true, theme: isDark.value ? "dark" : "neutral", fontFamily });
+    mermaid.initialize({
+      startOnLoad: false,
+      suppressErrorRendering: true,
+      theme: isDark.value ? "dark" : "neutral",
+      fontFamily,
+    });
     const id = `diagram-${Math.random().toString(36).slice(2)}`;
     svg.value = (await mermaid.render(id, decodeURIComponent(props.source))).svg;
     error.value = "";

@@ -57,8 +57,7 @@ describe("readModels", () => {
     "vertices beyond its end": [{ json: accessor(6) }, "NOT_GLB"],
   };
   for (const [name, [model, expected]] of Object.entries(cases))
-    it(`gives ${expected} for ${name} [WORLD-5]`, () =>
-      expect(outcome([{ bytes: stack(model) }])).to.equal(expected));
+    it(`gives ${expected} for ${name} [WORLD-5]`, () => expect(outcome([{ bytes: stack(model) }])).to.equal(expected));
 
   it("counts a parcel's models together and after placing, and a repeated file's image once [WORLD-5]", () => {
     const [half, textured] = [{ bytes: stack({ count: 10_001, size: 0.1 }) }, { bytes: stack({ image: png(8) }) }];

@@ -3,7 +3,8 @@ import { CONTRACTS } from "../../../deploy/contracts";
 import type { Natspec } from "./natspec";
 
 /** Matches a sentence such as "Anyone may call it.", "Only the owner may call it." or "Requires the `X` role." */
-const CALLER_SENTENCE = /(?<=^|[.:!?)] )(?:Anyone|Only|Requires) (?:[^.]|\.(?! |$))*?\b(?:call|role)(?:[^.]|\.(?! |$))*\./;
+const CALLER_SENTENCE =
+  /(?<=^|[.:!?)] )(?:Anyone|Only|Requires) (?:[^.]|\.(?! |$))*?\b(?:call|role)(?:[^.]|\.(?! |$))*\./;
 
 /** Returns the sentence of a function's NatSpec that says who may call it, or undefined if there is none. */
 export function callerSentence({ text }: Natspec): string | undefined {

@@ -94,7 +94,10 @@ export class ContractSection {
   private functions(): Blocks {
     const all = this.entries("function");
     const own = all.filter(({ definitions }) => definitions.some((node) => this.isOurs(node)));
-    const changing = [...own.filter((entry) => !isView(entry)).flatMap((entry) => this.function(entry)), ...this.special()];
+    const changing = [
+      ...own.filter((entry) => !isView(entry)).flatMap((entry) => this.function(entry)),
+      ...this.special(),
+    ];
     const reading = own.filter(isView).flatMap((entry) => this.function(entry));
     const inherited = all.filter((entry) => !own.includes(entry)).map((entry) => this.inheritedRow(entry));
     return [
@@ -137,7 +140,10 @@ export class ContractSection {
     const caller = definitions.map((node) => callerSentence(natspecOf(node))).find((found) => found !== undefined);
     const role = roleOf(this.roles, this.contract.source, name);
     if (caller === undefined) {
-      this.report(signature, 'does not say who may call it. Add a sentence that starts with "Anyone", "Only" or "Requires"');
+      this.report(
+        signature,
+        'does not say who may call it. Add a sentence that starts with "Anyone", "Only" or "Requires"',
+      );
       return text;
     }
     if (role !== undefined && !caller.includes(code(role))) {
@@ -177,7 +183,9 @@ function implemented(nodes: readonly Node[]): readonly FunctionDefinition[] {
 
 /** Lists the parameters that the NatSpec describes. */
 function parameterList(parameters: readonly JsonFragmentType[], { params }: Natspec): Blocks {
-  const items = parameters.flatMap(({ name = "" }) => (params.has(name) ? [`- ${code(name)}: ${params.get(name)}`] : []));
+  const items = parameters.flatMap(({ name = "" }) =>
+    params.has(name) ? [`- ${code(name)}: ${params.get(name)}`] : [],
+  );
   return items.length === 0 ? [] : [items.join("\n")];
 }
 
