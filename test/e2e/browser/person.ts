@@ -42,8 +42,10 @@ async function launch(flags: readonly string[]): Promise<Browser> {
   const executablePath = findChromium();
   if (executablePath === undefined)
     throw new Error("no browser: install Chromium or Chrome, or name one in the variable CHROMIUM");
+  // Desktop browsers run a game's sandboxed frame in a process of its own. The headless shell must be told to.
+  const args = [...flags, "--site-per-process"];
   // Chromium's sandbox does not work as root, as in containers.
-  return chromium.launch({ executablePath, args: [...flags, ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [])] });
+  return chromium.launch({ executablePath, args: process.getuid?.() === 0 ? [...args, "--no-sandbox"] : args });
 }
 
 /** A player with a separate browser. */
