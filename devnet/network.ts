@@ -78,8 +78,6 @@ export interface LocalNetworkOptions extends ChainOptions {
   readonly challengeSeconds?: number;
   /** Interval at which processes poll a chain. Default: the time between two blocks, as on BSC. */
   readonly pollMs?: number;
-  /** Interval at which the validators' relayers poll a chain. Default: `pollMs`. */
-  readonly validatorPollMs?: number;
   /** Returns the RPC URLs that a process uses for a chain. Defaults to the URL of the chain's node. */
   readonly endpointsOf?: (process: string, chain: Pick<LocalChain, "name" | "node">) => Promise<readonly string[]>;
   /** Module that every relayer loads first, see `ProcessPlace`. Default none. */
@@ -396,10 +394,9 @@ async function configure(
   remote: LocalChain,
   options: LocalNetworkOptions,
 ): Promise<string> {
-  const { layer2 = false, postgres, validatorPollMs } = options;
+  const { layer2 = false, postgres } = options;
   const challenger = layer2 && operator.index === ACCOUNTS.operators;
-  const polling = validatorPollMs === undefined ? options : { ...options, pollMs: validatorPollMs };
-  const chains = await Promise.all([home, remote].map((chain) => chainFile(place.name, chain, polling)));
+  const chains = await Promise.all([home, remote].map((chain) => chainFile(place.name, chain, options)));
   const isShared = postgres !== undefined && operator.index === ACCOUNTS.operators;
   const common = {
     operator: operator.name,

@@ -9,10 +9,8 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 
 /** Enough for the batches of a few players; a payout takes this long. */
 const CHALLENGE_SECONDS = 20;
-/** Every second block, because services that poll for each one keep a core busy. */
+/** Every second block: five relayers that poll for each one keep a core busy. */
 const POLL_MS = 900;
-/** Every sixth block. Few tests wait for the four validators, but all of them share the CPU with their relayers. */
-const VALIDATOR_POLL_MS = 2_700;
 
 /** Warnings and errors of each process that are printed after a failed test. */
 const LAST_WARNINGS = 8;
@@ -48,7 +46,6 @@ async function replace(previous: Promise<Playground> | undefined): Promise<Playg
     onProgress: (line) => console.log(`    ${line}`),
     challengeSeconds: CHALLENGE_SECONDS,
     pollMs: POLL_MS,
-    validatorPollMs: VALIDATOR_POLL_MS,
   });
 }
 
