@@ -14,9 +14,12 @@ function renderDiagrams({ renderer: { rules } }: MarkdownRenderer): void {
   };
 }
 
-/** Keeps Vue from treating double braces in inline code as an expression. */
-function protectInlineCode({ renderer: { rules }, utils }: MarkdownRenderer): void {
-  rules.code_inline = (tokens, index) => `<code v-pre>${utils.escapeHtml(tokens[index]!.content)}</code>`;
+/** Keeps Vue from evaluating double braces in text and inline code. */
+function escapeBraces({ renderer: { rules } }: MarkdownRenderer): void {
+  for (const type of ["text", "code_inline"]) {
+    const render = rules[type]!;
+    rules[type] = (...args) => render(...args).replaceAll("{{", "&#123;&#123;");
+  }
 }
 
 export default defineConfig({
@@ -32,9 +35,10 @@ export default defineConfig({
   head: [["link", { rel: "icon", href: "data:," }]],
   markdown: {
     // Pages must look the same on GitHub, so the site adds no syntax of its own and uses the same anchors.
+    html: false,
     attrs: { disable: true },
     anchor: { slugify: anchorOf },
-    config: (markdown) => void markdown.use(resolveLinks).use(renderDiagrams).use(protectInlineCode),
+    config: (markdown) => void markdown.use(resolveLinks).use(renderDiagrams).use(escapeBraces),
   },
   // Mermaid and the search index are large, but they are loaded only when needed.
   vite: { build: { chunkSizeWarningLimit: 4_000 }, optimizeDeps: { include: ["mermaid"] } },

@@ -97,7 +97,7 @@ describe("The generated contract reference", () => {
     const page = referenceTo({ Purse: PURSE }).pages.get("contracts/crosschain/Purse.md") ?? "";
     expect(page).to.include(
       [
-        "```solidity\nfunction pay(address to, Coin coin) external\n```",
+        "`function pay(address to, Coin coin) external`",
         "Pays `to`. It cannot be undone.",
         "**Callers:** Only the owner may call it.",
         "- `coin`: How much of it.",

@@ -26,7 +26,7 @@ function taskSection({ name, description, paramDefinitions, positionalParamDefin
   return [
     `### ${name}`,
     sentence(description),
-    fenced("sh", ["npx hardhat", name, ...required].join(" ")),
+    code(["npx hardhat", name, ...required].join(" ")),
     ...(all.length === 0 ? [] : [all.map(({ usage, parameter }) => parameterItem(usage, parameter)).join("\n")]),
   ];
 }

@@ -28,7 +28,7 @@ function metricList(registry: Registry): string {
 
 const alertSection = ({ alert, expr, labels, annotations, ...rest }: Alert): readonly string[] => [
   `## ${alert}`,
-  `${annotations.summary}. Severity: ${labels.severity}. [How to respond](../../../${annotations.runbook}).`,
+  `${annotations.summary.replace(/\{\{ \$(?:labels\.)?(\w+).*?\}\}/g, "`<$1>`")}. Severity: ${labels.severity}. [How to respond](../../../${annotations.runbook}).`,
   rest.for === undefined ? "It fires as soon as this holds:" : `It fires once this has held for ${code(rest.for)}:`,
   fenced("text", expr),
 ];

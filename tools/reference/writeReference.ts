@@ -36,7 +36,7 @@ function sdkPages(): Pages {
   return new Map(
     files.map((file) => {
       const text = readFileSync(join(REFERENCE, file), "utf8");
-      return [file, text.replace(/^# /, "# cos-gamenet/")];
+      return [file, text.replace(/^# /, "# cos-gamenet/").replace(/<br ?\/?>|<a id=".*?"><\/a>/g, " ")];
     }),
   );
 }

@@ -6,7 +6,7 @@ import { isOurs, type Compiled } from "./build";
 import { callerSentence, roleOf } from "./callers";
 import { hidesATag, natspecOf, saysSomething, type Natspec } from "./natspec";
 import { revertsOf } from "./reverts";
-import { capital, code, fenced, headed, table, typeName } from "../text";
+import { capital, code, headed, table, typeName } from "../text";
 
 /** A function, event or error of the ABI. */
 interface Entry extends JsonFragment {
@@ -84,7 +84,7 @@ export class ContractSection {
     const doc = natspecOf(constructors.find(({ scope }) => scope === node.id));
     return [
       "## Constructor",
-      fenced("solidity", `constructor(${listed(inputs)})`),
+      code(`constructor(${listed(inputs)})`),
       ...doc.text,
       ...parameterList(inputs, doc),
       ...this.reverts(constructors),
@@ -116,7 +116,7 @@ export class ContractSection {
     const returns = listed(outputs) === "" ? "" : ` returns (${listed(outputs)})`;
     return [
       `### ${name}`,
-      fenced("solidity", `function ${name}(${listed(inputs)}) external${mutability}${returns}`),
+      code(`function ${name}(${listed(inputs)}) external${mutability}${returns}`),
       ...(isView(entry) ? doc.text : this.withCaller(name, signature, definitions)),
       ...parameterList(inputs, doc),
       ...doc.returns.map((text) => `**Returns:** ${text}`),
@@ -194,7 +194,7 @@ function declaration({ type, name, inputs = [], selector, definitions }: Entry):
   const doc = docOf(definitions);
   return [
     `### ${name}`,
-    fenced("solidity", `${type} ${name}(${listed(inputs)})`),
+    code(`${type} ${name}(${listed(inputs)})`),
     ...doc.text,
     ...parameterList(inputs, doc),
     `**${type === "event" ? "Topic" : "Selector"}:** ${code(selector)}`,
