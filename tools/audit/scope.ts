@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { moduleFolderOf } from "../modules";
-import { code, pageOf, table } from "../reference/text";
+import { code, pageOf, table } from "../docs/blocks";
 
 /** Matches a string literal or a comment. Strings are matched so that a `//` inside one does not start a comment. */
 const STRING_OR_COMMENT = /"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\/\/.*|\/\*[^]*?\*\//g;

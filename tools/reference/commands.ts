@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { resolve } from "node:path";
 import type { ParamDefinition, TaskDefinition } from "hardhat/types";
 import { builtProgram } from "../build/targets.cjs";
-import { capital, code, fenced, pageOf, type Pages } from "./text";
+import { capital, code, fenced, pageOf, type Pages } from "../docs/blocks";
 
 const sentence = (text = ""): string => (text === "" || /[.!?]$/.test(text) ? capital(text) : `${capital(text)}.`);
 const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;

@@ -4,7 +4,7 @@ import * as z from "zod";
 import { documentSchema } from "../../relayer/config/configSchema";
 import { siteSchema } from "../../services/supervisor/siteConfig";
 import { keyTable, type JsonSchema } from "./jsonSchema";
-import { code, fenced, pageOf, type Pages } from "./text";
+import { code, fenced, pageOf, type Pages } from "../docs/blocks";
 
 function fileBlocks(root: string, path: string, language = "yaml"): readonly string[] {
   return [`Source: [${code(path)}](../../../${path}).`, fenced(language, readFileSync(join(root, path), "utf8"))];

@@ -1,7 +1,7 @@
 import { CONTRACT_ERRORS } from "../../protocol/allContractErrors";
 import { REMEDIES } from "../../relayer/layer2/sequencer/rejections";
 import { SDK_ERRORS } from "../../sdk/errors";
-import { capital, code, pageOf } from "./text";
+import { capital, code, pageOf } from "../docs/blocks";
 
 /** Lists errors alphabetically. Each text is either a complete message, or clauses that each become a sentence. */
 function errorList(errors: Readonly<Record<string, string | readonly (string | undefined)[]>>): string {

@@ -1,7 +1,7 @@
 import { openApiOf } from "../../services/indexer/api/openApi";
 import { ROUTES } from "../../services/indexer/api/routes/routes";
 import { fieldsOf, typeOf, type JsonSchema } from "./jsonSchema";
-import { cell, code, headed, pageOf, table } from "./text";
+import { cell, code, headed, pageOf, table } from "../docs/blocks";
 
 type Content = Readonly<Record<string, { readonly schema?: JsonSchema }>>;
 

@@ -1,4 +1,4 @@
-import { cell, code, table } from "./text";
+import { cell, code, table } from "../docs/blocks";
 
 /** The parts of a JSON Schema that the reference shows. */
 export interface JsonSchema {

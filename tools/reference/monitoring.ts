@@ -4,7 +4,7 @@ import type { Registry } from "prom-client";
 import { parse } from "yaml";
 import { Metrics } from "../../runtime/metrics/metrics";
 import { SiteMetrics } from "../../services/supervisor/siteMetrics";
-import { code, fenced, pageOf, type Pages } from "./text";
+import { code, fenced, pageOf, type Pages } from "../docs/blocks";
 
 interface Alert {
   readonly alert: string;

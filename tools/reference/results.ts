@@ -3,7 +3,7 @@ import { join, parse } from "node:path";
 import { readRecord } from "../coverage/record";
 import { tables } from "../coverage/snapshot";
 import { measurements } from "../snapshots/gas";
-import { cell, code, pageOf, table, type Pages } from "./text";
+import { cell, code, pageOf, table, type Pages } from "../docs/blocks";
 
 const FOLDER = "tools/bench/results";
 /** The benchmarks whose results file has another name than their command. */

@@ -1,6 +1,6 @@
 import { LIVE_DELAYS } from "../../deploy/parameters";
 import { MEMBER_CONTRACTS, ROLES, type DelayName, type RoleDefinition } from "../../deploy/roles/roles";
-import { capital, code, pageOf } from "./text";
+import { capital, code, pageOf } from "../docs/blocks";
 
 const describeDelay = (delay: DelayName): string =>
   delay === "none" ? "without a delay" : `with a delay of ${LIVE_DELAYS[delay] / 3_600n} hours`;

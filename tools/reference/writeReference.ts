@@ -15,7 +15,7 @@ import { indexerApiPage } from "./indexerApi";
 import { monitoringPages } from "./monitoring";
 import { resultPages } from "./results";
 import { rolesPage } from "./roles";
-import type { Pages } from "./text";
+import type { Pages } from "../docs/blocks";
 
 // Writes the pages of the documentation site that are generated and not committed. `npm run docs` runs it.
 

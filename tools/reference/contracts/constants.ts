@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { VariableDeclaration } from "solidity-ast";
-import { code, headed, pageOf } from "../text";
+import { code, headed, pageOf } from "../../docs/blocks";
 import type { Build } from "./build";
 import { natspecOf } from "./natspec";
 

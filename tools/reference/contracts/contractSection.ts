@@ -6,7 +6,7 @@ import { isOurs, type Compiled } from "./build";
 import { callerSentence, roleOf } from "./callers";
 import { hidesATag, natspecOf, saysSomething, type Natspec } from "./natspec";
 import { revertsOf } from "./reverts";
-import { capital, code, headed, table, typeName } from "../text";
+import { capital, code, headed, table, typeName } from "../../docs/blocks";
 
 /** A function, event or error of the ABI. */
 interface Entry extends JsonFragment {

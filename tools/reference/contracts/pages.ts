@@ -1,6 +1,6 @@
 import type { RoleDefinition } from "../../../deploy/roles/roles";
 import { moduleFolderOf, moduleOf } from "../../modules";
-import { headed, pageOf, type Pages } from "../text";
+import { headed, pageOf, type Pages } from "../../docs/blocks";
 import type { Build, Compiled } from "./build";
 import { ContractSection } from "./contractSection";
 import { typeSection, typesIn } from "./types";

@@ -1,7 +1,7 @@
 import type { JsonFragmentType } from "ethers";
 import type { EnumDefinition, StructDefinition } from "solidity-ast";
 import { natspecOf } from "./natspec";
-import { cell, code, table, typeName } from "../text";
+import { cell, code, table, typeName } from "../../docs/blocks";
 
 /** Returns the names of the structs and enums used by ABI parameters, including those of nested members. */
 export function typesIn(parameters: readonly JsonFragmentType[]): readonly string[] {
