@@ -281,7 +281,8 @@ describe("A holder with an installed wallet", () => {
     }
     await page.getByLabel("Recipient").fill(`${local.network.home.deployment.liveness?.target}`);
     await page.getByLabel("Amount").fill("1");
-    await see(page, "That address cannot receive funds.");
+    await page.getByLabel("Amount").press("Enter");
+    await see(page.getByRole("alert"), "That address cannot receive funds.");
     const onlyAtHome = `0x${"12".repeat(20)}`;
     await local.network.home.node.rpc("hardhat_setCode", [onlyAtHome, "0x00"]);
     await page.getByLabel("Recipient").fill(onlyAtHome);
