@@ -1,5 +1,4 @@
-import { signal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
+import { effect, signal } from "@preact/signals";
 import { t } from "./language";
 
 const SHOWN_MS = 8_000;
@@ -7,12 +6,16 @@ const SHOWN_MS = 8_000;
 /** The message for the last successful action, and the path of the page on which to show it as a toast. */
 export const lastDone = signal<{ readonly text: string; readonly path: string } | undefined>(undefined);
 
+// This runs synchronously with each change. A component's effect would run only after the next frame, until which the
+// previous timer could still fire and remove a message that nobody has seen.
+effect(() => {
+  if (lastDone.value === undefined) return undefined;
+  const timer = setTimeout(() => (lastDone.value = undefined), SHOWN_MS);
+  return () => clearTimeout(timer);
+});
+
 export function Toast({ path }: { readonly path: string }) {
   const done = lastDone.value;
-  useEffect(() => {
-    const timer = setTimeout(() => (lastDone.value = undefined), SHOWN_MS);
-    return () => clearTimeout(timer);
-  }, [done]);
   return (
     <div aria-live="polite">
       {done?.path === path && (
