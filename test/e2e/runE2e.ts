@@ -19,13 +19,16 @@ const ON_ONE_NETWORK = [
   ...["--require", require.resolve("./browser/playground")],
 ];
 
-/** The tests that only compute. Nothing in them waits for a deadline, so they pass however little CPU time they get. */
+/**
+ * The tests that only compute, and therefore pass however little CPU time they get. A test does not belong here if it
+ * has a deadline, as an RPC request does, or if it runs `hardhat compile` in this checkout, which rewrites a shared file.
+ */
 const BACKGROUND = [
-  "anvil/contracts",
   "guides/newGame.test.ts",
   "guides/package.test.ts",
   "models",
-  "processes/hardhat",
+  "processes/hardhat/gasReport.test.ts",
+  "processes/hardhat/startup.test.ts",
 ];
 
 /** Number of browser test files that make it worth starting another network. */

@@ -1,7 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { compileContracts } from "../../devnet/compileContracts";
 import { readArguments } from "../arguments";
 
 // Entry point of `npm run docs`. It installs the site's tools, generates the reference, and serves the site. With the
@@ -26,20 +25,15 @@ function isInstalled(): boolean {
   return existsSync(installed) && statSync(installed).mtimeMs >= statSync(join(DOCS, "package-lock.json")).mtimeMs;
 }
 
-async function main(): Promise<void> {
+function main(): void {
   const { subjects, options } = readArguments({ port: 7_470 }, ["build"]);
   if (!isInstalled()) {
     // Run npm through a shell, because it is a batch file on Windows.
     step("Installing the site's tools", () => spawnSync("npm ci", { cwd: DOCS, stdio: "inherit", shell: true }));
   }
-  // The tasks, which the reference lists, import the generated contract types.
-  await compileContracts();
   step("Generating the reference", () => node("--require", "hardhat/register", "tools/reference/writeReference.ts"));
   if (subjects.includes("build")) step("Building the site in dist/docs", () => node(VITEPRESS, "build", DOCS));
   else step("Starting the site", () => node(VITEPRESS, "dev", DOCS, "--port", `${options.port}`));
 }
 
-main().catch((error: Error) => {
-  console.error(error.message);
-  process.exitCode = 1;
-});
+main();

@@ -25,7 +25,7 @@ async function main(): Promise<void> {
   const [browser, { webApp, seed, stop }] = await Promise.all([startBrowser(WEBGL), playground()]);
   const person = (device: keyof typeof DEVICES, colorScheme: "light" | "dark") =>
     newPerson(browser, webApp.url, device, "prf", colorScheme);
-  const [desktop, phone] = [await person("desktop", "light"), await person("phone", "dark")];
+  const desktop = await person("desktop", "light");
   const [evening, morning] = [await person("desktop", "dark"), await person("phone", "light")];
   const take = async ({ page }: typeof desktop, name: string): Promise<void> => {
     await page.waitForTimeout(600);
@@ -35,21 +35,11 @@ async function main(): Promise<void> {
   await desktop.page.goto("/");
   await see(desktop.page, "Heist");
   await take(desktop, "home-desktop-light");
-  await meet(desktop.page, phone.page, "heist");
-  for (const [{ page }, name] of [
-    [desktop, "Send 3"],
-    [phone, "Send 5"],
-  ] as const)
-    await boardOf(page).getByRole("button", { name }).click();
-  await boardOf(phone.page).getByText("5 vs. 3").waitFor();
-  await phone.page.waitForTimeout(1_500);
-  await take(phone, "table-phone-dark");
   const [first, second] = await meet(evening.page, morning.page, "liars-dice");
   await boardOf(first).getByRole("button", { name: /^Bid/ }).click();
   await boardOf(second).getByRole("button", { name: "Liar!" }).click();
   await boardOf(morning.page).getByRole("button", { name: "Next round" }).waitFor();
   await take(evening, "dice-desktop-dark");
-  await take(morning, "dice-phone-light");
 
   const [holder, mobile] = [await person("desktop", "light"), await person("phone", "dark")];
   await useWallet(holder.page);

@@ -632,8 +632,7 @@ class Run {
 }
 
 describe("RollupVault: a model", () => {
-  it("holds what it owes after each operation, and nothing when all have left [ROLLUP-1, ROLLUP-7]", async function () {
-    this.timeout(900_000);
+  it("holds what it owes after each operation, and nothing when all have left [ROLLUP-1, ROLLUP-7]", async () => {
     const fixture = await load(deployed);
     const studio = fixture.assets.connect(fixture.games.developer);
     const royalty = { royaltyReceiver: somebody(0).address, royaltyBps: 700 };

@@ -197,9 +197,7 @@ class COSRun extends ModelRun<COSStaking> {
   }
 }
 
-describe("COSStaking: model", function () {
-  this.timeout(900_000);
-
+describe("COSStaking: model", () => {
   it("agrees with exact fractions through random operations [STAKE-2, STAKE-4, STAKE-5, STAKE-6]", async () => {
     const fixture = await deployCOSPool(TERMS, undefined, YEARLY_BPS);
     const { alice, bob, carol } = fixture;

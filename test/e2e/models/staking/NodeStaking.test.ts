@@ -300,9 +300,7 @@ class NodeRun extends ModelRun<NodeStaking> {
   }
 }
 
-describe("NodeStaking: model", function () {
-  this.timeout(900_000);
-
+describe("NodeStaking: model", () => {
   it("agrees with exact fractions through random operations [STAKE-1, STAKE-2, STAKE-4, STAKE-6]", async () => {
     const fixture = await deployNodes({ cellularCap: CELLULAR_CAP, coreCap: CORE_CAP, minTakenBps: MIN_TAKEN_BPS });
     const of = async (account: { getAddress(): Promise<string> }): Promise<Player> => ({

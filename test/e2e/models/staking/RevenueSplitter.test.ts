@@ -49,9 +49,7 @@ class TokenModel {
   }
 }
 
-describe("RevenueSplitter against a model", function () {
-  this.timeout(900_000);
-
+describe("RevenueSplitter against a model", () => {
   for (const seed of SEEDS) {
     it(`agrees after each of ${OPERATIONS} operations of seed ${seed} [REVENUE-1, REVENUE-2, REVENUE-3, REVENUE-4, REVENUE-5, REVENUE-6]`, async () => {
       const fixture = await loadFixture(deploySplitterOverPools);

@@ -169,9 +169,7 @@ class Model {
   }
 }
 
-describe("ValidatorRegistry against a model", function () {
-  this.timeout(900_000);
-
+describe("ValidatorRegistry against a model", () => {
   /** Number of successes of each operation, over all seeds. */
   const done = new Map<string, number>();
 

@@ -171,5 +171,5 @@ describe("ItemBridge against a model", () => {
     for (const item of run.items) for (const side of Object.values(OTHER)) await run.compare(item, side);
     const outcomes = ["arrived", "refused", "limited", "reclaimed"];
     expect([...run.seen]).to.have.members(outcomes.flatMap((outcome) => [`home ${outcome}`, `remote ${outcome}`]));
-  }).timeout(600_000);
+  });
 });
