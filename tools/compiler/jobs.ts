@@ -39,10 +39,10 @@ subtask(
   TASK_COMPILE_SOLIDITY_GET_COMPILER_INPUT,
   async ({ compilationJob }: { compilationJob: CompilationJob }, _hre, runSuper): Promise<CompilerInput> => {
     const input = (await runSuper({ compilationJob })) as CompilerInput;
-    const own = compilationJob.getResolvedFiles().filter((file) => compilationJob.emitsArtifacts(file));
+    const own = ownSources(compilationJob);
     const outputSelection = {
       "*": { "": ["ast"], "*": ["abi", "evm.methodIdentifiers"] },
-      ...Object.fromEntries(own.map(({ sourceName }) => [sourceName, { "": ["ast"], "*": ARTIFACT_OUTPUTS }])),
+      ...Object.fromEntries(own.map((sourceName) => [sourceName, { "": ["ast"], "*": ARTIFACT_OUTPUTS }])),
     };
     return { ...input, settings: { ...input.settings, outputSelection } };
   },
@@ -84,6 +84,12 @@ task(TASK_COMPILE, async (args: { readonly concurrency: number }, _hre, runSuper
   runSuper({ ...args, concurrency: Math.max(args.concurrency, availableParallelism()) }),
 );
 
+/** Returns the names of the sources for which a job produces artifacts, in alphabetical order. */
+function ownSources(job: CompilationJob): readonly string[] {
+  const own = job.getResolvedFiles().filter((file) => job.emitsArtifacts(file));
+  return own.map(({ sourceName }) => sourceName).sort();
+}
+
 function merge(jobs: readonly CompilationJob[]): CompilationJob {
   return jobs.reduce((merged, job) => (merged as MergeableJob).merge(job));
 }
@@ -94,7 +100,10 @@ function merge(jobs: readonly CompilationJob[]): CompilationJob {
  */
 function split(jobs: readonly CompilationJob[], count: number): readonly (readonly CompilationJob[])[] {
   const parts = Array.from({ length: count }, () => ({ weight: 0, jobs: [] as CompilationJob[] }));
-  const weighed = jobs.map((job) => ({ job, weight: weightOf(job) })).sort((a, b) => b.weight - a.weight);
+  // Hardhat lists the jobs in a varying order. Breaking ties by name gives every build the same compiler inputs.
+  const weighed = jobs
+    .map((job) => ({ job, weight: weightOf(job), name: ownSources(job).join() }))
+    .sort((a, b) => b.weight - a.weight || (a.name < b.name ? -1 : 1));
   for (const { job, weight } of weighed) {
     const lightest = parts.reduce((best, part) => (part.weight < best.weight ? part : best));
     lightest.weight += weight;

@@ -435,7 +435,7 @@ describe("StateChannels: model", () => {
       ]) {
         expect(model.done.get(name) ?? 0, name).to.be.greaterThan(3);
       }
-      for (const name of ["close refused", "answer refused", "play refused", "expire refused", "conclude refused"]) {
+      for (const name of ["close refused", "respond refused", "play refused", "expire refused", "conclude refused"]) {
         expect(model.done.get(name) ?? 0, name).to.be.greaterThan(3);
       }
     });
