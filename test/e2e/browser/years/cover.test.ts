@@ -80,7 +80,7 @@ describe("Five friends with mutual cover", () => {
       ...[cy, di].map(({ send }) => send("admit", clubId, eve.address)),
       ...[ada, bob].map((page) =>
         page
-          .getByLabel("Amount to deposit")
+          .getByLabel("Amount to add")
           .fill("40")
           .then(() => act(button(page, "Deposit"))),
       ),
@@ -97,7 +97,7 @@ describe("Five friends with mutual cover", () => {
     await act(button(ada, "Submit claim"));
     const { claimId } = await local.network.home.deployment.mutual!.memberOf(clubId, adas);
     await Promise.all([
-      reloadFor(button(bob, "Vote")),
+      reloadFor(button(bob, "Submit vote")),
       ...[cy, di, eve].map(({ send }, at) => send("vote", claimId, parseEther(`${[5, 8, 10][at]}`))),
     ]);
     await bob.getByText("Evidence and votes").click();
@@ -109,7 +109,7 @@ describe("Five friends with mutual cover", () => {
       await watch(bob, `This file ${verdict} the claim’s evidence.`);
     }
     await bob.getByLabel("Amount per member").fill("0");
-    await act(button(bob, "Vote"));
+    await act(button(bob, "Submit vote"));
     await watch(bob, "Your vote per member");
     await audit(bob, "cover-vote");
     await act(button(bob, "Leave club"));

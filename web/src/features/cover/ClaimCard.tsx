@@ -35,7 +35,7 @@ export function ClaimCard(props: ClaimProps) {
       {me && own && isVoting && (
         <ActionForm
           look="primary"
-          label={t("Vote")}
+          label={t("Submit vote")}
           clears={amount}
           action={() => vote(me.user, club, claim, amount.value)}
         >

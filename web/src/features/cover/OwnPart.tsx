@@ -80,7 +80,7 @@ function Deposit({ club, me: { user, address, standing } }: OwnProps) {
     <details open={standing === "short"}>
       <summary>{t("Add to your balance")}</summary>
       <ActionForm look="primary" label={t("Deposit")} clears={amount} action={() => deposit(user, club, amount.value)}>
-        <AmountField label={t("Amount to deposit")} value={amount} unit={club.token} held={held.value} />
+        <AmountField label={t("Amount to add")} value={amount} unit={club.token} held={held.value} />
       </ActionForm>
     </details>
   );

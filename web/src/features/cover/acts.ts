@@ -132,7 +132,7 @@ export async function openClaim(
 
 export async function vote(user: ConnectedAccount, { token }: Club, claim: OpenClaim, text: string): Promise<string> {
   const amount = parseAmountOrZero(text, token) === 0n ? 0n : upTo(claim.asked, text, token);
-  return send(user, t("Vote"), "vote", [claim.id, amount], {
+  return send(user, t("Submit vote"), "vote", [claim.id, amount], {
     effect: t(
       "You vote for each member to pay {amount} to {claimant}. You pay the amount that the majority approves, up to {asked}.",
       {
