@@ -65,7 +65,7 @@ export function TableChat({ table, owners }: TableProps) {
     const timer = setTimeout(() => (faded.value = last), LINE_MS);
     return () => clearTimeout(timer);
   }, [last]);
-  // A modal sheet makes the game board inert, so the board cannot capture keystrokes meant for the chat.
+  // The sheet is modal, but that does not keep a hostile board from taking the focus. See docs/security/known-issues.md.
   const show = () =>
     showSheet(t("Chat"), (done) => (
       <WithChat>{(chat) => talk && <Talk {...{ chat, talk, revision, done }} />}</WithChat>
