@@ -1,0 +1,86 @@
+import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/signers";
+import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { getAddress, id, parseEther, type AddressLike, type BaseContract, type Signer, type Wallet } from "ethers";
+import { ethers } from "hardhat";
+import { networkSettings } from "../../../deploy/networkFile";
+import { publishEpoch, registerOperator } from "../../../deploy/operators";
+import { liveParameters } from "../../../deploy/parameters";
+import type { Environment } from "../../../deploy/parameters/environment";
+import { deployed, type TasksFixture } from "../../tasks/support";
+import { namedWallet } from "../namedWallet";
+import { REMOTE_CHAIN, REMOTE_GATEWAY } from "./deployment";
+
+/** The home chain, deployed with the committed mainnet values, and the accounts that hold its roles. */
+export interface Mainnet extends TasksFixture {
+  readonly multisig: HardhatEthersSigner;
+  readonly guardian: HardhatEthersSigner;
+  /** The five genesis operators, which are all active validators. */
+  readonly operators: readonly HardhatEthersSigner[];
+  /** The signing key of each operator, in the same order. */
+  readonly attesters: readonly Wallet[];
+  /** The value of `COS_START`, which is the time just before the deployment. */
+  readonly start: number;
+}
+
+/** A call to a contract, as the contract and the encoded calldata. */
+export type Call = readonly [target: BaseContract, data: string];
+
+/** Returns a signer for an address derived from `name`, and gives it 10,000 BNB. */
+export async function fundedAccount(name: string): Promise<HardhatEthersSigner> {
+  const address = getAddress(id(name).slice(0, 42));
+  await setBalance(address, parseEther("10000"));
+  return ethers.getImpersonatedSigner(address);
+}
+
+/**
+ * Deploys the values of `deploy/networks/bsc.yaml` on the test chain, with five validators and one lane.
+ *
+ * @param overrides Settings that replace those of the file, as environment variables would.
+ */
+export async function deployMainnet(overrides: Environment = {}): Promise<Mainnet> {
+  const [multisig, guardian] = [await fundedAccount("multisig"), await fundedAccount("guardian")];
+  const operators = await Promise.all([0, 1, 2, 3, 4].map((index) => fundedAccount(`operator ${index}`)));
+  const attesters = operators.map((_, index) => namedWallet(`mainnet attester ${index}`));
+  const start = await time.latest();
+  const { settings } = networkSettings("bsc", {
+    MULTISIG: multisig.address,
+    GUARDIAN: guardian.address,
+    CONTRIBUTORS: (await fundedAccount("contributors")).address,
+    ADVISORS: (await fundedAccount("advisors")).address,
+    INVESTORS: (await fundedAccount("investors")).address,
+    SEQUENCER: (await fundedAccount("sequencer")).address,
+    COS_START: `${start}`,
+    GENESIS_OPERATORS: operators.map(({ address }) => address).join(),
+    LANES: `${REMOTE_CHAIN}:${REMOTE_GATEWAY}`,
+    DEPLOYMENT_SALT: `mainnet ${start}`,
+    ...overrides,
+  });
+  const testChain = { network: "hardhat", chainId: 31_337n, live: false, confirmations: 1, pollMs: 5 };
+  const fixture = await deployed({ ...liveParameters("bsc", 56n, settings), ...testChain });
+  for (const [index, operator] of operators.entries()) {
+    const registration = { operator, attester: attesters[index]!, publicUrl: "https://example.org" };
+    await registerOperator(fixture.deployment, registration);
+  }
+  await publishEpoch(fixture.deployment.validatorRegistry!, operators[0]!);
+  return { ...fixture, multisig, guardian, operators, attesters, start };
+}
+
+/** Schedules calls as `caller`, waits until the last of them is ready, and executes them in order. */
+export async function executeDelayed({ deployment }: Mainnet, caller: Signer, ...calls: Call[]): Promise<void> {
+  const manager = deployment.accessManager.connect(caller);
+  let ready = 0n;
+  for (const [target, data] of calls) {
+    await manager.schedule(target, data, 0);
+    const when = await manager.getSchedule(await manager.hashOperation(caller, target, data));
+    if (when > ready) ready = when;
+  }
+  await time.increaseTo(ready);
+  for (const [target, data] of calls) await manager.execute(target, data);
+}
+
+/** Gives COS to an account, as if it had bought them. They come from the contributors' vesting wallet. */
+export async function giveCos({ deployment }: Mainnet, to: AddressLike, amount: bigint): Promise<void> {
+  const wallet = deployment.deploymentFile.contracts.ContributorsVesting!.address;
+  await setBalance(wallet, parseEther("100"));
+  await deployment.token!.cos.connect(await ethers.getImpersonatedSigner(wallet)).transfer(to, amount);
+}
