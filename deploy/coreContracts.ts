@@ -34,8 +34,8 @@ const QSC_ROW = { source: "contracts/qsc/QSC.sol", type: typechain<Typechain.QSC
 /** The core contracts, in creation order. The optional applications add their rows in `apps/`. */
 export const CORE_CONTRACTS = {
   AccessManager: {
-    source: "@openzeppelin/contracts/access/manager/AccessManager.sol",
-    type: typechain<Typechain.AccessManager>(),
+    source: "contracts/access/CouncilAccessManager.sol",
+    type: typechain<Typechain.CouncilAccessManager>(),
     args: (_addresses, _parameters, { deployer }) => [deployer],
   },
   Gateway: {

@@ -29,7 +29,7 @@ export async function openLane(options: DeploymentOptions, lane: LaneParameters)
   return deploymentOf(run);
 }
 
-/** Sets up layer 2, grants every account its roles and removes the deployer's, all in one transaction. */
+/** Sets up layer 2, appoints the security council and moves the deployer's roles to the accounts, in one transaction. */
 export async function handOver(options: DeploymentOptions): Promise<Deployment> {
   const run = await Run.start(options);
   await giveRolesAway(run);
@@ -139,7 +139,8 @@ async function giveRolesAway(run: Run): Promise<void> {
     const setup = await setupOf(run);
     // Set up layer 2 first, because the admin can call its functions only until they are assigned to their role.
     const calls = [...(await missingWires(setup)), ...(await rollupSetup(setup))];
-    await multicall(run, step, [...calls, ...(await missingGrants(setup, ROLES)), renounce]);
+    const appoint = manager.interface.encodeFunctionData("appointCouncil", [run.options.parameters.council]);
+    await multicall(run, step, [...calls, ...(await missingGrants(setup, ROLES)), appoint, renounce]);
   } else {
     await run.observe({ step, phase: "done" });
   }

@@ -10,6 +10,7 @@ export const NETWORK_KEYS: readonly string[] = [
   "MULTISIG",
   "ALLOW_EOA_MULTISIG",
   "GUARDIAN",
+  "SECURITY_COUNCIL",
   "MIN_SIGNERS",
   "HOME_CHAIN",
   "GENESIS_OPERATORS",

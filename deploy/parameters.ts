@@ -46,8 +46,11 @@ const LOCAL = {
   pollMs: 20,
 } as const;
 
-/** Users who disagree with a change have two days to leave before roles change, and one day before a new lane opens. */
-export const LIVE_DELAYS = { admin: 2n * DAY, lanes: DAY, timelock: 2n * DAY } as const;
+/**
+ * The execution delays on a live network. ADMIN's is longer than the 15 days that it takes to withdraw a delegation, so
+ * users who disagree with a change of roles can leave before it takes effect.
+ */
+export const LIVE_DELAYS = { admin: 16n * DAY, lanes: DAY, timelock: 2n * DAY } as const;
 
 const LIVE = {
   salt: id(DEFAULT_SALT),
@@ -68,6 +71,8 @@ export interface LocalChoice {
   readonly chainId: bigint;
   readonly multisig: string;
   readonly guardian: string;
+  /** The security council. Defaults to the multisig. */
+  readonly council?: string;
   readonly network?: string;
   /** The initial validator operators for the home chain, or the initial signer set for a remote chain. */
   readonly genesis: { readonly operators: readonly string[] } | Rotation;
@@ -102,6 +107,7 @@ export function localParameters(choice: LocalChoice): DeploymentParameters {
     genesis: home ? NO_GENESIS : genesis,
     multisig,
     guardian: choice.guardian,
+    council: choice.council ?? multisig,
     lanes: choice.lanes ?? [],
   };
 }
@@ -135,6 +141,7 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     multisig,
     allowEoaMultisig: read.flag("ALLOW_EOA_MULTISIG", false),
     guardian: read.address("GUARDIAN", "the account that may pause lanes without a delay"),
+    council: read.address("SECURITY_COUNCIL", "the multisig that may cancel any scheduled call"),
     lanes: readLanes(read, LANE_LIMITS, LANE_FEES),
   };
   read.requireAll();
@@ -171,11 +178,13 @@ export function parametersOf(
   if (!isLocalChain(chainId)) return liveParameters(network, chainId, environment);
   const read = new EnvironmentReader(environment);
   const home = read.flag("HOME_CHAIN", read.optional("GENESIS_EPOCH") === undefined);
+  const multisig = readAccount(read, "MULTISIG", accounts.multisig);
   const choice = {
     network,
     chainId,
-    multisig: readAccount(read, "MULTISIG", accounts.multisig),
+    multisig,
     guardian: readAccount(read, "GUARDIAN", accounts.guardian),
+    council: readAccount(read, "SECURITY_COUNCIL", multisig),
     sequencer: readAccount(read, "SEQUENCER", accounts.sequencer),
     genesis: home ? { operators: accounts.operators } : readGenesis(read),
     lanes: readLanes(read, LOCAL_LANE_LIMITS, NO_FEES),

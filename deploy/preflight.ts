@@ -1,5 +1,6 @@
 import { dataLength, formatEther, formatUnits, isError, type Provider } from "ethers";
 import { MAX_TRANSACTION_GAS, CREATE2_PROXY } from "../protocol/chains";
+import { checkAccounts, type AccountReport } from "./accountChecks";
 import {
   buildArtifacts,
   connect,
@@ -14,6 +15,7 @@ import { creationsOf } from "./creations";
 import { DeploymentError } from "./deploymentError";
 import { feesOf, priceOf, type Fees } from "./transactions/gasPrice";
 import type { DeploymentParameters } from "./parameters";
+import { AccountRules } from "./parameters/accounts";
 import { DAY } from "./parameters/time";
 import { checkExternal } from "./deploymentFile/external";
 import { ADMIN_ROLE } from "./roles/roles";
@@ -32,6 +34,7 @@ export interface PreflightOptions {
  * The plan for a deployment run that has not started yet: which contracts are missing, and the estimated gas and cost.
  */
 export interface Preflight {
+  readonly accounts: AccountReport;
   readonly missing: readonly ContractName[];
   readonly present: readonly ContractName[];
   /** Upper bound on the gas. Unused gas is not charged. */
@@ -58,8 +61,8 @@ const MAX_VALIDITY = 7n * DAY;
 const STEPS_GAS = 4_000_000n;
 const LANE_GAS = 400_000n;
 /** The measured gas use of the setup steps on the home chain and on a remote chain, and of opening one lane. */
-const HOME_STEPS_GAS = 2_465_000n;
-const BUSINESS_STEPS_GAS = 826_000n;
+const HOME_STEPS_GAS = 2_520_000n;
+const BUSINESS_STEPS_GAS = 880_000n;
 const LANE_MEASURED_GAS = 280_000n;
 
 /** Checks for problems that would stop a deployment halfway, and estimates its cost. Sends no transactions. */
@@ -73,7 +76,7 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
       `The RPC endpoint serves chain ${chainId}, not ${parameters.chainId}. Check the RPC URL.`,
     );
   }
-  await requireMultisig(provider, parameters);
+  const accounts = await checkAccounts(provider, parameters, new AccountRules(deployer, parameters.live));
   await checkExternal(provider, parameters.apps);
   const addresses: Partial<Record<ContractName, string>> = {};
   const [missing, present]: [ContractName[], ContractName[]] = [[], []];
@@ -118,7 +121,17 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
         `command again.`,
     );
   }
-  return { missing, present, gas, expectedGas, gasPrice, cost, expectedCost: expectedGas * gasPrice, balance };
+  return {
+    accounts,
+    missing,
+    present,
+    gas,
+    expectedGas,
+    gasPrice,
+    cost,
+    expectedCost: expectedGas * gasPrice,
+    balance,
+  };
 }
 
 /** Catches values that pass parameter validation but are too large to encode as constructor arguments. */
@@ -147,17 +160,6 @@ async function isAdmin(
 function requireAtMost(name: ContractName, what: string, bytes: number, limit: number): void {
   if (bytes > limit)
     throw new DeploymentError(`Cannot deploy: the ${what} of ${name} has ${bytes} bytes, but the limit is ${limit}.`);
-}
-
-/** Requires the multisig to exist on this chain. Roles granted to an address that nobody controls are lost. */
-async function requireMultisig(provider: Provider, parameters: DeploymentParameters): Promise<void> {
-  const { multisig, allowEoaMultisig, chainId } = parameters;
-  if (allowEoaMultisig || (await provider.getCode(multisig)) !== "0x") return;
-  throw new DeploymentError(
-    `${multisig} has no code on chain ${chainId}. Deploy the multisig on this chain first. ` +
-      "To use an externally owned account (EOA) instead, set ALLOW_EOA_MULTISIG to true.",
-    { key: "MULTISIG" },
-  );
 }
 
 /** Applies the gateway's own check: the epoch must not have expired or exceed the maximum validity period. */

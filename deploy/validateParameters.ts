@@ -3,6 +3,7 @@ import { throwInvalid } from "./deploymentError";
 import { isLocalChain, type DeploymentParameters } from "./parameters";
 import { AccountRules } from "./parameters/accounts";
 import { requireFollowable } from "./parameters/followerShare";
+import { BSC_CHAIN_ID } from "./parameters/localChain";
 import { validateGames } from "./parameters/games";
 import { validateRollup } from "./parameters/layer2";
 import { validateRevenue } from "./parameters/staking";
@@ -19,6 +20,8 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   accounts.requireSecretDeployer();
   accounts.require("MULTISIG", multisig);
   accounts.require("GUARDIAN", guardian);
+  accounts.require("SECURITY_COUNCIL", parameters.council);
+  requireSeparatePowers(parameters);
   if (live && minSigners < MIN_LIVE_SIGNERS) {
     throwInvalid(
       "MIN_SIGNERS",
@@ -69,17 +72,42 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   }
 }
 
+/**
+ * Returns the accounts that are meant to check each other but are the same, each as the setting to change and the
+ * consequence.
+ */
+function sharedPowers({ multisig, guardian, council }: DeploymentParameters): readonly (readonly [string, string])[] {
+  const sameAs = (key: string, account: string, consequence: string): string =>
+    `is the same account as ${key}, ${account}, so ${consequence}. Use a separate account.`;
+  const pairs = [
+    [
+      "GUARDIAN",
+      guardian,
+      "MULTISIG",
+      multisig,
+      "no independent account can cancel the multisig's calls in an emergency",
+    ],
+    ["SECURITY_COUNCIL", council, "MULTISIG", multisig, "nobody can stop a stolen multisig"],
+    ["SECURITY_COUNCIL", council, "GUARDIAN", guardian, "its thief can keep the lanes paused for two years"],
+  ] as const;
+  return pairs
+    .filter(([, account, , other]) => account === other)
+    .map(([key, account, otherKey, , consequence]) => [key, sameAs(otherKey, account, consequence)] as const);
+}
+
+/** On BSC's mainnet, rejects the shortcuts that a test network may take with the administrators' accounts. */
+function requireSeparatePowers(parameters: DeploymentParameters): void {
+  if (parameters.chainId !== BSC_CHAIN_ID) return;
+  if (parameters.allowEoaMultisig)
+    throwInvalid("ALLOW_EOA_MULTISIG", "must be false on BSC's mainnet, where no single key may hold the roles.");
+  for (const [key, problem] of sharedPowers(parameters)) throwInvalid(key, problem);
+}
+
 /** Returns warnings for a live deployment, about settings that may be intentional but are risky. */
 export function cautionsOf(parameters: DeploymentParameters): readonly string[] {
-  const { live, multisig, guardian, registry, minSigners } = parameters;
+  const { live, registry, minSigners } = parameters;
   if (!live) return [];
-  const cautions: string[] = [];
-  if (guardian === multisig) {
-    cautions.push(
-      `GUARDIAN is the same account as MULTISIG, ${multisig}, so no independent account can cancel the ` +
-        `multisig's scheduled calls. Use a separate account.`,
-    );
-  }
+  const cautions = sharedPowers(parameters).map(([key, problem]) => `${key} ${problem}`);
   const count = registry?.genesisOperators.length ?? 0;
   if (registry !== undefined && BigInt(count) <= minSigners) cautions.push(noSpareOperator(count));
   return cautions;

@@ -5,6 +5,7 @@ import type { Abis } from "./abi/all";
  * has a different name there for each instance.
  */
 export interface DeployedAbis extends Abis {
+  AccessManager: Abis["CouncilAccessManager"];
   EcosystemVault: Abis["Vault"];
   AirdropVault: Abis["Vault"];
   ContributorsVesting: Abis["Vesting"];

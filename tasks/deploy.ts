@@ -36,9 +36,14 @@ withSessionParams(
     // Set fees explicitly on a local chain too, where Hardhat would raise the gas price with each transaction, far
     // above the estimate shown.
     const fees = session.fees ?? (() => feesOf(provider, session.chainId));
-    const { missing, present, gas, gasPrice, cost, balance, ...likely } = await withExplainedErrors(session, () =>
-      preflight({ deployer: account.address, provider, parameters, artifacts, fees }),
+    const { accounts, missing, present, gas, gasPrice, cost, balance, ...likely } = await withExplainedErrors(
+      session,
+      () => preflight({ deployer: account.address, provider, parameters, artifacts, fees }),
     );
+    if (parameters.live) {
+      for (const description of accounts.descriptions) say(`  ${description}`);
+      for (const caution of accounts.cautions) say(`  caution: ${caution}`);
+    }
     say(`  ${missing.length} contracts to create, ${present.length} exist`);
     say(
       `  about ${likely.expectedGas} gas at ${formatUnits(gasPrice, "gwei")} gwei: ${formatEther(likely.expectedCost)} ` +
@@ -48,7 +53,7 @@ withSessionParams(
       await session.confirm(
         `Deploy on ${session.network} (chain ${session.chainId}) from ${account.address} (balance: ` +
           `${formatEther(balance)} native tokens). Roles go to the multisig ${parameters.multisig} and the ` +
-          `guardian ${parameters.guardian}`,
+          `guardian ${parameters.guardian}. The security council is ${parameters.council}`,
       );
     }
     let used = 0n;

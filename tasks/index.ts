@@ -14,6 +14,7 @@ const CORE_MODULES = [
   "role/call",
   "role/importTx",
   "role/pending",
+  "role/council",
   "qcp/addLane",
   "qcp/fees",
   "qcp/send",

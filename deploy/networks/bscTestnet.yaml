@@ -8,12 +8,15 @@
 # Multisig that receives the administrative roles after the deployment, such as ADMIN and TREASURER. Most roles act
 # only after a delay (see docs/security/admin-powers.md). Required on live networks.
 MULTISIG: ""
-# Set to true to allow MULTISIG to be an externally owned account (EOA), for example on a testnet. Otherwise the
-# address must have code on this chain, which catches a multisig that exists only on another chain.
+# MULTISIG and SECURITY_COUNCIL must be Safes on this chain with a threshold of at least 2. Set this to true to allow
+# a single key instead, for example on a testnet. BSC's mainnet does not accept it.
 ALLOW_EOA_MULTISIG: false
 # Emergency account. It can pause lanes, jail a validator and retire a game without a delay. It can also cancel the
 # multisig's scheduled calls, except those of the ADMIN role. Required on live networks.
 GUARDIAN: ""
+# Multisig that can cancel any scheduled call, including ADMIN's, and revoke the guardian at once. Its power ends after
+# two years unless ADMIN renews it. It should share no owner with MULTISIG. Required on live networks.
+SECURITY_COUNCIL: ""
 
 # --- Cross-chain messaging ---
 # Whether this is the home chain, which holds the validator registry, staking and the rollup: true or false.

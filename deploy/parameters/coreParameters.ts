@@ -57,11 +57,13 @@ export interface CoreParameters {
   readonly genesis: Rotation;
   readonly multisig: string;
   /**
-   * Allows the multisig to be an externally owned account (EOA). A single private key then controls all of the
-   * multisig's roles.
+   * Allows the multisig and the security council to be controlled by a single private key, as an externally owned
+   * account (EOA) or as a Safe with a threshold of 1.
    */
   readonly allowEoaMultisig: boolean;
   readonly guardian: string;
+  /** The security council, which can cancel any scheduled call and revoke the guardian for two years. */
+  readonly council: string;
   readonly delays: Delays;
   /** The lanes to open before the handover. After it, only the multisig can open lanes. */
   readonly lanes: readonly LaneParameters[];

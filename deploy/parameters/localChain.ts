@@ -6,6 +6,9 @@
  */
 const LOCAL_CHAIN_IDS: readonly bigint[] = [31_337n, 31_338n];
 
+/** The chain ID of BSC's mainnet, on which a deployment accepts no shortcuts. */
+export const BSC_CHAIN_ID = 56n;
+
 export function isLocalChain(chainId: bigint): boolean {
   return LOCAL_CHAIN_IDS.includes(chainId);
 }

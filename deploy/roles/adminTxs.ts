@@ -1,5 +1,5 @@
 import { Interface, type Provider, type Result, type TransactionReceipt } from "ethers";
-import type { AccessManagerAbi } from "../../protocol/abi/accessManager";
+import type { CouncilAccessManagerAbi } from "../../protocol/abi/councilAccessManager";
 import type { EventFields, EventName } from "../../protocol/contractAbi";
 import type { DeployedAbis } from "../../protocol/deployedAbis";
 import type { ExpectedStateByEvent } from "../application";
@@ -25,6 +25,7 @@ type Args = Readonly<Record<string, unknown>>;
 type Contracts = ReadonlyMap<string, { readonly name: ContractName; readonly abi: Interface }>;
 type ExpectedStateOf = (args: Args, contracts: Contracts) => Expected;
 
+export const SECURITY_COUNCIL = "security council";
 export const RELEASE_APPROVAL = "ReleaseSchedule released or approved";
 
 /** Values that `verify:state` expects after an event, by contract and event. */
@@ -81,6 +82,7 @@ const EXPECTED_STATE_BY_EVENT: ExpectedStateByEvent<Contracts> = {
     RoleAdminChanged: ({ roleId, admin }) => ({ [`${role(roleId)} admin`]: role(admin) }),
     TargetClosed: ({ target, closed }, contracts) => ({ [`${contracts.get(String(target))?.name} closed`]: closed }),
     TargetFunctionRoleUpdated: (args, contracts) => ({ [`${abilityOf(args, contracts)} role`]: role(args.roleId) }),
+    CouncilAppointed: ({ council }) => ({ [SECURITY_COUNCIL]: council }),
     // This event changes no expected value. It identifies which scheduled call was executed.
     OperationExecuted: () => ({}),
   },
@@ -254,7 +256,7 @@ export function roleHierarchyChanges(
 }
 
 /** Returns the arguments of the `AccessManager` events with the given names, from the imported admin transactions. */
-function managerEvents<Event extends EventName<AccessManagerAbi>>(
+function managerEvents<Event extends EventName<CouncilAccessManagerAbi>>(
   { adminTxs = [] }: DeploymentFile,
   ...names: readonly Event[]
 ) {

@@ -1,4 +1,4 @@
-import type { AccessManagerAbi } from "../../protocol/abi/accessManager";
+import type { CouncilAccessManagerAbi } from "../../protocol/abi/councilAccessManager";
 import type { FunctionName } from "../../protocol/contractAbi";
 import type { DeployedAbis } from "../../protocol/deployedAbis";
 import { APPLICATIONS } from "../applications";
@@ -46,6 +46,7 @@ export interface RoleDefinition {
 export const ADMIN_ROLE = 0n;
 export const LANE_ADMIN_ROLE = 1n;
 export const GUARDIAN_ROLE = 2n;
+export const PAUSER_ROLE = 3n;
 export const PARAMETERS_ROLE = 4n;
 export const TREASURER_ROLE = 8n;
 
@@ -57,7 +58,8 @@ const CORE_ROLES: readonly RoleDefinition[] = [
   {
     id: ADMIN_ROLE,
     name: "ADMIN",
-    purpose: "manages roles, their members and their delays, and links the contracts once during deployment",
+    purpose:
+      "manages roles, their members and their delays, appoints the security council, and links the contracts once",
     functions: {
       Rollup: ["setVault"],
       Gateway: ["setRegistry"],
@@ -83,7 +85,7 @@ const CORE_ROLES: readonly RoleDefinition[] = [
     members: [{ member: "guardian", delay: "none" }],
   },
   {
-    id: 3n,
+    id: PAUSER_ROLE,
     name: "PAUSER",
     purpose: "pauses all lanes without a delay",
     functions: { Gateway: ["pauseAll"] },
@@ -196,7 +198,8 @@ export const MANAGER_FUNCTIONS = [
   "setTargetClosed",
   "setTargetAdminDelay",
   "updateAuthority",
-] as const satisfies FunctionName<AccessManagerAbi>[];
+  "appointCouncil",
+] as const satisfies FunctionName<CouncilAccessManagerAbi>[];
 
 /** The built-in public role of `AccessManager`, which every account has. */
 export const PUBLIC_ROLE = 2n ** 64n - 1n;

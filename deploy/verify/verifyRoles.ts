@@ -2,8 +2,8 @@ import type { Provider } from "ethers";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
 import type { Deployment } from "../deployment";
 import type { DeployedContracts } from "../deploymentFile/deployedContracts";
-import { finding, withoutLogs, type Finding } from "../finding";
-import { memberChanges } from "../roles/adminTxs";
+import { finding, shown, withoutLogs, type Finding } from "../finding";
+import { SECURITY_COUNCIL, memberChanges } from "../roles/adminTxs";
 import { grantsOf } from "../roles/grants";
 import { expectedMembers } from "../roles/members";
 import { MANAGER_FUNCTIONS, ROLES, roleName, ADMIN_ROLE } from "../roles/roles";
@@ -50,6 +50,14 @@ export async function managerFindings({ accessManager: manager }: DeployedContra
     return finding(`AccessManager.${name} role`, "ADMIN", roleName(role));
   });
   return Promise.all([...roles, finding("AccessManager closed", false, await manager.isTargetClosed(manager))]);
+}
+
+/** Compares the security council with the parameters, and shows when its term ends. */
+export async function verifyCouncil({ accessManager: manager, parameters }: Deployment): Promise<readonly Finding[]> {
+  const [council, expiresAt] = [await manager.council(), await manager.councilExpiresAt()];
+  const end = new Date(Number(expiresAt) * 1_000).toISOString();
+  const term = (await manager.isActiveCouncil(council)) ? `ends at ${end}` : `ENDED at ${end}`;
+  return [finding(SECURITY_COUNCIL, parameters.council, council), shown(`${SECURITY_COUNCIL} term`, term)];
 }
 
 /** Compares the members of each role with the parameters, and searches the logs for unexpected members. */

@@ -14,7 +14,7 @@ import { verifyCode } from "./verifyCode";
 import { verifyToken, verifyRevenue, verifyDelegation, verifyPledges } from "./verifyEconomy";
 import { verifyGames } from "./verifyGames";
 import { verifyLanes } from "./verifyLanes";
-import { managerFindings, verifyFunctions, verifyMembers } from "./verifyRoles";
+import { managerFindings, verifyCouncil, verifyFunctions, verifyMembers } from "./verifyRoles";
 import { verifyLockboxes } from "./verifyLockboxes";
 import { verifyLayer2 } from "./verifyLayer2";
 import { readWiring } from "../wiring";
@@ -53,6 +53,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyPledges(deployment),
     verifyFunctions(deployment, artifacts),
     managerFindings(deployment),
+    verifyCouncil(deployment),
     verifyMembers(deployment, provider),
     verifyLanes(deployment, decided),
     verifyLockboxes(deploymentFile, provider, artifacts),

@@ -21,7 +21,7 @@ const OPERATORS = 5;
 
 /**
  * Runs a local chain on which to rehearse a live deployment. It has the chain ID, gas rules and block time of BSC's
- * testnet, a Safe, and funded accounts.
+ * testnet, two Safes, and funded accounts.
  */
 async function runChain(signal: AbortSignal): Promise<void> {
   const { values, positionals: accounts } = parseArgs({
@@ -45,6 +45,7 @@ async function runChain(signal: AbortSignal): Promise<void> {
   await placeSafeContracts((method, params) => node.rpc(method, params));
   const provider = new ReceiptProvider(node.url, chainId, { staticNetwork: true });
   const safe = await createSafe(await provider.getSigner(0));
+  const council = await createSafe(await provider.getSigner(0), "council");
   provider.destroy();
 
   const isTestnet = chainId === TESTNET;
@@ -61,10 +62,12 @@ async function runChain(signal: AbortSignal): Promise<void> {
     GUARDIAN_KEY: guardian.privateKey,
     ...missingSettings(network, guardian.address),
     MULTISIG: safe,
+    SECURITY_COUNCIL: council,
   });
   console.log(`public RPC URL of chain ${chainId}: ${endpoint.url}`);
   console.log(`admin RPC URL, which can impersonate accounts (eth_sendTransaction) and advance time: ${node.url}`);
   console.log(`created a Safe: ${safe}`);
+  console.log(`created a Safe for the security council: ${council}`);
   console.log(`funded ${accounts.length + 2} accounts with 1000 native tokens each`);
   console.log(`load the environment in another terminal: . ${environment}`);
   console.log("Ctrl-C ends it");

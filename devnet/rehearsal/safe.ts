@@ -11,6 +11,7 @@ import {
   type Signer,
 } from "ethers";
 import { SAFE, type SafeAbi } from "../../protocol/abi/safe";
+import { SAFE_CONTROL } from "../../protocol/abi/safeControl";
 import type { Args, FunctionName, Integer } from "../../protocol/contractAbi";
 import type { SafeBatch } from "../../tasks/role/safeBatch";
 
@@ -22,19 +23,23 @@ const [SINGLETON, FACTORY, MULTI_SEND] = [
 ];
 const DELEGATE_CALL = 1;
 
-/**
- * The test Safe needs signatures from two of its three owners. Their keys are public, so use it only on local chains.
- */
+/** A test Safe needs signatures from two of its three owners. Their keys are public, so use it only on local chains. */
 const THRESHOLD = 2;
-const OWNERS = ["one", "two", "three"].map((name) => new Wallet(id(`owner ${name}`)));
-// Safe requires signatures to be sorted by owner address.
-OWNERS.sort((one, other) => (BigInt(one.address) < BigInt(other.address) ? -1 : 1));
+
+/** The groups of people that own the test Safes. They share no key. */
+const GROUPS = ["multisig", "council"] as const;
+
+function ownersOf(group: (typeof GROUPS)[number]): readonly Wallet[] {
+  const owners = ["one", "two", "three"].map((name) => new Wallet(id(`${group} owner ${name}`)));
+  // Safe requires signatures to be sorted by owner address.
+  return owners.sort((one, other) => (BigInt(one.address) < BigInt(other.address) ? -1 : 1));
+}
 
 /** Deploys a Safe from the official contracts, and returns its address. */
-export async function createSafe(sender: Signer): Promise<string> {
+export async function createSafe(sender: Signer, group: (typeof GROUPS)[number] = "multisig"): Promise<string> {
   const singleton = await create(SINGLETON, sender);
   const factory = await create(FACTORY, sender);
-  const owners = OWNERS.map(({ address }) => address);
+  const owners = ownersOf(group).map(({ address }) => address);
   const nothingElse = [ZeroAddress, "0x", ZeroAddress, ZeroAddress, 0, ZeroAddress] as const;
   const setup = SAFE.encodeFunctionData("setup", [owners, THRESHOLD, ...nothingElse]);
   const creation = { to: factory, data: SAFE.encodeFunctionData("createProxyWithNonce", [singleton, setup, 0]) };
@@ -72,7 +77,10 @@ export async function signBySafe(
     SAFE.decodeReturned(name, await sender.call({ to: address, data: SAFE.encodeFunctionData(name, args) }));
   const call = [...terms, 0, 0, ZeroAddress, ZeroAddress] as const;
   const hash = await read("getTransactionHash", [...call, await read("nonce", [])]);
-  const signatures = concat(OWNERS.slice(0, THRESHOLD).map(({ signingKey }) => signingKey.sign(hash).serialized));
+  const listed = await sender.call({ to: address, data: SAFE_CONTROL.encodeFunctionData("getOwners") });
+  const owners = SAFE_CONTROL.decodeReturned("getOwners", listed);
+  const signers = GROUPS.flatMap(ownersOf).filter((wallet) => owners.includes(wallet.address));
+  const signatures = concat(signers.slice(0, THRESHOLD).map(({ signingKey }) => signingKey.sign(hash).serialized));
   const data = SAFE.encodeFunctionData("execTransaction", [...call, signatures]);
   return { hash, execute: () => sender.sendTransaction({ to: address, data }) };
 }

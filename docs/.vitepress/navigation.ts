@@ -35,7 +35,10 @@ const GUIDES_AND_CONCEPTS: Item[] = [
   group("How-to guides", [
     group(
       "Deploy and administer",
-      pagesIn("guides/deploy", "deploy-contracts launch-testnet signing safe-changes governance-handover"),
+      pagesIn(
+        "guides/deploy",
+        "deploy-contracts launch-testnet signing safe-changes security-council governance-handover",
+      ),
     ),
     group(
       "Operate",

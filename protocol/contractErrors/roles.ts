@@ -1,6 +1,6 @@
 import type { ErrorCatalogue } from "./explanation";
 
-/** Errors of OpenZeppelin's `AccessManager` and `AccessControl`. */
+/** Errors of the access manager and of OpenZeppelin's `AccessControl`. */
 export const ROLE_ERRORS: ErrorCatalogue = {
   AccessManagedUnauthorized: [
     "the account does not have the role that this function requires",
@@ -14,4 +14,7 @@ export const ROLE_ERRORS: ErrorCatalogue = {
   AccessManagerNotReady: ["the delay of the scheduled call is not over", "wait until it has passed"],
   AccessManagerNotScheduled: ["the call is not scheduled", "schedule the call first"],
   AccessManagerExpired: ["the scheduled call has expired", "schedule the call again"],
+  NotActiveCouncil: ["the account is not the security council, or its term has ended", "use the council's account"],
+  NeverGuardian: ["the account has never been a guardian", "check the guardian's address"],
+  ScheduledCallTooLarge: ["the call is too large to be scheduled", "split it into smaller calls"],
 };

@@ -134,8 +134,16 @@ export interface Entities {
   role: Role;
   /** The role that may call a function, by chain id, contract and selector. */
   permission: string;
-  /** A call scheduled in `AccessManager`, keyed by chain ID and operation ID. */
-  scheduled: { readonly caller: string; readonly target: string; readonly data: string; readonly from: number };
+  /** A call scheduled in `AccessManager`, with the key of its event. Keyed by chain ID and operation ID. */
+  scheduled: {
+    readonly caller: string;
+    readonly target: string;
+    readonly data: string;
+    readonly from: number;
+    readonly key: string;
+  };
+  /** The key of the last event that cancelled all of an account's scheduled calls, keyed by chain ID and account. */
+  cancelledAll: string;
   /** A batch's certificate (`certified`) and the result of re-executing it (`execution`), keyed by batch hash. */
   certified: Place & { readonly epoch: number };
   execution: Execution;

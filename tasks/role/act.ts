@@ -3,7 +3,6 @@ import type { ConfigurableTaskDefinition } from "hardhat/types";
 import { connectContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { importedExecution } from "../../deploy/roles/adminTxs";
 import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
-import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { ADMIN_ROLE, roleName } from "../../deploy/roles/roles";
 import { APP_TASKS } from "../applications";
 import { formatTime } from "../explain";
@@ -11,8 +10,8 @@ import { requireFuture } from "../transactions/future";
 import { TaskError } from "../taskError";
 import type { TaskSigner } from "../signers/accounts";
 import { withExplainedErrors, type Session } from "../session";
-import { rehearse, submit, type Call } from "../transactions/submit";
-import { importAdminTx, importAdminTxByHash, findExecution } from "./importAdminTx";
+import { rehearse, type Call } from "../transactions/submit";
+import { importAdminTxByHash, findExecution, sendAndImport } from "./importAdminTx";
 import { argsOf, restrictedFunctions } from "./functions";
 import { findRoleMember, knownAccounts, requiredRole, type RoleMember, type Manager } from "./roleMember";
 import { printStep, withSafeParam, type SafeArgs } from "./print";
@@ -165,7 +164,11 @@ async function advance(context: RoleContext, wanted: Wanted): Promise<RoleOutcom
     session.say(`${what}\n  is scheduled: run this again ${step.when}`);
     return { outcome: "scheduled", readyAt, expiresAt: await expiresAt(readyAt) };
   }
-  const receipt = await send(session, step.name === "call" ? what : `${inCapitals(step.name)}: ${what}`, step.call);
+  const receipt = await sendAndImport(
+    session,
+    step.name === "call" ? what : `${inCapitals(step.name)}: ${what}`,
+    step.call,
+  );
   if (step.name !== "schedule") return { outcome: "executed", receipt };
   const scheduled = await manager.getSchedule(operation);
   const until = await expiresAt(scheduled);
@@ -191,7 +194,7 @@ async function nextStep(
   return { name: "execute", call: { to, data }, when: between(readyAt, readyAt + expiration), isDue: readyAt <= now };
 }
 
-/** Cancels a scheduled call. The account that scheduled it, an admin, or the role's guardian can do this. */
+/** Cancels a scheduled call. The account that scheduled it, an admin, the role's guardian or the security council can. */
 async function cancel(context: RoleContext, wanted: Wanted): Promise<RoleOutcome> {
   const { session, args, deploymentFile } = context;
   const { manager, what, call, signer } = wanted;
@@ -209,9 +212,12 @@ async function cancel(context: RoleContext, wanted: Wanted): Promise<RoleOutcome
   const data = manager.interface.encodeFunctionData("cancel", [by, call.to, call.data]);
   const step: Step = { name: "cancel", call: { to: await manager.getAddress(), data }, when: "now", isDue: true };
   const mayCancel = async (account: string): Promise<boolean> =>
-    account === by || (await manager.hasRole(ADMIN_ROLE, account))[0] || (await manager.hasRole(guardian, account))[0];
+    account === by ||
+    (await manager.isActiveCouncil(account)) ||
+    (await manager.hasRole(ADMIN_ROLE, account))[0] ||
+    (await manager.hasRole(guardian, account))[0];
   if (signer !== undefined && (await mayCancel(signer.address))) {
-    return { outcome: "cancelled", receipt: await send(session, `Cancel: ${what}`, step.call) };
+    return { outcome: "cancelled", receipt: await sendAndImport(session, `Cancel: ${what}`, step.call) };
   }
   const { from } = session;
   const account =
@@ -228,24 +234,18 @@ async function scheduledBy(manager: Manager, call: Call, accounts: readonly stri
   return undefined;
 }
 
-/** Sends a transaction while holding the deployment file's lock, and imports the changes that it made. */
-function send(session: Session, what: string, call: Call): Promise<TransactionReceipt> {
-  return withDeploymentLock(session.deploymentPath, async () => {
-    const receipt = await submit(session, what, call);
-    await importAdminTx(session, receipt);
-    return receipt;
-  });
-}
-
 async function print(
   { session, args, deploymentFile, isFollowing = args.safe !== undefined }: RoleContext,
-  { what, role, member: { account, delay } }: Wanted,
+  { manager, what, role, member: { account, delay } }: Wanted,
   { name, call, when, isDue }: Step,
 ): Promise<RoleOutcome> {
   if (isDue && !isFollowing) await rehearse(session, account, call);
   const title =
     Object.entries(deploymentFile.roleMembers ?? {}).find(([, known]) => known === account)?.[0] ?? "account";
-  const who = `the ${title} ${account} (${roleName(role)}, ${delay === 0n ? "no delay" : `delay ${delay} s`})`;
+  const isCouncil = name === "cancel" && title === "account" && (await manager.isActiveCouncil(account));
+  const who = isCouncil
+    ? `the security council ${account}`
+    : `the ${title} ${account} (${roleName(role)}, ${delay === 0n ? "no delay" : `delay ${delay} s`})`;
   await printStep(session, args, {
     what,
     who,

@@ -6,6 +6,7 @@ import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { TaskError } from "../taskError";
 import { loadDeploymentFile } from "../openDeployment";
 import type { Session } from "../session";
+import { submit, type Call } from "../transactions/submit";
 import type { Manager } from "./roleMember";
 
 /**
@@ -18,6 +19,15 @@ export async function importAdminTx(session: Session, receipt: TransactionReceip
   if (adminTx === undefined) return undefined;
   await fileDeploymentStore(session.deploymentPath).save(withAdminTx(deploymentFile, adminTx));
   return adminTx;
+}
+
+/** Sends a transaction while holding the deployment file's lock, and imports the changes that it made. */
+export function sendAndImport(session: Session, what: string, call: Call): Promise<TransactionReceipt> {
+  return withDeploymentLock(session.deploymentPath, async () => {
+    const receipt = await submit(session, what, call);
+    await importAdminTx(session, receipt);
+    return receipt;
+  });
 }
 
 /** Takes the deployment file's lock and imports the transaction with this hash. */

@@ -13,6 +13,7 @@ const OPERATORS = ["a", "b", "c", "d"].map(account);
 const HOME = {
   MULTISIG: account("multisig"),
   GUARDIAN: account("guardian"),
+  SECURITY_COUNCIL: account("council"),
   GENESIS_OPERATORS: OPERATORS.join(","),
   CONTRIBUTORS: account("contributors"),
   ADVISORS: account("advisors"),
@@ -22,6 +23,7 @@ const HOME = {
 const BUSINESS = {
   MULTISIG: HOME.MULTISIG,
   GUARDIAN: HOME.GUARDIAN,
+  SECURITY_COUNCIL: HOME.SECURITY_COUNCIL,
   GENESIS_EPOCH: "1",
   GENESIS_VALID_UNTIL: "1900000000",
   GENESIS_SIGNERS: OPERATORS.join(","),
@@ -55,6 +57,22 @@ describe("deployment parameters of a live network", () => {
     const [caution, ...others] = cautionsOf(parameters({ GUARDIAN: HOME.MULTISIG }, "custom"));
     expect(caution).to.contain("GUARDIAN");
     expect(others).to.deep.equal([]);
+  });
+
+  it("separate the multisig, the guardian and the security council: by a caution, or on mainnet by an error", () => {
+    const onMainnet = (change: Readonly<Record<string, string>>) => (): void =>
+      validateParameters(liveParameters("bsc", 56n, { ...HOME, ...change }), DEPLOYER);
+    onMainnet({})();
+    for (const [key, other] of [
+      ["GUARDIAN", HOME.MULTISIG],
+      ["SECURITY_COUNCIL", HOME.MULTISIG],
+      ["SECURITY_COUNCIL", HOME.GUARDIAN],
+    ] as const) {
+      const cautions = cautionsOf(parameters({ [key]: other }, "custom"));
+      expect(cautions.map((caution) => caution.split(" ")[0])).to.deep.equal([key]);
+      expect(thrownBy(onMainnet({ [key]: other })).key).to.equal(key);
+    }
+    expect(thrownBy(onMainnet({ ALLOW_EOA_MULTISIG: "true" })).key).to.equal("ALLOW_EOA_MULTISIG");
   });
 
   it("name all that are missing at once", () => {
@@ -260,6 +278,8 @@ describe("deployment parameters of a live network", () => {
     ["the deployer as multisig", "MULTISIG", { MULTISIG: DEPLOYER }],
     ["a plain multisig that is neither true nor false", "ALLOW_EOA_MULTISIG", { ALLOW_EOA_MULTISIG: "yes" }],
     ["a missing guardian", "GUARDIAN", { GUARDIAN: "" }],
+    ["a missing security council", "SECURITY_COUNCIL", { SECURITY_COUNCIL: "" }],
+    ["a well-known security council", "SECURITY_COUNCIL", { SECURITY_COUNCIL: DEV }],
     ["a well-known guardian", "GUARDIAN", { GUARDIAN: DEV }],
     ["fewer than four signers", "MIN_SIGNERS", { MIN_SIGNERS: "3" }],
     ["a number of signers that is none", "MIN_SIGNERS", { MIN_SIGNERS: "four" }],

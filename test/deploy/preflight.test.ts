@@ -7,6 +7,7 @@ import { CREATE2_PROXY } from "../../protocol/chains";
 import { deploy, deployChain } from "../../deploy/deployment";
 import type { DeploymentParameters } from "../../deploy/parameters";
 import { preflight, type Preflight } from "../../deploy/preflight";
+import { createSafe } from "../../devnet/rehearsal/safe";
 import { rejection } from "../support/expectError";
 import { businessParameters, homeParameters, optionsFor, parts, testArtifacts } from "../support/scenes/deployment";
 
@@ -82,11 +83,12 @@ describe("preflight", () => {
     expect(await errorMessageOf(check(own))).to.match(/^MULTISIG: /);
   });
 
-  it("refuses a multisig without code on this chain, unless a plain account is meant", async () => {
+  it("refuses a multisig that is not a Safe on this chain, unless a plain account is meant", async () => {
     const parameters = await businessParameters({ allowEoaMultisig: false });
-    expect(await errorMessageOf(check(parameters))).to.match(/^MULTISIG: .* has no code on chain 31337/);
+    expect(await errorMessageOf(check(parameters))).to.match(/^MULTISIG: On chain 31337, /);
     await check({ ...parameters, allowEoaMultisig: true });
-    await check({ ...parameters, multisig: CREATE2_PROXY });
+    const safe = await createSafe((await parts()).deployer);
+    await check({ ...parameters, multisig: safe, council: safe });
   });
 
   it("refuses an epoch that is past or too far ahead, while there is no gateway yet", async () => {
@@ -119,7 +121,7 @@ describe("preflight", () => {
     const secret = new Wallet(id("a deployer"), ethers.provider);
     await setBalance(secret.address, 10n ** 20n);
     const [multisig, guardian] = [new Wallet(id("multisig")).address, new Wallet(id("guardian")).address];
-    const parameters = { ...(await businessParameters()), live: true, multisig, guardian };
+    const parameters = { ...(await businessParameters()), live: true, multisig, guardian, council: multisig };
     const code = await ethers.provider.getCode(CREATE2_PROXY);
     await setCode(CREATE2_PROXY, "0x");
     const message = await errorMessageOf(check(parameters, { deployer: secret })).finally(() =>

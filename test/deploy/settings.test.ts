@@ -14,6 +14,7 @@ const account = (name: string): string => new Wallet(id(name)).address;
 const ACCOUNTS: Environment = {
   MULTISIG: account("multisig"),
   GUARDIAN: account("guardian"),
+  SECURITY_COUNCIL: account("council"),
   GENESIS_OPERATORS: ["a", "b", "c", "d", "e"].map(account).join(","),
   CONTRIBUTORS: account("contributors"),
   ADVISORS: account("advisors"),

@@ -16,6 +16,7 @@ describe("The committed values of the testnet", () => {
     const accounts = {
       MULTISIG: local.multisig,
       GUARDIAN: local.guardian,
+      SECURITY_COUNCIL: local.council,
       GENESIS_OPERATORS: local.registry?.genesisOperators.join(),
       SEQUENCER: await sequencer.getAddress(),
       CONTRIBUTORS: local.multisig,

@@ -54,6 +54,11 @@ export const TARGETS: readonly Target[] = [
     tests: tests("qsc", "QSC QSCExchange QSCInbound"),
   },
   {
+    sources: ["access/CouncilAccessManager.sol"],
+    contracts: { CouncilAccessManager: "access/CouncilAccessManager.sol" },
+    tests: tests("access", "CouncilAccessManager"),
+  },
+  {
     sources: ["token/COSToken.sol"],
     contracts: { COSToken: "token/COSToken.sol" },
     tests: ["test/contracts/token/COSToken.test.ts"],

@@ -49,6 +49,12 @@ const HAND_WRITTEN = {
     "function execTransaction(address to, uint256 value, bytes data, uint8 operation, uint256 safeTxGas, uint256 baseGas, uint256 gasPrice, address gasToken, address refundReceiver, bytes signatures)",
     "function getTransactionHash(address to, uint256 value, bytes data, uint8 operation, uint256 safeTxGas, uint256 baseGas, uint256 gasPrice, address gasToken, address refundReceiver, uint256 nonce) view returns (bytes32)",
   ],
+  // The functions with which a deployment finds out who controls a Safe.
+  SafeControl: [
+    "function getOwners() view returns (address[])",
+    "function getThreshold() view returns (uint256)",
+    "function getModulesPaginated(address start, uint256 pageSize) view returns (address[] modules, address next)",
+  ],
   // The members that Uniswap v2 and PancakeSwap v2 have in common.
   SwapRouter: [
     "function factory() view returns (address)",
@@ -74,7 +80,6 @@ const HAND_WRITTEN = {
 export async function additionalAbis(): Promise<Readonly<Record<string, readonly string[]>>> {
   return {
     ...HAND_WRITTEN,
-    AccessManager: await compiled("AccessManager"),
     GameRules: [
       ...(await compiled("IGame")),
       ...(await compiled("IGameItems")),

@@ -29,14 +29,14 @@ import type { AnyHandlers } from "../handlers/handler";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
 import { MARKET_HANDLERS } from "../handlers/marketHandlers";
 import { QUEST_HANDLERS } from "../handlers/questHandlers";
-import { ACCESS_MANAGER } from "../../../protocol/abi/accessManager";
+import { COUNCIL_ACCESS_MANAGER } from "../../../protocol/abi/councilAccessManager";
 import { ROLE_HANDLERS } from "../handlers/roleHandlers";
 import { ROLLUP_HANDLERS } from "../handlers/rollupHandlers";
 import { STAKE_HANDLERS } from "../handlers/stakeHandlers";
 import { TOKEN_HANDLERS } from "../handlers/tokenHandlers";
 
 const CORE_CONTRACTS: Readonly<Record<string, IndexedContract>> = {
-  AccessManager: { abi: ACCESS_MANAGER, handlers: ROLE_HANDLERS },
+  AccessManager: { abi: COUNCIL_ACCESS_MANAGER, handlers: ROLE_HANDLERS },
   Gateway: { abi: GATEWAY, handlers: LANE_HANDLERS },
   COSToken: { abi: COS_TOKEN, handlers: TOKEN_HANDLERS },
   QSC: { abi: QSC, handlers: TOKEN_HANDLERS },

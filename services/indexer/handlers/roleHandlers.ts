@@ -1,4 +1,4 @@
-import type { AccessManagerAbi } from "../../../protocol/abi/accessManager";
+import type { CouncilAccessManagerAbi } from "../../../protocol/abi/councilAccessManager";
 import type { Role } from "../entities";
 import type { Handlers, Occurrence } from "./handler";
 
@@ -20,7 +20,7 @@ const others = ({ members }: Role, { text }: Occurrence<"account">) =>
 const unschedule = ({ changes, chainId, text }: Occurrence<"operationId">): void =>
   changes.set("scheduled", `${chainId}:${text("operationId")}`, undefined);
 
-export const ROLE_HANDLERS: Handlers<AccessManagerAbi> = {
+export const ROLE_HANDLERS: Handlers<CouncilAccessManagerAbi> = {
   RoleLabel: (event) => change(event, () => ({ name: event.text("label") })),
   RoleGranted(event) {
     const member = {
@@ -36,10 +36,12 @@ export const ROLE_HANDLERS: Handlers<AccessManagerAbi> = {
     change(event, () => ({}));
     changes.set("permission", `${chainId}:${text("target")}:${text("selector")}`, text("roleId"));
   },
-  OperationScheduled({ changes, chainId, text, number }) {
-    const call = { caller: text("caller"), target: text("target"), data: text("data").slice(0, CALL_DIGITS) };
+  OperationScheduled({ changes, chainId, key, text, number }) {
+    const call = { key, caller: text("caller"), target: text("target"), data: text("data").slice(0, CALL_DIGITS) };
     changes.set("scheduled", `${chainId}:${text("operationId")}`, { ...call, from: number("schedule") });
   },
   OperationExecuted: unschedule,
   OperationCanceled: unschedule,
+  AllOperationsCanceled: ({ changes, chainId, key, text }) =>
+    changes.set("cancelledAll", `${chainId}:${text("caller")}`, key),
 };

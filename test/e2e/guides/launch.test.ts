@@ -128,7 +128,7 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     edit("deploy/networks/bscTestnet.yaml", (text) =>
       text
         .replace(
-          /^(MULTISIG|GUARDIAN|CONTRIBUTORS|ADVISORS|INVESTORS): ""/gm,
+          /^(MULTISIG|GUARDIAN|SECURITY_COUNCIL|CONTRIBUTORS|ADVISORS|INVESTORS): ""/gm,
           (_, key: string) => `${key}: "${new Wallet(id(key)).address}"`,
         )
         .replace(/^(ALLOW_EOA_MULTISIG|COS_START): .*/gm, (_, key: keyof typeof own) => `${key}: ${own[key]}`),

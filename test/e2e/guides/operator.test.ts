@@ -79,7 +79,7 @@ describe("The commands of docs/guides/operate/run-validator.md, on the rehearsal
     mkdirSync(join(folder, "keys"));
     const owner = await keystore("owner");
     for (const { address } of [deployer, ...others]) await fund(address, "1");
-    const accounts = ["MULTISIG", "GUARDIAN", "CONTRIBUTORS", "ADVISORS", "INVESTORS"];
+    const accounts = ["MULTISIG", "GUARDIAN", "SECURITY_COUNCIL", "CONTRIBUTORS", "ADVISORS", "INVESTORS"];
     const values = [
       ...accounts.map((key) => `${key}=${wallet(key).address}`),
       `GENESIS_OPERATORS=${[owner, ...others.map(({ address }) => address)].join()}`,

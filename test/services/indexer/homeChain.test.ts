@@ -119,6 +119,24 @@ describe("The index of a whole home chain", () => {
     await indexer.until<api.Roles[]>("/roles", ([first]) => first?.scheduled.length === 0);
   });
 
+  it("drops the calls that were cancelled all at once, but not those scheduled afterward", async () => {
+    const manager = deployment.accessManager.connect((await parts()).multisig);
+    const { gateway } = deployment;
+    const unpause = (chainId: number): string => gateway.interface.encodeFunctionData("unpauseLane", [chainId]);
+    const scheduled = (...calls: string[]) =>
+      indexer.until<api.Roles[]>(
+        "/roles",
+        ([first]) => first?.scheduled.map(({ data }) => data).join() === calls.join(),
+      );
+    await manager.schedule(gateway, unpause(1), 0);
+    await scheduled(unpause(1));
+    await manager.cancelAll(deployment.parameters.multisig);
+    await manager.schedule(gateway, unpause(2), 0);
+    await scheduled(unpause(2));
+    await manager.cancelAll(deployment.parameters.multisig);
+    await scheduled();
+  });
+
   it("answers with what it has read while its endpoint is dead, and keeps the endpoint's words to itself", async () => {
     isDead = true;
     const body = JSON.stringify({ method: "eth_getBlockByNumber", params: ["latest", false] });

@@ -14,6 +14,7 @@ import { REMOTE_CHAIN, REMOTE_GATEWAY } from "./deployment";
 export interface Mainnet extends TasksFixture {
   readonly multisig: HardhatEthersSigner;
   readonly guardian: HardhatEthersSigner;
+  readonly council: HardhatEthersSigner;
   /** The five genesis operators, which are all active validators. */
   readonly operators: readonly HardhatEthersSigner[];
   /** The signing key of each operator, in the same order. */
@@ -39,12 +40,14 @@ export async function fundedAccount(name: string): Promise<HardhatEthersSigner> 
  */
 export async function deployMainnet(overrides: Environment = {}): Promise<Mainnet> {
   const [multisig, guardian] = [await fundedAccount("multisig"), await fundedAccount("guardian")];
+  const council = await fundedAccount("council");
   const operators = await Promise.all([0, 1, 2, 3, 4].map((index) => fundedAccount(`operator ${index}`)));
   const attesters = operators.map((_, index) => namedWallet(`mainnet attester ${index}`));
   const start = await time.latest();
   const { settings } = networkSettings("bsc", {
     MULTISIG: multisig.address,
     GUARDIAN: guardian.address,
+    SECURITY_COUNCIL: council.address,
     CONTRIBUTORS: (await fundedAccount("contributors")).address,
     ADVISORS: (await fundedAccount("advisors")).address,
     INVESTORS: (await fundedAccount("investors")).address,
@@ -62,7 +65,7 @@ export async function deployMainnet(overrides: Environment = {}): Promise<Mainne
     await registerOperator(fixture.deployment, registration);
   }
   await publishEpoch(fixture.deployment.validatorRegistry!, operators[0]!);
-  return { ...fixture, multisig, guardian, operators, attesters, start };
+  return { ...fixture, multisig, guardian, council, operators, attesters, start };
 }
 
 /** Schedules calls as `caller`, waits until the last of them is ready, and executes them in order. */

@@ -9,10 +9,11 @@ const EXPIRY_SECONDS = 7 * 86_400;
 /** Lists a chain's roles with their members, delays and permitted functions, as well as the scheduled calls. */
 export async function rolesOf(store: IndexerStore, { chainId, contracts }: IndexerChainConfig): Promise<Roles> {
   const prefix = `${chainId}:`;
-  const [roles, permissions, scheduled, cursor] = await Promise.all([
+  const [roles, permissions, scheduled, cancelledAll, cursor] = await Promise.all([
     store.entitiesUnder("role", prefix),
     store.entitiesUnder("permission", prefix),
     store.entitiesUnder("scheduled", prefix),
+    store.entitiesUnder("cancelledAll", prefix),
     store.entity("cursor", chainId),
   ]);
   const nameOf = (target = "", selector = ""): string => {
@@ -30,6 +31,7 @@ export async function rolesOf(store: IndexerStore, { chainId, contracts }: Index
       })),
     scheduled: [...scheduled.values()]
       .filter(({ from }) => from + EXPIRY_SECONDS > (cursor?.time ?? 0))
+      .filter(({ caller, key }) => key > (cancelledAll.get(caller) ?? ""))
       .map(({ caller, target, data, from }) => ({ caller, call: nameOf(target, data.slice(0, 10)), data, from })),
   };
 }

@@ -1,6 +1,6 @@
 import { AbiCoder, keccak256, toBeHex, toQuantity } from "ethers";
 import * as z from "zod";
-import { ACCESS_MANAGER } from "../../../../protocol/abi/accessManager";
+import { COUNCIL_ACCESS_MANAGER } from "../../../../protocol/abi/councilAccessManager";
 import * as api from "../../../../protocol/apps/governance/governanceApi";
 import { pageOf } from "../../../../protocol/api/indexerApi";
 import { ContractRevert } from "../../../../runtime/errors";
@@ -59,7 +59,10 @@ async function simulate({ home, abis }: Indexer, given: z.output<z.ZodObject<typ
   const [{ to, data }, chain] = [given, known(home, "governor")];
   const [selector, { AccessManager, StakeGovernor: own }] = [data.slice(0, 10), chain.config.contracts];
   const [manager, governor] = [known(AccessManager, "access manager").address, known(own, "governor").address];
-  const question = { to: manager, data: ACCESS_MANAGER.encodeFunctionData("canCall", [governor, to, selector]) };
+  const question = {
+    to: manager,
+    data: COUNCIL_ACCESS_MANAGER.encodeFunctionData("canCall", [governor, to, selector]),
+  };
   const isManaged = BigInt(`${await chain.ask("eth_call", [question, "latest"], signal)}`) !== 0n;
   const execution = keccak256(AbiCoder.defaultAbiCoder().encode(["address", "bytes4"], [to, selector]));
   const call = { to, data, gas: toQuantity(SIMULATION_GAS) };

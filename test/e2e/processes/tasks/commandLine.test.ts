@@ -67,6 +67,7 @@ describe("npx hardhat", () => {
       MULTISIG: account("multisig"),
       ALLOW_EOA_MULTISIG: "true",
       GUARDIAN: account("guardian"),
+      SECURITY_COUNCIL: account("council"),
       GENESIS_EPOCH: "1",
       GENESIS_VALID_UNTIL: `${Number(timestamp) + 500_000}`,
       GENESIS_SIGNERS: ["a", "b", "c", "d"].map(account).join(","),

@@ -59,6 +59,7 @@ describe("npx hardhat on a chain with BSC's rules", () => {
       MULTISIG: account("multisig"),
       ALLOW_EOA_MULTISIG: "true",
       GUARDIAN: account("guardian"),
+      SECURITY_COUNCIL: account("council"),
       // A business chain, for the sake of time: it has three contracts.
       HOME_CHAIN: "false",
       APPS: "none",

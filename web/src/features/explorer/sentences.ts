@@ -276,6 +276,8 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   OperationScheduled: "{caller} scheduled a call to {target} for {schedule_time}",
   OperationExecuted: "A scheduled call was executed",
   OperationCanceled: "A scheduled call was cancelled",
+  AllOperationsCanceled: "All calls that {caller} had scheduled were cancelled",
+  CouncilAppointed: "{council} became the security council until {expiresAt_time}",
   DefaultAdminTransferScheduled: "A transfer of the token’s admin role to {newAdmin} was scheduled",
   DefaultAdminTransferCanceled: "A transfer of the token’s admin role was cancelled",
   DefaultAdminDelayChangeScheduled: "The delay for transferring the token’s admin role changed",

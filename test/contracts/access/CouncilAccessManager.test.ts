@@ -1,0 +1,231 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ZeroAddress, concat, dataLength } from "ethers";
+import { ethers } from "hardhat";
+import { ADMIN_ROLE, GUARDIAN_ROLE, PAUSER_ROLE, TREASURER_ROLE } from "../../../deploy/roles/roles";
+
+const DAY = 86_400;
+const DELAY = 16 * DAY;
+const TERM = 730 * DAY;
+
+async function fixture() {
+  const [deployer, admin, council, guardian, treasurer, registry, stranger] = await ethers.getSigners();
+  const manager = await ethers.deployContract("CouncilAccessManager", [deployer!]);
+  const vault = await ethers.deployContract("Vault", [manager]);
+  const token = await ethers.deployContract("OwnedERC20Mock");
+  await manager.setTargetFunctionRole(vault, [vault.interface.getFunction("approve").selector], TREASURER_ROLE);
+  await manager.grantRole(ADMIN_ROLE, admin!, DELAY);
+  await manager.grantRole(TREASURER_ROLE, treasurer!, DAY);
+  await manager.grantRole(GUARDIAN_ROLE, guardian!, 0);
+  for (const account of [guardian!, registry!]) await manager.grantRole(PAUSER_ROLE, account, 0);
+  await manager.appointCouncil(council!);
+  const appointedAt = await time.latest();
+  await manager.renounceRole(ADMIN_ROLE, deployer!);
+  return {
+    ...{ manager, vault, token, appointedAt },
+    ...{ admin: admin!, council: council!, guardian: guardian!, treasurer: treasurer! },
+    ...{ registry: registry!, stranger: stranger! },
+    grant: manager.interface.encodeFunctionData("grantRole", [TREASURER_ROLE, stranger!.address, 0]),
+    approve: vault.interface.encodeFunctionData("approve", [await token.getAddress(), stranger!.address, 1]),
+  };
+}
+
+describe("CouncilAccessManager", () => {
+  it("uses the deployment's role IDs", async () => {
+    const { manager } = await loadFixture(fixture);
+    expect([await manager.GUARDIAN_ROLE(), await manager.PAUSER_ROLE()]).to.deep.equal([GUARDIAN_ROLE, PAUSER_ROLE]);
+  });
+
+  describe("cancel", () => {
+    it("lets the council cancel the calls of ADMIN and of any other role [DEPLOY-7]", async () => {
+      const { manager, vault, admin, treasurer, council, grant, approve } = await loadFixture(fixture);
+      for (const [caller, target, data] of [
+        [admin, manager, grant],
+        [treasurer, vault, approve],
+      ] as const) {
+        await manager.connect(caller).schedule(target, data, 0);
+        await time.increase(DELAY / 4);
+        await expect(manager.connect(council).cancel(caller, target, data)).to.emit(manager, "OperationCanceled");
+        await expect(manager.connect(caller).execute(target, data)).to.be.revertedWithCustomError(
+          manager,
+          "AccessManagerNotScheduled",
+        );
+      }
+    });
+
+    it("keeps OpenZeppelin's rules for everyone else", async () => {
+      const { manager, admin, guardian, stranger, grant } = await loadFixture(fixture);
+      await manager.connect(admin).schedule(manager, grant, 0);
+      for (const account of [guardian, stranger]) {
+        await expect(manager.connect(account).cancel(admin, manager, grant)).to.be.revertedWithCustomError(
+          manager,
+          "AccessManagerUnauthorizedCancel",
+        );
+      }
+      await expect(manager.connect(admin).cancel(admin, manager, grant)).to.emit(manager, "OperationCanceled");
+    });
+
+    it("cannot be evaded with a call that is too large to repeat in a transaction [DEPLOY-7]", async () => {
+      const { manager, admin, council, grant } = await loadFixture(fixture);
+      const padded = (size: number): string => concat([grant, new Uint8Array(size - dataLength(grant)).fill(1)]);
+      await expect(manager.connect(admin).schedule(manager, padded(16_385), 0))
+        .to.be.revertedWithCustomError(manager, "ScheduledCallTooLarge")
+        .withArgs(16_385, 16_384);
+      await manager.connect(admin).schedule(manager, padded(16_384), 0);
+      await expect(manager.connect(council).cancel(admin, manager, padded(16_384))).to.emit(
+        manager,
+        "OperationCanceled",
+      );
+    });
+  });
+
+  describe("cancelAll", () => {
+    it("stops the account's calls on every path, and leaves other accounts' calls [DEPLOY-7]", async () => {
+      const { manager, vault, token, admin, treasurer, council, stranger, grant, approve } = await loadFixture(fixture);
+      await manager.connect(admin).schedule(manager, grant, 0);
+      await time.increase(DELAY - DAY);
+      await manager.connect(treasurer).schedule(vault, approve, 0);
+      await time.increase(DAY);
+      const [granting, approving] = [
+        await manager.hashOperation(admin, manager, grant),
+        await manager.hashOperation(treasurer, vault, approve),
+      ];
+
+      await expect(manager.connect(council).cancelAll(admin)).to.emit(manager, "AllOperationsCanceled").withArgs(admin);
+      expect(await manager.getSchedule(granting)).to.equal(0n);
+      expect(await manager.getSchedule(approving)).to.be.above(0n);
+      await manager.connect(council).cancelAll(treasurer);
+
+      for (const [attempt, operation] of [
+        [() => manager.connect(admin).execute(manager, grant), granting],
+        [() => manager.connect(admin).grantRole(TREASURER_ROLE, stranger, 0), granting],
+        [() => manager.connect(admin).multicall([grant]), granting],
+        [() => manager.connect(treasurer).execute(vault, approve), approving],
+        [() => vault.connect(treasurer).approve(token, stranger, 1), approving],
+      ] as const) {
+        await expect(attempt()).to.be.revertedWithCustomError(manager, "AccessManagerNotScheduled").withArgs(operation);
+      }
+    });
+
+    it("lets the account schedule the same call again, with its full delay", async () => {
+      const { manager, admin, council, stranger, grant } = await loadFixture(fixture);
+      const operation = await manager.hashOperation(admin, manager, grant);
+      await manager.connect(admin).schedule(manager, grant, 0);
+      await time.increase(DELAY);
+      await manager.connect(council).cancelAll(admin);
+
+      expect(await manager.connect(admin).schedule.staticCall(manager, grant, 0)).to.deep.equal([operation, 2n]);
+      await manager.connect(admin).schedule(manager, grant, 0);
+      expect(await manager.getSchedule(operation)).to.equal((await time.latest()) + DELAY);
+      await expect(manager.connect(admin).schedule(manager, grant, 0)).to.be.revertedWithCustomError(
+        manager,
+        "AccessManagerAlreadyScheduled",
+      );
+      await time.increase(DELAY);
+      await manager.connect(admin).execute(manager, grant);
+      expect((await manager.hasRole(TREASURER_ROLE, stranger)).isMember).to.equal(true);
+
+      await manager.connect(council).cancelAll(admin);
+      await expect(manager.connect(admin).schedule(manager, grant, 0)).not.to.emit(manager, "OperationCanceled");
+    });
+
+    it("is open to the account itself and to ADMIN, but not to the guardian or a stranger", async () => {
+      const { manager, admin, treasurer, guardian, stranger } = await loadFixture(fixture);
+      for (const account of [treasurer, admin])
+        await expect(manager.connect(account).cancelAll(treasurer)).to.emit(manager, "AllOperationsCanceled");
+      for (const account of [guardian, stranger]) {
+        await expect(manager.connect(account).cancelAll(treasurer))
+          .to.be.revertedWithCustomError(manager, "NotActiveCouncil")
+          .withArgs(account);
+      }
+    });
+  });
+
+  describe("revokeGuardian", () => {
+    it("revokes both roles at once, and only for the council", async () => {
+      const { manager, admin, council, guardian } = await loadFixture(fixture);
+      await expect(manager.connect(admin).revokeGuardian(guardian)).to.be.revertedWithCustomError(
+        manager,
+        "NotActiveCouncil",
+      );
+      await manager.connect(council).revokeGuardian(guardian);
+      for (const role of [GUARDIAN_ROLE, PAUSER_ROLE])
+        expect((await manager.hasRole(role, guardian)).isMember).to.equal(false);
+    });
+
+    it("reaches a guardian that renounced GUARDIAN to keep PAUSER", async () => {
+      const { manager, council, guardian } = await loadFixture(fixture);
+      await manager.connect(guardian).renounceRole(GUARDIAN_ROLE, guardian);
+      await manager.connect(council).revokeGuardian(guardian);
+      expect((await manager.hasRole(PAUSER_ROLE, guardian)).isMember).to.equal(false);
+    });
+
+    it("cannot take PAUSER from an account that was never a guardian [DEPLOY-8]", async () => {
+      const { manager, council, registry } = await loadFixture(fixture);
+      await expect(manager.connect(council).revokeGuardian(registry))
+        .to.be.revertedWithCustomError(manager, "NeverGuardian")
+        .withArgs(registry);
+    });
+  });
+
+  describe("the council's term", () => {
+    it("gives the council no role and no way to extend its own term [DEPLOY-8]", async () => {
+      const { manager, vault, council, grant, approve } = await loadFixture(fixture);
+      const own = manager.connect(council);
+      const appoint = manager.interface.encodeFunctionData("appointCouncil", [council.address]);
+      await expect(own.appointCouncil(council)).to.be.revertedWithCustomError(
+        manager,
+        "AccessManagerUnauthorizedAccount",
+      );
+      for (const [target, data] of [
+        [manager, appoint],
+        [manager, grant],
+        [vault, approve],
+      ] as const) {
+        await expect(own.execute(target, data)).to.be.revertedWithCustomError(manager, "AccessManagerUnauthorizedCall");
+        await expect(own.schedule(target, data, 0)).to.be.revertedWithCustomError(
+          manager,
+          "AccessManagerUnauthorizedCall",
+        );
+      }
+    });
+
+    it("ends after exactly 730 days [DEPLOY-8]", async () => {
+      const { manager, admin, council, guardian, appointedAt, grant } = await loadFixture(fixture);
+      expect(await manager.councilExpiresAt()).to.equal(appointedAt + TERM);
+      await time.increaseTo(appointedAt + TERM - 10);
+      await manager.connect(admin).schedule(manager, grant, 0);
+      await time.increaseTo(appointedAt + TERM - 1);
+      expect(await manager.isActiveCouncil(council)).to.equal(true);
+      await time.increaseTo(appointedAt + TERM);
+      expect(await manager.isActiveCouncil(council)).to.equal(false);
+      const own = manager.connect(council);
+      await expect(own.cancel(admin, manager, grant)).to.be.revertedWithCustomError(
+        manager,
+        "AccessManagerUnauthorizedCancel",
+      );
+      await expect(own.cancelAll(admin)).to.be.revertedWithCustomError(manager, "NotActiveCouncil");
+      await expect(own.revokeGuardian(guardian)).to.be.revertedWithCustomError(manager, "NotActiveCouncil");
+    });
+
+    it("is renewed, passed on or ended by a delayed call of ADMIN, and terms do not add up", async () => {
+      const { manager, admin, council, stranger } = await loadFixture(fixture);
+      for (const next of [council.address, stranger.address, ZeroAddress]) {
+        await expect(manager.connect(admin).appointCouncil(next)).to.be.revertedWithCustomError(
+          manager,
+          "AccessManagerNotScheduled",
+        );
+        await manager
+          .connect(admin)
+          .schedule(manager, manager.interface.encodeFunctionData("appointCouncil", [next]), 0);
+        const now = (await time.latest()) + DELAY;
+        await time.setNextBlockTimestamp(now);
+        await expect(manager.connect(admin).appointCouncil(next))
+          .to.emit(manager, "CouncilAppointed")
+          .withArgs(next, now + TERM);
+        expect([await manager.council(), await manager.councilExpiresAt()]).to.deep.equal([next, now + TERM]);
+        expect(await manager.isActiveCouncil(council)).to.equal(next === council.address);
+      }
+    });
+  });
+});

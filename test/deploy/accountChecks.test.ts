@@ -1,0 +1,123 @@
+import { loadFixture, setCode } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { concat } from "ethers";
+import { ethers } from "hardhat";
+import { checkAccounts, type AccountReport } from "../../deploy/accountChecks";
+import type { DeploymentParameters } from "../../deploy/parameters";
+import { AccountRules } from "../../deploy/parameters/accounts";
+import { createSafe, signBySafe } from "../../devnet/rehearsal/safe";
+import { SAFE } from "../../protocol/abi/safe";
+import { rejection } from "../support/expectError";
+import { namedWallet } from "../support/namedWallet";
+import { homeParameters, parts } from "../support/scenes/deployment";
+import { fundedAccount } from "../support/scenes/mainnet";
+
+const UNUSED = namedWallet("an account on another chain").address;
+
+/** Parameters in which every account is what it should be, and some accounts that are not. */
+async function fixture() {
+  const { deployer } = await parts();
+  const [multisig, council] = [await createSafe(deployer), await createSafe(deployer, "council")];
+  const user = await fundedAccount("an active account");
+  await user.sendTransaction({ to: user });
+  const home = await homeParameters({ multisig, council, guardian: user.address, allowEoaMultisig: false });
+  const withBeneficiary = (beneficiary: string): DeploymentParameters["token"] => {
+    const { vesting } = home.token!;
+    const investors = { ...vesting.investors, beneficiary };
+    return { ...home.token!, vesting: { contributors: investors, advisors: investors, investors } };
+  };
+  const parameters = {
+    ...home,
+    token: withBeneficiary(multisig),
+    registry: undefined,
+    delegation: undefined,
+    rollup: undefined,
+  };
+  const delegated = namedWallet("a delegated account").address;
+  await setCode(delegated, concat(["0xef0100", multisig]));
+  const token = await (await ethers.deployContract("OwnedERC20Mock")).getAddress();
+  const contract = await (await ethers.deployContract("Vault", [multisig])).getAddress();
+  return { parameters, withBeneficiary, multisig, council, eoa: user.address, delegated, token, contract };
+}
+
+async function check(parameters: DeploymentParameters): Promise<AccountReport> {
+  return checkAccounts(
+    ethers.provider,
+    parameters,
+    new AccountRules(await (await parts()).deployer.getAddress(), true),
+  );
+}
+
+/** Lets a Safe's owners change the Safe itself. */
+async function changeSafe(safe: string, data: string): Promise<void> {
+  await (await signBySafe((await parts()).deployer, safe, [safe, 0, data, 0, 0])).execute();
+}
+
+describe("checkAccounts", () => {
+  it("prints each Safe's threshold and owners, and has no caution about sound accounts", async () => {
+    const { parameters, multisig } = await loadFixture(fixture);
+    const { descriptions, cautions } = await check(parameters);
+    expect(descriptions[0]).to.match(
+      new RegExp(`^MULTISIG ${multisig}: a Safe that needs 2 of 3 owners \\((0x\\w{40}(, )?){3}\\)$`),
+    );
+    expect(cautions).to.deep.equal([]);
+  });
+
+  for (const [key, field] of [
+    ["MULTISIG", "multisig"],
+    ["SECURITY_COUNCIL", "council"],
+  ] as const) {
+    it(`rejects a ${key} that one key controls, unless that is allowed [DEPLOY-10]`, async () => {
+      const { parameters, eoa, delegated } = await loadFixture(fixture);
+      const lone = await createSafe((await parts()).deployer);
+      await changeSafe(lone, SAFE.encodeFunctionData("changeThreshold", [1]));
+      for (const account of [UNUSED, eoa, delegated, lone]) {
+        expect((await rejection(check({ ...parameters, [field]: account }))).key, account).to.equal(key);
+        const { cautions } = await check({ ...parameters, [field]: account, allowEoaMultisig: true });
+        expect(cautions[0]).to.contain(`${key} ${account}`);
+      }
+    });
+
+    it(`always rejects a ${key} that is another kind of contract [DEPLOY-10]`, async () => {
+      const { parameters, token, contract, multisig } = await loadFixture(fixture);
+      const singleton = ethers.getAddress(ethers.dataSlice(await ethers.provider.getStorage(multisig, 0), 12));
+      for (const account of [token, contract, singleton])
+        expect((await rejection(check({ ...parameters, [field]: account, allowEoaMultisig: true }))).key).to.equal(key);
+    });
+  }
+
+  it("rejects a Safe that has an owner with a publicly known key", async () => {
+    const { parameters, council } = await loadFixture(fixture);
+    const known = await (await parts()).user.getAddress();
+    await changeSafe(council, SAFE.encodeFunctionData("addOwnerWithThreshold", [known, 2]));
+    expect((await rejection(check(parameters))).key).to.equal("SECURITY_COUNCIL");
+  });
+
+  it("warns about a Safe's modules, and about keys that two Safes share", async () => {
+    const { parameters, multisig, eoa } = await loadFixture(fixture);
+    await changeSafe(multisig, SAFE.encodeFunctionData("enableModule", [UNUSED]));
+    await changeSafe(multisig, SAFE.encodeFunctionData("addOwnerWithThreshold", [eoa, 2]));
+    const { cautions } = await check({ ...parameters, council: await createSafe((await parts()).deployer) });
+    expect(cautions).to.have.lengthOf(3);
+    expect(cautions[0]).to.contain(UNUSED);
+    expect(cautions[1]).to.match(/^SECURITY_COUNCIL and MULTISIG /);
+    expect(cautions[2])
+      .to.match(/^GUARDIAN and MULTISIG /)
+      .and.contain(eoa);
+  });
+
+  it("rejects an unused vesting beneficiary on mainnet, and warns about it elsewhere", async () => {
+    const { parameters, withBeneficiary } = await loadFixture(fixture);
+    const unused = { ...parameters, token: withBeneficiary(UNUSED) };
+    expect((await rejection(check({ ...unused, chainId: 56n }))).key).to.equal("CONTRIBUTORS");
+    expect((await check(unused)).cautions).to.have.lengthOf(1);
+  });
+
+  it("rejects a token in any other setting, and warns about unused addresses and unknown contracts", async () => {
+    const { parameters, withBeneficiary, token, contract } = await loadFixture(fixture);
+    expect((await rejection(check({ ...parameters, guardian: token }))).key).to.equal("GUARDIAN");
+    expect((await rejection(check({ ...parameters, token: withBeneficiary(token) }))).key).to.equal("CONTRIBUTORS");
+    for (const guardian of [UNUSED, contract])
+      expect((await check({ ...parameters, chainId: 56n, guardian })).cautions[0]).to.contain(`GUARDIAN ${guardian}`);
+  });
+});

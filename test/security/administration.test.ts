@@ -1,0 +1,137 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { MaxUint256, parseEther } from "ethers";
+import { ADMIN_ROLE, GUARDIAN_ROLE, PAUSER_ROLE, TREASURER_ROLE } from "../../deploy/roles/roles";
+import { REMOTE_CHAIN } from "../support/scenes/deployment";
+import { deployMainnet, executeDelayed, fundedAccount, giveCos, type Mainnet } from "../support/scenes/mainnet";
+
+const DAY = 86_400;
+const mainnet = (): Promise<Mainnet> => deployMainnet();
+
+describe("Administration with the mainnet values", () => {
+  describe("a stolen multisig", () => {
+    it("cannot change a role before a staker and a delegator have withdrawn [DEPLOY-9]", async () => {
+      const scene = await loadFixture(mainnet);
+      const { accessManager: manager, token, cosStaking, delegation } = scene.deployment;
+      const [holder, thief, validator] = [
+        await fundedAccount("holder"),
+        await fundedAccount("thief"),
+        scene.operators[0]!,
+      ];
+      const amount = parseEther("1000");
+      await giveCos(scene, holder, 2n * amount);
+      for (const pool of [cosStaking!, delegation!]) await token!.cos.connect(holder).approve(pool, MaxUint256);
+      const [staking, delegating] = [cosStaking!.connect(holder), delegation!.connect(holder)];
+      const position = await staking.pledge.staticCall(0, amount, 0);
+      await staking.pledge(0, amount, 0);
+      const shares = await delegating.delegate.staticCall(validator, amount);
+      await delegating.delegate(validator, amount);
+
+      const grant = manager.interface.encodeFunctionData("grantRole", [TREASURER_ROLE, thief.address, 0]);
+      await manager.connect(scene.multisig).schedule(manager, grant, 0);
+      const scheduledAt = await time.latest();
+      // The holder takes 23 hours to notice.
+      await time.increase(23 * 3_600);
+      await staking.leave(position);
+      const unbonding = await delegating.undelegate.staticCall(validator, shares);
+      await delegating.undelegate(validator, shares);
+      await time.increaseTo(scheduledAt + 16 * DAY - 10);
+      await staking.withdraw(position, holder);
+      await delegating.withdraw(validator, unbonding, holder);
+      expect(await token!.cos.balanceOf(holder)).to.equal(2n * amount);
+
+      await time.setNextBlockTimestamp(scheduledAt + 16 * DAY - 1);
+      const execute = () => manager.connect(scene.multisig).execute(manager, grant);
+      await expect(execute()).to.be.revertedWithCustomError(manager, "AccessManagerNotReady");
+      await time.increaseTo(scheduledAt + 16 * DAY);
+      await expect(execute()).to.emit(manager, "RoleGranted");
+    });
+
+    it("cannot get around the council with any of ADMIN's functions, or by scheduling many calls [DEPLOY-7]", async () => {
+      const { deployment, multisig, council } = await loadFixture(mainnet);
+      const { accessManager: manager, token } = deployment;
+      const [thief, vault] = [(await fundedAccount("thief")).address, await token!.ecosystemVault.getAddress()];
+      const { interface: abi } = manager;
+      const transfer = token!.ecosystemVault.interface.getFunction("transfer").selector;
+      const attempts = [
+        abi.encodeFunctionData("grantRole", [ADMIN_ROLE, thief, 0]),
+        abi.encodeFunctionData("grantRole", [TREASURER_ROLE, multisig.address, 0]),
+        abi.encodeFunctionData("setTargetFunctionRole", [vault, [transfer], await manager.PUBLIC_ROLE()]),
+        abi.encodeFunctionData("updateAuthority", [vault, thief]),
+        abi.encodeFunctionData("setRoleAdmin", [TREASURER_ROLE, 6]),
+        abi.encodeFunctionData("setTargetClosed", [await manager.getAddress(), true]),
+        abi.encodeFunctionData("appointCouncil", [thief]),
+      ];
+      for (const data of attempts) {
+        await expect(manager.connect(multisig).execute(manager, data)).to.be.revertedWithCustomError(
+          manager,
+          "AccessManagerNotScheduled",
+        );
+        await manager.connect(multisig).schedule(manager, data, 0);
+        const readyAt = await manager.getSchedule(await manager.hashOperation(multisig, manager, data));
+        expect(readyAt).to.equal((await time.latest()) + 16 * DAY);
+      }
+      await time.increase(16 * DAY - 60);
+      await manager.connect(council).cancelAll(multisig);
+      await time.increase(60);
+      for (const data of attempts) {
+        await expect(manager.connect(multisig).execute(manager, data)).to.be.revertedWithCustomError(
+          manager,
+          "AccessManagerNotScheduled",
+        );
+      }
+    });
+  });
+
+  describe("a stolen guardian key", () => {
+    it("stops the lanes for two days once the council reacts, although ADMIN's delay is 16 days", async () => {
+      const scene = await loadFixture(mainnet);
+      const { deployment, multisig, guardian, council } = scene;
+      const { accessManager: manager, gateway } = deployment;
+      const unpause = gateway.interface.encodeFunctionData("unpauseLane", [REMOTE_CHAIN]);
+      await gateway.connect(guardian).pauseAll();
+      await manager.connect(multisig).schedule(gateway, unpause, 0);
+      await manager.connect(guardian).cancel(multisig, gateway, unpause);
+
+      await manager.connect(council).revokeGuardian(guardian);
+      const revokedAt = await time.latest();
+      await executeDelayed(scene, multisig, [gateway, unpause]);
+
+      expect((await gateway.laneState(REMOTE_CHAIN)).paused).to.equal(false);
+      expect((await time.latest()) - revokedAt).to.be.below(2 * DAY + 60);
+      for (const pause of [
+        () => gateway.connect(guardian).pauseAll(),
+        () => gateway.connect(guardian).pauseLane(REMOTE_CHAIN),
+      ])
+        await expect(pause()).to.be.revertedWithCustomError(gateway, "AccessManagedUnauthorized");
+      await manager.connect(multisig).schedule(gateway, unpause, 0);
+      await expect(manager.connect(guardian).cancel(multisig, gateway, unpause)).to.be.revertedWithCustomError(
+        manager,
+        "AccessManagerUnauthorizedCancel",
+      );
+    });
+  });
+
+  describe("a stolen council", () => {
+    it("cannot switch off the registry's automatic pause, and blocks ADMIN for at most 730 days [DEPLOY-8]", async () => {
+      const scene = await loadFixture(mainnet);
+      const { deployment, multisig, guardian, council, start } = scene;
+      const { accessManager: manager, validatorRegistry } = deployment;
+      await expect(manager.connect(council).revokeGuardian(validatorRegistry!)).to.be.revertedWithCustomError(
+        manager,
+        "NeverGuardian",
+      );
+      expect((await manager.hasRole(PAUSER_ROLE, validatorRegistry!)).isMember).to.equal(true);
+      await manager.connect(council).revokeGuardian(guardian);
+
+      await time.increaseTo(start + 730 * DAY + 3_600);
+      await expect(manager.connect(council).cancelAll(multisig)).to.be.revertedWithCustomError(
+        manager,
+        "NotActiveCouncil",
+      );
+      const restore = manager.interface.encodeFunctionData("grantRole", [GUARDIAN_ROLE, guardian.address, 0]);
+      await executeDelayed(scene, multisig, [manager, restore]);
+      expect((await manager.hasRole(GUARDIAN_ROLE, guardian)).isMember).to.equal(true);
+    });
+  });
+});

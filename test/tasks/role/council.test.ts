@@ -1,0 +1,61 @@
+import { dirname, join } from "node:path";
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { GUARDIAN_ROLE } from "../../../deploy/roles/roles";
+import { createSafe, executeBatch } from "../../../devnet/rehearsal/safe";
+import type { PendingCall } from "../../../tasks/role/pending";
+import { homeParameters, parts } from "../../support/scenes/deployment";
+import { afresh, deployed, differences, errorMessageOf, run, type TasksFixture } from "../support";
+
+const MULTISIG = { from: "1" };
+
+async function withSafeCouncil(): Promise<TasksFixture & { readonly council: string; readonly batch: string }> {
+  const council = await createSafe((await parts()).deployer, "council");
+  const fixture = await deployed(await homeParameters({ council, apps: {} }));
+  return { ...fixture, council, batch: join(dirname(fixture.file), "council.json") };
+}
+
+describe("the security council's tasks", () => {
+  const pending = (file: string): Promise<readonly PendingCall[]> => run(file, "role:pending");
+
+  it("cancel one call of ADMIN, and then all of the multisig's calls, through the council's Safe", async () => {
+    const { file, batch, council } = await afresh(withSafeCouncil);
+    const { deployer, user } = await parts();
+    const grant = { contract: "AccessManager", function: "grantRole", args: `0,${await user.getAddress()},0` };
+    await run(file, "role:call", { ...grant, ...MULTISIG });
+    await run(file, "role:call", { contract: "Marketplace", function: "setFee", args: "1", ...MULTISIG });
+    await run(file, "role:call", { contract: "Marketplace", function: "setFee", args: "2", ...MULTISIG });
+    expect(await pending(file)).to.have.lengthOf(3);
+
+    await run(file, "role:call", { ...grant, cancel: true, from: council, safe: batch });
+    await executeBatch(deployer, batch);
+    expect(await pending(file)).to.have.lengthOf(2);
+
+    expect(await run(file, "council:cancel-all", { safe: batch })).to.equal("printed");
+    await executeBatch(deployer, batch);
+    expect(await pending(file)).to.deep.equal([]);
+  });
+
+  it("revoke the guardian, and say so if the account is not one", async () => {
+    const { deployment, file, batch } = await afresh(withSafeCouncil);
+    await run(file, "council:revoke-guardian", { safe: batch });
+    await executeBatch((await parts()).deployer, batch);
+    const { isMember } = await deployment.accessManager.hasRole(GUARDIAN_ROLE, deployment.parameters.guardian);
+    expect(isMember).to.equal(false);
+    expect(await errorMessageOf(run(file, "council:revoke-guardian"))).to.contain("--account");
+  });
+
+  it("refuse after the council's term, until ADMIN appoints a council, which verify:state then expects", async () => {
+    const fixture = await afresh(withSafeCouncil);
+    const { file } = fixture;
+    await time.increase(730 * 86_400);
+    expect(await errorMessageOf(run(file, "council:cancel-all"))).to.contain("appointCouncil");
+
+    const appoint = { function: "appointCouncil", args: await (await parts()).user.getAddress(), ...MULTISIG };
+    await run(file, "role:call", appoint);
+    await time.increase(60);
+    await run(file, "role:call", appoint);
+    expect(await run(file, "council:revoke-guardian", { from: "7" })).to.equal("executed");
+    expect(await differences(fixture)).to.deep.equal([]);
+  });
+});
