@@ -18,7 +18,7 @@ export interface AccountReport {
 
 interface Safe {
   readonly kind: "safe";
-  readonly owners: readonly string[];
+  readonly owners: readonly Located[];
   readonly threshold: bigint;
   readonly modules: readonly string[];
 }
@@ -29,6 +29,9 @@ interface Safe {
  * anyone controls it on this chain.
  */
 type Account = Safe | { readonly kind: "eoa" | "delegated" | "unused" | "token" | "contract" };
+
+/** An account together with its address. */
+type Located = Account & { readonly address: string };
 
 /**
  * What a setting needs from its account:
@@ -47,6 +50,8 @@ interface Setting {
 /** The code of an EOA with an EIP-7702 delegation starts with these bytes. */
 const DELEGATION_PREFIX = "0xef0100";
 const MAX_LISTED_MODULES = 10;
+/** How many levels of Safes that own other Safes are followed. The limit also ends cycles. */
+const MAX_NESTING = 3;
 
 const KINDS = {
   eoa: "an externally owned account",
@@ -66,21 +71,40 @@ export async function checkAccounts(
   provider: Provider,
   parameters: DeploymentParameters,
   rules: AccountRules,
+  settings: readonly Setting[] = settingsOf(parameters),
 ): Promise<AccountReport> {
-  const settings = settingsOf(parameters);
-  const accounts = new Map<string, Account>();
-  const [descriptions, cautions]: [string[], string[]] = [[], []];
-  for (const setting of settings) {
-    const { key, address } = setting;
-    const isKnown = accounts.has(address);
-    const account = accounts.get(address) ?? (await inspect(provider, address));
+  const accounts = new Map<string, Located>();
+  const locate = async (address: string): Promise<Located> => {
+    const account = accounts.get(address) ?? { address, ...(await inspect(provider, address, MAX_NESTING)) };
     accounts.set(address, account);
-    if (account.kind === "safe") for (const owner of account.owners) rules.requireSecret(key, owner);
-    const caution = judge(setting, account, parameters);
+    return account;
+  };
+  const [descriptions, cautions]: [string[], string[]] = [[], []];
+  for (const { key, address, need } of settings) {
+    const isKnown = accounts.has(address);
+    const account = await locate(address);
+    for (const signer of keysOf(account)) rules.requireSecret(key, signer);
+    const caution = judge({ key, address, need }, account, parameters);
     if (caution !== undefined && !isKnown) cautions.push(`${key} ${address} ${caution}`);
     descriptions.push(`${key} ${address}: ${describe(account)}`);
   }
-  return { descriptions, cautions: [...cautions, ...sharedOwners(parameters, accounts)] };
+  const administrators = {
+    MULTISIG: await locate(parameters.multisig),
+    GUARDIAN: await locate(parameters.guardian),
+    SECURITY_COUNCIL: await locate(parameters.council),
+  };
+  return { descriptions, cautions: [...cautions, ...checkIndependence(administrators, parameters)] };
+}
+
+/** Applies the checks of {@link checkAccounts} to an account that is to become the security council later. */
+export function checkCouncil(
+  provider: Provider,
+  parameters: DeploymentParameters,
+  rules: AccountRules,
+  council: string,
+): Promise<AccountReport> {
+  const setting = { key: "SECURITY_COUNCIL", address: council, need: "multisig" } as const;
+  return checkAccounts(provider, { ...parameters, council }, rules, [setting]);
 }
 
 /** Lists the settings that name an account. Those with the strictest needs come first. */
@@ -101,17 +125,17 @@ function settingsOf({ multisig, council, guardian, token, registry, delegation, 
 }
 
 /** Throws if the account cannot serve for the setting. Otherwise returns a caution about it, if there is one. */
-function judge({ key, address, need }: Setting, account: Account, parameters: DeploymentParameters) {
+function judge({ key, address, need }: Setting, account: Located, parameters: DeploymentParameters) {
   const reject = (advice: string): never =>
     throwInvalid(key, `On chain ${parameters.chainId}, ${address} is ${describe(account)}. ${advice}`);
   if (account.kind === "token") reject("It could never use what it receives. Enter an account that you control.");
   if (need === "multisig") {
     if (account.kind === "contract") reject("Enter the address of a Safe.");
-    if (account.kind !== "safe" || account.threshold < 2n) {
+    if (keysOf(account).some((signer) => isControlledBy(account, [signer]))) {
       if (parameters.allowEoaMultisig) return "is not a multisig, so one private key controls it.";
       reject(
-        "Create a Safe with a threshold of at least 2 on this chain. On a test network, you can set " +
-          "ALLOW_EOA_MULTISIG to true instead.",
+        "One private key controls it. Create a Safe on this chain that needs at least two independent keys. On a " +
+          "test network, you can set ALLOW_EOA_MULTISIG to true instead.",
       );
     }
   }
@@ -126,35 +150,54 @@ function judge({ key, address, need }: Setting, account: Account, parameters: De
   return undefined;
 }
 
-/** Warns if the keys that control the multisig also count toward an account that is meant to check it. */
-function sharedOwners({ multisig, council, guardian }: DeploymentParameters, accounts: ReadonlyMap<string, Account>) {
-  const keysOf = (address: string): readonly string[] => {
-    const account = accounts.get(address);
-    return account?.kind === "safe" ? account.owners : [address];
-  };
+/**
+ * Checks the accounts that are meant to restrain each other. Throws if the keys of one suffice to control the other, and
+ * returns a caution for each pair that shares a key.
+ */
+function checkIndependence(
+  accounts: Readonly<Record<"MULTISIG" | "GUARDIAN" | "SECURITY_COUNCIL", Located>>,
+  { allowEoaMultisig }: DeploymentParameters,
+): readonly string[] {
   const pairs = [
-    ["SECURITY_COUNCIL", council, "MULTISIG", multisig],
-    ["GUARDIAN", guardian, "MULTISIG", multisig],
-    ["SECURITY_COUNCIL", council, "GUARDIAN", guardian],
+    ["SECURITY_COUNCIL", "MULTISIG"],
+    ["GUARDIAN", "MULTISIG"],
+    ["SECURITY_COUNCIL", "GUARDIAN"],
   ] as const;
-  return pairs.flatMap(([key, account, otherKey, other]) => {
-    const shared = keysOf(account).filter((owner) => owner === other || keysOf(other).includes(owner));
-    if (account === other || shared.length === 0) return [];
-    return [`${key} and ${otherKey} are not independent, because they share these keys: ${shared.join(", ")}.`];
+  return pairs.flatMap(([key, otherKey]) => {
+    const [account, other] = [accounts[key], accounts[otherKey]];
+    const shared = keysOf(account).filter((signer) => keysOf(other).includes(signer));
+    if (shared.length === 0) return [];
+    const problem = `is not independent of ${otherKey}, because they share these keys: ${shared.join(", ")}.`;
+    const isCaptured = isControlledBy(account, shared) || isControlledBy(other, shared);
+    if (key === "SECURITY_COUNCIL" && isCaptured && !allowEoaMultisig)
+      throwInvalid(key, `${problem} Use other owners.`);
+    // Identical accounts already have a caution of their own.
+    return account === other ? [] : [`${key} ${problem}`];
   });
+}
+
+/** Lists the addresses that ultimately sign for an account, following Safes that own other Safes. */
+function keysOf(account: Located): readonly string[] {
+  return account.kind === "safe" ? [...new Set(account.owners.flatMap(keysOf))] : [account.address];
+}
+
+function isControlledBy(account: Located, keys: readonly string[]): boolean {
+  if (account.kind !== "safe") return keys.includes(account.address);
+  return account.owners.filter((owner) => isControlledBy(owner, keys)).length >= account.threshold;
 }
 
 function describe(account: Account): string {
   if (account.kind !== "safe") return KINDS[account.kind];
-  return `a Safe that needs ${account.threshold} of ${account.owners.length} owners (${account.owners.join(", ")})`;
+  const owners = account.owners.map(({ address }) => address);
+  return `a Safe that needs ${account.threshold} of ${owners.length} owners (${owners.join(", ")})`;
 }
 
-async function inspect(provider: Provider, to: string): Promise<Account> {
+async function inspect(provider: Provider, to: string, nesting: number): Promise<Account> {
   const code = await provider.getCode(to);
   if (code === "0x") return { kind: (await provider.getTransactionCount(to)) === 0 ? "unused" : "eoa" };
   // A delegation to a Safe's code would answer like a Safe, so this check must come first.
   if (code.startsWith(DELEGATION_PREFIX)) return { kind: "delegated" };
-  const safe = await readSafe(provider, to);
+  const safe = nesting === 0 ? undefined : await readSafe(provider, to, nesting);
   if (safe !== undefined) return safe;
   const supply = await tryCall(provider, to, COS_TOKEN.encodeFunctionData("totalSupply"), (data) =>
     COS_TOKEN.decodeReturned("totalSupply", data),
@@ -163,7 +206,7 @@ async function inspect(provider: Provider, to: string): Promise<Account> {
 }
 
 /** Returns undefined if the contract is not a Safe that has been set up. */
-async function readSafe(provider: Provider, to: string): Promise<Safe | undefined> {
+async function readSafe(provider: Provider, to: string, nesting: number): Promise<Safe | undefined> {
   const owners = await tryCall(provider, to, SAFE_CONTROL.encodeFunctionData("getOwners"), (data) =>
     SAFE_CONTROL.decodeReturned("getOwners", data),
   );
@@ -176,7 +219,8 @@ async function readSafe(provider: Provider, to: string): Promise<Safe | undefine
   );
   if (owners === undefined || threshold === undefined || page === undefined) return undefined;
   if (threshold === 0n || threshold > owners.length) return undefined;
-  return { kind: "safe", owners: [...owners], threshold, modules: [...page.modules] };
+  const located = [...owners].map(async (address) => ({ address, ...(await inspect(provider, address, nesting - 1)) }));
+  return { kind: "safe", owners: await Promise.all(located), threshold, modules: [...page.modules] };
 }
 
 /** Returns undefined if the call reverts or its result cannot be decoded. Other errors, such as timeouts, are thrown. */

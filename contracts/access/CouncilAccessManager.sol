@@ -27,6 +27,8 @@ contract CouncilAccessManager is ICouncilAccessManager, AccessManager {
     address public council;
     /// @inheritdoc ICouncilAccessManager
     uint48 public councilExpiresAt;
+    /// @inheritdoc ICouncilAccessManager
+    bool public isGuardianVacant;
 
     /// @dev How often `cancelAll` was called for each account. An operation is valid only in the generation in which it
     /// was scheduled.
@@ -58,8 +60,16 @@ contract CouncilAccessManager is ICouncilAccessManager, AccessManager {
     function revokeGuardian(address account) external {
         _requireCouncil();
         if (!_wasGuardian[account]) revert NeverGuardian(account);
+        isGuardianVacant = true;
         _revokeRole(GUARDIAN_ROLE, account);
         _revokeRole(PAUSER_ROLE, account);
+    }
+
+    /// @inheritdoc ICouncilAccessManager
+    function replaceGuardian(address account) external onlyAuthorized {
+        if (!isGuardianVacant) revert NoGuardianToReplace();
+        _grantRole(GUARDIAN_ROLE, account, 0, 0);
+        _grantRole(PAUSER_ROLE, account, 0, 0);
     }
 
     /// @notice Schedules a call that the sender may make after its execution delay, as in OpenZeppelin's
@@ -100,7 +110,10 @@ contract CouncilAccessManager is ICouncilAccessManager, AccessManager {
         uint32 grantDelay,
         uint32 executionDelay
     ) internal override returns (bool) {
-        if (roleId == GUARDIAN_ROLE) _wasGuardian[account] = true;
+        if (roleId == GUARDIAN_ROLE) {
+            _wasGuardian[account] = true;
+            isGuardianVacant = false;
+        }
         return super._grantRole(roleId, account, grantDelay, executionDelay);
     }
 

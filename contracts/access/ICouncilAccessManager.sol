@@ -20,6 +20,8 @@ interface ICouncilAccessManager {
     error NotActiveCouncil(address account);
     /// @notice `account` has never had the `GUARDIAN` role.
     error NeverGuardian(address account);
+    /// @notice The council has not revoked a guardian since one was last appointed.
+    error NoGuardianToReplace();
     /// @notice The call to schedule has `size` bytes of calldata, which is more than `max`.
     error ScheduledCallTooLarge(uint256 size, uint256 max);
 
@@ -40,6 +42,14 @@ interface ICouncilAccessManager {
     /// granted `GUARDIAN`. A guardian therefore cannot keep `PAUSER` by renouncing `GUARDIAN`, and the council cannot
     /// disable the validator registry's automatic pause.
     function revokeGuardian(address account) external;
+
+    /// @notice Grants `GUARDIAN` and `PAUSER` to `account` after the council has revoked a guardian, so that the network
+    /// does not have to wait for the longer delay of `ADMIN`. Requires the `RECOVERY` role.
+    /// @dev Reverts with `NoGuardianToReplace` unless `isGuardianVacant` is true.
+    function replaceGuardian(address account) external;
+
+    /// @notice Returns true if the council has revoked a guardian, and no account has been granted `GUARDIAN` since.
+    function isGuardianVacant() external view returns (bool);
 
     /// @notice Returns the account that was last appointed as the security council, even if its term has ended.
     function council() external view returns (address);

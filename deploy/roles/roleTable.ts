@@ -135,7 +135,6 @@ async function foundAbilities(
     ContractName,
     { readonly address: string },
   ][]) {
-    if (name === "AccessManager") continue;
     const functions = changing(interfaceOf((await artifacts(name)).abi));
     const members = await Promise.all(
       functions.map(({ selector }) => accessManager.getTargetFunctionRole(contract.address, selector)),

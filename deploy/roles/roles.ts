@@ -111,7 +111,7 @@ const CORE_ROLES: readonly RoleDefinition[] = [
     id: 5n,
     name: "RECOVERY",
     purpose: "resumes paused lanes, invalidates old epochs and restores an expired epoch",
-    functions: { Gateway: ["unpauseLane", "raiseFloor", "restoreEpoch"] },
+    functions: { Gateway: ["unpauseLane", "raiseFloor", "restoreEpoch"], AccessManager: ["replaceGuardian"] },
     members: [{ member: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
   },

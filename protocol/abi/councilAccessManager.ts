@@ -19,6 +19,7 @@ export const COUNCIL_ACCESS_MANAGER = new ContractAbi<CouncilAccessManagerAbi>([
   "error FailedCall()",
   "error InsufficientBalance(uint256 balance, uint256 needed)",
   "error NeverGuardian(address account)",
+  "error NoGuardianToReplace()",
   "error NotActiveCouncil(address account)",
   "error SafeCastOverflowedUintDowncast(uint8 bits, uint256 value)",
   "error ScheduledCallTooLarge(uint256 size, uint256 max)",
@@ -63,11 +64,13 @@ export const COUNCIL_ACCESS_MANAGER = new ContractAbi<CouncilAccessManagerAbi>([
   "function hasRole(uint64 roleId, address account) view returns (bool isMember, uint32 executionDelay)",
   "function hashOperation(address caller, address target, bytes data) view returns (bytes32)",
   "function isActiveCouncil(address account) view returns (bool)",
+  "function isGuardianVacant() view returns (bool)",
   "function isTargetClosed(address target) view returns (bool)",
   "function labelRole(uint64 roleId, string label)",
   "function minSetback() view returns (uint32)",
   "function multicall(bytes[] data) returns (bytes[] results)",
   "function renounceRole(uint64 roleId, address callerConfirmation)",
+  "function replaceGuardian(address account)",
   "function revokeGuardian(address account)",
   "function revokeRole(uint64 roleId, address account)",
   "function schedule(address target, bytes data, uint48 when) returns (bytes32 operationId, uint32 nonce)",
@@ -109,11 +112,13 @@ export interface CouncilAccessManagerAbi {
     hasRole: { args: readonly [roleId: Integer, account: string]; outputs: readonly [isMember: boolean, executionDelay: Integer]; named: { isMember: boolean; executionDelay: Integer } };
     hashOperation: { args: readonly [caller: string, target: string, data: Bytes]; outputs: readonly [Bytes] };
     isActiveCouncil: { args: readonly [account: string]; outputs: readonly [boolean] };
+    isGuardianVacant: { args: readonly []; outputs: readonly [boolean] };
     isTargetClosed: { args: readonly [target: string]; outputs: readonly [boolean] };
     labelRole: { args: readonly [roleId: Integer, label: string]; outputs: readonly [] };
     minSetback: { args: readonly []; outputs: readonly [Integer] };
     multicall: { args: readonly [data: readonly Bytes[]]; outputs: readonly [results: readonly Bytes[]] };
     renounceRole: { args: readonly [roleId: Integer, callerConfirmation: string]; outputs: readonly [] };
+    replaceGuardian: { args: readonly [account: string]; outputs: readonly [] };
     revokeGuardian: { args: readonly [account: string]; outputs: readonly [] };
     revokeRole: { args: readonly [roleId: Integer, account: string]; outputs: readonly [] };
     schedule: { args: readonly [target: string, data: Bytes, when: Integer]; outputs: readonly [operationId: Bytes, nonce: Integer]; named: { operationId: Bytes; nonce: Integer } };
@@ -158,6 +163,7 @@ export interface CouncilAccessManagerAbi {
     FailedCall: readonly [];
     InsufficientBalance: readonly [balance: Integer, needed: Integer];
     NeverGuardian: readonly [account: string];
+    NoGuardianToReplace: readonly [];
     NotActiveCouncil: readonly [account: string];
     SafeCastOverflowedUintDowncast: readonly [bits: Integer, value: Integer];
     ScheduledCallTooLarge: readonly [size: Integer, max: Integer];

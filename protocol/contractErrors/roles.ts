@@ -16,5 +16,6 @@ export const ROLE_ERRORS: ErrorCatalogue = {
   AccessManagerExpired: ["the scheduled call has expired", "schedule the call again"],
   NotActiveCouncil: ["the account is not the security council, or its term has ended", "use the council's account"],
   NeverGuardian: ["the account has never been a guardian", "check the guardian's address"],
+  NoGuardianToReplace: ["the security council has not revoked a guardian", "ask ADMIN to grant the roles instead"],
   ScheduledCallTooLarge: ["the call is too large to be scheduled", "split it into smaller calls"],
 };

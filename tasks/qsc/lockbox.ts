@@ -16,6 +16,8 @@ import { symbolOf, unitOf } from "../currency";
 import { loadDeploymentFile, openDeployment, openToken } from "../openDeployment";
 import { networkOf } from "../otherChain";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
+import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
+import { ADMIN_ROLE, GUARDIAN_ROLE, roleName } from "../../deploy/roles/roles";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, openBuildSession, type Session } from "../session";
 import { submit } from "../transactions/submit";
@@ -86,7 +88,7 @@ withInboundParams(
     const terms: LockboxTerms = {
       token: address,
       gateway: await deployment.gateway.getAddress(),
-      roles: await rolesOf(session, deployment.deploymentFile, args),
+      roles: await rolesOf(session, deployment, args),
       links: [link],
     };
     const plan = await planLockbox(terms, session.artifacts);
@@ -141,23 +143,27 @@ async function laneEnd({ gateway }: DeployedContracts, chainId: bigint): Promise
 
 async function rolesOf(
   session: Session,
-  { roleMembers }: DeploymentFile,
+  { accessManager, deploymentFile: { roleMembers } }: DeployedContracts,
   args: LockboxArgs,
 ): Promise<LockboxTerms["roles"]> {
-  const role = async (key: string, value: string | undefined, fallback: string | undefined): Promise<string> => {
+  const role = async (key: "admin" | "pauser", fallback: string | undefined, held: bigint): Promise<string> => {
+    const value = args[key];
     if (value !== undefined) return session.account(key, value);
-    if (fallback !== undefined) return fallback;
+    if (fallback !== undefined) {
+      if ((await accessManager.hasRole(held, fallback)).isMember) return fallback;
+      throw new TaskError(`--${key} is missing. Its default, ${fallback}, has lost the ${roleName(held)} role.`);
+    }
     throw new TaskError(
       `--${key} is missing. It has no default because the deployment has not been handed over to a multisig and a ` +
         "guardian yet.",
     );
   };
-  const admin = await role("admin", args.admin, roleMembers?.multisig);
+  const admin = await role("admin", roleMembers?.multisig, ADMIN_ROLE);
   return {
     admin,
     adminDelay: parseWhole("admin-delay", args.adminDelay),
-    pauser: await role("pauser", args.pauser, roleMembers?.guardian),
-    linker: await role("linker", args.linker, admin),
+    pauser: await role("pauser", roleMembers?.guardian, GUARDIAN_ROLE),
+    linker: args.linker === undefined ? admin : await session.account("linker", args.linker),
   };
 }
 

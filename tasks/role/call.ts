@@ -1,7 +1,11 @@
+import { ZeroAddress, dataSlice, getAddress } from "ethers";
 import { task } from "hardhat/config";
+import { checkCouncil } from "../../deploy/accountChecks";
+import { AccountRules } from "../../deploy/parameters/accounts";
+import { networkParameters } from "../networkParameters";
 import { TaskError } from "../taskError";
 import { loadDeployed } from "../openDeployment";
-import { openSession } from "../session";
+import { openSession, withExplainedErrors, type Session } from "../session";
 import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "./act";
 import { formatCall, callOf, restrictedFunctions, signatureOf, type RestrictedFunction } from "./functions";
 
@@ -54,5 +58,18 @@ withRoleParams(
       );
     }
     const call = callOf(wanted, args.args);
+    if (wanted.fragment.name === "appointCouncil" && args.cancel !== true)
+      await reviewCouncil(session, deploymentFile.deployer, getAddress(dataSlice(call.data, 16)));
     return actForRole({ session, args, deploymentFile }, formatCall(wanted, call), call);
   });
+
+/** Applies the deployment's checks to a new security council, because it cannot be removed for two years. */
+async function reviewCouncil(session: Session, deployer: string, council: string): Promise<void> {
+  if (council === ZeroAddress) return;
+  const parameters = await networkParameters(session);
+  const { descriptions, cautions } = await withExplainedErrors(session, () =>
+    checkCouncil(session.provider, parameters, new AccountRules(deployer, parameters.live), council),
+  );
+  for (const description of descriptions) session.say(description);
+  for (const caution of cautions) session.say(`  caution: ${caution}`);
+}

@@ -19,9 +19,11 @@ export interface RoleMember {
 /** Returns the ID of the AccessManager role that a call requires. */
 export async function requiredRole(manager: Manager, { to, data }: Call): Promise<bigint> {
   const selector = dataSlice(data, 0, 4);
-  if (to !== (await manager.getAddress())) return manager.getTargetFunctionRole(to, selector);
-  const ofMembers = (["grantRole", "revokeRole"] as const).map((name) => manager.interface.getFunction(name).selector);
-  if (!ofMembers.includes(selector)) return ADMIN_ROLE;
+  const name = to === (await manager.getAddress()) ? manager.interface.getFunctionName(selector) : undefined;
+  // The roles of OpenZeppelin's own functions are fixed, but those that the council's contract adds can be assigned.
+  if (name === undefined || name === "appointCouncil" || name === "replaceGuardian")
+    return manager.getTargetFunctionRole(to, selector);
+  if (name !== "grantRole" && name !== "revokeRole") return ADMIN_ROLE;
   const [role] = AbiCoder.defaultAbiCoder().decode(["uint64"], dataSlice(data, 4));
   return manager.getRoleAdmin(role as bigint);
 }

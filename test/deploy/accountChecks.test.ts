@@ -93,16 +93,39 @@ describe("checkAccounts", () => {
     expect((await rejection(check(parameters))).key).to.equal("SECURITY_COUNCIL");
   });
 
-  it("warns about a Safe's modules, and about keys that two Safes share", async () => {
-    const { parameters, multisig, eoa } = await loadFixture(fixture);
+  it("follows Safes that own Safes, to find a single key in control [DEPLOY-10]", async () => {
+    const { parameters, council, multisig } = await loadFixture(fixture);
+    const personal = await createSafe((await parts()).deployer);
+    await changeSafe(personal, SAFE.encodeFunctionData("changeThreshold", [1]));
+    await changeSafe(multisig, SAFE.encodeFunctionData("addOwnerWithThreshold", [personal, 2]));
+    expect((await rejection(check(parameters))).key).to.equal("MULTISIG");
+    // Safes that own each other do not make the search endless.
+    await changeSafe(council, SAFE.encodeFunctionData("addOwnerWithThreshold", [personal, 2]));
+    await changeSafe(personal, SAFE.encodeFunctionData("addOwnerWithThreshold", [council, 1]));
+    expect((await rejection(check(parameters))).key).to.equal("MULTISIG");
+  });
+
+  it("rejects a council that the multisig's owners control", async () => {
+    const { parameters, multisig } = await loadFixture(fixture);
+    for (const council of [multisig, await createSafe((await parts()).deployer)])
+      expect((await rejection(check({ ...parameters, council }))).key).to.equal("SECURITY_COUNCIL");
+  });
+
+  it("warns about a Safe's modules, and about a key that two accounts share", async () => {
+    const { parameters, multisig, council, eoa } = await loadFixture(fixture);
+    const shared = namedWallet("a member of both").address;
     await changeSafe(multisig, SAFE.encodeFunctionData("enableModule", [UNUSED]));
     await changeSafe(multisig, SAFE.encodeFunctionData("addOwnerWithThreshold", [eoa, 2]));
-    const { cautions } = await check({ ...parameters, council: await createSafe((await parts()).deployer) });
+    for (const safe of [multisig, council])
+      await changeSafe(safe, SAFE.encodeFunctionData("addOwnerWithThreshold", [shared, 2]));
+    const { cautions } = await check(parameters);
     expect(cautions).to.have.lengthOf(3);
     expect(cautions[0]).to.contain(UNUSED);
-    expect(cautions[1]).to.match(/^SECURITY_COUNCIL and MULTISIG /);
+    expect(cautions[1])
+      .to.match(/^SECURITY_COUNCIL /)
+      .and.contain(shared);
     expect(cautions[2])
-      .to.match(/^GUARDIAN and MULTISIG /)
+      .to.match(/^GUARDIAN /)
       .and.contain(eoa);
   });
 

@@ -87,8 +87,12 @@ describe("preflight", () => {
     const parameters = await businessParameters({ allowEoaMultisig: false });
     expect(await errorMessageOf(check(parameters))).to.match(/^MULTISIG: On chain 31337, /);
     await check({ ...parameters, allowEoaMultisig: true });
-    const safe = await createSafe((await parts()).deployer);
-    await check({ ...parameters, multisig: safe, council: safe });
+    const { deployer } = await parts();
+    await check({
+      ...parameters,
+      multisig: await createSafe(deployer),
+      council: await createSafe(deployer, "council"),
+    });
   });
 
   it("refuses an epoch that is past or too far ahead, while there is no gateway yet", async () => {

@@ -84,7 +84,7 @@ describe("Administration with the mainnet values", () => {
   });
 
   describe("a stolen guardian key", () => {
-    it("stops the lanes for two days once the council reacts, although ADMIN's delay is 16 days", async () => {
+    it("is replaced and its pause is lifted two days after the council reacts, although ADMIN's delay is 16 days", async () => {
       const scene = await loadFixture(mainnet);
       const { deployment, multisig, guardian, council } = scene;
       const { accessManager: manager, gateway } = deployment;
@@ -95,8 +95,11 @@ describe("Administration with the mainnet values", () => {
 
       await manager.connect(council).revokeGuardian(guardian);
       const revokedAt = await time.latest();
-      await executeDelayed(scene, multisig, [gateway, unpause]);
+      const successor = await fundedAccount("new guardian");
+      const replace = manager.interface.encodeFunctionData("replaceGuardian", [successor.address]);
+      await executeDelayed(scene, multisig, [gateway, unpause], [manager, replace]);
 
+      expect((await manager.hasRole(GUARDIAN_ROLE, successor)).isMember).to.equal(true);
       expect((await gateway.laneState(REMOTE_CHAIN)).paused).to.equal(false);
       expect((await time.latest()) - revokedAt).to.be.below(2 * DAY + 60);
       for (const pause of [

@@ -70,6 +70,13 @@ describe("tasks for a lockbox", () => {
     expect(await errorMessageOf(create(file, { limit: "501" }))).to.contain(`leads to chain ${CHAIN} already`);
   });
 
+  it("do not make a guardian that has been revoked the pauser", async () => {
+    const { file, deployment } = await afresh(running);
+    const { multisig: council, guardian } = await parts();
+    await deployment.accessManager.connect(council).revokeGuardian(guardian);
+    expect(await errorMessageOf(create(file))).to.contain("--pauser");
+  });
+
   it("record one that an earlier run created and could not record", async () => {
     const { file, deployment } = await afresh(running);
     const created = await create(file);

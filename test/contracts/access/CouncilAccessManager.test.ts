@@ -4,6 +4,7 @@ import { ZeroAddress, concat, dataLength } from "ethers";
 import { ethers } from "hardhat";
 import { ADMIN_ROLE, GUARDIAN_ROLE, PAUSER_ROLE, TREASURER_ROLE } from "../../../deploy/roles/roles";
 
+const RECOVERY_ROLE = 5n;
 const DAY = 86_400;
 const DELAY = 16 * DAY;
 const TERM = 730 * DAY;
@@ -18,6 +19,12 @@ async function fixture() {
   await manager.grantRole(TREASURER_ROLE, treasurer!, DAY);
   await manager.grantRole(GUARDIAN_ROLE, guardian!, 0);
   for (const account of [guardian!, registry!]) await manager.grantRole(PAUSER_ROLE, account, 0);
+  await manager.setTargetFunctionRole(
+    manager,
+    [manager.interface.getFunction("replaceGuardian").selector],
+    RECOVERY_ROLE,
+  );
+  await manager.grantRole(RECOVERY_ROLE, registry!, 0);
   await manager.appointCouncil(council!);
   const appointedAt = await time.latest();
   await manager.renounceRole(ADMIN_ROLE, deployer!);
@@ -165,6 +172,24 @@ describe("CouncilAccessManager", () => {
       await expect(manager.connect(council).revokeGuardian(registry))
         .to.be.revertedWithCustomError(manager, "NeverGuardian")
         .withArgs(registry);
+    });
+  });
+
+  describe("replaceGuardian", () => {
+    it("lets its role appoint one successor for each revocation, and nobody otherwise", async () => {
+      const { manager, council, guardian, stranger, registry: recovery } = await loadFixture(fixture);
+      const replace = () => manager.connect(recovery).replaceGuardian(stranger);
+      await expect(replace()).to.be.revertedWithCustomError(manager, "NoGuardianToReplace");
+      await manager.connect(council).revokeGuardian(guardian);
+      expect(await manager.isGuardianVacant()).to.equal(true);
+      await expect(manager.connect(council).replaceGuardian(council)).to.be.revertedWithCustomError(
+        manager,
+        "AccessManagerUnauthorizedAccount",
+      );
+      await replace();
+      for (const role of [GUARDIAN_ROLE, PAUSER_ROLE])
+        expect(await manager.hasRole(role, stranger)).to.deep.equal([true, 0n]);
+      await expect(replace()).to.be.revertedWithCustomError(manager, "NoGuardianToReplace");
     });
   });
 

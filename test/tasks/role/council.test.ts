@@ -36,13 +36,20 @@ describe("the security council's tasks", () => {
     expect(await pending(file)).to.deep.equal([]);
   });
 
-  it("revoke the guardian, and say so if the account is not one", async () => {
+  it("revoke the guardian once, after which RECOVERY appoints a successor", async () => {
     const { deployment, file, batch } = await afresh(withSafeCouncil);
     await run(file, "council:revoke-guardian", { safe: batch });
     await executeBatch((await parts()).deployer, batch);
     const { isMember } = await deployment.accessManager.hasRole(GUARDIAN_ROLE, deployment.parameters.guardian);
     expect(isMember).to.equal(false);
     expect(await errorMessageOf(run(file, "council:revoke-guardian"))).to.contain("--account");
+
+    const successor = await (await parts()).user.getAddress();
+    const replace = { function: "replaceGuardian", args: successor, ...MULTISIG };
+    await run(file, "role:call", replace);
+    await time.increase(60);
+    await run(file, "role:call", replace);
+    expect((await deployment.accessManager.hasRole(GUARDIAN_ROLE, successor)).isMember).to.equal(true);
   });
 
   it("refuse after the council's term, until ADMIN appoints a council, which verify:state then expects", async () => {
@@ -51,6 +58,8 @@ describe("the security council's tasks", () => {
     await time.increase(730 * 86_400);
     expect(await errorMessageOf(run(file, "council:cancel-all"))).to.contain("appointCouncil");
 
+    const token = { function: "appointCouncil", args: fixture.deployment.deploymentFile.contracts.COSToken!.address };
+    expect(await errorMessageOf(run(file, "role:call", { ...token, ...MULTISIG }))).to.contain("SECURITY_COUNCIL");
     const appoint = { function: "appointCouncil", args: await (await parts()).user.getAddress(), ...MULTISIG };
     await run(file, "role:call", appoint);
     await time.increase(60);
