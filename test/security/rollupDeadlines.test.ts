@@ -1,0 +1,278 @@
+import { loadFixture, takeSnapshot, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ZeroAddress, parseEther, type Signer } from "ethers";
+import { encodeTransaction } from "../../protocol/layer2/transactions/transactions";
+import { DAY, HOUR, MINUTE, expectRevertsUntil, sendAt, timeOf } from "../support/boundary";
+import { signBits } from "../support/contracts/crosschain";
+import { segmentOf } from "../support/layer2/ledger";
+import { IDLE, Layer2, claimOn, commit, commitmentOf, type ClaimStruct } from "../support/layer2/rollup";
+import { withdraw } from "../support/layer2/vault";
+import { executeDelayed } from "../support/scenes/mainnet";
+import {
+  LEAF,
+  deployMainnetRollup,
+  deposit,
+  forceWithdrawal,
+  leafProof,
+  postInvalid,
+} from "../support/scenes/mainnetRollup";
+
+// The numbers in this file are those of docs/security/threat-model.md and docs/security/rollup-risks.md. They are
+// written out on purpose, so that a change to a contract or to the mainnet values fails a test.
+
+const BURNED = "0x000000000000000000000000000000000000dEaD";
+const AMOUNT = parseEther("10");
+
+async function load() {
+  const fixture = await loadFixture(deployMainnetRollup);
+  return { ...fixture, layer2: new Layer2(fixture), prover: await fixture.prover.getAddress() };
+}
+
+/** Posts a batch that claims to consume the L1 queue up to `queue`, with the timestamp of its block as its own. */
+async function postAt(layer2: Layer2, poster: Signer, at: bigint, queue = 0n, change: Partial<ClaimStruct> = {}) {
+  const claim = await claimOn(layer2, { time: at, state: { ...layer2.latest.batch.state, queue }, ...change });
+  return sendAt(at, () => layer2.fixture.rollup.connect(poster).postBatch(claim, IDLE));
+}
+
+/** Forces an empty transaction, which is the cheapest entry, and returns the time at which it was queued. */
+async function forceEntry(layer2: Layer2): Promise<bigint> {
+  await layer2.force(layer2.fixture.stranger, new Uint8Array());
+  return layer2.now();
+}
+
+describe("Mainnet values: the rollup", () => {
+  describe("the challenge window", () => {
+    it("accepts a fraud proof in the last second of seven days, and splits the 100 BNB bond in half", async () => {
+      const { rollup, layer2, prover } = await load();
+      const invalid = await postInvalid(layer2);
+      await commit(layer2.fixture, invalid, 0);
+      const prove = () => rollup.proveFraud(layer2.proofOf(invalid, 0, prover));
+      const proven = await sendAt(invalid.batch.postedAt + 7n * DAY - 1n, prove);
+      await expect(proven).to.changeEtherBalance(BURNED, parseEther("50"));
+      expect(await rollup.owed(prover, ZeroAddress)).to.equal(parseEther("50"));
+      expect((await rollup.posterOf(invalid.batch.poster)).bond).to.equal(0);
+      expect((await rollup.head()).number).to.equal(1);
+    });
+
+    it("rejects a fraud proof after seven days", async () => {
+      const { rollup, layer2, prover } = await load();
+      const invalid = await postInvalid(layer2);
+      await commit(layer2.fixture, invalid, 0);
+      const late = sendAt(invalid.batch.postedAt + 7n * DAY, () =>
+        rollup.proveFraud(layer2.proofOf(invalid, 0, prover)),
+      );
+      await expect(late).to.be.revertedWithCustomError(rollup, "BatchIsFinal");
+    });
+
+    it("pays a withdrawal after seven days, even if the validators certify its batch at once", async () => {
+      const { rollup, bank, layer2, stranger, wallets } = await load();
+      await deposit(layer2, bank, stranger, AMOUNT);
+      await forceWithdrawal(layer2, stranger, AMOUNT);
+      const { batch, hash } = await layer2.run([segmentOf(2)]);
+      const { signers, signatures } = signBits(wallets, 0b1111n, await rollup.certificateDigest(hash, batch.number, 1));
+      await rollup.certify(batch, 1, signers, signatures);
+      const claim = () => bank.claimExit(batch, leafProof(layer2, LEAF.exit));
+      const paid = await expectRevertsUntil(batch.postedAt + 7n * DAY, claim, rollup, "BatchNotFinal");
+      await expect(paid).to.changeEtherBalance(stranger, AMOUNT);
+    });
+
+    it("certifies a batch only with four of five signatures from a set that has not expired", async () => {
+      const { rollup, gateway, layer2, wallets } = await load();
+      const { batch, hash } = layer2.latest;
+      const digest = await rollup.certificateDigest(hash, batch.number, 1);
+      const certify = (bits: bigint) => rollup.certify(batch, 1, bits, signBits(wallets, bits, digest).signatures);
+      await expect(certify(0b111n)).to.be.revertedWithCustomError(gateway, "SignaturesLength");
+      const validUntil = await gateway.epochValidUntil(1);
+      await expect(sendAt(validUntil, () => certify(0b1111n))).to.emit(rollup, "BatchCertified");
+      await expect(certify(0b1111n)).to.be.revertedWithCustomError(rollup, "CertificateFromOldEpoch");
+    });
+
+    it("holds a leaving poster's bond for seven days, during which it cannot post", async () => {
+      const { layer2, sequencer, ...fixture } = await load();
+      const rollup = fixture.rollup.connect(sequencer);
+      const announcedAt = await timeOf(rollup.announceLeaving());
+      await expect(postInvalid(layer2)).to.be.revertedWithCustomError(rollup, "PosterIsLeaving");
+      const paid = await expectRevertsUntil(
+        announcedAt + 7n * DAY,
+        () => rollup.withdrawBond(sequencer),
+        rollup,
+        "BondInUse",
+      );
+      await expect(paid).to.changeEtherBalance(sequencer, parseEther("100"));
+    });
+  });
+
+  describe("the reward for a fraud proof", () => {
+    it("does not go to an attacker who commits only after seeing the proof", async () => {
+      const { rollup, layer2, prover, stranger } = await load();
+      const attacker = await stranger.getAddress();
+      const invalid = await postInvalid(layer2);
+      await commit(layer2.fixture, invalid, 0);
+      const copy = () => rollup.proveFraud(layer2.proofOf(invalid, 0, attacker));
+      await expect(copy()).to.be.revertedWithCustomError(rollup, "NoCommitment");
+      await rollup.commitProof(commitmentOf(invalid.hash, 0, attacker));
+      await expect(copy()).to.be.revertedWithCustomError(rollup, "CommitmentTooYoung");
+      await rollup.proveFraud(layer2.proofOf(invalid, 0, prover));
+      expect(await rollup.owed(prover, ZeroAddress)).to.equal(parseEther("50"));
+    });
+
+    it("goes to an attacker who commits to every segment without executing any, and then copies the proof", async () => {
+      const { rollup, layer2, prover, stranger } = await load();
+      const attacker = await stranger.getAddress();
+      const draft = await layer2.draft([segmentOf(0), segmentOf(0), segmentOf(0)]);
+      const invalid = await layer2.post(Layer2.lie(draft, 2));
+      // The commitments need only the batch's hash and its number of segments, which are public.
+      for (let segment = 0; segment < invalid.batch.segments; segment++) {
+        await rollup.connect(stranger).commitProof(commitmentOf(invalid.hash, segment, attacker));
+      }
+      await commit(layer2.fixture, invalid, 2);
+      const pending = layer2.proofOf(invalid, 2, prover);
+      await rollup.connect(stranger).proveFraud({ ...pending, prover: attacker });
+      await expect(rollup.proveFraud(pending)).to.be.revertedWithCustomError(rollup, "NotCanonical");
+      expect(await rollup.owed(attacker, ZeroAddress)).to.equal(parseEther("50"));
+    });
+  });
+
+  describe("the sequencer", () => {
+    it("cannot skip an entry that is an hour old, even with a batch timestamp from before the hour ended", async () => {
+      const { rollup, layer2, sequencer } = await load();
+      const due = (await forceEntry(layer2)) + HOUR;
+      const skipping = postAt(layer2, sequencer, due, 0n, { time: due - 15n * MINUTE });
+      await expect(skipping).to.be.revertedWithCustomError(rollup, "QueueSkipped");
+      await expect(postAt(layer2, sequencer, due + 1n, 1n)).to.emit(rollup, "BatchPosted");
+    });
+
+    it("can leave an entry waiting for just under an hour", async () => {
+      const { rollup, layer2, sequencer } = await load();
+      const due = (await forceEntry(layer2)) + HOUR;
+      await expect(postAt(layer2, sequencer, due - 1n)).to.emit(rollup, "BatchPosted");
+    });
+
+    it("must include 128 overdue entries in a batch", async () => {
+      const { rollup, layer2, sequencer, stranger } = await load();
+      const value = await rollup.forcePrice("0x");
+      for (let entry = 0; entry < 129; entry++) await rollup.connect(stranger).force("0x", { value });
+      const due = (await layer2.now()) + HOUR;
+      await expect(postAt(layer2, sequencer, due, 127n)).to.be.revertedWithCustomError(rollup, "QueueSkipped");
+      await expect(postAt(layer2, sequencer, due + 1n, 128n)).to.emit(rollup, "BatchPosted");
+    });
+
+    it("cannot date a batch more than 15 minutes back, or in the future", async () => {
+      const { rollup, layer2, sequencer } = await load();
+      const at = (await layer2.now()) + HOUR;
+      const post = (block: bigint, lag: bigint) => postAt(layer2, sequencer, block, 0n, { time: block - lag });
+      await expect(post(at, 15n * MINUTE + 1n)).to.be.revertedWithCustomError(rollup, "BatchTimeOutOfRange");
+      await expect(post(at + 1n, -1n)).to.be.revertedWithCustomError(rollup, "BatchTimeOutOfRange");
+      await expect(post(at + 2n, 15n * MINUTE)).to.emit(rollup, "BatchPosted");
+    });
+
+    it("cannot postpone timeouts by holding the queue's clock back for more than an hour", async () => {
+      const { rollup, layer2, sequencer } = await load();
+      const at = (await layer2.now()) + 2n * HOUR;
+      const post = (block: bigint, lag: bigint) => postAt(layer2, sequencer, block, 0n, { queueTime: block - lag });
+      await expect(post(at, HOUR + 1n)).to.be.revertedWithCustomError(rollup, "QueueTimeTooEarly");
+      await expect(post(at + 1n, HOUR)).to.emit(rollup, "BatchPosted");
+    });
+  });
+
+  describe("open posting", () => {
+    it("begins a day after the last batch, and only for an account without code that has paid 100 BNB", async () => {
+      const { rollup, layer2, other, stranger, vault: contract } = await load();
+      const opensAt = layer2.latest.batch.postedAt + DAY;
+      await expect(postAt(layer2, other, opensAt - 1n)).to.be.revertedWithCustomError(rollup, "PostingNotOpen");
+      await expect(postAt(layer2, other, opensAt)).to.emit(rollup, "BatchPosted");
+
+      const value = parseEther("100");
+      const underpaid = rollup.connect(stranger).payBond({ value: value - 1n });
+      await expect(underpaid).to.be.revertedWithCustomError(rollup, "WrongBond");
+      await expect(postAt(layer2, stranger, opensAt + DAY)).to.be.revertedWithCustomError(rollup, "BondMissing");
+      await contract.execute(rollup, rollup.interface.encodeFunctionData("payBond"), { value });
+      const call = rollup.interface.encodeFunctionData("postBatch", [await claimOn(layer2), IDLE]);
+      await expect(contract.execute(rollup, call)).to.be.revertedWithCustomError(rollup, "NotPostedDirectly");
+    });
+
+    it("begins a day after an entry was queued, even if the sequencer has posted since", async () => {
+      const { rollup, layer2, other } = await load();
+      const queuedAt = await forceEntry(layer2);
+      await time.increase(50n * MINUTE);
+      await layer2.run([segmentOf(0)]);
+      const early = postAt(layer2, other, queuedAt + DAY - 1n, 1n);
+      await expect(early).to.be.revertedWithCustomError(rollup, "PostingNotOpen");
+      await expect(postAt(layer2, other, queuedAt + DAY, 1n)).to.emit(rollup, "BatchPosted");
+    });
+  });
+
+  describe("the freeze", () => {
+    it("is possible after eight days without a batch, and returns balances and waiting deposits", async () => {
+      const { rollup, bank, layer2, stranger } = await load();
+      await deposit(layer2, bank, stranger, AMOUNT);
+      const { batch } = await layer2.run([segmentOf(1)]);
+      const waiting = await deposit(layer2, bank, stranger, 2n * AMOUNT);
+      await expectRevertsUntil(batch.postedAt + 8n * DAY, () => rollup.freeze(batch, batch), rollup, "FreezeTooEarly");
+
+      const proofs = [leafProof(layer2, LEAF.balance), leafProof(layer2, LEAF.account)] as const;
+      await expect(bank.escape(batch, ...proofs)).to.changeEtherBalance(stranger, AMOUNT);
+      await expect(bank.refund(waiting, layer2.entries[1]!)).to.changeEtherBalance(stranger, 2n * AMOUNT);
+      await expect(layer2.run([segmentOf(1)])).to.be.revertedWithCustomError(rollup, "RollupIsFrozen");
+    });
+
+    it("cannot be held off with invalid batches", async () => {
+      const { rollup, layer2, other, prover } = await load();
+      const { postedAt } = layer2.latest.batch;
+      for (const [at, frozen] of [
+        [postedAt + 4n * DAY, false],
+        [postedAt + 8n * DAY - 2n, true],
+      ] as const) {
+        await time.increaseTo(at - 1n);
+        const invalid = await postInvalid(layer2, other);
+        await commit(layer2.fixture, invalid, 0);
+        await rollup.proveFraud(layer2.proofOf(invalid, 0, prover));
+        expect((await rollup.head()).frozen).to.equal(frozen);
+        layer2.forgetFrom(invalid);
+        await rollup.connect(other).payBond({ value: parseEther("100") });
+      }
+    });
+  });
+
+  describe("the L1 queue's price", () => {
+    it("is 0.000055 BNB for a forced withdrawal, and 100 times as much at the peak", async () => {
+      const { rollup } = await load();
+      const price = await rollup.forcePrice(encodeTransaction(withdraw(LEAF.balance, AMOUNT)));
+      expect(price).to.be.closeTo(parseEther("0.000055"), parseEther("0.0000005"));
+      expect(await rollup.PEAK_L1_QUEUE_GAS_PRICE()).to.equal(100n * (await rollup.l1QueueGasPrice()));
+    });
+
+    it("makes an hour at the peak cost at least 112 BNB, whichever type of transaction is forced", async () => {
+      const { rollup, layer2, stranger } = await load();
+      for (let type = 0; type < 32; type++) {
+        const peakPrice = 100n * (await rollup.forcePrice(Uint8Array.of(type)));
+        await layer2.force(stranger, Uint8Array.of(type));
+        const backlogMicros = (await rollup.queueUntil()) - (await layer2.now()) * 1_000_000n;
+        expect((peakPrice * HOUR * 1_000_000n) / backlogMicros, `type ${type}`).to.be.at.least(parseEther("112"));
+      }
+    });
+  });
+
+  describe("a halt of moves", () => {
+    it("needs eight days' notice, lasts at most 30 days, and leaves a day before the next", async () => {
+      const scene = await load();
+      const { rollup, multisig } = scene;
+      const manager = scene.manager.connect(multisig);
+      const announcedAt = (await scene.layer2.now()) + 3n * DAY;
+      const [from, to] = [announcedAt + 8n * DAY, announcedAt + 38n * DAY];
+      const halt = (start: bigint, end: bigint) => rollup.interface.encodeFunctionData("setMovesHalt", [start, end]);
+      const [tooLong, longest, tooSoon] = [halt(from, to + 1n), halt(from, to), halt(from, from + DAY)];
+      for (const data of [tooLong, longest, tooSoon]) await manager.schedule(rollup, data, 0);
+      const rejects = (sent: Promise<unknown>) =>
+        expect(sent).to.be.revertedWithCustomError(rollup, "MovesHaltOutOfRange");
+
+      await rejects(sendAt(announcedAt - 1n, () => manager.execute(rollup, tooLong)));
+      const beforeAnnouncement = await takeSnapshot();
+      await rejects(sendAt(announcedAt + 1n, () => manager.execute(rollup, tooSoon)));
+      await beforeAnnouncement.restore();
+      await sendAt(announcedAt, () => manager.execute(rollup, longest));
+      await rejects(executeDelayed(scene, multisig, [rollup, halt(to + DAY - 1n, to + 2n * DAY)]));
+      await executeDelayed(scene, multisig, [rollup, halt(to + DAY, to + 2n * DAY)]);
+    });
+  });
+});
