@@ -67,8 +67,8 @@ const DELAYED: readonly (readonly [role: string, days: bigint, call: (scene: Mai
 ];
 
 /**
- * Mainnet with a user's funds in the contracts, after a thief has used the multisig to move those contracts to an access
- * manager of its own. The thief can then call every restricted function without a delay, and nobody else can call any.
+ * Mainnet with a user's funds in the contracts, after a thief has used the multisig to move those contracts to an
+ * access manager of its own. The thief can then call their restricted functions without a delay, and nobody else can.
  */
 async function takenOver() {
   const scene = await loadFixture(deployMainnetRollup);
@@ -347,7 +347,7 @@ describe("Mainnet values: the roles", () => {
       for (const holder of [games.engine.connect(user), games.marketplace.connect(user)]) {
         await expect(holder.withdraw(ZeroAddress, user)).to.changeEtherBalance(user, BNB);
       }
-      await expect(splitter.withdraw(ZeroAddress, user)).to.changeEtherBalance(user, parseEther("0.7"));
+      await expect(splitter.connect(user).withdraw(ZeroAddress, user)).to.changeEtherBalance(user, parseEther("0.7"));
     });
 
     it("cannot stop a forced withdrawal from layer 2 or a fraud proof", async () => {
@@ -371,7 +371,7 @@ describe("Mainnet values: the roles", () => {
     it("cannot stop a new signer set, a slash or a validator from leaving", async () => {
       const { deployment, gateway, registry, nodes, attesters, operators } = await loadFixture(shutDown);
       await expect(registry.publishEpoch()).to.emit(gateway, "EpochRotated");
-      // The second slash is a third of the set, so the registry tries to pause the lanes, and the thief's manager refuses.
+      // The second slash is a third of the set, so the registry also tries, and fails, to pause the lanes.
       for (const key of attesters.slice(0, 2)) await deployment.slashing!.proveMessages(...messagesEvidence(key));
       expect(await nodes.unswept()).to.equal(parseEther("200"));
       await expect(registry.connect(operators[2]).revoke()).to.emit(registry, "StatusSet");

@@ -116,7 +116,7 @@ describe("Mainnet values: the rollup", () => {
       expect(await rollup.owed(prover, ZeroAddress)).to.equal(parseEther("50"));
     });
 
-    it("goes to an attacker who commits to every segment without executing any, and then copies the proof", async () => {
+    it("goes to an attacker who commits to every segment in advance, and then copies the proof", async () => {
       const { rollup, layer2, prover, stranger } = await load();
       const attacker = await stranger.getAddress();
       const draft = await layer2.draft([segmentOf(0), segmentOf(0), segmentOf(0)]);

@@ -3,7 +3,7 @@ import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { TransactionDigests, encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import type { OperatorMock, RollupVault } from "../../../typechain-types";
 import { deploy } from "../contracts/crosschain";
-import { DOMAIN, crypto, segmentOf } from "../layer2/ledger";
+import { crypto, segmentOf } from "../layer2/ledger";
 import { Layer2, launched, type PostedBatch, type RollupFixture } from "../layer2/rollup";
 import { BNB_ASSET, withdraw, type LeafProofStruct } from "../layer2/vault";
 import { deployMainnet, fundedAccount, type Mainnet } from "./mainnet";
@@ -24,11 +24,12 @@ export async function deployMainnetRollup(): Promise<MainnetRollup> {
   const { rollup } = contracts;
   const [sequencer, other] = [await fundedAccount("sequencer"), await fundedAccount("other poster")];
   for (const poster of [sequencer, other]) await rollup.connect(poster).payBond({ value: parseEther("100") });
-  const domain = { ...DOMAIN, verifyingContract: await rollup.getAddress() };
+  const verifyingContract = await rollup.getAddress();
+  const domain = { name: "COS GameNet", version: "1", chainId: 31_337n, verifyingContract } as const;
   const { time, blockNumber } = await rollup.head();
   const state = { root: ZeroHash, nextLeaf: 1, queue: 0n, gas: 0n };
   const header = { number: 0n, parent: ZeroHash, poster: ZeroAddress, mode: 0, segments: 0, data: ZeroHash };
-  return launched({
+  return launched<MainnetRollup>({
     ...mainnet,
     ...contracts,
     manager,
