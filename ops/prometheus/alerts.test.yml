@@ -454,6 +454,23 @@ tests:
             exp_annotations:
               summary: A validator signed conflicting headers on lane 56>9700
               runbook: docs/guides/operate/runbook.md#equivocationseen
+  - name: ValidatorRemoved fires
+    interval: 1m
+    input_series:
+      - series: relayer_validator_status{job="relayer",instance="relayer:7400",chain="56"}
+        values: 2x9 4x230
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: ValidatorRemoved
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              job: relayer
+              instance: relayer:7400
+              chain: "56"
+            exp_annotations:
+              summary: This validator was jailed or slashed, or has left the validator set
+              runbook: docs/guides/operate/runbook.md#validatorremoved
   - name: EpochEndsSoon fires
     interval: 1m
     input_series:
@@ -774,6 +791,8 @@ tests:
         values: 0+1x240
       - series: relayer_epoch_valid_until_timestamp_seconds{job="relayer",instance="relayer:7400",chain="56"}
         values: 900000x240
+      - series: relayer_validator_status{job="relayer",instance="relayer:7400",chain="56"}
+        values: 2x100 3x139
       - series: relayer_rollup_frozen{job="relayer",instance="relayer:7400",chain="56"}
         values: "0x240"
       - series: relayer_last_progress_timestamp_seconds{job="relayer",instance="relayer:7400",part="rollup",scope="56"}
@@ -930,6 +949,12 @@ tests:
         exp_alerts: []
       - eval_time: 3h
         alertname: EquivocationSeen
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: ValidatorRemoved
+        exp_alerts: []
+      - eval_time: 3h
+        alertname: ValidatorRemoved
         exp_alerts: []
       - eval_time: 30m
         alertname: EpochEndsSoon

@@ -219,6 +219,14 @@ groups:
         annotations:
           summary: "A validator signed conflicting headers on lane {{ $labels.lane }}"
           runbook: docs/guides/operate/runbook.md#equivocationseen
+      - alert: ValidatorRemoved
+        expr: >-
+          relayer_validator_status >= 4
+        labels:
+          severity: critical
+        annotations:
+          summary: "This validator was jailed or slashed, or has left the validator set"
+          runbook: docs/guides/operate/runbook.md#validatorremoved
       - alert: EpochEndsSoon
         expr: >-
           relayer_epoch_valid_until_timestamp_seconds - time() < 86400

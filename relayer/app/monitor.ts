@@ -3,6 +3,7 @@ import type { ChainConfig, RelayerConfig } from "../config/config";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import { ChainAccess } from "./chainAccess";
 import { LaneLatency } from "./laneLatency";
+import { readOwnValidator } from "./ownValidator";
 import { laneLabel, type Metrics } from "../../runtime/metrics/metrics";
 import type { ChainReader, Clock } from "../../runtime/ports";
 import { Readiness, type ReadinessCheck } from "../../runtime/metrics/readiness";
@@ -11,7 +12,7 @@ import type { Store } from "../store/store";
 
 /** Interval between polls of heights and lanes. */
 const POLL_MS = 2_000;
-/** Balances, pending transactions, epochs and registered peers are refreshed only once per this many polls. */
+/** Balances, pending transactions, epochs and the registry are read only once per this many polls. */
 const POLLS_PER_SLOW_POLL = 15;
 /** Gas that the sender's balance should cover at the highest configured price. */
 export const RESERVE_GAS = 5_000_000n;
@@ -44,6 +45,8 @@ export interface MonitorDeps {
   readonly readers: ReadonlyMap<bigint, ChainReader>;
   readonly access: ReadonlyMap<bigint, ChainAccess>;
   readonly sender: string | undefined;
+  /** The address of this validator's signing key, if the process signs. */
+  readonly signer: string | undefined;
   readonly metrics: Metrics;
   readonly readiness: Pick<Readiness, "succeeded" | "failed" | "report">;
   readonly store: Pick<Store, "check" | "transactions">;
@@ -73,6 +76,7 @@ export function startMonitor(
     ...{ config: seen, readiness },
     access: new Map(config.chains.map((chain) => [chain.chainId, new ChainAccess(chain, readers.get(chain.chainId))])),
     sender: [...txManagers.values()][0]?.address,
+    signer: context.signer?.address,
     onPeers: (peerUrls: readonly string[]) => peers.announce(peerUrls),
   };
   return { readiness: () => readiness.report(), run: (signal) => monitor(deps, signal) };
@@ -96,6 +100,7 @@ export async function monitor(deps: MonitorDeps, signal: AbortSignal): Promise<v
     ];
     if (count % POLLS_PER_SLOW_POLL === 0) {
       polls.push(...config.chains.map((chain) => pollEpoch(deps, chain, signal)), pollPeers(deps, signal));
+      polls.push(...config.chains.map((chain) => pollValidator(deps, chain, signal)));
       if (sender !== undefined) {
         polls.push(...config.chains.map((chain) => pollBalance(deps, chain, sender, signal)));
         polls.push(...config.chains.map((chain) => pollTransactions(deps, chain, sender)));
@@ -160,6 +165,17 @@ async function pollEpoch(
   const { epoch, validUntil } = await (access.get(chainId) as ChainAccess).currentEpoch(signal);
   metrics.epoch.set({ chain: `${chainId}` }, Number(epoch));
   metrics.epochEnd.set({ chain: `${chainId}` }, Number(validUntil));
+}
+
+async function pollValidator(
+  { access, metrics, signer }: MonitorDeps,
+  { chainId, registry }: ChainConfig,
+  signal: AbortSignal,
+): Promise<void> {
+  if (registry === undefined || signer === undefined) return;
+  const validator = await readOwnValidator(access.get(chainId) as ChainAccess, registry, signer, signal);
+  metrics.validatorStatus.set({ chain: `${chainId}` }, Number(validator.status));
+  metrics.returnDeadline.set({ chain: `${chainId}` }, Number(validator.returnDeadline));
 }
 
 async function pollPeers({ config, access, onPeers }: MonitorDeps, signal: AbortSignal): Promise<void> {

@@ -75,6 +75,16 @@ export class Metrics {
   readonly epochEnd = this.gauge("epoch_valid_until_timestamp_seconds", "End of the current epoch, Unix seconds", [
     "chain",
   ]);
+  readonly validatorStatus = this.gauge(
+    "validator_status",
+    "Status of this validator: 0 unregistered, 1 candidate, 2 active, 3 standby, 4 inactive, 5 closed, 6 slashed",
+    ["chain"],
+  );
+  readonly returnDeadline = this.gauge(
+    "validator_return_deadline_timestamp_seconds",
+    "Deadline for this validator to return, Unix seconds, or 0 unless it is inactive",
+    ["chain"],
+  );
   readonly rejections = this.counter("rejections_total", "Failures and rejections by error code", ["part", "code"]);
   readonly attestationsCollected = this.counter(
     "attestations_collected_total",

@@ -1,16 +1,8 @@
 import type { ChainAccess } from "../chainAccess";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
-import { OPERATOR_STATUS, operatorView, type OperatorView } from "../../cassini/operatorStatus";
+import { operatorView, type OperatorView } from "../../cassini/operatorStatus";
+import { describeValidator, isMember } from "../ownValidator";
 import { fail, find, type Finding } from "./finding";
-
-/** The problem description and remedy for each validator status that prevents signing. */
-const REMEDIES: Readonly<Record<string, string>> = {
-  [`${OPERATOR_STATUS.candidate}`]:
-    "is still a candidate. Ask the current validators to vote for it with validator:vote.",
-  [`${OPERATOR_STATUS.inactive}`]: "is inactive. Run validator:unjail within eight hours to rejoin.",
-  [`${OPERATOR_STATUS.closed}`]: "is closed, so its signatures no longer count",
-  [`${OPERATOR_STATUS.slashed}`]: "was slashed, so its signatures no longer count",
-};
 
 /**
  * Checks that a validator with this signing key is registered, and that its registered public URL matches the
@@ -41,9 +33,8 @@ export function registrationFindings(
         "key, which validator:status shows, and restart.",
       async () => {
         const { account, status } = await operator;
-        const wrong = REMEDIES[`${status}`];
-        if (wrong !== undefined) fail(`${account} ${wrong}`);
-        return `${account} is ${status === OPERATOR_STATUS.active ? "active" : "on standby"}`;
+        const description = describeValidator({ account, status, returnDeadline: await view("closableAt", account) });
+        return isMember(status) ? description : fail(description);
       },
     ),
     find(

@@ -7,6 +7,7 @@ import { isoTime } from "../../../runtime/isoTime";
 import { describeError } from "../../../runtime/errors";
 import { RESERVE_GAS, staleFinality } from "../monitor";
 import { endpointTrust } from "../endpointTrust";
+import { describeValidator, isMember, readOwnValidator } from "../ownValidator";
 import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
 import { askOwnProcess, type OwnProcess } from "./ownProcess";
 import { describeRollup } from "./layer2Status";
@@ -59,6 +60,7 @@ export async function describeStatus(
     await describeFinality(status, chain);
     await describeEpoch(status, chain);
     await describeReserve(status, chain);
+    await describeMembership(status, chain);
     if (chain.stateChannels !== undefined && (config.roles.watchtower || config.api.channels)) {
       const contract = { chainId: chain.chainId, channels: chain.stateChannels };
       lines.push(`${chain.name}: watching ${await store.channels.count(contract)} channels`);
@@ -163,6 +165,17 @@ async function describeReserve(status: Status, { chainId, registry }: ChainConfi
     if (!hasReserve) needs.push(`the quorum cannot tolerate another signer going offline. ${RESTORE_RESERVE}`);
   } catch (error) {
     needs.push(`the quorum's health is ${unknownDueTo(error)}. Run \`relayer doctor\` to check the RPC endpoints.`);
+  }
+}
+
+async function describeMembership(status: Status, { chainId, name, registry }: ChainConfig): Promise<void> {
+  const { access, accounts, signal, lines, needs } = status;
+  if (registry === undefined || accounts.signer === undefined) return;
+  try {
+    const validator = await readOwnValidator(access.get(chainId) as ChainAccess, registry, accounts.signer, signal);
+    (isMember(validator.status) ? lines : needs).push(`${name}: this validator ${describeValidator(validator)}`);
+  } catch (error) {
+    needs.push(`${name}: this validator's status is ${unknownDueTo(error)}`);
   }
 }
 

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import type { ChainAccess } from "../../../relayer/app/chainAccess";
+import { OPERATOR_STATUS } from "../../../relayer/cassini/operatorStatus";
 import { RelayerError } from "../../../runtime/errors";
 import { Metrics } from "../../../runtime/metrics/metrics";
 import { RESERVE_GAS, monitor, readinessChecks } from "../../../relayer/app/monitor";
@@ -9,6 +10,7 @@ import { Store } from "../../../relayer/store/store";
 import { twoChains } from "./twoChains";
 
 const SENDER = `0x${"5e".repeat(20)}`;
+const REGISTRY = `0x${"be".repeat(20)}`;
 const GWEI = 1_000_000_000n;
 const START_MS = 1_700_000_000_000;
 
@@ -22,12 +24,13 @@ describe("the relayer's monitor", () => {
   });
   afterEach(() => store.close());
 
-  const config = twoChains((each) => ({ maxGasPriceGwei: each, finalWithinSeconds: 60 }));
+  const parsed = twoChains((each) => ({ maxGasPriceGwei: each, finalWithinSeconds: 60 }));
+  const config = { ...parsed, chains: [{ ...parsed.chains[0]!, registry: REGISTRY }, parsed.chains[1]!] };
 
   /** Runs the monitor for as many polls as `polls` has, and returns what it logs. */
   async function watch(
     polls: readonly Poll[],
-    failing: { finality?: boolean; store?: boolean; finalSecondsAgo?: number } = {},
+    failing: { finality?: boolean; store?: boolean; finalSecondsAgo?: number; status?: bigint } = {},
   ) {
     const metrics = new Metrics();
     let at = 0;
@@ -47,7 +50,13 @@ describe("the relayer's monitor", () => {
       const isSource = remote === 31_338n;
       return Promise.resolve({ outSeq: isSource ? sent : 0n, inSeq: isSource ? 0n : executed, ackSeq: 1n });
     };
+    const registry: Record<string, unknown> = {
+      keyOf: { operator: SENDER },
+      operatorOf: { status: failing.status ?? OPERATOR_STATUS.active },
+      closableAt: 5_000n,
+    };
     const access = {
+      views: () => (name: string) => Promise.resolve(registry[name]),
       lane,
       balance: () => Promise.resolve(7n * GWEI),
       currentEpoch: () => Promise.resolve({ epoch: 3n, validUntil: 4_000n, signers: [] }),
@@ -62,7 +71,7 @@ describe("the relayer's monitor", () => {
     const both = <T>(value: T): ReadonlyMap<bigint, T> => new Map(config.chains.map(({ chainId }) => [chainId, value]));
     await monitor(
       {
-        ...{ config, metrics, readiness, clock, sender: SENDER, onPeers: () => undefined },
+        ...{ config, metrics, readiness, clock, sender: SENDER, signer: SENDER, onPeers: () => undefined },
         ...{ readers: both(reader), access: both(access) },
         store: { check: checked, transactions: store.transactions },
       },
@@ -114,6 +123,17 @@ describe("the relayer's monitor", () => {
   });
 
   const still = { sent: 0n, executed: 0n };
+  it("reports the validator's status, and its deadline to return while it is inactive", async () => {
+    for (const [status, deadline] of [
+      [OPERATOR_STATUS.active, 0],
+      [OPERATOR_STATUS.inactive, 5_000],
+    ] as const) {
+      const told = await watch([still], { status });
+      expect(told('relayer_validator_status{chain="31337"}')).to.equal(Number(status));
+      expect(told('relayer_validator_return_deadline_timestamp_seconds{chain="31337"}')).to.equal(deadline);
+    }
+  });
+
   it("is ready, with its store, where all is well", async () => {
     const told = await watch([still, still]);
     expect([told("relayer_ready"), told("relayer_store_up")]).to.deep.equal([1, 1]);

@@ -29,6 +29,7 @@ describe("relayer doctor about a registration", () => {
       (_contract: unknown, to: string) =>
       (name: string): Promise<unknown> => {
         expect(to).to.equal(REGISTRY);
+        if (name === "closableAt") return Promise.resolve(1_700_000_000n);
         return Promise.resolve(
           name === "operators" ? [OPERATOR] : { signer: SIGNER, publicUrl: PUBLIC_URL, ...operator },
         );

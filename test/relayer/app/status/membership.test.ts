@@ -1,0 +1,54 @@
+import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { stringify } from "yaml";
+import { parseConfig } from "../../../../relayer/app/loadConfig";
+import { describeStatus } from "../../../../relayer/app/status/relayerStatus";
+import { Store } from "../../../../relayer/store/store";
+import { isoTime } from "../../../../runtime/isoTime";
+import type { Deployment } from "../../../../deploy/deployment";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
+import { namedWallet } from "../../../support/namedWallet";
+import { attesters, deployRunningHome, parts } from "../../../support/scenes/deployment";
+import { temporaryFolder } from "../../../support/temporaryFolder";
+
+describe("relayer status about its own validator", () => {
+  let endpoint: InProcessEndpoint;
+  let store: Store;
+  before(async () => {
+    endpoint = await startInProcessEndpoint();
+    store = await Store.open({ sqlite: ":memory:" });
+  });
+  after(async () => {
+    await store.close();
+    await endpoint.stop();
+  });
+
+  async function lineOf({ deploymentFile }: Deployment, { privateKey, address } = attesters()[0]!) {
+    const folder = temporaryFolder("membership-");
+    writeFileSync(join(folder, "home.json"), JSON.stringify(deploymentFile));
+    const chains = [{ name: "home", deployment: "home.json", rpcUrls: [endpoint.url], finality: "latest" }];
+    const file = { operator: "one", roles: { attestor: true }, chains, signer: { privateKey }, api: { port: 0 } };
+    const accounts = { signer: address, sender: undefined };
+    const { signal } = new AbortController();
+    const lines = await describeStatus(parseConfig(stringify(file), folder), store, accounts, signal);
+    return lines.find((line) => line.includes("home: this validator"));
+  }
+
+  it("reports an inactive validator as a problem, with its deadline, while its key is still in the set", async () => {
+    const deployment = await loadFixture(deployRunningHome);
+    const operator = (await parts()).operators[0]!;
+    const registry = deployment.validatorRegistry!.connect(operator);
+    expect(await lineOf(deployment)).to.match(/^home: .* is active$/);
+    await registry.revoke();
+    expect(await lineOf(deployment))
+      .to.match(/^! .*validator:unjail/)
+      .and.contain(isoTime(await registry.closableAt(operator)));
+  });
+
+  it("reports a signing key that no validator has registered", async () => {
+    const deployment = await loadFixture(deployRunningHome);
+    expect(await lineOf(deployment, namedWallet("unregistered key"))).to.match(/^! .*validator:register/);
+  });
+});
