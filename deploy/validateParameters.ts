@@ -7,7 +7,7 @@ import { validateGames } from "./parameters/games";
 import { validateRollup } from "./parameters/layer2";
 import { validateRevenue } from "./parameters/staking";
 import { validateToken } from "./parameters/token";
-import { validateRegistry, validateNodeTerms, validateDelegation } from "./parameters/validators";
+import { SAFE_ADMISSION_BPS, validateRegistry, validateNodeTerms, validateDelegation } from "./parameters/validators";
 
 const MIN_LIVE_SIGNERS = 4n;
 
@@ -82,7 +82,19 @@ export function cautionsOf(parameters: DeploymentParameters): readonly string[] 
   }
   const count = registry?.genesisOperators.length ?? 0;
   if (registry !== undefined && BigInt(count) <= minSigners) cautions.push(noSpareOperator(count));
+  if (registry !== undefined && registry.admissionBps < SAFE_ADMISSION_BPS) {
+    cautions.push(lowAdmissionThreshold(registry.admissionBps));
+  }
   return cautions;
+}
+
+function lowAdmissionThreshold(bps: bigint): string {
+  const share = bps === 5_000n ? "one half" : `${Number(bps) / 100}%`;
+  return (
+    `ADMISSION_BPS is ${bps}, which lowers the bridge's security from two thirds of the validators to ${share}. ` +
+    "Any larger group can admit its own accounts until it has a quorum, and then forge messages. The value cannot " +
+    `be changed later. Use ${SAFE_ADMISSION_BPS} or more.`
+  );
 }
 
 function noSpareOperator(count: number): string {

@@ -6,16 +6,17 @@ import {IAdmission, Proposal} from "./IAdmission.sol";
 
 /// @title Admission
 /// @notice Implements the proposals and votes by which existing validators admit new ones. See `IAdmission`.
-/// @dev The inheriting registry defines who is a candidate or a member, and keeps `members` up to date.
+/// @dev The inheriting registry defines who is a candidate or a member, keeps `members` up to date, and counts the
+/// jailed operators.
 abstract contract Admission is IAdmission {
     uint256 private constant BPS = 10_000;
-    /// @dev The bounds of the admission threshold, in basis points of the members. Votes must exceed the threshold, so
-    /// 5,000 requires a simple majority and 9,999 requires unanimity.
+    /// @dev The bounds of the admission threshold, in basis points of the electorate. Votes must exceed the
+    /// threshold, so 5,000 requires a simple majority, 6,667 more than two thirds, and 9,999 unanimity.
     uint256 private constant MIN_ADMISSION_BPS = 5_000;
     uint256 private constant MAX_ADMISSION_BPS = 9_999;
     uint64 private constant MAX_VOTING_SECONDS = 90 days;
-    /// @notice The minimum member count to which the admission threshold is applied. If there are fewer members, this
-    /// number is used instead, which prevents a few remaining members from admitting their own accounts.
+    /// @notice The smallest value of `electorate`. It prevents one or two remaining members from admitting their own
+    /// accounts.
     uint256 public constant MIN_ELECTORATE = 4;
 
     /// @inheritdoc IAdmission
@@ -32,7 +33,7 @@ abstract contract Admission is IAdmission {
     mapping(address candidate => mapping(address voter => uint64 expiresAt)) private _votedIn;
 
     /// @dev Reverts with `AdmissionShareOutOfRange` or `VotingPeriodOutOfRange` if a parameter is out of range.
-    /// @param admissionBps The share of members that votes must exceed, from 5,000 to 9,999 basis points.
+    /// @param admissionBps The share of the electorate that votes must exceed, from 5,000 to 9,999 basis points.
     /// @param votingSeconds How long a proposal stays open, from 1 second to 90 days.
     constructor(uint256 admissionBps, uint64 votingSeconds) {
         if (admissionBps < MIN_ADMISSION_BPS || admissionBps > MAX_ADMISSION_BPS) {
@@ -72,8 +73,8 @@ abstract contract Admission is IAdmission {
         // Check
         _openProposal(candidate);
         uint256 votes = presentVotes(candidate);
-        uint256 needed = ADMISSION_BPS * Math.max(members, MIN_ELECTORATE);
-        if (votes * BPS <= needed) revert TooFewVotes(candidate, votes * BPS, needed);
+        uint256 needed = votesNeeded(candidate);
+        if (votes < needed) revert TooFewVotes(candidate, votes, needed);
 
         // Effect
         emit AdmissionExecuted(candidate, votes, members);
@@ -94,6 +95,16 @@ abstract contract Admission is IAdmission {
         }
     }
 
+    /// @inheritdoc IAdmission
+    function electorate() public view returns (uint256) {
+        return Math.max(members + _jailedCount(), MIN_ELECTORATE);
+    }
+
+    /// @inheritdoc IAdmission
+    function votesNeeded(address candidate) public view returns (uint256) {
+        return _joinsWithoutVote(candidate) ? 0 : (ADMISSION_BPS * electorate()) / BPS + 1;
+    }
+
     function _open(address candidate) internal {
         uint64 expiresAt = uint64(block.timestamp) + VOTING_SECONDS;
         Proposal storage proposal = _proposals[candidate];
@@ -108,6 +119,11 @@ abstract contract Admission is IAdmission {
     function _isMember(address account) internal view virtual returns (bool);
 
     function _isCandidate(address account) internal view virtual returns (bool);
+
+    /// @dev Returns the number of operators that are inactive because they were jailed.
+    function _jailedCount() internal view virtual returns (uint256);
+
+    function _joinsWithoutVote(address account) internal view virtual returns (bool);
 
     function _openProposal(address candidate) private view returns (Proposal storage proposal) {
         _requireCandidate(candidate);

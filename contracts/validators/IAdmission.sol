@@ -14,8 +14,10 @@ struct Proposal {
 /// is waiting for admission. A member is an admitted operator that is in the active set or on standby.
 ///
 /// Each member has one vote, and can only vote in favor. A vote counts only if the voter is a member when `admit` is
-/// called.
-/// @dev Source: COS paper (admission by more than half).
+/// called. The threshold is a share of the electorate, which consists of the members and the jailed operators, so
+/// jailing an opponent does not help a candidate.
+/// @dev Source: COS paper (admission by more than half). A threshold below the gateway's quorum of two thirds lets
+/// fewer validators than a quorum admit their own accounts until they have one.
 interface IAdmission {
     /// @notice Emitted when a proposal to admit `candidate` opens. It expires at the Unix time `expiresAt`.
     event AdmissionProposed(address indexed candidate, uint64 expiresAt);
@@ -41,9 +43,7 @@ interface IAdmission {
     /// @notice The member has already voted on this proposal.
     error VotedAlready(address candidate, address voter);
     /// @notice The candidate does not have enough votes from current members.
-    /// @param votesInBps The number of valid votes multiplied by 10,000.
-    /// @param needed The value that `votesInBps` must exceed, which is `ADMISSION_BPS * max(members, 4)`.
-    error TooFewVotes(address candidate, uint256 votesInBps, uint256 needed);
+    error TooFewVotes(address candidate, uint256 votes, uint256 needed);
 
     /// @notice Opens a new admission proposal for the caller after its previous one has expired. Earlier votes do not
     /// carry over. Only a candidate can call this.
@@ -56,10 +56,9 @@ interface IAdmission {
     /// `ProposalExpired` if `candidate` has no open proposal.
     function vote(address candidate) external;
 
-    /// @notice Admits a candidate whose votes exceed `ADMISSION_BPS` of the current members. Anyone can call this.
-    /// @dev If there are fewer than 4 members, the threshold is computed as if there were 4. Reverts with
-    /// `NotACandidate` or `ProposalExpired` if there is no open proposal, and with `TooFewVotes` if the threshold is
-    /// not exceeded.
+    /// @notice Admits a candidate that has enough votes. Anyone can call this.
+    /// @dev Reverts with `NotACandidate` or `ProposalExpired` if there is no open proposal, and with `TooFewVotes` if
+    /// `presentVotes` is less than `votesNeeded`.
     function admit(address candidate) external;
 
     /// @notice Returns the number of current members, which excludes inactive, closed and slashed operators.
@@ -71,8 +70,16 @@ interface IAdmission {
     /// @notice Returns the number of voters on the candidate's latest proposal that are currently members.
     function presentVotes(address candidate) external view returns (uint256);
 
+    /// @notice Returns the number of operators to which the admission threshold is applied. This is the number of
+    /// members plus that of the jailed operators that have not been closed, and at least 4.
+    function electorate() external view returns (uint256);
+
+    /// @notice Returns the smallest number of votes that exceeds `ADMISSION_BPS` of the electorate, or 0 if `candidate`
+    /// is a genesis operator that can currently join without a vote. See `IValidatorRegistry.register`.
+    function votesNeeded(address candidate) external view returns (uint256);
+
     // solhint-disable func-name-mixedcase
-    /// @notice Returns the share of members that a candidate's votes must exceed, in basis points.
+    /// @notice Returns the share of the electorate that a candidate's votes must exceed, in basis points.
     function ADMISSION_BPS() external view returns (uint256);
 
     /// @notice Returns the number of seconds for which a proposal stays open.

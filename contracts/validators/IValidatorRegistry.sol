@@ -12,8 +12,8 @@ import {IDelegation} from "./IDelegation.sol";
 /// @param renewAfter Seconds after which an unchanged signer set can be published again. It must be at least twice the
 /// gateway's rotation delay, and less than 7 days.
 /// @param votingSeconds How long an admission proposal stays open, from 1 second to 90 days.
-/// @param admissionBps The share of members that the votes for a candidate must exceed, from 5,000 to 9,999 basis
-/// points.
+/// @param admissionBps The share of the electorate that the votes for a candidate must exceed, from 5,000 to 9,999
+/// basis points. From 6,667, an admission never takes fewer validators than the gateway's quorum of two thirds.
 struct RegistryParams {
     ICoreNodes nodes;
     IDelegation delegation;
@@ -27,8 +27,8 @@ struct RegistryParams {
 /// - `Candidate`: The operator has registered and is waiting to be admitted.
 /// - `Active`: The operator is a member in the active set. Its key is included whenever a signer set is published.
 /// - `Standby`: The operator is a member outside the active set.
-/// - `Inactive`: The operator has left or was jailed, and can return within 28,800 seconds (8 hours). It is not a
-///   member, but its collateral and its delegated COS can still be slashed.
+/// - `Inactive`: The operator has left or was jailed, and can return within 7 days. It is not a member, but its
+///   collateral and its delegated COS can still be slashed.
 /// - `Closed`: The operator has left permanently. It can be slashed until its collateral is withdrawn.
 /// - `Slashed`: The operator's collateral was confiscated for an offence. This status is permanent.
 enum OperatorStatus {
@@ -135,8 +135,8 @@ enum Offence {
 /// Source: QOS paper (validators), COS paper (core nodes, admission).
 interface IValidatorRegistry is IAdmission {
     /// @notice Emitted when an operator registers with the core node `position` as collateral.
-    /// @dev It is followed by `SignerChanged`, `PayoutSet` and `PublicUrlSet`, and then by `StatusSet` for a genesis
-    /// operator or `AdmissionProposed` for any other.
+    /// @dev It is followed by `SignerChanged`, `PayoutSet` and `PublicUrlSet`, and then by `StatusSet` for an
+    /// operator that joins without a vote, or `AdmissionProposed` for any other.
     event OperatorRegistered(address indexed operator, uint256 position);
     /// @notice Emitted when an operator sets or replaces its signing key.
     event SignerChanged(address indexed operator, address indexed signer);
@@ -201,10 +201,12 @@ interface IValidatorRegistry is IAdmission {
     error PublicUrlLengthOutOfRange(uint256 length, uint256 min, uint256 max);
     /// @notice The guardian jailed a member less than a day ago, and must wait until `earliest`.
     error JailTooEarly(uint256 timestamp, uint256 earliest);
-    /// @notice The operator has been inactive for 8 hours or more, and can no longer return.
+    /// @notice The operator that the guardian jailed last is still inactive. The guardian must wait until that operator
+    /// has returned, or has been closed or slashed.
+    error AnotherOperatorJailed();
+    /// @notice The operator has been inactive for 7 days or more, and can no longer return.
     error ReturnTooLate(uint256 timestamp, uint256 deadline);
-    /// @notice The operator can still return, or its key is in the latest signer set and that set is still valid. Try
-    /// again at `closableAt`.
+    /// @notice The operator can still return. Try again at `closableAt`.
     error CloseTooEarly(uint256 timestamp, uint256 earliest);
     /// @notice The active set is full, and the operator's bond does not exceed `weakest`, the lowest bond in the set.
     /// In a tie, the operator that is already in the set stays.
@@ -222,9 +224,11 @@ interface IValidatorRegistry is IAdmission {
     /// its collateral.
     error NotSlashable(address operator, OperatorStatus status);
 
-    /// @notice Registers the caller as an operator, binds its core node as collateral and opens its delegation pool. A
-    /// genesis operator (one that was listed at deployment) becomes a member immediately. Any other operator becomes a
-    /// candidate with an open admission proposal. Anyone who owns a core node can call this.
+    /// @notice Registers the caller as an operator, binds its core node as collateral and opens its delegation pool. It
+    /// becomes a candidate with an open admission proposal. Anyone who owns a core node can call this.
+    ///
+    /// A genesis operator (one that was listed at deployment) instead becomes a member immediately, if it registers
+    /// before `genesisEndsAt` or while fewer than 4 operators are members or inactive.
     /// @dev An account can register only once, and a second attempt reverts with `WrongOperatorStatus`. The details are
     /// validated as in `setSigner`, `setPayout` and `setPublicUrl`. Errors of `INodeStaking.bind` and `IDelegation.open`
     /// are passed on.
@@ -258,8 +262,8 @@ interface IValidatorRegistry is IAdmission {
 
     /// @notice Makes the calling operator a member again, whether it was jailed or left voluntarily. It enters the
     /// active set if there is room, and otherwise goes on standby. Only an inactive operator can call this.
-    /// @dev Reverts with `WrongOperatorStatus` unless the caller is inactive, and with `ReturnTooLate` from 28,800
-    /// seconds after `inactiveSince`.
+    /// @dev Reverts with `WrongOperatorStatus` unless the caller is inactive, and with `ReturnTooLate` from 7 days
+    /// after `inactiveSince`.
     function unjail() external;
 
     /// @notice Permanently closes an inactive operator. This ends new delegations to it, and starts the 15-day
@@ -269,9 +273,11 @@ interface IValidatorRegistry is IAdmission {
     function close(address operator) external;
 
     /// @notice Makes a member inactive immediately, for example because its key was stolen. Nothing is slashed, and the
-    /// operator can return with `unjail`. Requires the `GUARDIAN` role.
+    /// operator can return with `unjail`. The next signer set waits for a short notice period, so that the operator can
+    /// return first (see `publishableFrom`). Requires the `GUARDIAN` role.
     /// @dev Reverts with `JailTooEarly` before `jailableFrom`, with `TooFewOperators` if too few members for a signer
-    /// set would remain, and with `NotAMember` if the operator is not a member.
+    /// set would remain, with `AnotherOperatorJailed` while the operator that the guardian jailed last is inactive, and
+    /// with `NotAMember` if the operator is not a member.
     function jail(address operator) external;
 
     /// @notice Jails a member that missed too many signatures, and slashes 0.01% of the COS delegated to it. An
@@ -330,6 +336,10 @@ interface IValidatorRegistry is IAdmission {
     /// @notice Returns the Unix time from which the guardian can call `jail` again, one day after its last use.
     function jailableFrom() external view returns (uint64);
 
+    /// @notice Returns the Unix time from which genesis operators need an admission vote too. This is 7 days after the
+    /// first epoch was published, or 0 before that publication.
+    function genesisEndsAt() external view returns (uint64);
+
     /// @notice Returns the state of an operator. All fields are zero if the account has never registered.
     function operatorOf(address account) external view returns (Operator memory);
 
@@ -365,12 +375,13 @@ interface IValidatorRegistry is IAdmission {
     /// - If the active set or one of its keys changed, or the gateway's current epoch did not come from this registry,
     ///   the wait after the last publication is twice the gateway's rotation delay.
     /// - Otherwise, the wait is `RENEW_AFTER`.
+    ///
+    /// In addition, while an operator that the guardian jailed is inactive, no set can be published until twice the
+    /// gateway's rotation delay, but at most 12 hours, has passed since the jailing.
     function publishableFrom() external view returns (uint256);
 
     /// @notice Returns the Unix time from which an inactive operator can be closed, or 0 if it is not inactive.
-    /// @dev This is 28,800 seconds after the operator became inactive. If the latest signer set contains one of its
-    /// keys and expires later than that, it is the expiry of the set. The time can therefore move earlier when a new
-    /// set is published.
+    /// @dev This is 7 days after the operator became inactive, and is also its deadline for `unjail`.
     function closableAt(address operator) external view returns (uint256);
 
     /// @notice Returns the digest that a signing key must sign to consent to being registered by `operator`.

@@ -50,8 +50,12 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// @notice How long a published signer set is valid, in seconds. This is the longest validity that a gateway
     /// accepts.
     uint64 public constant VALIDITY_SECONDS = 7 days;
-    /// @notice How long an inactive operator has to return with `unjail`, in seconds (8 hours).
-    uint64 public constant RETURN_SECONDS = 28_800;
+    /// @notice How long an inactive operator has to return with `unjail`, in seconds (7 days).
+    /// @dev An operator cannot be closed earlier. This must be at least `VALIDITY_SECONDS`, so that every signer set
+    /// with one of its keys has expired before its collateral starts unbonding.
+    uint64 public constant RETURN_SECONDS = VALIDITY_SECONDS;
+    /// @notice How long genesis operators can still join without a vote after the first epoch is published, in seconds.
+    uint64 public constant GENESIS_SECONDS = 7 days;
     /// @notice The minimum number of seconds between two calls of `jail` by the guardian.
     uint64 public constant JAIL_INTERVAL_SECONDS = 1 days;
     /// @notice The share of a validator's delegated COS that is slashed for a proven offence, in basis points.
@@ -85,6 +89,8 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     address public liveness;
     /// @inheritdoc IValidatorRegistry
     uint64 public jailableFrom;
+    /// @inheritdoc IValidatorRegistry
+    uint64 public genesisEndsAt;
     Latest private _latest;
     /// @dev The address of a contract whose bytecode holds the signing keys of the active set in ascending order.
     /// Publishing a signer set reads all of the keys, and bytecode is cheaper to read than storage.
@@ -95,6 +101,8 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// @dev The Unix time at which each epoch expires, as originally published, or zero if this registry did not
     /// publish the epoch. The epoch's signers are stored in the gateway.
     mapping(uint64 epoch => uint64) private _validUntil;
+    /// @dev The number of operators that are currently inactive for each reason.
+    mapping(Absence reason => uint256) private _inactiveCount;
 
     /// @notice Deploys the registry with no operators.
     /// @dev Reverts with `NotAContract` if an address has no code, and with `RenewalOutOfRange`,
@@ -135,7 +143,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         _setSigner(registration.signer, registration.consent);
         _setPayout(registration.payout);
         _setPublicUrl(registration.publicUrl);
-        if (NODES.isGenesisOperator(msg.sender)) _enter(msg.sender);
+        if (_joinsWithoutVote(msg.sender)) _enter(msg.sender);
         else _open(msg.sender);
 
         // Interaction
@@ -175,7 +183,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// @inheritdoc IValidatorRegistry
     function unjail() external {
         _requireStatus(msg.sender, OperatorStatus.Inactive);
-        uint256 deadline = _operators[msg.sender].inactiveSince + RETURN_SECONDS;
+        uint256 deadline = closableAt(msg.sender);
         if (block.timestamp >= deadline) revert ReturnTooLate(block.timestamp, deadline);
         _enter(msg.sender);
     }
@@ -194,6 +202,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         // leave too few members to publish one.
         if (block.timestamp < jailableFrom) revert JailTooEarly(block.timestamp, jailableFrom);
         if (members <= MIN_ACTIVE_VALIDATORS) revert TooFewOperators(members, MIN_ACTIVE_VALIDATORS + 1);
+        if (_inactiveCount[Absence.Jailed] != 0) revert AnotherOperatorJailed();
 
         // Effect
         jailableFrom = uint64(block.timestamp) + JAIL_INTERVAL_SECONDS;
@@ -238,6 +247,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         epoch = GATEWAY.currentEpoch() + 1;
         uint64 validUntil = uint64(block.timestamp) + VALIDITY_SECONDS;
         _validUntil[epoch] = validUntil;
+        if (_latest.epoch == 0) genesisEndsAt = uint64(block.timestamp) + GENESIS_SECONDS;
         // Carry the slash count over, so that publishing a new set after each slash cannot avoid the automatic pause.
         uint32 recent = _latest.slashed == 0 ? 0 : _latest.recent;
         _latest = Latest(epoch, uint64(block.timestamp), 0, recent, false, _latest.pauseDue);
@@ -350,17 +360,16 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// @inheritdoc IValidatorRegistry
     function publishableFrom() public view returns (uint256) {
         Latest memory latest = _latest;
-        if (latest.epoch == 0 || latest.slashed != 0) return 0;
+        uint256 noticeEnd = _jailNoticeEnd();
+        if (latest.epoch == 0 || latest.slashed != 0) return noticeEnd;
         bool unchanged = !latest.changed && GATEWAY.currentEpoch() == latest.epoch;
-        return uint256(latest.publishedAt) + (unchanged ? RENEW_AFTER : MIN_INTERVAL);
+        return Math.max(uint256(latest.publishedAt) + (unchanged ? RENEW_AFTER : MIN_INTERVAL), noticeEnd);
     }
 
     /// @inheritdoc IValidatorRegistry
     function closableAt(address operator) public view returns (uint256) {
         if (_operators[operator].status != OperatorStatus.Inactive) return 0;
-        (bool held, ) = _inLatest(operator);
-        uint256 dutyUntil = held ? _validUntil[_latest.epoch] : 0;
-        return Math.max(_operators[operator].inactiveSince + RETURN_SECONDS, dutyUntil);
+        return _operators[operator].inactiveSince + RETURN_SECONDS;
     }
 
     /// @inheritdoc IValidatorRegistry
@@ -388,6 +397,18 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
 
     function _isCandidate(address account) internal view override returns (bool) {
         return _operators[account].status == OperatorStatus.Candidate;
+    }
+
+    function _jailedCount() internal view override returns (uint256) {
+        return _inactiveCount[Absence.Missed] + _inactiveCount[Absence.Jailed];
+    }
+
+    /// @dev After the launch, a genesis operator skips the vote only if the set has fallen below the minimum electorate.
+    /// Operators that can still return are counted, because they could otherwise leave, let it in, and come back.
+    function _joinsWithoutVote(address account) internal view override returns (bool) {
+        if (!NODES.isGenesisOperator(account)) return false;
+        if (_latest.epoch == 0 || block.timestamp < genesisEndsAt) return true;
+        return members + _jailedCount() + _inactiveCount[Absence.Revoked] < MIN_ELECTORATE;
     }
 
     function _setSigner(address signer, bytes calldata consent) private {
@@ -420,6 +441,8 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
 
     function _setStatus(address account, OperatorStatus status) private {
         Operator storage operator = _operators[account];
+        if (operator.status == OperatorStatus.Inactive) --_inactiveCount[operator.absence];
+        if (status == OperatorStatus.Inactive) ++_inactiveCount[operator.absence];
         operator.status = status;
         emit StatusSet(account, status, operator.absence);
     }
@@ -505,6 +528,14 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         for (uint256 i = 0; i < size && !held; ++i) {
             held = _keys[signers[i]].operator == account;
         }
+    }
+
+    /// @dev Returns the Unix time until which no set is published so that the operator whom the guardian jailed can
+    /// return first, or 0 if there is no such operator. The notice lasts at most half of the time between two jailings,
+    /// so the guardian cannot use it to make a signer set expire.
+    function _jailNoticeEnd() private view returns (uint256) {
+        if (_inactiveCount[Absence.Jailed] == 0) return 0;
+        return jailableFrom - JAIL_INTERVAL_SECONDS + Math.min(MIN_INTERVAL, JAIL_INTERVAL_SECONDS / 2);
     }
 
     function _activeCount() private view returns (uint256) {

@@ -30,7 +30,8 @@ LANE_FEES: 10000000:100:6400
 # --- Validators ---
 # Accounts of the initial validators, which join without a vote. List more than MIN_SIGNERS. With exactly that many,
 # no new epoch can be published if one leaves, is jailed or is slashed, and nobody can replace it until core nodes
-# open to everyone (CORE_OPENS_AT). Spare accounts can register at any time.
+# open to everyone (CORE_OPENS_AT). Spare accounts can register at any time, but need a vote once the first
+# epoch is 7 days old, unless fewer than 4 validators remain.
 GENESIS_OPERATORS: []
 # Stake required for a cellular node, in wei. Nodes are BNB stakes, not software. A core node, which every validator
 # needs, costs 100 times as much. BSC mainnet only accepts 1 BNB.
@@ -41,8 +42,9 @@ CELLULAR_CAP: 10000
 CORE_CAP: 1000
 # Total number of cellular nodes that must have been staked before anyone can open a core node.
 CORE_OPENS_AT: 100
-# A new validator is admitted when more than this share of the validators votes for it, in basis points.
-ADMISSION_BPS: 5000
+# A new validator is admitted when more than this share of the validators votes for it, in basis points. 6667 is
+# more than two thirds. The minimum of 5000 is a simple majority, which lowers the bridge's security to one half.
+ADMISSION_BPS: 6667
 # Account that receives slashed funds. Defaults to MULTISIG.
 TREASURY: ""
 # Account that receives the community's share of validator rewards. Defaults to MULTISIG.

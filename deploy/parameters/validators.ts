@@ -37,11 +37,11 @@ export interface RegistryParameters {
   readonly treasury: string;
   /** The number of seconds after which an unchanged signer set can be published again as a new epoch. */
   readonly renewAfter: bigint;
-  /** The operators that become validators without an admission vote. Their signing keys form epoch 1. */
+  /** The operators that become validators at the launch without an admission vote. Their keys form epoch 1. */
   readonly genesisOperators: readonly string[];
   /** The voting period of a proposal to admit a validator, in seconds. */
   readonly votingSeconds: bigint;
-  /** The share of the validators that the votes for an admission must exceed, in basis points. */
+  /** The share of the electorate that the votes for an admission must exceed, in basis points. */
   readonly admissionBps: bigint;
   /** The settings of the liveness checks, which sample the validators' signatures during each reward period. */
   readonly liveness: {
@@ -72,13 +72,19 @@ type RegistryValues = Omit<RegistryParameters, "treasury" | "genesisOperators">;
  */
 const NODE_TERMS = { cellularPrice: parseEther("1"), minTakenBps: 1_000n };
 
+/**
+ * The lowest admission threshold that takes more than two thirds of any number of validators, in basis points. With
+ * fewer votes than the gateway's quorum, a group could admit its own accounts until it can sign for all validators.
+ */
+export const SAFE_ADMISSION_BPS = 6_667n;
+
 export const LOCAL_REGISTRY: RegistryValues = {
   // The cellular cap is low, so that a developer can reach it and see core nodes open to everyone.
   nodes: { ...NODE_TERMS, cellularCap: 4n, coreCap: 40n, coreOpensAt: 4n, idleSeconds: 30n * DAY },
   // These times are long enough not to get in the way, and short enough to observe.
   renewAfter: 5n * MINUTE,
   votingSeconds: 10n * MINUTE,
-  admissionBps: 5_000n,
+  admissionBps: SAFE_ADMISSION_BPS,
   // This allows one liveness check every ten seconds.
   liveness: { slots: 6n, grace: 10n },
 };
@@ -91,8 +97,7 @@ const LIVE_REGISTRY: RegistryValues = {
   renewAfter: 3n * DAY,
   // Every validator has a week to review a candidate.
   votingSeconds: 7n * DAY,
-  // The white paper sets this threshold at one half.
-  admissionBps: 5_000n,
+  admissionBps: SAFE_ADMISSION_BPS,
   // This allows one liveness check per hour. An operator that was offline has an hour after each day to submit its
   // missing signatures.
   liveness: { slots: 24n, grace: HOUR },

@@ -8,6 +8,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "error AccessManagedUnauthorized(address caller)",
   "error AdmissionShareOutOfRange(uint256 bps, uint256 min, uint256 max)",
   "error AlreadySet(address account)",
+  "error AnotherOperatorJailed()",
   "error CloseTooEarly(uint256 timestamp, uint256 earliest)",
   "error FailedDeployment()",
   "error InvalidShortString()",
@@ -29,7 +30,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "error SignerTaken(address signer, address operator)",
   "error StringTooLong(string str)",
   "error TooFewOperators(uint256 active, uint256 min)",
-  "error TooFewVotes(address candidate, uint256 votesInBps, uint256 needed)",
+  "error TooFewVotes(address candidate, uint256 votes, uint256 needed)",
   "error VotedAlready(address candidate, address voter)",
   "error VotingPeriodOutOfRange(uint256 duration, uint256 min, uint256 max)",
   "error WrongCaller(address caller, address expected)",
@@ -55,6 +56,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function ADMISSION_BPS() view returns (uint256)",
   "function DELEGATION() view returns (address)",
   "function GATEWAY() view returns (address)",
+  "function GENESIS_SECONDS() view returns (uint64)",
   "function JAIL_INTERVAL_SECONDS() view returns (uint64)",
   "function MAX_ACTIVE_VALIDATORS() view returns (uint256)",
   "function MAX_PUBLIC_URL_BYTES() view returns (uint256)",
@@ -76,8 +78,10 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function closableAt(address operator) view returns (uint256)",
   "function close(address operator)",
   "function eip712Domain() view returns (bytes1 fields, string name, string version, uint256 chainId, address verifyingContract, bytes32 salt, uint256[] extensions)",
+  "function electorate() view returns (uint256)",
   "function enterActiveSet(address operator)",
   "function epochRecord(uint64 epoch) view returns (uint64 validUntil, address[] signers)",
+  "function genesisEndsAt() view returns (uint64)",
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function jail(address operator)",
   "function jailMissing(address operator)",
@@ -109,6 +113,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function slashing() view returns (address)",
   "function unjail()",
   "function vote(address candidate)",
+  "function votesNeeded(address candidate) view returns (uint256)",
 ]);
 
 export interface ValidatorRegistryAbi {
@@ -116,6 +121,7 @@ export interface ValidatorRegistryAbi {
     ADMISSION_BPS: { args: readonly []; outputs: readonly [Integer] };
     DELEGATION: { args: readonly []; outputs: readonly [string] };
     GATEWAY: { args: readonly []; outputs: readonly [string] };
+    GENESIS_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     JAIL_INTERVAL_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     MAX_ACTIVE_VALIDATORS: { args: readonly []; outputs: readonly [Integer] };
     MAX_PUBLIC_URL_BYTES: { args: readonly []; outputs: readonly [Integer] };
@@ -137,8 +143,10 @@ export interface ValidatorRegistryAbi {
     closableAt: { args: readonly [operator: string]; outputs: readonly [Integer] };
     close: { args: readonly [operator: string]; outputs: readonly [] };
     eip712Domain: { args: readonly []; outputs: readonly [fields: Bytes, name: string, version: string, chainId: Integer, verifyingContract: string, salt: Bytes, extensions: readonly Integer[]]; named: { fields: Bytes; name: string; version: string; chainId: Integer; verifyingContract: string; salt: Bytes; extensions: readonly Integer[] } };
+    electorate: { args: readonly []; outputs: readonly [Integer] };
     enterActiveSet: { args: readonly [operator: string]; outputs: readonly [] };
     epochRecord: { args: readonly [epoch: Integer]; outputs: readonly [validUntil: Integer, signers: readonly string[]]; named: { validUntil: Integer; signers: readonly string[] } };
+    genesisEndsAt: { args: readonly []; outputs: readonly [Integer] };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     jail: { args: readonly [operator: string]; outputs: readonly [] };
     jailMissing: { args: readonly [operator: string]; outputs: readonly [] };
@@ -170,6 +178,7 @@ export interface ValidatorRegistryAbi {
     slashing: { args: readonly []; outputs: readonly [string] };
     unjail: { args: readonly []; outputs: readonly [] };
     vote: { args: readonly [candidate: string]; outputs: readonly [] };
+    votesNeeded: { args: readonly [candidate: string]; outputs: readonly [Integer] };
   };
   events: {
     AdmissionExecuted: { candidate: string; votes: Integer; members: Integer };
@@ -195,6 +204,7 @@ export interface ValidatorRegistryAbi {
     AccessManagedUnauthorized: readonly [caller: string];
     AdmissionShareOutOfRange: readonly [bps: Integer, min: Integer, max: Integer];
     AlreadySet: readonly [account: string];
+    AnotherOperatorJailed: readonly [];
     CloseTooEarly: readonly [timestamp: Integer, earliest: Integer];
     FailedDeployment: readonly [];
     InvalidShortString: readonly [];
@@ -216,7 +226,7 @@ export interface ValidatorRegistryAbi {
     SignerTaken: readonly [signer: string, operator: string];
     StringTooLong: readonly [str: string];
     TooFewOperators: readonly [active: Integer, min: Integer];
-    TooFewVotes: readonly [candidate: string, votesInBps: Integer, needed: Integer];
+    TooFewVotes: readonly [candidate: string, votes: Integer, needed: Integer];
     VotedAlready: readonly [candidate: string, voter: string];
     VotingPeriodOutOfRange: readonly [duration: Integer, min: Integer, max: Integer];
     WrongCaller: readonly [caller: string, expected: string];

@@ -32,7 +32,7 @@ export const VALIDATOR_ERRORS: ErrorCatalogue = {
     "this signing key is already registered to an operator",
     "create a new key, because a key can never be reassigned",
   ],
-  ReturnTooLate: ["the eight-hour window for returning has passed", "the operator can now only be closed"],
+  ReturnTooLate: ["the seven-day window for returning has passed", "the operator can now only be closed"],
   ProposalExpired: ["voting has ended", "the candidate can apply again"],
   ProposalOpen: ["a vote is already in progress", "validators can still vote in it"],
   PublishedTooEarly: ["the last epoch was published too recently", "wait until the time shown in the error"],
@@ -43,5 +43,6 @@ export const VALIDATOR_ERRORS: ErrorCatalogue = {
     "the guardian can jail only one validator per day",
     "wait, or pause the lanes if more keys are compromised",
   ],
+  AnotherOperatorJailed: ["the guardian can keep only one validator jailed", "wait until it returns or is closed"],
   TooFewOperators: ["there are too few operators to form a signer set", "more operators must register"],
 };

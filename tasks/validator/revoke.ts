@@ -8,7 +8,7 @@ import { openRegistry, STATUS_LABELS } from "./registry";
 withCommonParams(
   task(
     "validator:revoke",
-    "Removes your validator from the validator set. You can return within eight hours with validator:unjail",
+    "Removes your validator from the validator set. You can return within seven days with validator:unjail",
   ),
 ).setAction(async (args: CommonArgs, hre): Promise<{ readonly status: string; readonly closableAt: bigint }> => {
   const session = await openSession(hre, args);

@@ -75,13 +75,13 @@ async function reason(session: Session, { registry }: Validators, account: strin
   const { status, absence, inactiveSince } = await registry.operatorOf(account);
   if (status === STATUS.candidate) {
     const { expiresAt } = await registry.proposalOf(account);
-    const [votes, members] = [await registry.presentVotes(account), await registry.members()];
+    const [votes, needed] = [await registry.presentVotes(account), await registry.votesNeeded(account)];
     const until = (await session.time()) < expiresAt ? `until ${formatTime(expiresAt)}` : "expired";
-    return `, ${votes} of ${members} members voted yes, ${until}`;
+    return `, has ${votes} of the ${needed} votes needed, ${until}`;
   }
   if (status !== STATUS.inactive) return "";
-  const closableAt = await registry.closableAt(account);
-  return ` since ${formatTime(inactiveSince)}: ${ABSENCE_LABELS[Number(absence)]}; closable from ${formatTime(closableAt)} on`;
+  const deadline = formatTime(await registry.closableAt(account));
+  return ` since ${formatTime(inactiveSince)}: ${ABSENCE_LABELS[Number(absence)]}; deadline to return: ${deadline}`;
 }
 
 async function showElection(

@@ -5,7 +5,7 @@ import { submit } from "../transactions/submit";
 import { openRegistry, STATUS_LABELS } from "./registry";
 
 withCommonParams(
-  task("validator:unjail", "Returns your jailed validator to the validator set, within eight hours of being jailed"),
+  task("validator:unjail", "Returns your jailed validator to the validator set, within seven days of being jailed"),
 ).setAction(async (args: CommonArgs, hre): Promise<{ readonly status: string }> => {
   const session = await openSession(hre, args);
   const { registry, address } = await openRegistry(session);

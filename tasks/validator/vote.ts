@@ -10,10 +10,6 @@ interface VoteArgs extends CommonArgs {
   readonly candidate: string;
 }
 
-const BPS = 10_000n;
-/** The admission threshold is calculated as if there were at least this many members. */
-const MIN_ELECTORATE = 4n;
-
 withCommonParams(
   task(
     "validator:vote",
@@ -55,12 +51,11 @@ withCommonParams(
       await send(`Admit ${candidate}, which has enough votes`, calls.encodeFunctionData("admit", [candidate]));
     const votes = await registry.presentVotes(candidate);
     const status = STATUS_LABELS[Number((await registry.operatorOf(candidate)).status)] ?? "unknown";
-    session.say(`  ${votes} of ${await registry.members()} members voted yes; ${candidate} is ${status}`);
+    const needed = status === "candidate" ? ` of the ${await registry.votesNeeded(candidate)} needed` : "";
+    session.say(`  votes in favor: ${votes}${needed}; ${candidate} is ${status}`);
     return { votes, status };
 
     async function enough(): Promise<boolean> {
-      const [votes, members] = [await registry.presentVotes(candidate), await registry.members()];
-      const electorate = members > MIN_ELECTORATE ? members : MIN_ELECTORATE;
-      return votes * BPS > (await registry.ADMISSION_BPS()) * electorate;
+      return (await registry.presentVotes(candidate)) >= (await registry.votesNeeded(candidate));
     }
   });

@@ -51,6 +51,14 @@ describe("deployment parameters of a live network", () => {
     expect(cautionsOf(parameters({}, "custom"))).to.deep.equal([]);
   });
 
+  it("call for caution where admission takes no more than two thirds of the validators", () => {
+    const GENESIS_OPERATORS = [...OPERATORS, account("e")].join(",");
+    const cautions = (ADMISSION_BPS: string) => cautionsOf(parameters({ GENESIS_OPERATORS, ADMISSION_BPS }));
+    expect(cautions("5000").join()).to.contain("ADMISSION_BPS").and.contain("one half");
+    expect(cautions("6666")).to.have.lengthOf(1);
+    expect(cautions("6667")).to.deep.equal([]);
+  });
+
   it("call for caution where the guardian is the multisig, whose decisions it is to cancel", () => {
     const [caution, ...others] = cautionsOf(parameters({ GUARDIAN: HOME.MULTISIG }, "custom"));
     expect(caution).to.contain("GUARDIAN");

@@ -373,11 +373,6 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "a slashed node has no principal",
     ],
     ["uint256 greatest = 0;", "uint256 greatest = 1;", "overwritten before it decides anything"],
-    [
-      "uint256 dutyUntil = held ? _validUntil[_latest.epoch] : 0;",
-      "uint256 dutyUntil = held ? _validUntil[_latest.epoch] : 1;",
-      "the time to return ends later than both",
-    ],
   ],
   "game/GameAssets.sol": [
     ["} else if (id.isKind(Kind.Character)) {", "} else if (true) {", "only characters have outfits"],

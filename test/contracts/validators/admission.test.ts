@@ -3,6 +3,8 @@ import { expect } from "chai";
 import { BOND } from "../../support/contracts/staking";
 import {
   ABSENCE,
+  GENESIS,
+  RETURN,
   STATUS,
   VOTING,
   at,
@@ -114,7 +116,7 @@ describe("Admission", () => {
       await voteBy(fixture, members.slice(0, 2), candidate);
       await expect(registry.admit(candidate.address))
         .to.be.revertedWithCustomError(registry, "TooFewVotes")
-        .withArgs(candidate.address, 20_000, 25_000);
+        .withArgs(candidate.address, 2, 3);
       await voteBy(fixture, members.slice(2, 3), candidate);
       const sent = registry.connect(stranger).admit(candidate.address);
       await expect(sent).to.emit(registry, "AdmissionExecuted").withArgs(candidate.address, 3, 5);
@@ -132,7 +134,7 @@ describe("Admission", () => {
       await voteBy(fixture, members.slice(0, 3), others[1]!);
       await expect(registry.admit(others[1]!.address))
         .to.be.revertedWithCustomError(registry, "TooFewVotes")
-        .withArgs(others[1]!.address, 30_000, 30_000);
+        .withArgs(others[1]!.address, 3, 4);
     });
 
     it("counts at least four members: a single one admits nobody, nor do two", async () => {
@@ -158,7 +160,7 @@ describe("Admission", () => {
       expect(await registry.presentVotes(candidate.address)).to.equal(2);
       await expect(registry.admit(candidate.address))
         .to.be.revertedWithCustomError(registry, "TooFewVotes")
-        .withArgs(candidate.address, 20_000, 20_000);
+        .withArgs(candidate.address, 2, 3);
     });
 
     it("counts a yes-voter that left and returned", async () => {
@@ -170,6 +172,86 @@ describe("Admission", () => {
       await registry.connect(members[0]!.account).unjail();
       await registry.admit(candidate.address);
       expect((await registry.operatorOf(candidate.address)).status).to.equal(STATUS.active);
+    });
+  });
+
+  describe("electorate", () => {
+    it("keeps a jailed operator until it returns, is closed or is slashed [VAL-3]", async () => {
+      const { registry, slashing, members, admin } = await loadFixture(deployCandidate);
+      const [first, second] = [members[0]!, members[1]!];
+      const counts = async () => [await registry.members(), await registry.electorate()];
+      await registry.setLiveness(admin);
+      await registry.jail(first.address);
+      await registry.jailMissing(second.address);
+      expect(await counts()).to.deep.equal([3n, 5n]);
+      await registry.connect(first.account).unjail();
+      expect(await counts()).to.deep.equal([4n, 5n]);
+      await slashing.proveMessages(...messagesEvidence(second.key));
+      expect(await counts()).to.deep.equal([4n, 4n]);
+    });
+
+    it("loses a jailed operator when it is closed, and no earlier", async () => {
+      const { registry, members } = await loadFixture(deployCandidate);
+      await registry.jail(members[0]!.address);
+      await time.increase(RETURN);
+      expect(await registry.electorate()).to.equal(5);
+      await registry.close(members[0]!.address);
+      expect(await registry.electorate()).to.equal(4);
+    });
+
+    it("loses an operator that leaves at once, so that it cannot block its replacement", async () => {
+      const { registry, members } = await loadFixture(deployCandidate);
+      for (const { account } of members.slice(0, 2)) {
+        await registry.connect(account).revoke();
+        expect(await registry.electorate()).to.equal(4);
+      }
+    });
+  });
+
+  describe("a spare genesis operator", () => {
+    /** Four of five genesis operators are members, and epoch 1 is published. */
+    async function deploySpare(): Promise<RegistryFixture & { spare: Member; endsAt: bigint }> {
+      const fixture = await deployRegistry();
+      for (const member of fixture.members.slice(0, 4)) await register(fixture.registry, member);
+      await time.increase(2n * GENESIS);
+      await fixture.registry.publishEpoch();
+      return { ...fixture, spare: fixture.members[4]!, endsAt: (await now()) + GENESIS };
+    }
+
+    it("joins without a vote until seven days after the first epoch", async () => {
+      const { registry, spare, endsAt } = await loadFixture(deploySpare);
+      await at(endsAt - 2n);
+      await registry.publishEpoch();
+      expect(await registry.genesisEndsAt()).to.equal(endsAt);
+      await at(endsAt - 1n);
+      await register(registry, spare);
+      expect((await registry.operatorOf(spare.address)).status).to.equal(STATUS.active);
+    });
+
+    it("needs a vote from then on [VAL-3]", async () => {
+      const fixture = await loadFixture(deploySpare);
+      const { registry, members, spare, endsAt } = fixture;
+      await at(endsAt);
+      await register(registry, spare);
+      await expect(registry.admit(spare.address))
+        .to.be.revertedWithCustomError(registry, "TooFewVotes")
+        .withArgs(spare.address, 0, 3);
+      await voteBy(fixture, members.slice(0, 3), spare);
+      await expect(registry.admit(spare.address)).to.emit(registry, "AdmissionExecuted");
+    });
+
+    it("needs no vote once fewer than four operators are members or can return [VAL-3]", async () => {
+      const { registry, members, others, admin, spare, endsAt } = await loadFixture(deploySpare);
+      await registry.setLiveness(admin);
+      await time.increaseTo(endsAt);
+      await registry.connect(members[0]!.account).revoke();
+      await registry.jailMissing(members[1]!.address);
+      await time.increase(RETURN);
+      for (const candidate of [spare, others[0]!]) await register(registry, candidate);
+      expect(await registry.votesNeeded(spare.address)).to.equal(3);
+      await registry.close(members[0]!.address);
+      await expect(registry.admit(others[0]!.address)).to.be.revertedWithCustomError(registry, "TooFewVotes");
+      await expect(registry.admit(spare.address)).to.emit(registry, "AdmissionExecuted").withArgs(spare.address, 0, 2);
     });
   });
 

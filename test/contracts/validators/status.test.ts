@@ -8,6 +8,7 @@ import {
   DEPOSIT,
   INTERVAL,
   PAUSER_ROLE,
+  RENEW_AFTER,
   RETURN,
   STATUS,
   admit,
@@ -15,7 +16,10 @@ import {
   claim,
   deployPublished,
   deployRegistered,
+  deployRegistry,
+  messagesEvidence,
   now,
+  register,
   setBond,
   type RegistryFixture,
 } from "../../support/contracts/validators";
@@ -24,6 +28,14 @@ async function deployRevoked(): Promise<RegistryFixture & { since: bigint }> {
   const fixture = await deployPublished();
   await fixture.registry.connect(fixture.members[0]!.account).revoke();
   return { ...fixture, since: await now() };
+}
+
+/** Six members, so that the guardian could jail two, and epoch 1 published. */
+async function deploySix(): Promise<RegistryFixture> {
+  const fixture = await deployRegistry({ genesis: 6, others: 0 });
+  for (const member of fixture.members) await register(fixture.registry, member);
+  await fixture.registry.publishEpoch();
+  return fixture;
 }
 
 describe("ValidatorRegistry, status", () => {
@@ -78,6 +90,38 @@ describe("ValidatorRegistry, status", () => {
         .withArgs(4, 5);
     });
 
+    it("lets the guardian keep only one member jailed [VAL-14]", async () => {
+      const { registry, members } = await loadFixture(deploySix);
+      await registry.jail(members[0]!.address);
+      await time.increase(RETURN);
+      await expect(registry.jail(members[1]!.address)).to.be.revertedWithCustomError(registry, "AnotherOperatorJailed");
+      await registry.close(members[0]!.address);
+      await expect(registry.jail(members[1]!.address)).to.emit(registry, "StatusSet");
+    });
+
+    it("publishes no set during the notice for the guardian's jailing, even after a slash [VAL-14]", async () => {
+      const { registry, slashing, members } = await loadFixture(deploySix);
+      await time.increase(RENEW_AFTER);
+      await registry.jail(members[0]!.address);
+      const earliest = (await now()) + INTERVAL;
+      expect(await registry.publishableFrom()).to.equal(earliest);
+      await slashing.proveMessages(...messagesEvidence(members[1]!.key));
+      await at(earliest - 1n);
+      await expect(registry.publishEpoch())
+        .to.be.revertedWithCustomError(registry, "PublishedTooEarly")
+        .withArgs(earliest - 1n, earliest);
+      await at(earliest);
+      await expect(registry.publishEpoch()).to.emit(registry, "EpochPublished");
+    });
+
+    it("ends the notice when the jailed operator returns", async () => {
+      const { registry, members } = await loadFixture(deployPublished);
+      await time.increase(INTERVAL);
+      await registry.jail(members[0]!.address);
+      await registry.connect(members[0]!.account).unjail();
+      await expect(registry.publishEpoch()).to.emit(registry, "EpochPublished");
+    });
+
     it("takes a seat, a vote and nothing else", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, nodes, delegation, members } = fixture;
@@ -114,7 +158,7 @@ describe("ValidatorRegistry, status", () => {
       await expect(registry.connect(stranger).unjail()).to.be.revertedWithCustomError(registry, "WrongOperatorStatus");
     });
 
-    it("reverts 28,800 seconds after", async () => {
+    it("reverts seven days after", async () => {
       const { registry, members, since } = await loadFixture(deployRevoked);
       await at(since + RETURN);
       await expect(registry.connect(members[0]!.account).unjail())
@@ -143,7 +187,7 @@ describe("ValidatorRegistry, status", () => {
         .withArgs(members[0]!.address, STATUS.active, STATUS.inactive);
     });
 
-    it("closes after exactly 28,800 seconds, whoever calls, and not a second before [VAL-5]", async () => {
+    it("closes after exactly seven days, whoever calls, and not a second before [VAL-5]", async () => {
       const { registry, nodes, delegation, members, stranger, since } = await loadFixture(deployRevoked);
       const { address } = members[0]!;
       await time.increase(INTERVAL);
@@ -165,16 +209,13 @@ describe("ValidatorRegistry, status", () => {
     });
 
     it("waits for the end of the latest set while it holds the operator's key [VAL-5]", async () => {
-      const { registry, members } = await loadFixture(deployRevoked);
+      const { registry, members, since } = await loadFixture(deployRevoked);
       const { address } = members[0]!;
       const { validUntil } = await registry.epochRecord(1);
-      expect(await registry.closableAt(address)).to.equal(validUntil);
-      await at(validUntil - 1n);
+      await at(validUntil);
       await expect(registry.close(address))
         .to.be.revertedWithCustomError(registry, "CloseTooEarly")
-        .withArgs(validUntil - 1n, validUntil);
-      await at(validUntil);
-      await registry.close(address);
+        .withArgs(validUntil, since + RETURN);
     });
 
     it("waits for a replaced key as well", async () => {
@@ -185,7 +226,7 @@ describe("ValidatorRegistry, status", () => {
       await as.setSigner(key.address, await claim(registry, member.address, key));
       await as.revoke();
       const { validUntil } = await registry.epochRecord(1);
-      expect(await registry.closableAt(member.address)).to.equal(validUntil);
+      expect(await registry.closableAt(member.address)).to.be.above(validUntil);
     });
 
     it("waits for no set where the operator was in none", async () => {

@@ -37,7 +37,9 @@ export const DEPOSIT = PRICE[Number(KIND.core)]!;
 /** Seconds between two publications of a changed set. */
 export const INTERVAL = 2n * ROTATION_DELAY;
 export const RENEW_AFTER = (7n * DAY) / 2n;
-export const RETURN = 28_800n;
+export const RETURN = 7n * DAY;
+/** Seconds after the first epoch in which genesis operators still join without a vote. */
+export const GENESIS = 7n * DAY;
 export const VALIDITY = 7n * DAY;
 export const VOTING = 7n * DAY;
 export const ADMISSION_BPS = 5_000n;

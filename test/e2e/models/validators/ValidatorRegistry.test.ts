@@ -8,7 +8,9 @@ import { REMOTE_CHAIN } from "../../../support/contracts/crosschain";
 import { generator } from "../../../support/random";
 import { readValues } from "../../../support/contracts/readValues";
 import {
+  ABSENCE,
   DAY,
+  GENESIS,
   INTERVAL,
   OFFENCE,
   RENEW_AFTER,
@@ -48,6 +50,8 @@ interface ModelOperator {
   readonly keys: Wallet[];
   status: bigint;
   since: bigint;
+  /** The reason for its latest inactivity. */
+  absence: bigint;
   shares: bigint;
   /** Shares times their seconds with a seat. */
   stood: bigint;
@@ -83,6 +87,7 @@ class Model {
       keys: [member.key],
       status: STATUS.none,
       since: 0n,
+      absence: ABSENCE.none,
       shares: 0n,
       stood: 0n,
       worth: { over: 1n, under: 1n },
@@ -143,7 +148,26 @@ class Model {
     return free > dutyUntil ? free : dutyUntil;
   }
 
+  inactiveFor(...absences: bigint[]): ModelOperator[] {
+    return this.with(STATUS.inactive).filter(({ absence }) => absences.includes(absence));
+  }
+
+  get electorate(): number {
+    return Math.max(this.members.length + this.inactiveFor(ABSENCE.jailed, ABSENCE.missed).length, 4);
+  }
+
+  joinsWithoutVote({ genesis }: ModelOperator, time: bigint): boolean {
+    const launching = this.epochs.length === 0 || time < this.epochs[0]!.at + GENESIS;
+    return genesis && (launching || this.with(STATUS.active, STATUS.standby, STATUS.inactive).length < 4);
+  }
+
   get publishableFrom(): bigint {
+    const [jailed] = this.inactiveFor(ABSENCE.jailed);
+    const noticeEnd = jailed === undefined ? 0n : jailed.since + INTERVAL;
+    return noticeEnd > this.intervalEnd ? noticeEnd : this.intervalEnd;
+  }
+
+  get intervalEnd(): bigint {
     const latest = this.epochs.at(-1);
     if (latest === undefined || this.slashedOf(this.epochs.length) > 0) return 0n;
     return latest.at + (this.changed ? INTERVAL : RENEW_AFTER);
@@ -177,7 +201,7 @@ describe("ValidatorRegistry against a model", () => {
     const deployModelled = (): Promise<RegistryFixture> =>
       deployRegistry({ genesis, others: OPERATORS - genesis, minSigners: MIN_SIGNERS });
 
-    it(`agrees after each of ${OPERATIONS} operations of seed ${seed}, ${genesis} at genesis [VAL-1, VAL-2, VAL-3, VAL-12, VAL-13]`, async () => {
+    it(`agrees after each of ${OPERATIONS} operations of seed ${seed}, ${genesis} at genesis [VAL-1, VAL-2, VAL-3, VAL-12, VAL-13, VAL-14]`, async () => {
       const { registry, gateway, nodes, delegation, admin, backer, members, others } =
         await loadFixture(deployModelled);
       const bonds = delegation.connect(backer);
@@ -216,7 +240,7 @@ describe("ValidatorRegistry against a model", () => {
           const error = operator.status === STATUS.none ? undefined : "WrongOperatorStatus";
           // A registered key is taken; the status is checked first.
           if (!(await attempt(() => register(registry, operator.member), error))) return false;
-          if (operator.genesis) model.enter(operator);
+          if (model.joinsWithoutVote(operator, next)) model.enter(operator);
           else [operator.status, operator.expiresAt] = [STATUS.candidate, next + VOTING];
           return true;
         },
@@ -251,7 +275,8 @@ describe("ValidatorRegistry against a model", () => {
           const candidate = candidates.length > 0 && random(10) > 0 ? candidates[0]! : aim(STATUS.candidate);
           const next = (await now()) + 1n;
           await at(next);
-          const few = 2 * model.votes(candidate) <= Math.max(model.members.length, 4) ? "TooFewVotes" : undefined;
+          const enough = 2 * model.votes(candidate) > model.electorate || model.joinsWithoutVote(candidate, next);
+          const few = enough ? undefined : "TooFewVotes";
           const expired = next >= candidate.expiresAt ? "ProposalExpired" : few;
           const error = candidate.status === STATUS.candidate ? expired : "NotACandidate";
           if (!(await attempt(() => registry.admit(candidate.member.address), error))) return false;
@@ -303,6 +328,7 @@ describe("ValidatorRegistry against a model", () => {
           const candidate = by === 0 && operator.status === STATUS.candidate;
           const again = by === 2 && operator.status === STATUS.inactive;
           let error = candidate || again || model.members.includes(operator) ? undefined : "NotAMember";
+          if (by === 1 && model.inactiveFor(ABSENCE.jailed).length > 0) error = "AnotherOperatorJailed";
           if (by === 1 && model.members.length <= MIN_SIGNERS) error = "TooFewOperators";
           if (by === 1 && next < jailableFrom) error = "JailTooEarly";
           const sent = [() => as(operator).revoke(), () => registry.jail(address), () => registry.jailMissing(address)];
@@ -310,6 +336,7 @@ describe("ValidatorRegistry against a model", () => {
           if (!again) {
             model.leave(operator, candidate ? STATUS.closed : STATUS.inactive);
             operator.since = next;
+            operator.absence = [ABSENCE.revoked, ABSENCE.jailed, ABSENCE.missed][by]!;
           }
           if (by === 1) jailableFrom = next + 86_400n;
           if (by === 2) devalue(operator, MISSED_BPS);
@@ -400,6 +427,7 @@ describe("ValidatorRegistry against a model", () => {
         expect((await registry.operatorOf(address)).status, where).to.equal(operator.status);
         const { settledAt, averageBond, principal, ...found } = await readValues(reader, {
           members: [registry, "members"],
+          electorate: [registry, "electorate"],
           publishableFrom: [registry, "publishableFrom"],
           latestEpoch: [registry, "latestEpoch"],
           closableAt: [registry, "closableAt", address],
@@ -414,6 +442,7 @@ describe("ValidatorRegistry against a model", () => {
         expect(found, where).to.deep.equal({
           // VAL-1 to VAL-4.
           members: BigInt(model.members.length),
+          electorate: BigInt(model.electorate),
           publishableFrom: model.publishableFrom,
           latestEpoch: BigInt(model.epochs.length),
           // VAL-5 to VAL-7.

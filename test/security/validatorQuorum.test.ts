@@ -1,0 +1,351 @@
+import { loadFixture, mine, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ZeroAddress, parseEther, type Wallet } from "ethers";
+import { publishEpoch, registerOperator, consentOf } from "../../deploy/operators";
+import { encodeDelivery } from "../../protocol/crosschain/delivery";
+import { headerDigest } from "../../protocol/crosschain/header";
+import { quorumOf, sortSigners, type QuorumProof } from "../../protocol/crosschain/quorum";
+import { RemoteChain, signBits } from "../support/contracts/crosschain";
+import { DAY, LANE, STATUS, at, header, messagesEvidence, now } from "../support/contracts/validators";
+import { namedWallet } from "../support/namedWallet";
+import { deployMainnet, executeDelayed, fundedAccount, giveCos, type Mainnet } from "../support/scenes/mainnet";
+
+const HOUR = 3_600n;
+/** The scene registers the first five genesis operators. The others are spares. */
+const LISTED = 23;
+/** An account that is not a genesis operator. */
+const OUTSIDER = LISTED;
+
+const range = (from: number, to: number): number[] => Array.from({ length: to - from }, (_, index) => from + index);
+const operatorOf = (index: number) => fundedAccount(`operator ${index}`);
+const keyOf = (index: number): Wallet => namedWallet(`mainnet attester ${index}`);
+
+/** The validators of the mainnet deployment, addressed by their index. */
+class Validators {
+  readonly registry;
+  readonly gateway;
+
+  constructor(readonly mainnet: Mainnet) {
+    this.registry = mainnet.deployment.validatorRegistry!;
+    this.gateway = mainnet.deployment.gateway;
+  }
+
+  async as(index: number) {
+    return this.registry.connect(await operatorOf(index));
+  }
+
+  async register(index: number): Promise<void> {
+    const registration = { operator: await operatorOf(index), attester: keyOf(index), publicUrl: "https://a.example" };
+    await registerOperator(this.mainnet.deployment, registration);
+  }
+
+  async statusOf(index: number): Promise<bigint> {
+    return (await this.registry.operatorOf(await operatorOf(index))).status;
+  }
+
+  async vote(voters: readonly number[], candidate: number): Promise<void> {
+    for (const voter of voters) await (await this.as(voter)).vote(await operatorOf(candidate));
+  }
+
+  async expectNotAdmitted(candidate: number): Promise<void> {
+    const { registry } = this;
+    await expect(registry.admit(await operatorOf(candidate))).to.be.revertedWithCustomError(registry, "TooFewVotes");
+  }
+
+  async jail(index: number) {
+    return this.registry.connect(this.mainnet.guardian).jail(await operatorOf(index));
+  }
+
+  async publishWhenAllowed(): Promise<void> {
+    const earliest = await this.registry.publishableFrom();
+    if (earliest > (await now())) await time.increaseTo(earliest);
+    await publishEpoch(this.registry, this.mainnet.guardian);
+  }
+
+  /** Signs `digest` with those of `keys` that are in the signer set of `epoch`. */
+  async sign(keys: readonly Wallet[], epoch: bigint, digest: string): Promise<QuorumProof> {
+    const set = await this.gateway.signersOf(epoch);
+    const own = set.flatMap((signer) => keys.filter(({ address }) => address === signer));
+    const signers = own.reduce((bits, { address }) => bits | (1n << BigInt(set.indexOf(address))), 0n);
+    return { signers, signatures: signBits(own, (1n << BigInt(own.length)) - 1n, digest).signatures };
+  }
+
+  /** Simulates the delivery of an invented message, signed by `keys` for `epoch` or else the current one. */
+  async forge(keys: readonly Wallet[], epoch?: bigint): Promise<unknown> {
+    const target = { chainId: 31_337n, gateway: await this.gateway.getAddress() };
+    const remote = new RemoteChain(target);
+    remote.epoch = epoch ?? (await this.gateway.currentEpoch());
+    remote.send({ recipient: this.mainnet.guardian.address });
+    const delivery = remote.delivery(keys);
+    const proof = await this.sign(keys, remote.epoch, headerDigest(delivery.header, target));
+    return this.gateway.deliver.staticCall(encodeDelivery({ ...delivery, ...proof }));
+  }
+
+  async expectNoQuorum(keys: readonly Wallet[], epoch?: bigint): Promise<void> {
+    await expect(this.forge(keys, epoch)).to.be.revertedWithCustomError(this.gateway, "SignaturesLength");
+  }
+
+  async openCheck(signers: readonly number[]) {
+    await mine();
+    const signed = header({ source: 31_337n, sourceBlock: BigInt(await time.latestBlock()) });
+    const proof = await this.sign(signers.map(keyOf), signed.epoch, headerDigest(signed, LANE));
+    return this.mainnet.deployment.liveness!.openCheck(LANE.chainId, signed, proof.signers, proof.signatures);
+  }
+}
+
+/** Five validators. Core nodes are open to everyone, as they are on the mainnet for the price of 100 cellular nodes. */
+async function deployFive(): Promise<Validators> {
+  const listed = await Promise.all(range(0, LISTED).map(operatorOf));
+  const GENESIS_OPERATORS = listed.map(({ address }) => address).join();
+  return new Validators(await deployMainnet({ GENESIS_OPERATORS, CORE_OPENS_AT: "0" }));
+}
+
+/** All 23 genesis operators are members, the last two on standby. `needed` has the admission votes for each count. */
+async function deployCrowded(): Promise<{ validators: Validators; needed: Map<number, bigint> }> {
+  const validators = await loadFixture(deployFive);
+  const needed = new Map<number, bigint>();
+  for (const index of range(5, LISTED)) {
+    await validators.register(index);
+    needed.set(index + 1, await validators.registry.votesNeeded(ZeroAddress));
+  }
+  await validators.publishWhenAllowed();
+  return { validators, needed };
+}
+
+describe("Routes to a signing quorum, on the mainnet values", () => {
+  /** The largest group of five validators that is not a quorum. */
+  const THREE = [0, 1, 2];
+  const threeKeys = THREE.map(keyOf);
+
+  describe("admission", () => {
+    it("takes more than two thirds of any possible number of validators [VAL-3]", async () => {
+      const { registry, mainnet } = await loadFixture(deployFive);
+      const bps = Number(await registry.ADMISSION_BPS());
+      for (const count of range(4, Number(await mainnet.deployment.nodeStaking!.CORE_CAP()) + 1)) {
+        expect(3 * (Math.floor((bps * count) / 10_000) + 1), `${count} validators`).to.be.above(2 * count);
+      }
+    });
+
+    it("is refused to three of five, and granted to the four that can already sign [VAL-3]", async () => {
+      const validators = await loadFixture(deployFive);
+      await validators.register(OUTSIDER);
+      await validators.vote(THREE, OUTSIDER);
+      await validators.expectNotAdmitted(OUTSIDER);
+      await validators.publishWhenAllowed();
+      await validators.expectNoQuorum([...THREE, OUTSIDER].map(keyOf));
+
+      await validators.forge([...THREE, 3].map(keyOf));
+      await validators.vote([3], OUTSIDER);
+      await validators.registry.admit(await operatorOf(OUTSIDER));
+      expect(await validators.statusOf(OUTSIDER)).to.equal(STATUS.active);
+    });
+
+    it("gains nothing from voters that leave, return or are slashed [VAL-3]", async () => {
+      const validators = await loadFixture(deployFive);
+      const first = await validators.as(0);
+      await validators.register(OUTSIDER);
+      await validators.vote(THREE, OUTSIDER);
+      await first.revoke();
+      await validators.expectNotAdmitted(OUTSIDER);
+      await first.unjail();
+      await expect(validators.vote([0], OUTSIDER)).to.be.revertedWithCustomError(first, "VotedAlready");
+      await validators.mainnet.deployment.slashing!.proveMessages(...messagesEvidence(keyOf(0)));
+      await validators.expectNotAdmitted(OUTSIDER);
+    });
+
+    it("is not bypassed by a spare genesis operator after the launch, even if its allies step aside", async () => {
+      const validators = await loadFixture(deployFive);
+      await time.increaseTo(await validators.registry.genesisEndsAt());
+      for (const index of [0, 1]) await (await validators.as(index)).revoke();
+      await validators.register(5);
+      await validators.expectNotAdmitted(5);
+      for (const index of [0, 1]) await (await validators.as(index)).unjail();
+      await validators.vote(THREE, 5);
+      await validators.expectNotAdmitted(5);
+      await validators.publishWhenAllowed();
+      await validators.expectNoQuorum([...THREE, 5].map(keyOf));
+    });
+  });
+
+  describe("jailing by the guardian", () => {
+    it("does not let three of five admit an account [VAL-3]", async () => {
+      const validators = await loadFixture(deployFive);
+      await validators.register(OUTSIDER);
+      await validators.jail(4);
+      await validators.vote(THREE, OUTSIDER);
+      await validators.expectNotAdmitted(OUTSIDER);
+    });
+
+    it("keeps no validator out of a signer set if it returns within 12 hours [VAL-14]", async () => {
+      const validators = await loadFixture(deployFive);
+      const { registry } = validators;
+      await time.increase(3n * DAY);
+      await validators.jail(4);
+      await at((await now()) + 12n * HOUR - 2n);
+      await expect(registry.publishEpoch()).to.be.revertedWithCustomError(registry, "PublishedTooEarly");
+      await (await validators.as(4)).unjail();
+      await expect(validators.jail(3)).to.be.revertedWithCustomError(registry, "JailTooEarly");
+      await registry.publishEpoch();
+      await validators.expectNoQuorum(threeKeys);
+    });
+
+    it("lowers the quorum by one signature if the validator is slower, which is a known issue", async () => {
+      const validators = await loadFixture(deployFive);
+      await validators.jail(4);
+      await validators.publishWhenAllowed();
+      await validators.forge(threeKeys);
+      await validators.expectNoQuorum(threeKeys.slice(1));
+    });
+
+    it("leaves half of every day for renewing the signer set [VAL-14]", async () => {
+      const validators = await loadFixture(deployFive);
+      const { registry } = validators;
+      await time.increase(3n * DAY);
+      await validators.jail(4);
+      expect((await registry.jailableFrom()) - (await registry.publishableFrom())).to.equal(12n * HOUR);
+    });
+
+    it("can be undone for seven days, during which the collateral can be slashed [VAL-5]", async () => {
+      const validators = await loadFixture(deployFive);
+      const { registry, mainnet } = validators;
+      const [jailed, operator] = [await validators.as(4), await operatorOf(4)];
+      await validators.jail(4);
+      const deadline = (await now()) + 7n * DAY;
+      await validators.publishWhenAllowed();
+      await mainnet.deployment.slashing!.proveMessages.staticCall(...messagesEvidence(keyOf(4)));
+      await at(deadline - 2n);
+      await expect(registry.close(operator)).to.be.revertedWithCustomError(registry, "CloseTooEarly");
+      await at(deadline - 1n);
+      await jailed.unjail();
+      expect(await validators.statusOf(4)).to.equal(STATUS.active);
+    });
+  });
+
+  describe("jailing for downtime", () => {
+    it("cannot be started by fewer than a quorum [VAL-9]", async () => {
+      const validators = await loadFixture(deployFive);
+      const liveness = validators.mainnet.deployment.liveness!;
+      await expect(validators.openCheck(THREE)).to.be.revertedWithCustomError(liveness, "NoQuorum");
+    });
+
+    it("does not let three of five admit an account while the fifth can return [VAL-3]", async () => {
+      const validators = await loadFixture(deployFive);
+      const liveness = validators.mainnet.deployment.liveness!;
+      for (let missed = 0n; missed <= (await liveness.MAX_MISSED_CHECKS()); missed++) {
+        await time.increase(HOUR);
+        await validators.openCheck([...THREE, 3]);
+      }
+      await time.increase(DAY + HOUR);
+      for (let period = 0; period < 4 && (await liveness.closableAt()) <= (await now()); period++) {
+        await liveness.closePeriod();
+      }
+      expect(await validators.statusOf(4)).to.equal(STATUS.inactive);
+      await validators.register(OUTSIDER);
+      await validators.vote(THREE, OUTSIDER);
+      await validators.expectNotAdmitted(OUTSIDER);
+    });
+  });
+
+  describe("replacing keys", () => {
+    it("gives an operator one signature in each of two overlapping epochs [VAL-6]", async () => {
+      const validators = await loadFixture(deployFive);
+      const { registry, gateway } = validators;
+      const newKeys = THREE.map((index) => namedWallet(`second key ${index}`));
+      for (const [index, key] of newKeys.entries()) {
+        const consent = await consentOf(registry, (await operatorOf(index)).address, key);
+        await (await validators.as(index)).setSigner(key.address, consent);
+      }
+      await validators.publishWhenAllowed();
+      for (const epoch of [1n, 2n]) await validators.expectNoQuorum([...threeKeys, ...newKeys], epoch);
+
+      const oldQuorum = [...threeKeys, keyOf(3)];
+      await validators.forge(oldQuorum, 1n);
+      await time.increase((await gateway.OVERLAP()) + 1n);
+      await expect(validators.forge(oldQuorum, 1n)).to.be.revertedWithCustomError(gateway, "EpochNotAccepted");
+    });
+
+    it("leaves 15 days to slash a departed validator after its last signer set has expired anywhere", async () => {
+      const validators = await loadFixture(deployFive);
+      const { registry, mainnet } = validators;
+      const operator = await operatorOf(0);
+      await (await validators.as(0)).revoke();
+      await validators.publishWhenAllowed();
+      await time.increaseTo(await registry.closableAt(operator));
+      await registry.close(operator);
+      const { bondedUntil } = await mainnet.deployment.nodeStaking!.depositOf(operator);
+      expect(bondedUntil - (await registry.epochRecord(1)).validUntil).to.be.at.least(15n * DAY);
+    });
+  });
+
+  describe("restoring an expired signer set", () => {
+    const ownKeys = range(0, 4).map((index) => namedWallet(`recovery key ${index}`));
+
+    async function restore({ gateway, mainnet }: Validators, keys: readonly Wallet[]): Promise<void> {
+      const signers = sortSigners(keys.map(({ address }) => address));
+      const rotation = { epoch: 2n, validUntil: (await now()) + 7n * DAY, signers };
+      const data = gateway.interface.encodeFunctionData("restoreEpoch", [rotation]);
+      await executeDelayed(mainnet, mainnet.multisig, [gateway, data]);
+    }
+
+    it("is impossible while the set is valid", async () => {
+      const validators = await loadFixture(deployFive);
+      await expect(restore(validators, [...threeKeys, ownKeys[0]!])).to.be.revertedWithCustomError(
+        validators.gateway,
+        "EpochStillValid",
+      );
+    });
+
+    it("gives no quorum to the multisig and one validator, but does with two, which is a known issue", async () => {
+      const validators = await loadFixture(deployFive);
+      await time.increase(7n * DAY);
+      await expect(restore(validators, [keyOf(0), keyOf(4), ...ownKeys.slice(0, 2)])).to.be.revertedWithCustomError(
+        validators.gateway,
+        "TooFewSignersRetained",
+      );
+      await restore(validators, [keyOf(0), keyOf(1), keyOf(4), ownKeys[0]!]);
+      await validators.expectNoQuorum([keyOf(0), ...ownKeys]);
+      await validators.forge([keyOf(0), keyOf(1), ...ownKeys]);
+    });
+  });
+
+  describe("with a full active set", () => {
+    it("never admits with fewer votes than the gateway's quorum, and counts members on standby [VAL-3]", async () => {
+      const { needed } = await loadFixture(deployCrowded);
+      for (const [count, votes] of needed) expect(votes, `${count} members`).to.be.at.least(quorumOf(count));
+      expect([6, 21, 23].map((count) => needed.get(count))).to.deep.equal([5n, 15n, 16n]);
+    });
+
+    it("lets the guardian remove one signer and no second one while the first can return [VAL-14]", async () => {
+      const { validators } = await loadFixture(deployCrowded);
+      await validators.jail(20);
+      await time.increase(6n * DAY);
+      await expect(validators.jail(19)).to.be.revertedWithCustomError(validators.registry, "AnotherOperatorJailed");
+      await validators.publishWhenAllowed();
+      await validators.expectNoQuorum(range(0, 13).map(keyOf));
+    });
+
+    it("sells seats for COS only to members, so that a quorum still takes 14 of them [VAL-4]", async () => {
+      const { validators } = await loadFixture(deployCrowded);
+      const { registry, mainnet } = validators;
+      const [buyer, bond] = [await fundedAccount("buyer"), parseEther("1000000")];
+      const delegation = mainnet.deployment.delegation!.connect(buyer);
+      await giveCos(mainnet, buyer, 15n * bond);
+      await mainnet.deployment.token!.cos.connect(buyer).approve(delegation, 15n * bond);
+      const group = [...range(0, 12), 21, 22];
+      await validators.register(OUTSIDER);
+      for (const index of [...group, OUTSIDER]) await delegation.delegate(await operatorOf(index), bond);
+      await expect(registry.enterActiveSet(await operatorOf(OUTSIDER))).to.be.revertedWithCustomError(
+        registry,
+        "WrongOperatorStatus",
+      );
+      for (const index of [21, 22]) await registry.enterActiveSet(await operatorOf(index));
+      await validators.publishWhenAllowed();
+
+      await validators.expectNoQuorum(group.slice(1).map(keyOf));
+      // 14 of 23 members are less than two thirds. They can sign, which is a known issue, but cannot admit anyone.
+      await validators.forge(group.map(keyOf));
+      await validators.vote(group, OUTSIDER);
+      await validators.expectNotAdmitted(OUTSIDER);
+    });
+  });
+});
