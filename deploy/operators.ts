@@ -35,8 +35,6 @@ export interface OperatorRegistration {
   readonly operator: Signer;
   /** The validator's signing key. */
   readonly attester: BaseWallet;
-  /** The account that receives the validator's payments. Defaults to the operator's account. */
-  readonly payout?: string;
   /** The public URL at which the validator's relayer serves its signatures. */
   readonly publicUrl: string;
   /** The position ID of the operator's existing core node. By default, a new core node is staked. */
@@ -58,7 +56,6 @@ export async function registerOperator(
   const terms = {
     position,
     signer: attester.address,
-    payout: registration.payout ?? account,
     ...commission,
     publicUrl,
     consent: await consentOf(validatorRegistry, account, attester),

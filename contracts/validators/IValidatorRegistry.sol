@@ -56,8 +56,6 @@ enum Absence {
 /// @notice The details that an operator submits to `register`.
 /// @param position The ID of the caller's core node in `NodeStaking`, which becomes its collateral.
 /// @param signer The address of the signing key. It must never have been registered here before.
-/// @param payout A non-zero address, recorded for information only. No contract pays it: the operator collects its
-/// rewards with `IDelegation.claim`.
 /// @param maxCommissionBps The highest commission that the operator can ever set, in basis points.
 /// @param maxChangeBps The largest single change of the commission, in basis points.
 /// @param commissionBps The initial commission, in basis points. See `IDelegation.open` for the commission limits.
@@ -66,7 +64,6 @@ enum Absence {
 struct Registration {
     uint256 position;
     address signer;
-    address payout;
     uint16 maxCommissionBps;
     uint16 maxChangeBps;
     uint16 commissionBps;
@@ -79,14 +76,12 @@ struct Registration {
 /// @param absence The reason for its current or most recent inactivity.
 /// @param inactiveSince The Unix time at which it last became inactive, or 0 if it never did.
 /// @param signer Its current signing key, which is in the next published set if the operator is `Active`.
-/// @param payout Its payout address, which is informational only.
 /// @param publicUrl The public URL that serves its attestations.
 struct Operator {
     OperatorStatus status;
     Absence absence;
     uint64 inactiveSince;
     address signer;
-    address payout;
     string publicUrl;
 }
 
@@ -135,13 +130,11 @@ enum Offence {
 /// Source: QOS paper (validators), COS paper (core nodes, admission).
 interface IValidatorRegistry is IAdmission {
     /// @notice Emitted when an operator registers with the core node `position` as collateral.
-    /// @dev It is followed by `SignerChanged`, `PayoutSet` and `PublicUrlSet`, and then by `StatusSet` for an
-    /// operator that joins without a vote, or `AdmissionProposed` for any other.
+    /// @dev It is followed by `SignerChanged` and `PublicUrlSet`, and then by `StatusSet` for an operator that
+    /// joins without a vote, or `AdmissionProposed` for any other.
     event OperatorRegistered(address indexed operator, uint256 position);
     /// @notice Emitted when an operator sets or replaces its signing key.
     event SignerChanged(address indexed operator, address indexed signer);
-    /// @notice Emitted when an operator sets its payout address.
-    event PayoutSet(address indexed operator, address payout);
     /// @notice Emitted when an operator sets the public URL that serves its attestations.
     event PublicUrlSet(address indexed operator, string publicUrl);
     /// @notice Emitted when a registered operator's status changes.
@@ -195,8 +188,6 @@ interface IValidatorRegistry is IAdmission {
     error NotSignedBySigner(address recovered, address signer);
     /// @notice The signing key is the zero address.
     error ZeroSigner();
-    /// @notice The payout account is the zero address.
-    error ZeroPayout();
     /// @notice The public URL is empty or longer than `max` bytes.
     error PublicUrlLengthOutOfRange(uint256 length, uint256 min, uint256 max);
     /// @notice The guardian jailed a member less than a day ago, and must wait until `earliest`.
@@ -230,8 +221,8 @@ interface IValidatorRegistry is IAdmission {
     /// A genesis operator (one that was listed at deployment) instead becomes a member immediately, if it registers
     /// before `genesisEndsAt` or while fewer than 4 operators are members or inactive.
     /// @dev An account can register only once, and a second attempt reverts with `WrongOperatorStatus`. The details are
-    /// validated as in `setSigner`, `setPayout` and `setPublicUrl`. Errors of `INodeStaking.bind` and `IDelegation.open`
-    /// are passed on.
+    /// validated as in `setSigner` and `setPublicUrl`. Errors of `INodeStaking.bind` and `IDelegation.open` are
+    /// passed on.
     function register(Registration calldata registration) external;
 
     /// @notice Replaces the caller's signing key, starting with the next published epoch. The caller can still be
@@ -242,12 +233,6 @@ interface IValidatorRegistry is IAdmission {
     /// @param signer The address of the new key.
     /// @param consent A 64-byte EIP-2098 signature by the new key over `signerClaimDigest(caller, signer)`.
     function setSigner(address signer, bytes calldata consent) external;
-
-    /// @notice Sets the caller's payout address, which is informational only. Only an operator that is neither closed
-    /// nor slashed can call this.
-    /// @dev Reverts with `NotRegistered` if the caller is unregistered, closed or slashed, and with `ZeroPayout` if
-    /// `payout` is the zero address.
-    function setPayout(address payout) external;
 
     /// @notice Sets the public URL that serves the calling operator's attestations. Only an operator that is neither
     /// closed nor slashed can call this.

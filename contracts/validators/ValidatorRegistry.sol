@@ -141,7 +141,6 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         _operators[msg.sender].status = OperatorStatus.Candidate;
         emit OperatorRegistered(msg.sender, registration.position);
         _setSigner(registration.signer, registration.consent);
-        _setPayout(registration.payout);
         _setPublicUrl(registration.publicUrl);
         if (_joinsWithoutVote(msg.sender)) _enter(msg.sender);
         else _open(msg.sender);
@@ -160,12 +159,6 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     function setSigner(address signer, bytes calldata consent) external {
         _requirePresent(msg.sender);
         _setSigner(signer, consent);
-    }
-
-    /// @inheritdoc IValidatorRegistry
-    function setPayout(address payout) external {
-        _requirePresent(msg.sender);
-        _setPayout(payout);
     }
 
     /// @inheritdoc IValidatorRegistry
@@ -403,7 +396,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         return _inactiveCount[Absence.Missed] + _inactiveCount[Absence.Jailed];
     }
 
-    /// @dev After the launch, a genesis operator skips the vote only if the set has fallen below the minimum electorate.
+    /// @dev After the launch, a genesis operator skips the vote only if fewer operators than `MIN_ELECTORATE` remain.
     /// Operators that can still return are counted, because they could otherwise leave, let it in, and come back.
     function _joinsWithoutVote(address account) internal view override returns (bool) {
         if (!NODES.isGenesisOperator(account)) return false;
@@ -422,12 +415,6 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         if (operator.status == OperatorStatus.Active) _updateActiveSet(operator.signer, signer);
         operator.signer = signer;
         emit SignerChanged(msg.sender, signer);
-    }
-
-    function _setPayout(address payout) private {
-        if (payout == address(0)) revert ZeroPayout();
-        _operators[msg.sender].payout = payout;
-        emit PayoutSet(msg.sender, payout);
     }
 
     function _setPublicUrl(string calldata publicUrl) private {

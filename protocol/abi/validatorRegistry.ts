@@ -35,7 +35,6 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "error VotingPeriodOutOfRange(uint256 duration, uint256 min, uint256 max)",
   "error WrongCaller(address caller, address expected)",
   "error WrongOperatorStatus(address operator, uint8 status, uint8 expected)",
-  "error ZeroPayout()",
   "error ZeroSigner()",
   "event AdmissionExecuted(address indexed candidate, uint256 votes, uint256 members)",
   "event AdmissionProposed(address indexed candidate, uint64 expiresAt)",
@@ -48,7 +47,6 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "event OperatorSlashed(address indexed operator, address indexed signer, uint8 offence, bytes32 evidence, uint256 amount)",
   "event PauseDone()",
   "event PauseDue(uint64 indexed epoch, uint256 slashed, uint256 setSize)",
-  "event PayoutSet(address indexed operator, address payout)",
   "event PublicUrlSet(address indexed operator, string publicUrl)",
   "event SignerChanged(address indexed operator, address indexed signer)",
   "event SlashersSet(address indexed slashing, address indexed certificateSlashing)",
@@ -91,7 +89,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function liveness() view returns (address)",
   "function members() view returns (uint256)",
   "function nextActiveSetCandidate() view returns (address operator)",
-  "function operatorOf(address account) view returns ((uint8 status, uint8 absence, uint64 inactiveSince, address signer, address payout, string publicUrl))",
+  "function operatorOf(address account) view returns ((uint8 status, uint8 absence, uint64 inactiveSince, address signer, string publicUrl))",
   "function operators() view returns (address[])",
   "function pauseDue() view returns (bool)",
   "function pauseLanes()",
@@ -100,11 +98,10 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function propose()",
   "function publishEpoch() returns (uint64 epoch)",
   "function publishableFrom() view returns (uint256)",
-  "function register((uint256 position, address signer, address payout, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps, string publicUrl, bytes consent) registration)",
+  "function register((uint256 position, address signer, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps, string publicUrl, bytes consent) registration)",
   "function revoke()",
   "function setAuthority(address newAuthority)",
   "function setLiveness(address account)",
-  "function setPayout(address payout)",
   "function setPublicUrl(string publicUrl)",
   "function setSigner(address signer, bytes consent)",
   "function setSlashers(address ofStatements, address ofCertificates)",
@@ -156,7 +153,7 @@ export interface ValidatorRegistryAbi {
     liveness: { args: readonly []; outputs: readonly [string] };
     members: { args: readonly []; outputs: readonly [Integer] };
     nextActiveSetCandidate: { args: readonly []; outputs: readonly [operator: string] };
-    operatorOf: { args: readonly [account: string]; outputs: readonly [{ status: Integer; absence: Integer; inactiveSince: Integer; signer: string; payout: string; publicUrl: string }] };
+    operatorOf: { args: readonly [account: string]; outputs: readonly [{ status: Integer; absence: Integer; inactiveSince: Integer; signer: string; publicUrl: string }] };
     operators: { args: readonly []; outputs: readonly [readonly string[]] };
     pauseDue: { args: readonly []; outputs: readonly [boolean] };
     pauseLanes: { args: readonly []; outputs: readonly [] };
@@ -165,11 +162,10 @@ export interface ValidatorRegistryAbi {
     propose: { args: readonly []; outputs: readonly [] };
     publishEpoch: { args: readonly []; outputs: readonly [epoch: Integer] };
     publishableFrom: { args: readonly []; outputs: readonly [Integer] };
-    register: { args: readonly [registration: { position: Integer; signer: string; payout: string; maxCommissionBps: Integer; maxChangeBps: Integer; commissionBps: Integer; publicUrl: string; consent: Bytes }]; outputs: readonly [] };
+    register: { args: readonly [registration: { position: Integer; signer: string; maxCommissionBps: Integer; maxChangeBps: Integer; commissionBps: Integer; publicUrl: string; consent: Bytes }]; outputs: readonly [] };
     revoke: { args: readonly []; outputs: readonly [] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
     setLiveness: { args: readonly [account: string]; outputs: readonly [] };
-    setPayout: { args: readonly [payout: string]; outputs: readonly [] };
     setPublicUrl: { args: readonly [publicUrl: string]; outputs: readonly [] };
     setSigner: { args: readonly [signer: string, consent: Bytes]; outputs: readonly [] };
     setSlashers: { args: readonly [ofStatements: string, ofCertificates: string]; outputs: readonly [] };
@@ -192,7 +188,6 @@ export interface ValidatorRegistryAbi {
     OperatorSlashed: { operator: string; signer: string; offence: Integer; evidence: Bytes; amount: Integer };
     PauseDone: Record<never, never>;
     PauseDue: { epoch: Integer; slashed: Integer; setSize: Integer };
-    PayoutSet: { operator: string; payout: string };
     PublicUrlSet: { operator: string; publicUrl: string };
     SignerChanged: { operator: string; signer: string };
     SlashersSet: { slashing: string; certificateSlashing: string };
@@ -231,7 +226,6 @@ export interface ValidatorRegistryAbi {
     VotingPeriodOutOfRange: readonly [duration: Integer, min: Integer, max: Integer];
     WrongCaller: readonly [caller: string, expected: string];
     WrongOperatorStatus: readonly [operator: string, status: Integer, expected: Integer];
-    ZeroPayout: readonly [];
     ZeroSigner: readonly [];
   };
 }

@@ -11,7 +11,6 @@ import { keyWithConsent, openRegistry, STATUS, STATUS_LABELS, withKeyParams, typ
 interface RegisterArgs extends CommonArgs, KeyArgs {
   readonly position?: string;
   readonly publicUrl: string;
-  readonly payout?: string;
   readonly commission: string;
   readonly maxCommission: string;
   readonly maxChange: string;
@@ -27,7 +26,6 @@ withKeyParams(
     "Position ID of the core node to use as collateral (default: the sender's core node, or a new one)",
   )
   .addParam("publicUrl", "Public URL at which the validator's relayer serves its attestations")
-  .addOptionalParam("payout", "Informational payout address, which receives no payments (default: the sender)")
   .addOptionalParam("commission", "Commission that the validator keeps, in percent of rewards", "5")
   .addOptionalParam("maxCommission", "Maximum commission that the validator can ever set, in percent", "20")
   .addOptionalParam("maxChange", "Maximum size of a single commission change, in percentage points (at most 1)", "1")
@@ -44,7 +42,6 @@ withKeyParams(
     }
     const registration = {
       ...(await keyWithConsent(registry, operator, args)),
-      payout: args.payout === undefined ? operator : await session.account("payout", args.payout),
       maxCommissionBps: parseBps("max-commission", args.maxCommission),
       maxChangeBps: parseBps("max-change", args.maxChange),
       commissionBps: parseBps("commission", args.commission),

@@ -3,7 +3,7 @@ import { join, dirname } from "node:path";
 import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { Wallet, ZeroAddress, id, parseEther } from "ethers";
+import { Wallet, id, parseEther } from "ethers";
 import type { Deployment } from "../../deploy/deployment";
 import { CORE_NODE, consentOf } from "../../deploy/operators";
 import { writeKeystore } from "../../runtime/config/keystore";
@@ -245,30 +245,23 @@ describe("tasks of validators", () => {
   });
 
   describe("validator:change", () => {
-    it("changes the endpoint and the payout account, both or one", async () => {
+    it("changes the public URL, and keeps the signing key", async () => {
       const fixture = await loadFixture(running);
-      const change = (args: Readonly<Record<string, unknown>>) =>
-        run(fixture.file, "validator:change", { from: String(FIRST), ...args });
-      const before = await fixture.deployment.validatorRegistry!.operatorOf(await operator(0));
+      const registry = fixture.deployment.validatorRegistry!;
+      const before = await registry.operatorOf(await operator(0));
       const publicUrl = "https://moved.example";
-      expect(await change({ publicUrl })).to.deep.equal({ publicUrl, payout: before.payout });
-      const both = { publicUrl: "https://again.example", payout: fixture.candidate };
-      expect(await change(both)).to.deep.equal(both);
-      const { signer, publicUrl: known } = await fixture.deployment.validatorRegistry!.operatorOf(await operator(0));
-      expect([signer, known]).to.deep.equal([before.signer, both.publicUrl]);
-
-      const half = { publicUrl: "https://third.example", payout: ZeroAddress };
-      expect(await errorMessageOf(change(half))).to.contain("nothing was sent");
-      expect((await fixture.deployment.validatorRegistry!.operatorOf(await operator(0))).publicUrl).to.equal(known);
+      expect(await run(fixture.file, "validator:change", { from: String(FIRST), publicUrl })).to.deep.equal({
+        publicUrl,
+      });
+      const after = await registry.operatorOf(await operator(0));
+      expect([after.signer, after.publicUrl]).to.deep.equal([before.signer, publicUrl]);
     });
 
     it("refuses bad input in words", async () => {
       const fixture = await loadFixture(running);
       const words = (args: Readonly<Record<string, unknown>>): Promise<string> =>
         errorMessageOf(run(fixture.file, "validator:change", { from: String(FIRST), ...args }));
-      expect(await words({})).to.contain("Pass --public-url, --payout, or both");
       expect(await words({ publicUrl: "relayer.example" })).to.contain("--public-url relayer.example: not a URL");
-      expect(await words({ payout: "0x1" })).to.contain("--payout 0x1: not an address");
       expect(await words({ from: String(CANDIDATE), publicUrl: "https://me.example" })).to.contain(fixture.candidate);
     });
   });

@@ -189,11 +189,6 @@ describe("ValidatorRegistry", () => {
       }
     });
 
-    it("reverts when the payout is zero", async () => {
-      const { registry, call } = await setup();
-      await expect(call({ payout: ZeroAddress })).to.be.revertedWithCustomError(registry, "ZeroPayout");
-    });
-
     for (const length of [0, 257]) {
       it(`reverts when the endpoint has ${length} bytes`, async () => {
         const { registry, call } = await setup();
@@ -242,7 +237,6 @@ describe("ValidatorRegistry", () => {
       const sent = call({ publicUrl });
       await expect(sent).to.emit(registry, "OperatorRegistered").withArgs(member.address, member.position);
       await expect(sent).to.emit(registry, "SignerChanged").withArgs(member.address, member.key.address);
-      await expect(sent).to.emit(registry, "PayoutSet").withArgs(member.address, member.payout);
       await expect(sent).to.emit(registry, "PublicUrlSet").withArgs(member.address, publicUrl);
       await expect(sent).to.emit(registry, "StatusSet").withArgs(member.address, STATUS.active, ABSENCE.none);
       await expect(sent).to.not.emit(registry, "AdmissionProposed");
@@ -251,7 +245,6 @@ describe("ValidatorRegistry", () => {
         ABSENCE.none,
         0n,
         member.key.address,
-        member.payout,
         publicUrl,
       ]);
       expect(await registry.keyOf(member.key.address)).to.deep.equal([member.address, 1n]);
@@ -289,7 +282,7 @@ describe("ValidatorRegistry", () => {
     });
   });
 
-  describe("setSigner, setPayout, setPublicUrl", () => {
+  describe("setSigner, setPublicUrl", () => {
     it("reverts when the caller is not registered, closed or slashed", async () => {
       const { registry, slashing, members, others } = await loadFixture(deployPublished);
       const [never, closed, slashed] = [others[0]!, members[0]!, members[1]!];
@@ -303,11 +296,7 @@ describe("ValidatorRegistry", () => {
         [slashed, STATUS.slashed],
       ] as const) {
         const as = registry.connect(member.account);
-        for (const attempt of [
-          () => as.setSigner(fresh("key").address, "0x"),
-          () => as.setPayout(member.address),
-          () => as.setPublicUrl(PUBLIC_URL),
-        ]) {
+        for (const attempt of [() => as.setSigner(fresh("key").address, "0x"), () => as.setPublicUrl(PUBLIC_URL)]) {
           await expect(attempt())
             .to.be.revertedWithCustomError(registry, "NotRegistered")
             .withArgs(member.address, status);
@@ -403,17 +392,14 @@ describe("ValidatorRegistry", () => {
         .and.not.include(member.key.address);
     });
 
-    it("changes payout and endpoint", async () => {
-      const { registry, members, stranger } = await loadFixture(deployRegistered);
+    it("changes the public URL", async () => {
+      const { registry, members } = await loadFixture(deployRegistered);
       const member = members[0]!;
       const as = registry.connect(member.account);
-      await expect(as.setPayout(ZeroAddress)).to.be.revertedWithCustomError(registry, "ZeroPayout");
       await expect(as.setPublicUrl("")).to.be.revertedWithCustomError(registry, "PublicUrlLengthOutOfRange");
-      const payout = await stranger.getAddress();
-      await expect(as.setPayout(payout)).to.emit(registry, "PayoutSet").withArgs(member.address, payout);
       await expect(as.setPublicUrl("http://a")).to.emit(registry, "PublicUrlSet").withArgs(member.address, "http://a");
       const record = await registry.operatorOf(member.address);
-      expect([record.payout, record.publicUrl]).to.deep.equal([payout, "http://a"]);
+      expect(record.publicUrl).to.equal("http://a");
     });
   });
 

@@ -81,6 +81,7 @@ export interface Member {
   readonly account: Signer;
   readonly address: string;
   readonly key: Wallet;
+  /** An unused address to withdraw to. */
   readonly payout: string;
   /** Position of its core node. */
   readonly position: bigint;
@@ -301,9 +302,9 @@ export async function claim(registry: ValidatorRegistry, operator: string, key: 
 
 /** Registration parameters of a member. */
 export async function registration(registry: ValidatorRegistry, member: Member) {
-  const { address, key, payout, position } = member;
+  const { address, key, position } = member;
   const consent = await claim(registry, address, key);
-  return { position, signer: key.address, payout, ...TERMS, publicUrl: PUBLIC_URL, consent };
+  return { position, signer: key.address, ...TERMS, publicUrl: PUBLIC_URL, consent };
 }
 
 export async function register(registry: ValidatorRegistry, member: Member): Promise<void> {

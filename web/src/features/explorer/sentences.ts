@@ -150,7 +150,6 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   AdmissionVoted: "{voter} voted for {candidate}",
   AdmissionExecuted: "{candidate} was admitted",
   PublicUrlSet: "{operator} set a new public URL",
-  PayoutSet: "{operator} set a new payout address",
   SignerChanged: "{operator} set a new signing key",
   StatusSet: "The status of {operator} changed",
   EpochPublished: "Signer set {epoch} was published",
