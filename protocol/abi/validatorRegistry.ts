@@ -8,6 +8,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "error AccessManagedUnauthorized(address caller)",
   "error AdmissionShareOutOfRange(uint256 bps, uint256 min, uint256 max)",
   "error AlreadySet(address account)",
+  "error AnotherOperatorJailed()",
   "error CloseTooEarly(uint256 timestamp, uint256 earliest)",
   "error FailedDeployment()",
   "error InvalidShortString()",
@@ -29,12 +30,11 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "error SignerTaken(address signer, address operator)",
   "error StringTooLong(string str)",
   "error TooFewOperators(uint256 active, uint256 min)",
-  "error TooFewVotes(address candidate, uint256 votesInBps, uint256 needed)",
+  "error TooFewVotes(address candidate, uint256 votes, uint256 needed)",
   "error VotedAlready(address candidate, address voter)",
   "error VotingPeriodOutOfRange(uint256 duration, uint256 min, uint256 max)",
   "error WrongCaller(address caller, address expected)",
   "error WrongOperatorStatus(address operator, uint8 status, uint8 expected)",
-  "error ZeroPayout()",
   "error ZeroSigner()",
   "event AdmissionExecuted(address indexed candidate, uint256 votes, uint256 members)",
   "event AdmissionProposed(address indexed candidate, uint64 expiresAt)",
@@ -47,7 +47,6 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "event OperatorSlashed(address indexed operator, address indexed signer, uint8 offence, bytes32 evidence, uint256 amount)",
   "event PauseDone()",
   "event PauseDue(uint64 indexed epoch, uint256 slashed, uint256 setSize)",
-  "event PayoutSet(address indexed operator, address payout)",
   "event PublicUrlSet(address indexed operator, string publicUrl)",
   "event SignerChanged(address indexed operator, address indexed signer)",
   "event SlashersSet(address indexed slashing, address indexed certificateSlashing)",
@@ -55,6 +54,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function ADMISSION_BPS() view returns (uint256)",
   "function DELEGATION() view returns (address)",
   "function GATEWAY() view returns (address)",
+  "function GENESIS_SECONDS() view returns (uint64)",
   "function JAIL_INTERVAL_SECONDS() view returns (uint64)",
   "function MAX_ACTIVE_VALIDATORS() view returns (uint256)",
   "function MAX_PUBLIC_URL_BYTES() view returns (uint256)",
@@ -76,8 +76,10 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function closableAt(address operator) view returns (uint256)",
   "function close(address operator)",
   "function eip712Domain() view returns (bytes1 fields, string name, string version, uint256 chainId, address verifyingContract, bytes32 salt, uint256[] extensions)",
+  "function electorate() view returns (uint256)",
   "function enterActiveSet(address operator)",
   "function epochRecord(uint64 epoch) view returns (uint64 validUntil, address[] signers)",
+  "function genesisEndsAt() view returns (uint64)",
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function jail(address operator)",
   "function jailMissing(address operator)",
@@ -87,7 +89,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function liveness() view returns (address)",
   "function members() view returns (uint256)",
   "function nextActiveSetCandidate() view returns (address operator)",
-  "function operatorOf(address account) view returns ((uint8 status, uint8 absence, uint64 inactiveSince, address signer, address payout, string publicUrl))",
+  "function operatorOf(address account) view returns ((uint8 status, uint8 absence, uint64 inactiveSince, address signer, string publicUrl))",
   "function operators() view returns (address[])",
   "function pauseDue() view returns (bool)",
   "function pauseLanes()",
@@ -96,11 +98,10 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function propose()",
   "function publishEpoch() returns (uint64 epoch)",
   "function publishableFrom() view returns (uint256)",
-  "function register((uint256 position, address signer, address payout, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps, string publicUrl, bytes consent) registration)",
+  "function register((uint256 position, address signer, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps, string publicUrl, bytes consent) registration)",
   "function revoke()",
   "function setAuthority(address newAuthority)",
   "function setLiveness(address account)",
-  "function setPayout(address payout)",
   "function setPublicUrl(string publicUrl)",
   "function setSigner(address signer, bytes consent)",
   "function setSlashers(address ofStatements, address ofCertificates)",
@@ -109,6 +110,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function slashing() view returns (address)",
   "function unjail()",
   "function vote(address candidate)",
+  "function votesNeeded(address candidate) view returns (uint256)",
 ]);
 
 export interface ValidatorRegistryAbi {
@@ -116,6 +118,7 @@ export interface ValidatorRegistryAbi {
     ADMISSION_BPS: { args: readonly []; outputs: readonly [Integer] };
     DELEGATION: { args: readonly []; outputs: readonly [string] };
     GATEWAY: { args: readonly []; outputs: readonly [string] };
+    GENESIS_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     JAIL_INTERVAL_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     MAX_ACTIVE_VALIDATORS: { args: readonly []; outputs: readonly [Integer] };
     MAX_PUBLIC_URL_BYTES: { args: readonly []; outputs: readonly [Integer] };
@@ -137,8 +140,10 @@ export interface ValidatorRegistryAbi {
     closableAt: { args: readonly [operator: string]; outputs: readonly [Integer] };
     close: { args: readonly [operator: string]; outputs: readonly [] };
     eip712Domain: { args: readonly []; outputs: readonly [fields: Bytes, name: string, version: string, chainId: Integer, verifyingContract: string, salt: Bytes, extensions: readonly Integer[]]; named: { fields: Bytes; name: string; version: string; chainId: Integer; verifyingContract: string; salt: Bytes; extensions: readonly Integer[] } };
+    electorate: { args: readonly []; outputs: readonly [Integer] };
     enterActiveSet: { args: readonly [operator: string]; outputs: readonly [] };
     epochRecord: { args: readonly [epoch: Integer]; outputs: readonly [validUntil: Integer, signers: readonly string[]]; named: { validUntil: Integer; signers: readonly string[] } };
+    genesisEndsAt: { args: readonly []; outputs: readonly [Integer] };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     jail: { args: readonly [operator: string]; outputs: readonly [] };
     jailMissing: { args: readonly [operator: string]; outputs: readonly [] };
@@ -148,7 +153,7 @@ export interface ValidatorRegistryAbi {
     liveness: { args: readonly []; outputs: readonly [string] };
     members: { args: readonly []; outputs: readonly [Integer] };
     nextActiveSetCandidate: { args: readonly []; outputs: readonly [operator: string] };
-    operatorOf: { args: readonly [account: string]; outputs: readonly [{ status: Integer; absence: Integer; inactiveSince: Integer; signer: string; payout: string; publicUrl: string }] };
+    operatorOf: { args: readonly [account: string]; outputs: readonly [{ status: Integer; absence: Integer; inactiveSince: Integer; signer: string; publicUrl: string }] };
     operators: { args: readonly []; outputs: readonly [readonly string[]] };
     pauseDue: { args: readonly []; outputs: readonly [boolean] };
     pauseLanes: { args: readonly []; outputs: readonly [] };
@@ -157,11 +162,10 @@ export interface ValidatorRegistryAbi {
     propose: { args: readonly []; outputs: readonly [] };
     publishEpoch: { args: readonly []; outputs: readonly [epoch: Integer] };
     publishableFrom: { args: readonly []; outputs: readonly [Integer] };
-    register: { args: readonly [registration: { position: Integer; signer: string; payout: string; maxCommissionBps: Integer; maxChangeBps: Integer; commissionBps: Integer; publicUrl: string; consent: Bytes }]; outputs: readonly [] };
+    register: { args: readonly [registration: { position: Integer; signer: string; maxCommissionBps: Integer; maxChangeBps: Integer; commissionBps: Integer; publicUrl: string; consent: Bytes }]; outputs: readonly [] };
     revoke: { args: readonly []; outputs: readonly [] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
     setLiveness: { args: readonly [account: string]; outputs: readonly [] };
-    setPayout: { args: readonly [payout: string]; outputs: readonly [] };
     setPublicUrl: { args: readonly [publicUrl: string]; outputs: readonly [] };
     setSigner: { args: readonly [signer: string, consent: Bytes]; outputs: readonly [] };
     setSlashers: { args: readonly [ofStatements: string, ofCertificates: string]; outputs: readonly [] };
@@ -170,6 +174,7 @@ export interface ValidatorRegistryAbi {
     slashing: { args: readonly []; outputs: readonly [string] };
     unjail: { args: readonly []; outputs: readonly [] };
     vote: { args: readonly [candidate: string]; outputs: readonly [] };
+    votesNeeded: { args: readonly [candidate: string]; outputs: readonly [Integer] };
   };
   events: {
     AdmissionExecuted: { candidate: string; votes: Integer; members: Integer };
@@ -183,7 +188,6 @@ export interface ValidatorRegistryAbi {
     OperatorSlashed: { operator: string; signer: string; offence: Integer; evidence: Bytes; amount: Integer };
     PauseDone: Record<never, never>;
     PauseDue: { epoch: Integer; slashed: Integer; setSize: Integer };
-    PayoutSet: { operator: string; payout: string };
     PublicUrlSet: { operator: string; publicUrl: string };
     SignerChanged: { operator: string; signer: string };
     SlashersSet: { slashing: string; certificateSlashing: string };
@@ -195,6 +199,7 @@ export interface ValidatorRegistryAbi {
     AccessManagedUnauthorized: readonly [caller: string];
     AdmissionShareOutOfRange: readonly [bps: Integer, min: Integer, max: Integer];
     AlreadySet: readonly [account: string];
+    AnotherOperatorJailed: readonly [];
     CloseTooEarly: readonly [timestamp: Integer, earliest: Integer];
     FailedDeployment: readonly [];
     InvalidShortString: readonly [];
@@ -216,12 +221,11 @@ export interface ValidatorRegistryAbi {
     SignerTaken: readonly [signer: string, operator: string];
     StringTooLong: readonly [str: string];
     TooFewOperators: readonly [active: Integer, min: Integer];
-    TooFewVotes: readonly [candidate: string, votesInBps: Integer, needed: Integer];
+    TooFewVotes: readonly [candidate: string, votes: Integer, needed: Integer];
     VotedAlready: readonly [candidate: string, voter: string];
     VotingPeriodOutOfRange: readonly [duration: Integer, min: Integer, max: Integer];
     WrongCaller: readonly [caller: string, expected: string];
     WrongOperatorStatus: readonly [operator: string, status: Integer, expected: Integer];
-    ZeroPayout: readonly [];
     ZeroSigner: readonly [];
   };
 }

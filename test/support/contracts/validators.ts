@@ -37,7 +37,9 @@ export const DEPOSIT = PRICE[Number(KIND.core)]!;
 /** Seconds between two publications of a changed set. */
 export const INTERVAL = 2n * ROTATION_DELAY;
 export const RENEW_AFTER = (7n * DAY) / 2n;
-export const RETURN = 28_800n;
+export const RETURN = 7n * DAY;
+/** Seconds after the first epoch in which genesis operators still join without a vote. */
+export const GENESIS = 7n * DAY;
 export const VALIDITY = 7n * DAY;
 export const VOTING = 7n * DAY;
 export const ADMISSION_BPS = 5_000n;
@@ -79,6 +81,7 @@ export interface Member {
   readonly account: Signer;
   readonly address: string;
   readonly key: Wallet;
+  /** An unused address to withdraw to. */
   readonly payout: string;
   /** Position of its core node. */
   readonly position: bigint;
@@ -299,9 +302,9 @@ export async function claim(registry: ValidatorRegistry, operator: string, key: 
 
 /** Registration parameters of a member. */
 export async function registration(registry: ValidatorRegistry, member: Member) {
-  const { address, key, payout, position } = member;
+  const { address, key, position } = member;
   const consent = await claim(registry, address, key);
-  return { position, signer: key.address, payout, ...TERMS, publicUrl: PUBLIC_URL, consent };
+  return { position, signer: key.address, ...TERMS, publicUrl: PUBLIC_URL, consent };
 }
 
 export async function register(registry: ValidatorRegistry, member: Member): Promise<void> {
