@@ -26,7 +26,8 @@ interface IRollupVerifier {
     error WrongRoot(bytes32 given, bytes32 expected);
 
     /// @notice Returns the state after executing one segment. Anyone can call this.
-    /// @dev Reverts with `WrongRoot` if the witness does not belong to `state`.
+    /// @dev Reverts with `WrongRoot`, before it executes anything, if the witness's leaves do not belong to `state`.
+    /// The caller must verify `body` and `witness.entries`.
     /// @param state The layer 2 state before the segment.
     /// @param context The batch that contains the segment.
     /// @param body The encoded segment.

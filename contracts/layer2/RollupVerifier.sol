@@ -32,25 +32,24 @@ contract RollupVerifier is IRollupVerifier {
         (step.context, step.queue) = (context, state.queue);
         step.leaves = Leaves(witness.indices, witness.leaves, state.nextLeaf, state.gas);
         step.leaves.requireAscending();
-        bytes32[] memory before = _hashes(step.leaves.leaves);
+        // The state transition assumes well-formed leaves, so it must not see any before they match the root.
+        bytes32 given = _rootOf(witness, step.leaves.leaves, state.root);
+        if (given != state.root) revert WrongRoot(given, state.root);
+
         results = LedgerExecutor.execute(step, SESSIONS, body, witness.entries);
-        bytes32 root = _rootAfter(state.root, before, step.leaves, witness.siblings);
+        bytes32 root = _rootOf(witness, step.leaves.leaves, state.root);
         stateAfter = LedgerState(root, uint32(step.leaves.next), uint64(step.queue), uint64(step.leaves.gas));
     }
 
-    /// @dev Returns the state root after the leaves have been updated to their values in `leaves`. Reverts with
-    /// `WrongRoot` unless `siblings` proves that those leaves had the hashes `before` in the tree with the root `root`.
-    /// If there are no leaves, it returns `root` unchanged.
-    function _rootAfter(
-        bytes32 root,
-        bytes32[] memory before,
-        Leaves memory leaves,
-        bytes32[] calldata siblings
+    /// @dev Returns the root of the tree that has the witness's siblings, and `leaves` at the witness's indices. A
+    /// witness without leaves can neither read nor change the tree, so the result is then `unchanged`.
+    function _rootOf(
+        Witness calldata witness,
+        bytes[] memory leaves,
+        bytes32 unchanged
     ) private pure returns (bytes32) {
-        if (before.length == 0) return root;
-        (bytes32 given, bytes32 current) = LedgerTree.roots(leaves.indices, before, _hashes(leaves.leaves), siblings);
-        if (given != root) revert WrongRoot(given, root);
-        return current;
+        if (leaves.length == 0) return unchanged;
+        return LedgerTree.multiproofRoot(witness.indices, _hashes(leaves), witness.siblings);
     }
 
     function _hashes(bytes[] memory leaves) private pure returns (bytes32[] memory hashes) {

@@ -5,11 +5,10 @@ import {LedgerTree} from "../layer2/libraries/LedgerTree.sol";
 
 /// @notice `LedgerTree` as an external function, and its plain twin for comparisons of results and gas.
 contract LedgerTreeMock {
-    /// @dev Nodes of one level, ascending, before and after the change.
+    /// @dev Nodes of one level, ascending.
     struct Nodes {
         uint256[] indices;
-        bytes32[] older;
-        bytes32[] newer;
+        bytes32[] hashes;
         uint256 count;
         uint256 used;
     }
@@ -17,47 +16,41 @@ contract LedgerTreeMock {
     error SiblingsMissing(uint256 given);
     error SiblingsLeft(uint256 given, uint256 used);
 
-    /// @notice The roots, and the gas of their computation.
-    function roots(
+    /// @notice The root, and the gas of its computation.
+    function multiproofRoot(
         uint256[] calldata indices,
-        bytes32[] calldata older,
-        bytes32[] calldata newer,
+        bytes32[] calldata hashes,
         bytes32[] calldata siblings
-    ) external view returns (bytes32 before, bytes32 current, uint256 gasUsed) {
-        Nodes memory nodes = Nodes(indices, older, newer, 0, 0);
+    ) external view returns (bytes32 root, uint256 gasUsed) {
+        Nodes memory nodes = Nodes(indices, hashes, 0, 0);
         uint256 left = gasleft();
-        (before, current) = LedgerTree.roots(nodes.indices, nodes.older, nodes.newer, siblings);
+        root = LedgerTree.multiproofRoot(nodes.indices, nodes.hashes, siblings);
         gasUsed = left - gasleft();
     }
 
-    function plainRoots(
+    function plainRoot(
         uint256[] calldata indices,
-        bytes32[] calldata older,
-        bytes32[] calldata newer,
+        bytes32[] calldata hashes,
         bytes32[] calldata siblings
-    ) external view returns (bytes32 before, bytes32 current, uint256 gasUsed) {
-        Nodes memory nodes = Nodes(indices, older, newer, indices.length, 0);
+    ) external view returns (bytes32 root, uint256 gasUsed) {
+        Nodes memory nodes = Nodes(indices, hashes, indices.length, 0);
         uint256 left = gasleft();
         for (uint256 depth = 0; depth < LedgerTree.DEPTH; ++depth) _climb(nodes, siblings);
         if (nodes.used != siblings.length) revert SiblingsLeft(siblings.length, nodes.used);
-        return (nodes.older[0], nodes.newer[0], left - gasleft());
+        return (nodes.hashes[0], left - gasleft());
     }
 
     function _climb(Nodes memory nodes, bytes32[] calldata siblings) private pure {
         uint256 parents = 0;
         for (uint256 i = 0; i < nodes.count; (++i, ++parents)) {
-            uint256 index = nodes.indices[i];
-            (bytes32 older, bytes32 newer) = (nodes.older[i], nodes.newer[i]);
+            (uint256 index, bytes32 node) = (nodes.indices[i], nodes.hashes[i]);
             nodes.indices[parents] = index >> 1;
             if (index & 1 == 0 && i + 1 < nodes.count && nodes.indices[i + 1] == index + 1) {
                 ++i;
-                nodes.older[parents] = _node(index, older, nodes.older[i]);
-                nodes.newer[parents] = _node(index, newer, nodes.newer[i]);
+                nodes.hashes[parents] = _node(index, node, nodes.hashes[i]);
             } else {
                 if (nodes.used == siblings.length) revert SiblingsMissing(nodes.used);
-                bytes32 sibling = siblings[nodes.used++];
-                nodes.older[parents] = _node(index, older, sibling);
-                nodes.newer[parents] = _node(index, newer, sibling);
+                nodes.hashes[parents] = _node(index, node, siblings[nodes.used++]);
             }
         }
         nodes.count = parents;

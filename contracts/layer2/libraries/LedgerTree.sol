@@ -10,31 +10,29 @@ library LedgerTree {
     error SiblingsMissing(uint256 given);
     error SiblingsLeft(uint256 given, uint256 used);
 
-    /// @notice Computes the roots before and after a change to several leaves, from a single multiproof. It overwrites
-    /// the three memory arrays.
+    /// @notice Computes the root from the hashes of several leaves and their multiproof. It overwrites both memory
+    /// arrays.
     /// @param indices The leaf indices. There must be at least one, and they must be strictly ascending.
-    /// @param before Hashes of the leaves before the change.
-    /// @param current Hashes of the leaves after the change.
+    /// @param nodes The hash of the leaf at each index.
     /// @param siblings The multiproof, ordered level by level from the leaves upward and by ascending index within each
     /// level. `LedgerTree.prove` in TypeScript returns this order.
-    function roots(
+    function multiproofRoot(
         uint256[] memory indices,
-        bytes32[] memory before,
-        bytes32[] memory current,
+        bytes32[] memory nodes,
         bytes32[] calldata siblings
-    ) internal pure returns (bytes32, bytes32) {
+    ) internal pure returns (bytes32) {
         uint256 begin;
         assembly ("memory-safe") {
             begin := siblings.offset
         }
         uint256 end = begin;
         uint256 count = indices.length;
-        for (uint256 depth = 0; depth < DEPTH; ++depth) (count, end) = _climb(indices, before, current, count, end);
+        for (uint256 depth = 0; depth < DEPTH; ++depth) (count, end) = _climb(indices, nodes, count, end);
         // If siblings are missing, the loop read past them in calldata. That is harmless, because this then reverts.
         uint256 used = (end - begin) >> 5;
         if (used > siblings.length) revert SiblingsMissing(siblings.length);
         if (used != siblings.length) revert SiblingsLeft(siblings.length, used);
-        return (before[0], current[0]);
+        return nodes[0];
     }
 
     /// @notice Computes the root from a single leaf's hash and its Merkle path. Reverts unless there are exactly
@@ -49,15 +47,14 @@ library LedgerTree {
 
     /// @dev Replaces the nodes of one level with their parents, in place. Two nodes with the same parent are hashed
     /// together, and any other node is hashed with the next sibling from calldata. This is written in assembly because
-    /// a proof spends most of its gas here. It costs a third of the plain Solidity version in `LedgerTreeMock`.
+    /// a proof spends most of its gas here. It costs less than half of the plain version in `LedgerTreeMock`.
     /// @param count Number of nodes on this level. It must be at least one.
     /// @param sibling Calldata offset of the next unused sibling.
     /// @return parents Number of nodes on the next level.
     /// @return next Calldata offset of the next level's siblings.
     function _climb(
         uint256[] memory indices,
-        bytes32[] memory before,
-        bytes32[] memory current,
+        bytes32[] memory nodes,
         uint256 count,
         uint256 sibling
     ) private pure returns (uint256 parents, uint256 next) {
@@ -72,42 +69,26 @@ library LedgerTree {
                 to := add(to, 32)
             } {
                 let index := mload(add(indices, from))
-                let older := mload(add(before, from))
-                let newer := mload(add(current, from))
-                let side := shl(5, and(index, 1))
+                let node := mload(add(nodes, from))
                 from := add(from, 32)
                 mstore(add(indices, to), shr(1, index))
+                let other
                 switch and(lt(from, end), eq(mload(add(indices, from)), or(index, 1)))
-                case 1 {
-                    let right := mload(add(before, from))
-                    mstore(0, older)
-                    mstore(32, right)
-                    if or(older, right) {
-                        older := keccak256(0, 64)
-                    }
-                    right := mload(add(current, from))
-                    mstore(0, newer)
-                    mstore(32, right)
-                    if or(newer, right) {
-                        newer := keccak256(0, 64)
-                    }
-                    from := add(from, 32)
+                case 0 {
+                    other := calldataload(next)
+                    next := add(next, 32)
                 }
                 default {
-                    let other := calldataload(next)
-                    next := add(next, 32)
-                    mstore(side, older)
-                    mstore(xor(side, 32), other)
-                    if or(older, other) {
-                        older := keccak256(0, 64)
-                    }
-                    mstore(side, newer)
-                    if or(newer, other) {
-                        newer := keccak256(0, 64)
-                    }
+                    other := mload(add(nodes, from))
+                    from := add(from, 32)
                 }
-                mstore(add(before, to), older)
-                mstore(add(current, to), newer)
+                if or(node, other) {
+                    let side := shl(5, and(index, 1))
+                    mstore(side, node)
+                    mstore(xor(side, 32), other)
+                    node := keccak256(0, 64)
+                }
+                mstore(add(nodes, to), node)
             }
             parents := sub(shr(5, to), 1)
         }

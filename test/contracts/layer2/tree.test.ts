@@ -34,12 +34,16 @@ describe("LedgerTree in Solidity", () => {
       const random = new Random(7);
       for (let round = 0; round < 60; round++) {
         const { root, indices, older, newer, siblings } = sample(random);
-        const [before, current, gas] = await mock.roots(indices, older, newer, [...siblings]);
-        const plain = await mock.plainRoots(indices, older, newer, [...siblings]);
-        const expected = rootOf(crypto.keccak256, indices, newer, siblings) as Uint8Array;
-        expect([before, current], `round ${round}`).to.deep.equal([hexlify(root), hexlify(expected)]);
-        expect([plain[0], plain[1]]).to.deep.equal([before, current]);
-        expect(2n * gas).to.be.lessThan(plain[2]);
+        const changed = rootOf(crypto.keccak256, indices, newer, siblings) as Uint8Array;
+        for (const [hashes, expected] of [
+          [older, root],
+          [newer, changed],
+        ] as const) {
+          const [found, gas] = await mock.multiproofRoot(indices, hashes, [...siblings]);
+          const [plain, plainGas] = await mock.plainRoot(indices, hashes, [...siblings]);
+          expect([found, plain], `round ${round}`).to.deep.equal([hexlify(expected), hexlify(expected)]);
+          expect(2n * gas).to.be.lessThan(plainGas);
+        }
       }
     });
   });
@@ -48,11 +52,11 @@ describe("LedgerTree in Solidity", () => {
     const mock = await loadFixture(deployTree);
     const leaf = id("leaf");
     const siblings = Array<string>(33).fill(ZeroHash);
-    for (const call of [mock.roots, mock.plainRoots]) {
-      await expect(call([5], [leaf], [leaf], siblings.slice(2)))
+    for (const call of [mock.multiproofRoot, mock.plainRoot]) {
+      await expect(call([5], [leaf], siblings.slice(2)))
         .to.be.revertedWithCustomError(mock, "SiblingsMissing")
         .withArgs(31);
-      await expect(call([5], [leaf], [leaf], siblings))
+      await expect(call([5], [leaf], siblings))
         .to.be.revertedWithCustomError(mock, "SiblingsLeft")
         .withArgs(33, 32);
     }

@@ -102,8 +102,18 @@ export class Twins {
     };
   }
 
+  /** Returns the name of the custom error with which the verifier reverts, or undefined if there is none. */
+  async errorOf(call: ReturnType<typeof verifierCall>): Promise<string | undefined> {
+    const { interface: abi } = this.verifier;
+    const data = abi.encodeFunctionData("execute", call);
+    return network.provider.send("eth_call", [{ to: this.address, data }, "latest"]).then(
+      () => undefined,
+      (error: { readonly data: string }) => abi.parseError(error.data)?.name,
+    );
+  }
+
   /** Describes the verifier's answer; a revert begins with "failed". */
-  async verify(call: ReturnType<typeof verifierCall>): Promise<string> {
+  private async verify(call: ReturnType<typeof verifierCall>): Promise<string> {
     const { interface: abi } = this.verifier;
     const data = abi.encodeFunctionData("execute", call);
     try {

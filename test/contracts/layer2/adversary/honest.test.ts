@@ -31,7 +31,7 @@ function bodies(layer2: Layer2, random: Random, nonces: bigint[]): readonly Uint
       const make: readonly Transaction[] = [
         { kind: "Transfer", from, to, amount },
         { kind: "Transfer", from: to, to: from, amount },
-        { kind: "Withdraw", from, amount, receiver: player(who).address, fee: 0n },
+        { kind: "Withdraw", from, amount, receiver: player(who).address, fee: 0n, fillDeadline: 0n },
         { kind: "TransferToNew", from, to: player(5).address, amount },
         { kind: "OpenBalance", account: from - 1, asset: random.below(2) },
         { kind: "RevokeKey", account: from - 1, slot: 1 },
@@ -111,20 +111,15 @@ describe("an honest sequencer", () => {
     const { rollup, verifier, prover } = fixture;
     const layer2 = new Layer2(fixture);
     await layer2.deposit(0, 1_000_000n);
-    // Anybody can force this transaction. Its leaf is the last of the witness, so the leaves' hashes follow it in memory.
+    // Anybody can force this transaction. It writes to its leaf if the witness presents that as a market.
     await layer2.post(await layer2.draft([segmentOf(1, [{ kind: "CollectFees", leaf: 9 }])]));
     const posted = layer2.batches.at(-1) as PostedBatch;
     await commitAll(fixture, posted);
     const proof = layer2.proofOf(posted, 0, await prover.getAddress());
-    for (const [length, end] of [
-      [1, 57],
-      [72, 73],
-    ] as const) {
+    for (const length of [1, 72]) {
       const market = "0x0b".padEnd(2 + 2 * length, "1");
-      const forged = witness(proof, { indices: [0n, 1n, 2n, 3n, 9n], leaves: ["0x", "0x", "0x", "0x", market] });
-      await expect(rollup.connect(prover).proveFraud(forged))
-        .to.be.revertedWithCustomError(verifier, "LeafTooShort")
-        .withArgs(length, end);
+      const forged = witness(proof, { leaves: proof.witness.leaves.with(-1, market) });
+      await expect(rollup.connect(prover).proveFraud(forged)).to.be.revertedWithCustomError(verifier, "WrongRoot");
     }
   });
 
@@ -142,11 +137,11 @@ describe("an honest sequencer", () => {
         witness(proof, { leaves: proof.witness.leaves.map((leaf, i) => (i === 0 ? `${leaf.slice(0, -2)}7f` : leaf)) }),
     ],
     "a leaf that is said to be empty": [
-      "LeafMissing",
+      "WrongRoot",
       (proof) => witness(proof, { leaves: proof.witness.leaves.map((leaf, i) => (i === 0 ? "0x" : leaf)) }),
     ],
     "a leaf left out": [
-      "LeafMissing",
+      "WrongRoot",
       (proof) => witness(proof, { leaves: proof.witness.leaves.slice(1), indices: proof.witness.indices.slice(1) }),
     ],
     "no leaves at all": ["LeafMissing", (proof) => witness(proof, { leaves: [], indices: [], siblings: [] })],
