@@ -8,8 +8,8 @@ import {ICertificateSlashing} from "./ICertificateSlashing.sol";
 import {IRollup} from "./IRollup.sol";
 
 /// @title CertificateSlashing
-/// @notice Slashes validators who certified an invalid batch. It has no storage, because the rollup records invalid
-/// batches and the validator registry does the slashing. See `ICertificateSlashing`.
+/// @notice Slashes validators who certified an invalid chain of batches. It has no storage, because the rollup records
+/// the batches and the validator registry does the slashing. See `ICertificateSlashing`.
 contract CertificateSlashing is ICertificateSlashing {
     /// @inheritdoc ICertificateSlashing
     IValidatorRegistry public immutable REGISTRY;
@@ -28,7 +28,7 @@ contract CertificateSlashing is ICertificateSlashing {
         uint64 epoch,
         bytes calldata signature
     ) external {
-        if (!ROLLUP.isProvenInvalid(batchHash)) revert BatchNotProvenInvalid(batchHash);
+        if (ROLLUP.isCanonicalOrDiscarded(batchHash, number)) revert BatchNotProvenInvalid(batchHash);
         bytes32 digest = ROLLUP.certificateDigest(batchHash, number, epoch);
         address signer = CompactSignature.recover(digest, signature);
         if (signer == address(0)) revert ISlashing.MalformedSignature(0);

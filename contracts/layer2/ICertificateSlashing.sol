@@ -5,15 +5,20 @@ import {IValidatorRegistry} from "../validators/IValidatorRegistry.sol";
 import {IRollup} from "./IRollup.sol";
 
 /// @title Certificate slashing
-/// @notice Slashes validators who approved an invalid batch. A validator must re-execute a batch before signing a
-/// certificate for it, so a signature for a batch that is later proven invalid is a slashable offence.
-/// @dev Batches built on an invalid batch are rolled back but not marked invalid, so signing them is not slashable.
-/// Errors about the signer are declared in `ISlashing`. Source: COS paper (rollup).
+/// @notice Slashes validators who approved an invalid chain of batches. A certificate states that a batch was posted,
+/// and that it and all of its ancestors are valid. Signing one is therefore a slashable offence if the batch is proven
+/// invalid, descends from a batch that is proven invalid, or was never posted.
+/// @dev A posted batch stops being canonical only through a fraud proof against it or an ancestor, or through a freeze.
+/// One lookup thus covers all three cases, and a proof costs the same however many batches follow the invalid one.
+/// Validators must sign a batch only after the layer 1 block that posted it is finalized. Errors about the signer are
+/// declared in `ISlashing`. Source: COS paper (rollup).
 interface ICertificateSlashing {
-    /// @notice The batch has not been proven invalid. Call `IRollup.proveFraud` first.
+    /// @notice The batch was posted, and neither it nor an ancestor has been proven invalid. Call `IRollup.proveFraud`
+    /// first.
     error BatchNotProvenInvalid(bytes32 batchHash);
 
-    /// @notice Slashes the validator whose signing key signed a certificate for an invalid batch. Anyone can call this.
+    /// @notice Slashes the validator whose signing key signed a certificate for a batch that a fraud proof rolled back,
+    /// or that was never posted. Anyone can call this.
     /// @dev Reverts with `BatchNotProvenInvalid`, with `MalformedSignature` if no signer can be recovered, with
     /// `UnknownSigner` if the key is not registered, and with `NotInEpoch` if it was not in the epoch's signer set.
     /// @param number The batch number in the certificate.

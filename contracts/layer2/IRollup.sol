@@ -270,7 +270,8 @@ interface IRollup is IPayouts {
     function postBlobs(BatchClaim calldata claim, uint32 segments) external returns (bytes32 batchHash);
 
     /// @notice Records that at least two thirds of the validators of a gateway epoch re-executed and approved a
-    /// canonical batch. This is not finality and does not shorten the challenge window. Anyone can call this.
+    /// canonical batch and all of its ancestors. This is not finality and does not shorten the challenge window. Anyone
+    /// can call this.
     /// @dev Reverts with `NotCanonical`, `CertificateFromOldEpoch`, or one of the signature errors of `IQuorum`.
     /// @param signers Bitmap of the epoch's signers who signed. Exactly a quorum of bits must be set.
     /// @param signatures Concatenated 64-byte EIP-2098 signatures, in the order of the bits, over
@@ -381,8 +382,13 @@ interface IRollup is IPayouts {
     /// @notice Returns true if a quorum of validators certified the batch, even if it was rolled back later.
     function isCertified(bytes32 batchHash) external view returns (bool);
 
-    /// @notice Returns true if the batch was proven invalid. Validators who signed a certificate for it can be slashed.
+    /// @notice Returns true if this exact batch was proven invalid. It is false for the batches that were built on it.
     function isProvenInvalid(bytes32 batchHash) external view returns (bool);
+
+    /// @notice Returns true if the batch with this hash and number is canonical, or was canonical until `freeze`
+    /// discarded it. Any other batch was proven invalid, descends from a batch that was, or was never posted.
+    /// Validators who signed a certificate for such a batch can be slashed.
+    function isCanonicalOrDiscarded(bytes32 batchHash, uint64 number) external view returns (bool);
 
     /// @notice Returns the halt of game moves that is used to execute a batch with the timestamp `time`. A halt is a
     /// period, announced with `setMovesHalt`, during which no moves are executed and game clocks stop. The result is

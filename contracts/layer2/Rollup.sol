@@ -56,6 +56,9 @@ contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
     mapping(bytes32 batchHash => bool) public isCertified;
     /// @inheritdoc IRollup
     mapping(bytes32 batchHash => bool) public isProvenInvalid;
+    /// @dev Number of the latest batch when `freeze` was called, or 0 if it was not. No batch is posted afterwards, so
+    /// `_batchHashes` keeps the hashes of the batches that the freeze discarded.
+    uint256 private _latestBeforeFreeze;
 
     constructor(
         address authority,
@@ -167,6 +170,7 @@ contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
         }
 
         // Effect
+        _latestBeforeFreeze = latest.number;
         _setLatest(last, latest.queueLength, true);
         _countFrom(last.state);
         emit RollupFrozen(last.number, lastHash);
@@ -201,6 +205,11 @@ contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
     function batchHashOf(uint64 number) external view returns (bytes32) {
         // The hashes of rolled-back batches remain in storage above the latest batch number until they are overwritten.
         return number > _head.number ? bytes32(0) : _batchHashes[number];
+    }
+
+    /// @inheritdoc IRollup
+    function isCanonicalOrDiscarded(bytes32 batchHash, uint64 number) external view returns (bool) {
+        return (number <= _head.number || number <= _latestBeforeFreeze) && _batchHashes[number] == batchHash;
     }
 
     /// @inheritdoc IRollup

@@ -113,6 +113,7 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function forcePrice(bytes transaction) view returns (uint256)",
   "function freeze((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) last, (uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) next)",
   "function head() view returns ((uint40 number, uint40 time, uint40 queue, uint40 postedAt, uint40 blockNumber, uint40 queueLength, bool frozen))",
+  "function isCanonicalOrDiscarded(bytes32 batchHash, uint64 number) view returns (bool)",
   "function isCertified(bytes32 batchHash) view returns (bool)",
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function isProvenInvalid(bytes32 batchHash) view returns (bool)",
@@ -174,6 +175,7 @@ export interface RollupAbi {
     forcePrice: { args: readonly [transaction: Bytes]; outputs: readonly [Integer] };
     freeze: { args: readonly [last: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }, next: { number: Integer; parent: Bytes; state: { root: Bytes; nextLeaf: Integer; queue: Integer; gas: Integer }; time: Integer; queueTime: Integer; postedAt: Integer; blockNumber: Integer; poster: string; mode: Integer; segments: Integer; data: Bytes }]; outputs: readonly [] };
     head: { args: readonly []; outputs: readonly [{ number: Integer; time: Integer; queue: Integer; postedAt: Integer; blockNumber: Integer; queueLength: Integer; frozen: boolean }] };
+    isCanonicalOrDiscarded: { args: readonly [batchHash: Bytes, number: Integer]; outputs: readonly [boolean] };
     isCertified: { args: readonly [batchHash: Bytes]; outputs: readonly [boolean] };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     isProvenInvalid: { args: readonly [batchHash: Bytes]; outputs: readonly [boolean] };

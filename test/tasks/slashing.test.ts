@@ -164,4 +164,29 @@ describe("validator:slash", () => {
     await rollup.proveFraud(layer2.proofOf(lie, 0, from));
     expect(await slash("", { transaction })).to.deep.equal(Array(3).fill(OFFENCE.invalidCertificate));
   });
+
+  it("slashes the signers of a descendant of an invalid batch, from a transaction or a relayer's certificates", async () => {
+    const [{ rollup }, layer2] = [lane, await lane.layer2.copy()];
+    const valid = layer2.latest;
+    const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
+    const descendant = await layer2.run([bodyOf(layer2, 0)]);
+    const { signers, signatures } = proveQuorum(attesters(), await rollup.certificateDigest(descendant.hash, 4, 1));
+    const { hash: transaction, from } = await rollup.certify(descendant.batch, 1, signers, signatures);
+    await rollup.commitProof(commitmentOf(lie.hash, 0, from));
+    await mine();
+    await rollup.proveFraud(layer2.proofOf(lie, 0, from));
+
+    // The validator with the highest address is not part of the quorum, so its signatures are not on chain.
+    const key = attesters().reduce((a, b) => (BigInt(a.address) > BigInt(b.address) ? a : b));
+    const served = async (...batches: readonly (typeof valid)[]): Promise<string> => {
+      const certificates = batches.map(async ({ hash: batchHash, batch: { number } }) => {
+        const signature = signDigest(key, await rollup.certificateDigest(batchHash, number, 1));
+        return { batchHash, number: `${number}`, epoch: "1", signer: key.address, signature };
+      });
+      return JSON.stringify({ certificates: await Promise.all(certificates) });
+    };
+    expect(await errorMessageOf(slash(await served(valid)))).to.contain(valid.hash);
+    expect(await slash(await served(valid, descendant))).to.deep.equal([OFFENCE.invalidCertificate]);
+    expect(await slash("", { transaction })).to.deep.equal(Array(4).fill(OFFENCE.invalidCertificate));
+  });
 });

@@ -17,11 +17,12 @@ withCommonParams(
 )
   .addOptionalParam(
     "transaction",
-    "Hash of a transaction with a forged delivery or rotation, or with the certificate of a batch proven invalid",
+    "Hash of a transaction with a forged delivery or rotation, or with the certificate of a rolled-back batch",
   )
   .addOptionalParam(
     "file",
-    "File with one piece of evidence per line: a logged equivocation, a response from /attestations, or hex calldata",
+    "File with one piece of evidence per line: a logged equivocation, a response from /attestations or " +
+      "/rollup/certificates, or hex calldata",
   )
   .addOptionalParam("chain", "ID of the chain on which the transaction or call was made (default: this chain)")
   .addOptionalParam("rpc", "Network name or RPC URL of that chain (default: its configured network)")

@@ -4,8 +4,9 @@ import { GATEWAY } from "../../../protocol/abi/gateway";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { decodeDelivery } from "../../../protocol/crosschain/delivery";
 import { headerDigest, recoverSigner, rotationDigest, type Target } from "../../../protocol/crosschain/header";
-import { certificateDigest, type Certificate } from "../../../protocol/layer2/batches/certificate";
+import { certificateDigest, type Certificate, type RollupTarget } from "../../../protocol/layer2/batches/certificate";
 import { parseAttestations } from "../../../relayer/cassini/attestor/peerMessages";
+import { certificatesPage } from "../../../relayer/layer2/follower/nodeMessages";
 import type { Attestation, RotationAttestation } from "../../../runtime/ports";
 import { networkOf, onOtherChain } from "../../otherChain";
 import { fileAt, parseChainId } from "../../parseValues";
@@ -46,12 +47,12 @@ export async function readStatements(
   return [...inputs, ...lines].flatMap((line) => {
     try {
       // Append zeros, because a contract accepts calldata without its trailing padding, but ethers does not.
-      return isHexString(line) ? ofCall(concat([line, ZeroHash]), target) : ofJson(line);
+      return isHexString(line) ? ofCall(concat([line, ZeroHash]), target) : ofJson(JSON.parse(line), target);
     } catch (error) {
       throw new TaskError(
         `Cannot parse the evidence that starts with ${line.slice(0, 40)}…. Expected calldata for deliver, rotate ` +
-          "or certify, or JSON with attestations. If a contract made the call, copy the calldata from the " +
-          "transaction's trace into --file.",
+          "or certify, or JSON with attestations or certificates. If a contract made the call, copy the " +
+          "calldata from the transaction's trace into --file.",
         error,
       );
     }
@@ -84,12 +85,22 @@ const signed = <Content>(content: Content, digest: string, signatures: string) =
     signer: recoverSigner(digest, `0x${hex}`),
   }));
 
-const ofJson = (line: string): Statement[] =>
-  parseAttestations(JSON.parse(line)).flatMap(({ header, target, signature }) =>
+function ofJson(json: object, rollup: RollupTarget): Statement[] {
+  if ("certificates" in json)
+    return certificatesPage
+      .parse(json)
+      .certificates.flatMap(({ batchHash, number, epoch, signature }) =>
+        ofCertificate({ batchHash, number, epoch }, rollup, signature),
+      );
+  return parseAttestations(json).flatMap(({ header, target, signature }) =>
     signed({ header, target }, headerDigest(header, target), signature),
   );
+}
 
-function ofCall(data: string, target: Target & { readonly rollup: string }): Statement[] {
+const ofCertificate = (certificate: Certificate, rollup: RollupTarget, signatures: string): Statement[] =>
+  signed({ certificate }, certificateDigest(certificate, rollup), signatures);
+
+function ofCall(data: string, target: Target & RollupTarget): Statement[] {
   const call = GATEWAY.parseTransaction({ data });
   if (call?.name === "deliver") {
     const { header, signatures } = decodeDelivery(call.args[0]);
@@ -101,6 +112,5 @@ function ofCall(data: string, target: Target & { readonly rollup: string }): Sta
   }
   const [batch, epoch, , signatures] = ROLLUP.decodeFunctionData("certify", data);
   const batchHash = keccak256(dataSlice(data, 4, 4 + BATCH_BYTES));
-  const certificate = { batchHash, number: batch.number, epoch };
-  return signed({ certificate }, certificateDigest(certificate, target), signatures);
+  return ofCertificate({ batchHash, number: batch.number, epoch }, target, signatures);
 }

@@ -10,10 +10,16 @@ import {
   PARAMS,
   commit,
   deployRollupFrom,
+  hashOf,
   loadPlayed,
+  postIdle,
+  type BatchStruct,
   type Played,
   type PostedBatch,
 } from "../../support/layer2/rollup";
+
+/** The segments of a batch without transactions. */
+const EMPTY = [Uint8Array.of(0)];
 
 const TYPES = {
   BatchCertificate: [
@@ -88,7 +94,7 @@ describe("certificates", () => {
     const played = await loadPlayed();
     const { rollup, layer2, wallets, gateway } = played;
     const posted = layer2.batches[0]!;
-    const other = await layer2.run([Uint8Array.of(0)]);
+    const other = await layer2.run(EMPTY);
     for (const wrong of [
       digestOf(played, other.hash, 1n),
       digestOf(played, posted.hash, 2n),
@@ -139,17 +145,32 @@ async function deployCertified() {
   ]);
   await registry.setSlashers(registered.slashing, slashing);
   const layer2 = new Layer2(fixture);
-  const posted = await layer2.post(Layer2.lie(await layer2.draft([Uint8Array.of(0)]), 0));
-  const above = await layer2.run([Uint8Array.of(0)]);
+  const posted = await layer2.post(Layer2.lie(await layer2.draft(EMPTY), 0));
+  const above = await layer2.run(EMPTY);
   const epoch = await registry.latestEpoch();
   return { ...registered, ...fixture, registry, members, slashing, layer2, posted, above, epoch };
 }
 
+type Signed = Pick<PostedBatch, "hash" | "batch">;
+type Certified = Awaited<ReturnType<typeof deployCertified>>;
+
+/** Loads the fixture and copies layer 2, which the chain's snapshot does not include. */
+async function loadCertified(): Promise<Certified> {
+  const fixture = await loadFixture(deployCertified);
+  return { ...fixture, layer2: await fixture.layer2.copy() };
+}
+
 describe("slashing of certifiers", () => {
-  async function prove(fixture: Awaited<ReturnType<typeof deployCertified>>) {
-    const { rollup, layer2, posted, prover } = fixture;
+  async function prove(fixture: Certified, posted = fixture.posted) {
+    const { rollup, layer2, prover } = fixture;
     await commit(fixture, posted, 0);
     await rollup.proveFraud(layer2.proofOf(posted, 0, await prover.getAddress()));
+  }
+
+  /** Lets the sequencer post again after `posted` was rolled back. */
+  async function resume({ rollup, layer2, sequencer }: Certified, posted: PostedBatch) {
+    layer2.forgetFrom(posted);
+    await rollup.connect(sequencer).payBond({ value: PARAMS.bond });
   }
 
   it("takes the deposit behind each key that certified what is proven false, once", async () => {
@@ -174,14 +195,94 @@ describe("slashing of certifiers", () => {
     }
   });
 
-  it("leaves who certified a batch that fell with a false one", async () => {
-    const fixture = await loadFixture(deployCertified);
-    const { slashing, above, members, epoch } = fixture;
+  /** Submits the signature of one member for a batch. */
+  function report(fixture: Certified, { hash, batch }: Signed, member = 0) {
+    const { slashing, members, epoch } = fixture;
+    const signature = signDigest(members[member]!.key, digestOf(fixture, hash, batch.number, epoch));
+    return slashing.proveInvalidCertificate(hash, batch.number, epoch, signature);
+  }
+  const expectSlashed = (fixture: Certified, posted: Signed, member: number) =>
+    expect(report(fixture, posted, member)).to.emit(fixture.registry, "OperatorSlashed");
+  const expectSpared = (fixture: Certified, posted: Signed) =>
+    expect(report(fixture, posted, 4))
+      .to.be.revertedWithCustomError(fixture.slashing, "BatchNotProvenInvalid")
+      .withArgs(posted.hash);
+
+  it("slashes the signer of any descendant of an invalid batch, once that is proven [ROLLUP-13]", async () => {
+    const fixture = await loadCertified();
+    const { layer2, above } = fixture;
+    const descendants = [above, await layer2.run(EMPTY), await layer2.run(EMPTY)];
+    for (const posted of descendants) await expectSpared(fixture, posted);
     await prove(fixture);
-    const signature = signDigest(members[0]!.key, digestOf(fixture, above.hash, 2n, epoch));
-    await expect(slashing.proveInvalidCertificate(above.hash, 2, epoch, signature))
-      .to.be.revertedWithCustomError(slashing, "BatchNotProvenInvalid")
-      .withArgs(above.hash);
+    for (const [member, posted] of descendants.entries()) await expectSlashed(fixture, posted, member);
+  });
+
+  it("tells a rolled-back batch from the valid one that reuses its number [ROLLUP-13]", async () => {
+    const fixture = await loadCertified();
+    const { layer2, posted, above } = fixture;
+    await prove(fixture);
+    await resume(fixture, posted);
+    for (const valid of [await layer2.run(EMPTY), await layer2.run(EMPTY)]) await expectSpared(fixture, valid);
+    await expectSlashed(fixture, posted, 0);
+    await expectSlashed(fixture, above, 1);
+  });
+
+  it("slashes for each of several invalid batches only what its proof rolled back [ROLLUP-13]", async () => {
+    const fixture = await loadCertified();
+    const { layer2, above } = fixture;
+    const second = await layer2.post(Layer2.lie(await layer2.draft(EMPTY), 0));
+    const last = await layer2.run(EMPTY);
+    await prove(fixture, second);
+    await expectSlashed(fixture, last, 0);
+    await expectSpared(fixture, above);
+    await prove(fixture);
+    await expectSlashed(fixture, above, 1);
+    await expectSlashed(fixture, last, 2);
+  });
+
+  it("slashes the signer of a batch that was never posted, whatever its parent [ROLLUP-13]", async () => {
+    const fixture = await loadCertified();
+    const { beginning, posted, above } = fixture;
+    const invent = (change: Partial<BatchStruct>) => {
+      const batch = { ...above.batch, ...change };
+      return { batch, hash: hashOf(batch) };
+    };
+    await expectSlashed(fixture, invent({ number: 3n, parent: above.hash }), 0);
+    await expectSlashed(fixture, invent({ number: 1n, parent: hashOf(beginning) }), 1);
+    await prove(fixture);
+    await expectSlashed(fixture, invent({ parent: posted.hash, time: 1n }), 2);
+  });
+
+  it("spares the signers of batches that a freeze discarded, but not of those rolled back before [ROLLUP-13]", async () => {
+    const fixture = await loadCertified();
+    const { rollup, layer2, posted, above } = fixture;
+    const [third, fourth] = [await layer2.run(EMPTY), await layer2.run(EMPTY)];
+    await prove(fixture);
+    await resume(fixture, posted);
+    const final = await layer2.run(EMPTY);
+    // A batch must consume only 128 overdue entries, so one more keeps the queue unserved until the freeze.
+    for (let i = 0; i <= 128; i++) await layer2.deposit(0, 1n);
+    const overdue = (await layer2.now()) + PARAMS.openSeconds + PARAMS.challengeSeconds;
+    const discarded = await postIdle(fixture, final, overdue, 128n);
+    await rollup.freeze(final.batch, discarded.batch);
+    expect(await rollup.batchHashOf(discarded.batch.number)).to.equal(ethers.ZeroHash);
+    for (const valid of [final, discarded]) await expectSpared(fixture, valid);
+    for (const [member, stale] of [posted, above, third, fourth].entries()) await expectSlashed(fixture, stale, member);
+  });
+
+  it("slashes the signers of descendants when the fraud proof itself freezes the rollup [ROLLUP-13]", async () => {
+    const fixture = await loadCertified();
+    const { rollup, layer2, posted } = fixture;
+    await prove(fixture);
+    await resume(fixture, posted);
+    const valid = await layer2.run(EMPTY);
+    await time.increase(PARAMS.openSeconds + PARAMS.challengeSeconds);
+    const invalid = await layer2.post(Layer2.lie(await layer2.draft(EMPTY), 0));
+    const descendant = await layer2.run(EMPTY);
+    await prove(fixture, invalid);
+    expect((await rollup.head()).frozen).to.equal(true);
+    await expectSpared(fixture, valid);
+    await expectSlashed(fixture, descendant, 0);
   });
 
   it("refuses a signature that is none, of nobody, or of an epoch that the signer was not in", async () => {

@@ -1,4 +1,4 @@
-import { TypedDataEncoder, getBytes } from "ethers";
+import { TypedDataEncoder, getBytes, type Signer } from "ethers";
 import { ethers } from "hardhat";
 import { TransactionDigests } from "../../../protocol/layer2/transactions/transactions";
 import type { Rollup, RollupVault } from "../../../typechain-types";
@@ -13,12 +13,10 @@ export interface PostedLayer2 extends TasksFixture {
   readonly layer2: Layer2;
 }
 
-/** Layer 2 of a deployment, with a bonded sequencer whose batch 2 consumes a deposit. */
-export async function postedLayer2(): Promise<PostedLayer2> {
-  const fixture = await running();
-  const { rollup: contracts, deploymentFile } = fixture.deployment;
+/** Pays the bond of a deployment's sequencer, and returns its layer 2, which has no batch yet. */
+export async function bondedLayer2({ deployment }: TasksFixture, sequencer: Signer): Promise<Layer2> {
+  const { rollup: contracts, deploymentFile } = deployment;
   if (contracts === undefined) throw new Error("not the home chain");
-  const { sequencer, deployer, user } = await parts();
   const rollup = await ethers.getContractAt("Rollup", await contracts.rollup.getAddress());
   await rollup.connect(sequencer).payBond({ value: await rollup.BOND() });
   const block = (await ethers.provider.getBlock(deploymentFile.contracts.Rollup?.block ?? 0))!;
@@ -32,8 +30,16 @@ export async function postedLayer2(): Promise<PostedLayer2> {
     ...{ poster: ethers.ZeroAddress, mode: 0, segments: 0, data: ZERO },
   };
   const digests = new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(domain)));
-  const layer2 = new Layer2({ rollup, admin: deployer, sequencer, beginning, digests } as never);
-  const vault = await ethers.getContractAt("RollupVault", await contracts.vault.getAddress());
+  return new Layer2({ rollup, admin: sequencer, sequencer, beginning, digests } as never);
+}
+
+/** Layer 2 of a deployment, with a bonded sequencer whose batch 2 consumes a deposit. */
+export async function postedLayer2(): Promise<PostedLayer2> {
+  const fixture = await running();
+  const { sequencer, user } = await parts();
+  const layer2 = await bondedLayer2(fixture, sequencer);
+  const { rollup } = layer2.fixture;
+  const vault = await ethers.getContractAt("RollupVault", await fixture.deployment.rollup!.vault.getAddress());
   await layer2.launch();
   const deposit = await vault
     .connect(user)
