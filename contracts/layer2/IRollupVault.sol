@@ -116,6 +116,8 @@ interface IRollupVault is IPayouts {
     error NotAnExit();
     /// @notice The withdrawal has already been filled or claimed.
     error ExitPaid(bytes32 exitHash);
+    /// @notice The withdrawal could be filled only until the Unix time `deadline`, inclusive.
+    error FillDeadlinePassed(uint256 deadline);
     /// @notice `msg.value` must be the withdrawal's amount minus its fee for BNB, and zero for a token.
     error WrongFillPayment(uint256 value, uint256 required);
     /// @notice The address has no code, does not implement the ERC-20 `balanceOf`, or is the game item contract.
@@ -209,9 +211,10 @@ interface IRollupVault is IPayouts {
 
     /// @notice Fills a fast withdrawal. The caller pays the receiver now, from its own funds, the withdrawal's amount
     /// minus its fee. Once the batch is final, `claimExit` pays the caller the full amount. Anyone can call this, once
-    /// per withdrawal, until it is claimed.
+    /// per withdrawal, until its fill deadline, which is at most 12 hours after the timestamp of its batch.
     /// @dev The vault does not verify that the withdrawal exists. If no final state ever contains exactly these bytes,
-    /// the caller loses the payment. Send BNB as `msg.value`, or approve the token first.
+    /// the caller loses the payment. Send BNB as `msg.value`, or approve the token first. Reverts with
+    /// `ExitPaid` if the withdrawal was already filled or claimed, and with `FillDeadlinePassed` after the deadline.
     /// @param exit The packed bytes of the `Exit` leaf.
     function fillExit(bytes calldata exit) external payable;
 

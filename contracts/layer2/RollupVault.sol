@@ -204,6 +204,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         bytes32 exitHash = keccak256(leaf);
         Fill storage fill = fillOf[exitHash];
         if (fill.claimed || fill.payer != address(0)) revert ExitPaid(exitHash);
+        uint256 deadline = leaf.get(LedgerLeaves.EXIT_FILL_DEADLINE);
+        if (block.timestamp > deadline) revert FillDeadlinePassed(deadline);
         address token = tokenOf(uint32(leaf.get(LedgerLeaves.EXIT_ASSET)));
         uint256 amount = Math.saturatingSub(leaf.get(LedgerLeaves.EXIT_AMOUNT), leaf.get(LedgerLeaves.EXIT_FEE));
         uint256 value = token == BNB ? amount : 0;

@@ -12,6 +12,7 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "error DepositTooLarge(uint256 total, uint256 max)",
   "error ExitPaid(bytes32 exitHash)",
   "error FailedCall()",
+  "error FillDeadlinePassed(uint256 deadline)",
   "error GameNotRetired(uint256 gameId)",
   "error InsufficientBalance(uint256 balance, uint256 needed)",
   "error L1QueueEntryConsumed(uint64 number)",
@@ -176,6 +177,7 @@ export interface RollupVaultAbi {
     DepositTooLarge: readonly [total: Integer, max: Integer];
     ExitPaid: readonly [exitHash: Bytes];
     FailedCall: readonly [];
+    FillDeadlinePassed: readonly [deadline: Integer];
     GameNotRetired: readonly [gameId: Integer];
     InsufficientBalance: readonly [balance: Integer, needed: Integer];
     L1QueueEntryConsumed: readonly [number: Integer];

@@ -14,6 +14,7 @@ export const LAYER2_ERRORS: ErrorCatalogue = {
   GameNotRetired: ["the game is not retired", "its developer must retire it first"],
   NotAnExit: ["the data is not a valid withdrawal", "send the withdrawal's leaf exactly as layer 2 encodes it"],
   ExitPaid: ["this withdrawal has already been filled or claimed", "no action is needed"],
+  FillDeadlinePassed: ["the deadline for filling this withdrawal has passed", "claim it once it is final"],
   WrongFillPayment: [
     "the BNB sent does not match the amount needed to fill the withdrawal",
     "send the amount minus the fee, or no BNB for a token withdrawal",

@@ -9,7 +9,8 @@
 export { SCOPE } from "../../protocol/layer2/transactions/transactions";
 export type { LeafContext, Transaction } from "../../protocol/layer2/transactions/transactions";
 export { Layer2 } from "../layer2/layer2";
-export type { Exit } from "../layer2/exit";
+export { fillOffer } from "../layer2/exit";
+export type { Exit, FillOffer } from "../layer2/exit";
 export type { Loan } from "../../protocol/layer2/loan";
 export { L2Account, payable } from "../layer2/l2Account";
 export type { KeyGrant, L2SessionSettings, OfferTerms } from "../layer2/l2Account";

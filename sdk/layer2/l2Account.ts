@@ -7,7 +7,7 @@ import { addressOf } from "../chain/addressOf";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import { Mutex } from "../mutex";
-import type { Exit } from "./exit";
+import type { Exit, FillOffer } from "./exit";
 import { hashing } from "./l2Domain";
 import { L2Sender, keySlot } from "./l2Sender";
 import type { L2Signer } from "./l2Signer";
@@ -234,23 +234,31 @@ export class L2Account {
    *
    * @param from The balance to withdraw from.
    * @param receiver The address or name to pay on layer 1. Defaults to the owner.
-   * @param fee The part of `amount` that is offered to anyone who pays the receiver early (a fast withdrawal).
+   * @param offer The part of `amount` (`fee`) that is offered to anyone who pays the receiver by `fillDeadline`, which
+   *   makes this a fast withdrawal. See `fillOffer`.
    * @returns The receipt, with the new withdrawal in `exit`.
    */
   async withdraw(
     from: BalanceId,
     amount: bigint,
     receiver = this.signer.address,
-    fee = 0n,
+    { fee, fillDeadline }: FillOffer = { fee: 0n, fillDeadline: 0n },
   ): Promise<Receipt & { readonly exit: Exit }> {
     const { asset } = from;
-    const withdrawal = { kind: "Withdraw", from: from.index, amount, fee } as const;
+    const withdrawal = { kind: "Withdraw", from: from.index, amount, fee, fillDeadline } as const;
     const { receipt, index, signedAs, owners } = await this.create(
       [receiver],
       (address) => ({ ...withdrawal, receiver: address }),
       { asset },
     );
-    const terms = { owner: hexlify(signedAs.owner), asset, amount, receiver: concat(owners).toLowerCase(), fee };
+    const terms = {
+      owner: hexlify(signedAs.owner),
+      asset,
+      amount,
+      receiver: concat(owners).toLowerCase(),
+      fee,
+      fillDeadline,
+    };
     return { ...receipt, exit: { index, kind: "Exit", ...terms, account: this.index, nonce: signedAs.nonce } };
   }
 

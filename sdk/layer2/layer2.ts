@@ -6,7 +6,7 @@ import { ContractClient } from "../chain/contractClient";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import type { Fetch } from "../transport/fetch";
-import { exitBytes, type Exit } from "./exit";
+import { exitBytes, fillOffer, type Exit } from "./exit";
 import { L2Account } from "./l2Account";
 import { l2Domain, type L2Venue } from "./l2Domain";
 import { walletSigner } from "./l2Signer";
@@ -128,7 +128,7 @@ export class Layer2 {
    * @param amount The amount, including the fee, in the asset's smallest unit.
    * @param payer Any wallet. It pays the gas for the claim on layer 1.
    * @param terms `receiver` defaults to the account's owner. `fee` is the part of `amount` that is offered for a fast
-   *   withdrawal, and defaults to 0.
+   *   withdrawal during the next six hours, and defaults to 0.
    * @returns The withdrawal that was paid.
    * @throws `UNKNOWN_L2_LEAF` if the account has no balance in `asset`. Also throws the errors of
    *   `L2Account.send` and `paid`.
@@ -143,7 +143,8 @@ export class Layer2 {
   ): Promise<Exit> {
     const balance = await account.balance(asset);
     if (balance === undefined) throw new SdkError("UNKNOWN_L2_LEAF", { context: { asset } });
-    const { exit } = await account.withdraw(balance, amount, terms.receiver, terms.fee);
+    const offer = terms.fee === undefined ? undefined : fillOffer(terms.fee, await this.contracts.time());
+    const { exit } = await account.withdraw(balance, amount, terms.receiver, offer);
     await this.paid(exit, payer, signal);
     return exit;
   }

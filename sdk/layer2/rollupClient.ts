@@ -166,6 +166,7 @@ export class RollupClient {
    * the vault once the withdrawal is final. Approve the vault first if the asset is a token.
    *
    * The contract does not check that the withdrawal exists. If it never becomes final, `payer` loses the payment.
+   * The call reverts with `FillDeadlinePassed` after the withdrawal's `fillDeadline`.
    */
   async fillExit(payer: Signer, exit: Exit): Promise<TransactionReceipt> {
     const token = await this.vault.read("tokenOf", [exit.asset]);

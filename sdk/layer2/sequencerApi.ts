@@ -88,6 +88,7 @@ const LEAF = z.discriminatedUnion("kind", [
     fee: whole,
     account: index,
     nonce: whole,
+    fillDeadline: whole,
   }),
   z.object({ index, kind: z.literal("ItemExit"), owner: hex, id: whole, amount: whole, receiver: hex }),
   MARKET,

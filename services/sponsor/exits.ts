@@ -28,13 +28,15 @@ const SEARCHED = 20_000;
  * account.
  */
 const AT_ONCE = 8;
+/** A fill is not sent this close to its deadline, because it might be mined too late. */
+const FILL_MARGIN_SECONDS = 600n;
 
 type Exit = LeafOf<"Exit">;
 
 interface Row {
   readonly leaf: bigint;
   readonly bytes: string;
-  readonly state: "offered" | "claim";
+  readonly state: "offered" | "expired" | "claim";
 }
 
 const exitAt = ({ replica }: Follower, index: number): Exit | undefined => {
@@ -108,7 +110,7 @@ export class Exits {
     const max = (await offered.executeTakeFirst()) === undefined ? 0n : await this.max(signal);
     await settleAll([
       ...final.map((row) => this.claim(row, seen.block, signal)),
-      this.fillAll(await offered.where("gwei", "<=", max / GWEI).execute(), signal),
+      this.fillAll(await offered.where("gwei", "<=", max / GWEI).execute(), seen.block, signal),
     ]);
   }
 
@@ -169,7 +171,7 @@ export class Exits {
     await cursor.onConflict((conflict) => conflict.column("id").doUpdateSet({ leaf })).execute();
   }
 
-  private async fillAll(rows: readonly Row[], signal: AbortSignal): Promise<void> {
+  private async fillAll(rows: readonly Row[], block: VerifiedBlock, signal: AbortSignal): Promise<void> {
     if (rows.length === 0) return;
     const { account, budget, runner } = this.deps;
     const gas = await account.costOf(FILL_GAS, signal);
@@ -180,6 +182,10 @@ export class Exits {
       // row.
       const exit = await runner.between((node) => exitAt(node, Number(row.leaf)));
       if (exit === undefined || hexlify(encodeLeaf(exit)) !== row.bytes) continue;
+      if (exit.fillDeadline < block.timestamp + FILL_MARGIN_SECONDS) {
+        await this.mark(row, "expired");
+        continue;
+      }
       const loss = gas - exit.fee;
       if (loss > 0n && !(await budget.covers("exits", EVERYBODY, losses + loss))) continue;
       if (loss > 0n) losses += loss;
@@ -200,7 +206,7 @@ export class Exits {
     const sent = await account.send(`fill ${keccak256(row.bytes)}`, call, signal);
     if (sent === UNAFFORDABLE) return;
     // The fill reverts if someone else filled first. `claim` detects that later.
-    await this.toClaim(row);
+    await this.mark(row, "claim");
     if (typeof sent === "string" || sent.known) return;
     if (loss > 0n) await budget.spend("exits", EVERYBODY, loss);
     if (succeeded(sent)) log.info({ leaf: row.leaf, amount, fee, ...sent.outcome }, "fast withdrawal filled");
@@ -218,12 +224,12 @@ export class Exits {
     if (proof === undefined) return;
     const isOthers = payer !== ZeroAddress && payer !== account.address;
     if (isClaimed || isOthers || proof === null || hexlify(proof.leaf) !== row.bytes) return forget();
-    if (row.state === "offered" && payer === ZeroAddress) {
+    if (row.state !== "claim" && payer === ZeroAddress) {
       // It was not filled, so no fee pays for the gas. If the budget is spent, its owner can still request a claim.
       const cost = await account.costOf(CLAIM_GAS, signal);
       if (!(await budget.covers("exits", EVERYBODY, cost))) return forget();
       await budget.spend("exits", EVERYBODY, cost);
-      await this.toClaim(row);
+      await this.mark(row, "claim");
     }
     const data = ROLLUP_VAULT.encodeFunctionData("claimExit", [abiBatch(proof.batch), proof]);
     const sent = await account.send(`claim ${keccak256(row.bytes)}`, { to: config.vault, data }, signal);
@@ -237,7 +243,7 @@ export class Exits {
     return { payer: payer as string, isClaimed: isClaimed as boolean };
   }
 
-  private async toClaim({ leaf }: Row): Promise<void> {
-    await this.deps.db.updateTable("sponsor_exits").set({ state: "claim" }).where("leaf", "=", leaf).execute();
+  private async mark({ leaf }: Row, state: Row["state"]): Promise<void> {
+    await this.deps.db.updateTable("sponsor_exits").set({ state }).where("leaf", "=", leaf).execute();
   }
 }

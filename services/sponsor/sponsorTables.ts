@@ -24,8 +24,11 @@ export interface ForceRow {
 interface Tables {
   /** Today's spending per purpose and IP address. The row with an empty `client` holds the total. */
   sponsor_spending: { day: bigint; purpose: string; client: string; gwei: bigint };
-  /** Withdrawals that the follower has verified. Those in state `offered` include the fee for a fast withdrawal. */
-  sponsor_exits: { leaf: bigint; bytes: string; gwei: bigint; state: "offered" | "claim" };
+  /**
+   * Withdrawals that the follower has verified. Those in state `offered` include the fee for a fast withdrawal, and
+   * become `expired` if they were not filled by their deadline.
+   */
+  sponsor_exits: { leaf: bigint; bytes: string; gwei: bigint; state: "offered" | "expired" | "claim" };
   /** Index of the first leaf that has not been scanned for withdrawals. */
   sponsor_cursor: { id: bigint; leaf: bigint };
   sponsor_forces: ForceRow;

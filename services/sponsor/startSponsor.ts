@@ -160,7 +160,7 @@ async function count({ db, budget }: SponsorDeps, { metrics }: Context): Promise
     metrics.sponsorLeft.set({ purpose }, ratio > 0 ? ratio : 0);
   }
   const counted = db.selectFrom("sponsor_exits").select((each) => each.fn.countAll<bigint>().as("rows"));
-  for (const state of ["offered", "claim"] as const) {
+  for (const state of ["offered", "expired", "claim"] as const) {
     const { rows } = await counted.where("state", "=", state).executeTakeFirstOrThrow();
     metrics.sponsorExits.set({ state }, Number(rows));
   }

@@ -1,6 +1,6 @@
 import { ZeroAddress, getAddress, keccak256 } from "ethers";
 import { task } from "hardhat/config";
-import { exitBytes } from "../../sdk/layer2/exit";
+import { exitBytes, fillOffer } from "../../sdk/layer2/exit";
 import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
@@ -36,7 +36,7 @@ withSpending(
   .addOptionalParam("to", "Recipient on layer 1 (default: the sender)")
   .addOptionalParam(
     "fee",
-    "Fast withdrawal fee, deducted from the amount if someone pays the recipient early with layer2:fill-exit",
+    "Fast withdrawal fee, deducted if someone pays the recipient within six hours with layer2:fill-exit",
     "0",
   )
   .addOptionalParam(
@@ -60,7 +60,8 @@ async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Prom
     throw new TaskError(`--fee ${args.fee}: the fee must be less than --amount, because it is deducted from it.`);
   const feeNote = fee === 0n ? "" : `, with a fast withdrawal fee of ${asset.show(fee)}`;
   await session.confirm(`Withdraw ${asset.show(amount)} from layer 2 to ${receiver}${feeNote}`);
-  const receipt = await onLayer2(() => account.withdraw({ index: from, asset: asset.number }, amount, receiver, fee));
+  const offer = fillOffer(fee, await session.time());
+  const receipt = await onLayer2(() => account.withdraw({ index: from, asset: asset.number }, amount, receiver, offer));
   const exit = receipt.exit.index;
   const window = await layer2.contracts.rollup.CHALLENGE_SECONDS();
   session.say(
@@ -70,7 +71,8 @@ async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Prom
   session.say(`  npx hardhat layer2:withdraw --network ${session.network} --claim ${exit}`);
   if (fee > 0n)
     session.say(
-      `  Anyone can fill it earlier with: npx hardhat layer2:fill-exit --network ${session.network} --exit ${exit}`,
+      `  For six hours, anyone can fill it with: ` +
+        `npx hardhat layer2:fill-exit --network ${session.network} --exit ${exit}`,
     );
   return { exits: [exit] };
 }

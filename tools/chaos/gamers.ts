@@ -3,7 +3,7 @@ import { Wallet, hexlify, parseEther, randomBytes } from "ethers";
 import { within } from "../../runtime/async/abort";
 import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
 import { SdkError } from "../../sdk/errors";
-import type { Exit } from "../../sdk/layer2/exit";
+import { fillOffer, type Exit } from "../../sdk/layer2/exit";
 import { L2Account } from "../../sdk/layer2/l2Account";
 import { ASSET, RollupClient } from "../../sdk/layer2/rollupClient";
 import { SequencerApi, type Receipt } from "../../sdk/layer2/sequencerApi";
@@ -162,7 +162,8 @@ export class Gamers {
 
   private async withdraw({ account, balance }: Gamer, isOffered: boolean): Promise<void> {
     const { amount, fee } = isOffered ? OFFERED : { amount: EXIT, fee: 0n };
-    const sent = account.withdraw({ index: balance, asset: ASSET.BNB }, amount, hexlify(randomBytes(20)), fee);
+    const offer = fillOffer(fee, BigInt(Math.floor(Date.now() / 1_000)));
+    const sent = account.withdraw({ index: balance, asset: ASSET.BNB }, amount, hexlify(randomBytes(20)), offer);
     const { exit } = await this.keep("Withdraw", sent);
     if (isOffered) this.offered.push(exit);
     else this.exits.push(exit.index);

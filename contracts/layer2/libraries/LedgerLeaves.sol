@@ -96,7 +96,8 @@ library LedgerLeaves {
     uint256 internal constant EXIT_AMOUNT = (25 << 8) | 16;
     uint256 internal constant EXIT_RECEIVER = (41 << 8) | 20;
     uint256 internal constant EXIT_FEE = (61 << 8) | 16;
-    uint256 internal constant EXIT_BYTES = 89;
+    uint256 internal constant EXIT_FILL_DEADLINE = (89 << 8) | 8;
+    uint256 internal constant EXIT_BYTES = 97;
     uint256 internal constant EXIT_ITEM = (21 << 8) | 32;
     uint256 internal constant EXIT_ITEM_AMOUNT = (53 << 8) | 8;
     uint256 internal constant EXIT_ITEM_RECEIVER = (61 << 8) | 20;
@@ -295,8 +296,7 @@ library LedgerLeaves {
     }
 
     function _set(bytes memory leaf, uint256 offset, uint256 size, uint256 value) private pure {
-        // The witness is verified only after execution, so a forged short leaf must not overwrite memory used for
-        // that.
+        // No valid state has a leaf that is too short, but the root that an invalid batch claims can contain one.
         unchecked {
             if (leaf.length < offset + size) revert LeafTooShort(leaf.length, offset + size);
         }

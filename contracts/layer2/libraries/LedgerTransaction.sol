@@ -183,7 +183,7 @@ library LedgerTransaction {
         if (kind == SESSION_MOVE) return U32 | (U8 << 4) | (BYTES8 << 8);
         if (kind == TRANSFER_TO_NEW) return U32 | (ADDRESS << 4) | (F40 << 8);
         if (kind == OPEN_BALANCE) return U32 | (U32 << 4);
-        if (kind == WITHDRAW) return U32 | (U128 << 4) | (ADDRESS << 8) | (U128 << 12);
+        if (kind == WITHDRAW) return U32 | (U128 << 4) | (ADDRESS << 8) | (U128 << 12) | (U64 << 16);
         if (kind == ITEM_MINT) return U32 | (U32 << 4) | (U64 << 8);
         if (kind == ITEM_TRANSFER) return U32 | (U32 << 4) | (U32 << 8) | (U64 << 12);
         if (kind == ITEM_BURN) return U32 | (U64 << 4);
@@ -239,7 +239,7 @@ library LedgerTransaction {
         if (kind == WITHDRAW)
             return
                 keccak256(
-                    "Withdraw(uint32 from,uint128 amount,address receiver,uint128 fee,uint32 asset,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                    "Withdraw(uint32 from,uint128 amount,address receiver,uint128 fee,uint64 fillDeadline,uint32 asset,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
                 );
         if (kind == ITEM_MINT)
             return

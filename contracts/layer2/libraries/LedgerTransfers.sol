@@ -13,6 +13,10 @@ library LedgerTransfers {
     using LedgerLeaves for Leaves;
     using LedgerLeaves for bytes;
 
+    /// @notice Maximum time by which a withdrawal's fill deadline can be after its batch's timestamp. It is half of the
+    /// shortest challenge window on a public chain, so nobody can earn the fee by paying just before finality.
+    uint256 internal constant MAX_FILL_SECONDS = 12 hours;
+
     function transfer(Step memory step) internal pure returns (uint256 result) {
         uint256[11] memory v = step.transaction.values;
         (bool isFrom, bytes memory from) = step.leaves.ofKind(v[0], LedgerLeaves.BALANCE);
@@ -55,6 +59,7 @@ library LedgerTransfers {
         (uint256 amount, uint256 receiver, uint256 fee) = (v[1], v[2], v[3]);
         if (amount == 0 || amount > from.get(LedgerLeaves.AMOUNT)) return LedgerResult.WRONG_AMOUNT;
         if (fee >= amount || receiver == 0) return LedgerResult.WRONG_TERMS;
+        if (v[4] > step.context.time + MAX_FILL_SECONDS) return LedgerResult.WRONG_TERMS;
         if (!step.leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
         bytes memory exit = _exitOf(step.leaves, from, v);
         result = step.spend(from, amount, LedgerAuthority.OWNER_ONLY, 0);
@@ -111,6 +116,6 @@ library LedgerTransfers {
             uint128(v[1])
         );
         uint64 nonce = uint64(account.get(LedgerLeaves.NONCE));
-        return abi.encodePacked(head, uint160(v[2]), uint128(v[3]), uint32(holder), nonce);
+        return abi.encodePacked(head, uint160(v[2]), uint128(v[3]), uint32(holder), nonce, uint64(v[4]));
     }
 }

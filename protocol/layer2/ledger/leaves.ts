@@ -44,6 +44,7 @@ const LEAVES = {
       fee: "u128",
       account: "u32",
       nonce: "u64",
+      fillDeadline: "u64",
     },
   },
   ItemExit: { type: 8, fields: { owner: "address", id: "u256", amount: "u64", receiver: "address" } },

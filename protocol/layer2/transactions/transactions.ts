@@ -56,7 +56,7 @@ export const TRANSACTIONS = {
   Withdraw: {
     type: 4,
     signed: true,
-    fields: { from: "u32", amount: "u128", receiver: "address", fee: "u128" },
+    fields: { from: "u32", amount: "u128", receiver: "address", fee: "u128", fillDeadline: "u64" },
     leafContext: { asset: "u32" },
   },
   ItemMint: {

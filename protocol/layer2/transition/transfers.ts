@@ -8,6 +8,8 @@ import { hasCapacity, leafOf, type LedgerView } from "../ledger/ledgerView";
 /** The exclusive upper bound of all amounts. The total of each asset on layer 2 stays below it. */
 export const AMOUNT_LIMIT = 1n << 128n;
 export const BPS = 10_000n;
+/** The maximum time by which a withdrawal's fill deadline can be after its batch's timestamp, which is 12 hours. */
+export const MAX_FILL_SECONDS = 43_200n;
 
 /** Adds two amounts. The sum cannot overflow, because the total of each asset stays below 2^128. */
 export const plus = (amount: bigint, more: bigint): bigint => (amount + more) % AMOUNT_LIMIT;
@@ -52,14 +54,16 @@ export function withdraw(step: Step, transaction: TransactionOf<"Withdraw">): Re
   const { view } = step;
   const from = leafOf(view, transaction.from, "Balance");
   if (from === undefined) return RESULT.WrongLeaf;
-  const { amount, receiver, fee } = transaction;
+  const { amount, receiver, fee, fillDeadline } = transaction;
   if (amount === 0n || amount > from.amount) return RESULT.WrongAmount;
   if (fee >= amount || same(receiver, NO_ADDRESS)) return RESULT.WrongTerms;
+  if (fillDeadline > step.context.time + MAX_FILL_SECONDS) return RESULT.WrongTerms;
   if (!hasCapacity(view, 1)) return RESULT.TreeFull;
   const { account, asset } = from;
   const { owner, nonce } = view.leaf(account) as LeafOf<"Account">;
   const result = spend(step, transaction.from, amount, OWNER_ONLY);
-  if (result === RESULT.Applied) view.append({ kind: "Exit", owner, asset, amount, receiver, fee, account, nonce });
+  if (result === RESULT.Applied)
+    view.append({ kind: "Exit", owner, asset, amount, receiver, fee, account, nonce, fillDeadline });
   return result;
 }
 

@@ -45,7 +45,14 @@ describe("the ledger in Solidity and in TypeScript", () => {
     const twins = await loadFixture(Twins.deploy);
     const ledger = new Ledger(crypto);
     const nobody = new Uint8Array(20);
-    const body = encodeTransaction({ kind: "Withdraw", from: 2, amount: 1n, receiver: PLAYERS[0]!.address, fee: 0n });
+    const body = encodeTransaction({
+      kind: "Withdraw",
+      from: 2,
+      amount: 1n,
+      receiver: PLAYERS[0]!.address,
+      fee: 0n,
+      fillDeadline: 0n,
+    });
     const entries = [
       encodeL1QueueEntry({ kind: "Deposit", queuedAt: TIME, to: nobody, balance: 0, asset: 0, amount: 5n }),
       encodeL1QueueEntry({ kind: "Forced", queuedAt: TIME, sender: nobody, body }),

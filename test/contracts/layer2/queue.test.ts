@@ -12,7 +12,14 @@ import { L1_QUEUE_GAS_PRICE, bodyOf, loadPlayed } from "../../support/layer2/rol
 import { WORK_RATES } from "../../../protocol/layer2/batches/batchRateLimiter";
 
 const GWEI = 10n ** 9n;
-const WITHDRAW = { kind: "Withdraw", from: 2, amount: 5n, receiver: player(0).address, fee: 0n } as const;
+const WITHDRAW = {
+  kind: "Withdraw",
+  from: 2,
+  amount: 5n,
+  receiver: player(0).address,
+  fee: 0n,
+  fillDeadline: 0n,
+} as const;
 
 describe("the forced queue", () => {
   it("takes any transaction of its sender, for its price, and numbers it", async () => {

@@ -26,7 +26,7 @@ const SIZES: Readonly<Record<string, readonly number[]>> = {
   Allowance: [4, 32, 8],
   Game: [8, 20, 4, 2, 4, 16, 1],
   Session: SESSION,
-  Exit: [20, 4, 16, 20, 16, 4, 8],
+  Exit: [20, 4, 16, 20, 16, 4, 8, 8],
   ItemExit: [20, 32, 8, 20],
   FeeExit: [8, 4, 16],
   FinishedSession: SESSION,
@@ -96,8 +96,8 @@ describe("the ledger's vectors in Solidity", () => {
     const { tree } = await loadFixture(deployFormats);
     for (const { root, proofs } of treeVectors()) {
       for (const { indices, leaves, siblings } of proofs) {
-        const [before, current] = await tree.roots(indices, leaves, leaves, siblings);
-        expect([before, current]).to.deep.equal([root, root]);
+        const [found] = await tree.multiproofRoot(indices, leaves, siblings);
+        expect(found).to.equal(root);
       }
     }
   });

@@ -73,7 +73,14 @@ describe("L2Account, with a sequencer that denies what it has taken", () => {
         signOnly: [
           (alice) => alice.withdraw(BNB, 1n),
           (alice) =>
-            alice.signOnly({ kind: "Withdraw", from: MINE, amount: 1n, receiver: getBytes(BOB.owner), fee: 0n }),
+            alice.signOnly({
+              kind: "Withdraw",
+              from: MINE,
+              amount: 1n,
+              receiver: getBytes(BOB.owner),
+              fee: 0n,
+              fillDeadline: 0n,
+            }),
         ],
         mintItem: [(alice) => alice.mintItem(allowance, BOB, 1n)],
         transferItem: [(alice) => alice.transferItem(item, BOB, 1n)],

@@ -196,9 +196,9 @@ describe("L2Account", () => {
     withSequencer(async ({ api, account }) => {
       const { exit } = await (
         await account(2)
-      ).withdraw({ index: balanceOf(2), asset: 0 }, 123_457n, TO_BOB.receiver, 7n);
+      ).withdraw({ index: balanceOf(2), asset: 0 }, 123_457n, TO_BOB.receiver, { fee: 7n, fillDeadline: 9n });
       const [owner, receiver] = [2, 1].map((number) => hexlify(player(number).address));
-      expect(exit).to.include({ owner, receiver, amount: 123_457n, fee: 7n });
+      expect(exit).to.include({ owner, receiver, amount: 123_457n, fee: 7n, fillDeadline: 9n });
       expect(await api.leaf(exit.index)).to.deep.equal(exit);
     }));
 

@@ -13,7 +13,7 @@ import { RESERVE_GAS } from "../../../relayer/app/monitor";
 import { createLog } from "../../../runtime/log/log";
 import type { ReadinessReport } from "../../../runtime/metrics/readiness";
 import { openSqlite } from "../../../runtime/sql/sqlite";
-import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
+import { exitBytes, fillOffer, type Exit } from "../../../sdk/layer2/exit";
 import { L2Account } from "../../../sdk/layer2/l2Account";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { RollupClient } from "../../../sdk/layer2/rollupClient";
@@ -96,8 +96,8 @@ describe("The sponsor", () => {
 
   async function withdraw({ account, balance }: Awaited<ReturnType<typeof guest>>, coins: string, hasFee = true) {
     const amount = parseEther(coins);
-    const fee = hasFee ? exitFee(amount, FIXED_FEE) : 0n;
-    return (await account.withdraw(balance, amount, Wallet.createRandom().address, fee)).exit;
+    const offer = fillOffer(hasFee ? exitFee(amount, FIXED_FEE) : 0n, await client.time());
+    return (await account.withdraw(balance, amount, Wallet.createRandom().address, offer)).exit;
   }
   const received = ({ receiver }: Exit): Promise<bigint> => ethers.provider.getBalance(receiver);
   const filled = (exit: Exit) => until(async () => (await client.fillOf(exit)).payer === key.address);
@@ -164,7 +164,7 @@ describe("The sponsor", () => {
   it("advances no exit that its follower does not have, whatever its database says [SPONSOR-1]", async () => {
     const ada = await guest();
     const real = await withdraw(ada, "0.1", false);
-    const invented = { ...real, fee: real.amount / 10n };
+    const invented = { ...real, ...fillOffer(real.amount / 10n, await client.time()) };
     const engine = openSqlite((site.sponsor.relayer.store as { readonly sqlite: string }).sqlite);
     const row = { leaf: BigInt(real.index), bytes: exitBytes(invented), gwei: 1n, state: "offered" } as const;
     await sponsor.stop();
@@ -181,6 +181,14 @@ describe("The sponsor", () => {
       await withdraw(ada, "0.1", false),
       await withdraw(ada, "0.6"),
     ];
+    // The vault would still accept this fill, but its deadline is too close for the sponsor.
+    const offer = { fee: parseEther("0.01"), fillDeadline: (await client.time()) + 300n };
+    const { exit: late } = await ada.account.withdraw(
+      ada.balance,
+      parseEther("0.05"),
+      Wallet.createRandom().address,
+      offer,
+    );
     await filled(await withdraw(ada, "0.1"));
     expect(await (await fetch(`${sponsor.url}/sponsor/fast-withdrawals`)).json()).to.deep.equal({
       max: `${parseEther("0.5")}`,
@@ -190,7 +198,8 @@ describe("The sponsor", () => {
       await post("claims", { leaf: ada.balance.index }),
     ]).to.deep.equal(["OK", "UNKNOWN_EXIT"]);
     await layer2.wait(await rollup.CHALLENGE_SECONDS());
-    await Promise.all([asked, large].map(claimed));
+    await Promise.all([asked, large, late].map(claimed));
+    expect(await received(late)).to.equal(late.amount);
     expect(await Promise.all([unasked, asked, large].map(received))).to.deep.equal([0n, asked.amount, large.amount]);
   });
 
@@ -258,6 +267,7 @@ describe("The sponsor", () => {
       amount: 5n,
       receiver,
       fee: 0n,
+      fillDeadline: 0n,
     });
     const { queueLength } = await rollup.head();
 
@@ -282,7 +292,14 @@ describe("The sponsor", () => {
     expect((await rollup.head()).queueLength).to.equal(queueLength + 2n);
 
     // The row of the first withdrawal is still there.
-    const next = { kind: "Withdraw", from: bob.balance.index, amount: 7n, receiver, fee: 0n } as const;
+    const next = {
+      kind: "Withdraw",
+      from: bob.balance.index,
+      amount: 7n,
+      receiver,
+      fee: 0n,
+      fillDeadline: 0n,
+    } as const;
     const signed = hexlify(await new L2Account(api, bob.balance.account, bob.signer).signOnly(next));
     await until(async () => (await post("forces", { signed })) === "OK");
     await until(async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 13n);
@@ -297,7 +314,14 @@ describe("The sponsor", () => {
     const spent = async () => (await spending.where("client", "=", "10.3.0.1").executeTakeFirst())?.gwei;
     const { account, balance } = await guest();
     const receiver = getBytes(Wallet.createRandom().address);
-    const signed = await account.signOnly({ kind: "Withdraw", from: balance.index, amount: 5n, receiver, fee: 0n });
+    const signed = await account.signOnly({
+      kind: "Withdraw",
+      from: balance.index,
+      amount: 5n,
+      receiver,
+      fee: 0n,
+      fillDeadline: 0n,
+    });
     await until(async () => (await post("forces", { signed: hexlify(signed) }, "10.3.0.1")) === "OK");
     expect(await spent()).to.be.above(0n);
     expect(await until(() => api.receipt(ethers.keccak256(signed)))).to.include({ nonce: 0n });

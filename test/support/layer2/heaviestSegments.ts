@@ -195,7 +195,13 @@ class Maker {
     Transfer: () => ({ from: this.balance(), to: this.balance(), amount: PAID }),
     TransferToNew: () => ({ from: this.balance(), to: STRANGER, amount: PAID }),
     OpenBalance: () => ({ account: this.account(), asset: ASSET }),
-    Withdraw: () => ({ from: this.balance(), amount: AMOUNT - 1n, receiver: STRANGER, fee: AMOUNT - 2n }),
+    Withdraw: () => ({
+      from: this.balance(),
+      amount: AMOUNT - 1n,
+      receiver: STRANGER,
+      fee: AMOUNT - 2n,
+      fillDeadline: TIME,
+    }),
     ItemMint: () => {
       const allowance = this.tree.plant({ kind: "Allowance", account: this.account(), id: ID, amount: LONG });
       return { allowance, to: this.account(), amount: PIECES };

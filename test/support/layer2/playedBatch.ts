@@ -47,7 +47,7 @@ export async function postPlayedBatches(layer2: Layer2): Promise<readonly [Poste
       layer2,
       0,
       [one, { kind: "Transfer", from: 2, to: 4, amount: 1_000n }, 1n],
-      [two, { kind: "Withdraw", from: 4, amount: 30n, receiver: player(2).address, fee: 0n }, 1n],
+      [two, { kind: "Withdraw", from: 4, amount: 30n, receiver: player(2).address, fee: 0n, fillDeadline: 0n }, 1n],
     ),
   ];
   return [funded, await layer2.run(bodies, { callRules: () => results.shift() })];

@@ -68,7 +68,7 @@ export class Scene {
   halt = NO_HALT;
   private waiting: readonly Uint8Array[] = [];
 
-  private constructor(private readonly twins: Twins) {}
+  private constructor(readonly twins: Twins) {}
 
   static async open(): Promise<Scene> {
     const scene = new Scene(await loadFixture(Twins.deploy));
@@ -202,7 +202,7 @@ export function transferOf(change: Change<"Transfer"> = {}): Transaction {
 
 /** Alice withdraws 1 to dora. */
 export function withdrawalOf(change: Change<"Withdraw"> = {}): Transaction {
-  return { kind: "Withdraw", from: 2, amount: 1n, receiver: addressOf(DORA), fee: 0n, ...change };
+  return { kind: "Withdraw", from: 2, amount: 1n, receiver: addressOf(DORA), fee: 0n, fillDeadline: 0n, ...change };
 }
 
 /** Alice grants dora a key for all games in slot 1, with a budget of `FUNDS`. */

@@ -24,6 +24,7 @@ import { MAX_EXTENSIONS, PROMPT_SECONDS } from "../../../protocol/layer2/transit
 import { floorAmount } from "../../../protocol/layer2/wireFormat";
 import { SAMPLES } from "../games/gameRules";
 import type { Random } from "../random";
+import { MAX_FILL_SECONDS } from "../../../protocol/layer2/transition/transfers";
 import { NEVER, OWNERS_KINDS, TIME, forcedIn, leafContextIn, player, zeros } from "./ledger";
 
 /** Six players, each of whom can sign for its own accounts. */
@@ -324,7 +325,8 @@ export class SegmentGenerator {
     Withdraw: () => {
       const amount = this.small();
       const fee = this.random.pick([0n, 0n, amount / 2n, amount]);
-      return { from: this.of("Balance"), amount, receiver: this.address(), fee };
+      const fillDeadline = fee === 0n ? 0n : this.time + MAX_FILL_SECONDS + (amount % 2n);
+      return { from: this.of("Balance"), amount, receiver: this.address(), fee, fillDeadline };
     },
     ItemMint: () => ({ allowance: this.of("Allowance"), to: this.of("Account"), amount: this.items() }),
     ItemTransfer: () => {

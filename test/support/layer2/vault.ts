@@ -272,9 +272,15 @@ export const somebody = (number: number): { key: SigningKey; address: string } =
   return { key, address: getAddress(hexlify(address)) };
 };
 
-/** A withdrawal, by default to player 0 and without a fee. */
-export function withdraw(from: number, amount: bigint, receiver = player(0).address, fee = 0n): Transaction {
-  return { kind: "Withdraw", from, amount, receiver, fee };
+/** A withdrawal, by default to player 0, without a fee and without a time in which it can be filled. */
+export function withdraw(
+  from: number,
+  amount: bigint,
+  receiver = player(0).address,
+  fee = 0n,
+  fillDeadline = 0n,
+): Transaction {
+  return { kind: "Withdraw", from, amount, receiver, fee, fillDeadline };
 }
 
 export const bytesOf = (data: BytesLike): Uint8Array => getBytes(data);

@@ -54,6 +54,7 @@ async function unavailable() {
       amount: 100n,
       receiver: getBytes(await user.getAddress()),
       fee: 0n,
+      fillDeadline: 0n,
     }),
   );
   await layer2.run([bodyOf(layer2, 2)], { callRules: resultOf });

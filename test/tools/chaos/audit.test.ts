@@ -232,7 +232,16 @@ describe("the audit of layer 2", () => {
       opening: 0n,
     };
     const seats = { stake: 10n, players: 2, joined: 2, seats: [3, 4].map((balance) => ({ ...FREE_SEAT, balance })) };
-    const exit = { kind: "Exit", owner: nobody, asset: 0, receiver: nobody, fee: 0n, account: 5, nonce: 0n } as const;
+    const exit = {
+      kind: "Exit",
+      owner: nobody,
+      asset: 0,
+      receiver: nobody,
+      fee: 0n,
+      fillDeadline: 0n,
+      account: 5,
+      nonce: 0n,
+    } as const;
     const session: Leaf = { kind: "Session", game: 1, phase: RUNNING, state: new Uint8Array(), ...times, ...seats };
     const leaves: readonly (Leaf | undefined)[] = [
       undefined,

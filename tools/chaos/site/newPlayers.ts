@@ -79,7 +79,7 @@ export async function leaver({ network, promises }: Visit): Promise<Step> {
     if (next === undefined || next.steps++ === FORCE_STEPS.last) {
       next = undefined;
       const { index: from, account, amount: held } = await balance();
-      const withdrawal = { kind: "Withdraw", from, amount: 1n, receiver, fee: 0n } as const;
+      const withdrawal = { kind: "Withdraw", from, amount: 1n, receiver, fee: 0n, fillDeadline: 0n } as const;
       next = { signed: hexlify(await new L2Account(api, account, signer).signOnly(withdrawal)), held, steps: 0 };
     }
     const { signed, held, steps } = next;

@@ -115,6 +115,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
       amount: 1_000n,
       receiver: player(0).address,
       fee: 0n,
+      fillDeadline: 0n,
     } as const;
     const draft = await tampered(scene, [body([ALICE.number, withdraw, 1n])], (ledger) =>
       change(ledger, SESSION + 1, "Exit", (leaf) => ({ ...leaf, amount: 1_000_000_000n })),
@@ -127,7 +128,17 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     const { layer2, body } = scene;
     const draft = await tampered(scene, [body()], (ledger) => {
       const owner = player(9).address;
-      ledger.append({ kind: "Exit", owner, asset: 0, amount: FUNDS, receiver: owner, fee: 0n, account: 0, nonce: 0n });
+      ledger.append({
+        kind: "Exit",
+        owner,
+        asset: 0,
+        amount: FUNDS,
+        receiver: owner,
+        fee: 0n,
+        fillDeadline: 0n,
+        account: 0,
+        nonce: 0n,
+      });
     });
     await expectCaught(scene, await layer2.post(draft), 0);
   });
@@ -161,7 +172,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     const balance = SESSION + 2;
     await layer2.force(
       owner,
-      encodeTransaction({ kind: "Withdraw", from: balance, amount: 9_000n, receiver: to, fee: 0n }),
+      encodeTransaction({ kind: "Withdraw", from: balance, amount: 9_000n, receiver: to, fee: 0n, fillDeadline: 0n }),
     );
     const draft = await tampered(scene, [bodyOf(layer2, 2)], (ledger) =>
       change(ledger, balance, "Balance", (leaf) => ({ ...leaf, amount: 9_000n })),

@@ -66,7 +66,7 @@ describe("balances, in Solidity and in TypeScript", () => {
 
   it("withdraws to a named receiver for a fee below the amount, and tells equal exits apart by their nonces", async () => {
     const scene = await Scene.open();
-    const withdrawal = withdrawalOf({ amount: 10n, fee: 9n });
+    const withdrawal = withdrawalOf({ amount: 10n, fee: 9n, fillDeadline: TIME });
     await scene.expectAll([
       [withdrawalOf({ receiver: NO_ADDRESS }), WrongTerms],
       [withdrawalOf({ amount: 10n, fee: 10n }), WrongTerms],
@@ -80,11 +80,23 @@ describe("balances, in Solidity and in TypeScript", () => {
       amount: 10n,
       receiver: addressOf(DORA),
       fee: 9n,
+      fillDeadline: TIME,
       account: 1,
     };
     expect(scene.leaf(NEXT, "Exit")).to.deep.equal({ ...exit, nonce: 0n });
     expect(scene.leaf(NEXT + 1, "Exit")).to.deep.equal({ ...exit, nonce: 1n });
     expect(scene.amounts()).to.deep.equal([FUNDS - 20n, FUNDS]);
+  });
+
+  it("rejects a signed or forced withdrawal whose fill deadline is more than 12 hours ahead [ROLLUP-14]", async () => {
+    const scene = await Scene.open();
+    const [latest, tooLate] = [43_200n, 43_201n].map((ahead) => withdrawalOf({ fillDeadline: TIME + ahead }));
+    await scene.expectAll([
+      [tooLate!, WrongTerms],
+      [withdrawalOf({ fillDeadline: 2n ** 64n - 1n }), WrongTerms],
+      [latest!, Applied],
+    ]);
+    expect(await scene.consume(scene.forced(tooLate!), scene.forced(latest!))).to.deep.equal([WrongTerms, Applied]);
   });
 
   it("credits a deposit to the named leaf if that is its receiver's, and otherwise to a new account", async () => {

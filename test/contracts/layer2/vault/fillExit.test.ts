@@ -1,3 +1,4 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress, hexlify, keccak256, type SigningKey } from "ethers";
 import { encodeLeaf, type LeafOf } from "../../../../protocol/layer2/ledger/leaves";
@@ -18,12 +19,15 @@ import {
 const [alice, bob] = [somebody(0), somebody(1)];
 const [AMOUNT, FEE] = [100n, 3n];
 const value = AMOUNT - FEE;
-const toBob = (from: number) => withdraw(from, AMOUNT, bytesOf(bob.address), FEE);
+/** The fill deadline of the withdrawals, which is an hour after the fixture was created. */
+let fillDeadline = 0n;
+const toBob = (from: number) => withdraw(from, AMOUNT, bytesOf(bob.address), FEE, fillDeadline);
 
 /** The exit that `toBob(2)` makes at nonce 0, as a payer knows it before any batch. */
 const exitOf = (change: Partial<LeafOf<"Exit">> = {}): string => {
   const parties = { owner: bytesOf(alice.address), receiver: bytesOf(bob.address), account: 1, nonce: 0n };
-  return hexlify(encodeLeaf({ kind: "Exit", ...parties, asset: BNB_ASSET, amount: AMOUNT, fee: FEE, ...change }));
+  const terms = { asset: BNB_ASSET, amount: AMOUNT, fee: FEE, fillDeadline };
+  return hexlify(encodeLeaf({ kind: "Exit", ...parties, ...terms, ...change }));
 };
 
 /** Alice has BNB in leaf 2 of account 1, and gold in leaf 4 of account 3. */
@@ -33,6 +37,7 @@ async function funded() {
   await bankOf.deposit(BNB_ASSET, 1_000n, alice.address);
   await bankOf.deposit(GOLD_ASSET, 1_000n, alice.address);
   await bankOf.post();
+  fillDeadline = BigInt(await time.latest()) + 3_600n;
   return { ...fixture, bankOf, paying: fixture.bank.connect(fixture.payer) };
 }
 
@@ -101,6 +106,7 @@ describe("RollupVault: advances", () => {
       [{ asset: GOLD_ASSET }, 0n],
       [{ account: 3 }, value],
       [{ nonce: 1n }, value],
+      [{ fillDeadline: fillDeadline + 1n }, value],
     ] as const) {
       await paying.fillExit(exitOf(change), { value: paid });
     }
@@ -128,13 +134,34 @@ describe("RollupVault: advances", () => {
 
   it("revert for an exit that is advanced or claimed", async () => {
     const { bank, bankOf, paying } = await load(funded);
-    await bank.claimExit(await final(bankOf, [alice.key, toBob(2), 0n]), bankOf.proof(5));
     await bank.fillExit(exitOf({ nonce: 1n }), { value });
+    await bank.claimExit(await final(bankOf, [alice.key, toBob(2), 0n]), bankOf.proof(5));
     for (const exit of [exitOf(), exitOf({ nonce: 1n })]) {
       await expect(paying.fillExit(exit, { value }))
         .to.be.revertedWithCustomError(bank, "ExitPaid")
         .withArgs(keccak256(exit));
     }
+  });
+
+  it("are accepted until the last second of the fill deadline [ROLLUP-14]", async () => {
+    const { bank, paying } = await load(funded);
+    await time.setNextBlockTimestamp(fillDeadline);
+    await expect(paying.fillExit(exitOf(), { value })).to.emit(bank, "ExitFilled");
+    await time.setNextBlockTimestamp(fillDeadline + 1n);
+    await expect(paying.fillExit(exitOf({ nonce: 1n }), { value }))
+      .to.be.revertedWithCustomError(bank, "FillDeadlinePassed")
+      .withArgs(fillDeadline);
+  });
+
+  it("cannot take the fee just before or after finality, so the receiver gets the full amount [ROLLUP-14]", async () => {
+    const { bank, bankOf, paying, payer, rollup } = await load(funded);
+    const { batch } = await bankOf.post([alice.key, toBob(2), 0n]);
+    const finalAt = batch.postedAt + (await rollup.CHALLENGE_SECONDS());
+    for (const at of [finalAt - 1n, finalAt]) {
+      await time.setNextBlockTimestamp(at);
+      await expect(paying.fillExit(exitOf(), { value })).to.be.revertedWithCustomError(bank, "FillDeadlinePassed");
+    }
+    await expect(bank.claimExit(batch, bankOf.proof(5))).to.changeEtherBalances([payer, bob.address], [0, AMOUNT]);
   });
 
   it("wait for a receiver that refuses", async () => {

@@ -220,7 +220,7 @@ class World {
       { kind: "RevokeKey", account: ACCOUNT, slot: DEVICE_SLOT },
       { kind: "GrantKey", account: ACCOUNT, slot: STOLEN_SLOT, ...rights },
       { kind: "ChangeOwner", account: ACCOUNT, to: STRANGER },
-      { kind: "Withdraw", from: BALANCE, amount, receiver: STRANGER, fee: 0n },
+      { kind: "Withdraw", from: BALANCE, amount, receiver: STRANGER, fee: 0n, fillDeadline: 0n },
     ]);
     return this.sign(STOLEN, { ...transaction, signerSlot: random.pick([STOLEN_SLOT, STOLEN_SLOT, DEVICE_SLOT, 0]) });
   }

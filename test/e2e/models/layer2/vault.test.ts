@@ -11,6 +11,7 @@ import {
   type LeafOf,
 } from "../../../../protocol/layer2/ledger/leaves";
 import { RESULT } from "../../../../protocol/layer2/transition/result";
+import { MAX_FILL_SECONDS } from "../../../../protocol/layer2/transition/transfers";
 import { signingOf } from "../../../../protocol/layer2/transactions/signing";
 import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import type { OperatorMock } from "../../../../typechain-types";
@@ -314,7 +315,8 @@ class Run {
     const kind = random.below(17);
     if (kind < 2) return { kind: "Transfer", from: balance.index, to: pick("Balance")!.index, amount: part };
     if (kind === 2) return { kind: "TransferToNew", from: balance.index, to: receiver, amount: part };
-    if (kind < 6) return { kind: "Withdraw", from: balance.index, amount: part, receiver, fee: part / 9n };
+    const offer = { fee: part / 9n, fillDeadline: BigInt(this.now) + MAX_FILL_SECONDS };
+    if (kind < 6) return { kind: "Withdraw", from: balance.index, amount: part, receiver, ...offer };
     if (kind === 6) {
       const listed = all.filter(({ leaf }) => leaf.kind === "Game" && leaf.asset === balance.leaf.asset);
       if (listed.length === 0) return undefined;
@@ -455,7 +457,7 @@ class Run {
   /** Advances a recent exit, sometimes one that never comes. Neither changes what the vault holds for layer 2. */
   private async fill(): Promise<void> {
     const { bank, payer } = this.fixture;
-    const exit = this.exits.slice(-6).find(({ leaf }) => leaf.kind === "Exit");
+    const exit = this.exits.slice(-6).findLast(({ leaf }) => leaf.kind === "Exit");
     if (exit?.leaf.kind !== "Exit" || (exit.leaf.asset === SILVER_ASSET && !this.silverMoves)) return this.deposit();
     const isReal = this.random.below(4) !== 0;
     const bytes = isReal
@@ -466,6 +468,10 @@ class Run {
     if (isReal && (this.filled.has(bytes) || this.claimed.has(exit.proof.index))) {
       await expect(sent).to.be.revertedWithCustomError(bank, "ExitPaid");
       return;
+    }
+    if (BigInt(this.now) > exit.leaf.fillDeadline) {
+      await expect(sent).to.be.revertedWithCustomError(bank, "FillDeadlinePassed");
+      return this.count("late fill");
     }
     await this.settle(sent);
     this.filled.set(bytes, await payer.getAddress());
@@ -645,7 +651,7 @@ describe("RollupVault: a model", () => {
     for (let i = 0; i < STEPS; i++) await run.step();
     await run.leave();
     await run.expectEmpty();
-    const paid = ["advance repaid", "paid: MarketExit", "left: Market", "left: Session", "refund"];
+    const paid = ["advance repaid", "late fill", "paid: MarketExit", "left: Market", "left: Session", "refund"];
     for (const what of ["deposit", "batch", "claim", "owed", "lie", "withdrawal", ...paid]) {
       expect(run.counts.get(what) ?? 0, what).to.be.greaterThan(0);
     }

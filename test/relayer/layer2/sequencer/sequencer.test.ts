@@ -229,6 +229,7 @@ describe("sequencer", () => {
       amount: 1n,
       receiver: key,
       fee: 0n,
+      fillDeadline: 0n,
       signerSlot: 1,
     } as const;
     const [withdrawn] = await intake.submit(SOURCE, [signed(withdrawal, 7, 1n)]);

@@ -2,6 +2,7 @@ import { getBytes, hexlify } from "ethers";
 import { exitFee, type FastWithdrawalLimit } from "../../../../protocol/api/siteNetwork";
 import { PRICE_MARGIN } from "../../../../protocol/layer2/l1QueueFee";
 import { SdkError } from "../../../../sdk/errors";
+import { fillOffer, type FillOffer } from "../../../../sdk/layer2/exit";
 import { L2Account } from "../../../../sdk/layer2/l2Account";
 import { askSponsor, askToForce } from "../../../../sdk/site/sponsor";
 import { UserFacingError } from "../../ui/userFacingError";
@@ -29,6 +30,9 @@ export const maxInstantWithdrawal = ({ server }: Site): Promise<bigint> =>
  */
 const feeOf = ({ network }: Site, { asset }: Token, amount: bigint): bigint =>
   asset === 0 ? exitFee(amount, BigInt(network.exitFee)) : 0n;
+
+const offerOf = (site: Site, token: Token, amount: bigint): FillOffer =>
+  fillOffer(feeOf(site, token, amount), BigInt(chainSeconds(site.network)));
 
 /**
  * Describes the amount received, the timing and the fee of a withdrawal that consists of one or more parts.
@@ -87,7 +91,7 @@ export async function cashOut(user: ConnectedAccount, token: Token, amount: bigi
   await inParts(parts, token, async (part) => {
     const account = await l2Account(user, part.account);
     try {
-      site.awaited.add((await account.withdraw(part, part.amount, to, feeOf(site, token, part.amount))).exit.index);
+      site.awaited.add((await account.withdraw(part, part.amount, to, offerOf(site, token, part.amount))).exit.index);
     } catch (error) {
       const signed = error instanceof SdkError ? error.context.signed : undefined;
       if (typeof signed !== "string" || !(await isSponsored(site, signed))) throw error;
@@ -127,7 +131,7 @@ export async function forceOut(user: ConnectedAccount, token: Token, to: string)
     from,
     amount,
     receiver: getBytes(to),
-    fee: feeOf(site, token, amount),
+    ...offerOf(site, token, amount),
   } as const;
   const account = new L2Account(posted, balance.account, await l2Signer(user));
   const signed = hexlify(await account.signOnly(withdrawal, { asset }));

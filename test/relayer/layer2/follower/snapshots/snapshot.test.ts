@@ -29,7 +29,17 @@ function sample(): { readonly ledger: Ledger; readonly batch: Batch; readonly en
   const table = { seats: Array.from({ length: 8 }, () => FREE_SEAT), guests: new Uint8Array(), items: [] };
   ledger.append({ kind: "Session", ...session, ...times, ...table, state: new Uint8Array(MAX_STATE_BYTES).fill(7) });
   const owner = player(1).address;
-  ledger.append({ kind: "Exit", owner, asset: 0, amount: 1n, receiver: owner, fee: 0n, account: 1, nonce: 0n });
+  ledger.append({
+    kind: "Exit",
+    owner,
+    asset: 0,
+    amount: 1n,
+    receiver: owner,
+    fee: 0n,
+    fillDeadline: 0n,
+    account: 1,
+    nonce: 0n,
+  });
   ledger.put(17, undefined);
   ledger.commit(3n);
   const { root, nextLeaf, queue, gas } = ledger.state();

@@ -50,6 +50,7 @@ describe("what the sequencer shows of its state", () => {
         amount: 7n,
         receiver: VICTIM,
         fee: 0n,
+        fillDeadline: 0n,
         account: 0,
         nonce: 0n,
       }),

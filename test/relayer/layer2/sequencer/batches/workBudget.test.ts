@@ -24,7 +24,7 @@ import {
 
 const [STAKER, FREE] = [0, 1];
 const [GAME, SESSION] = [5, 6];
-const EXIT = { receiver: player(FREE).address, fee: 0n };
+const EXIT = { receiver: player(FREE).address, fee: 0n, fillDeadline: 0n };
 /** A window of 30 seconds, and a call of the game takes one: 15 calls are saved up. */
 const TERMS = {
   rates: { batchMicros: 100_000n, blobMicros: 10_000n, segmentMicros: 8_000n, gasPerMicro: 1n, leafMillis: 490n },
