@@ -31,11 +31,15 @@ contract GameRegistry is IGameRegistry, AccessManaged {
     CurrentShares public currentShares;
     /// @inheritdoc IGameRegistry
     mapping(uint256 gameId => address) public offeredDeveloper;
+    /// @inheritdoc IGameRegistry
+    mapping(uint256 gameId => bool) public isReinstatable;
     mapping(uint256 gameId => Game) private _games;
     mapping(uint256 gameId => string) private _metadata;
-    /// @dev The game operators that each developer has approved. Approvals are stored per developer, so a new developer
-    /// does not inherit the operators that a previous developer approved.
-    mapping(uint256 gameId => mapping(address developer => mapping(address operator => bool))) private _operators;
+    /// @dev The number of times that each game was transferred to a new developer.
+    mapping(uint256 gameId => uint256) private _transfers;
+    /// @dev The approved game operators. Approvals are stored under the game's transfer count, so each transfer ends
+    /// all of them, even if the game later returns to the same developer.
+    mapping(uint256 gameId => mapping(uint256 transfers => mapping(address operator => bool))) private _operators;
 
     modifier onlyDeveloper(uint256 gameId) {
         address developer = _known(gameId).developer;
@@ -44,7 +48,8 @@ contract GameRegistry is IGameRegistry, AccessManaged {
     }
 
     /// @notice Sets the initial revenue split. The three shares are in basis points and must sum to 10,000.
-    /// @param authority The `AccessManager` that controls who can call `retireUnsafe` and `setShares`.
+    /// @param authority The `AccessManager` that controls who can call `retireUnsafe`, `reinstate` and
+    /// `setShares`.
     constructor(
         address authority,
         uint16 developerBps,
@@ -103,18 +108,31 @@ contract GameRegistry is IGameRegistry, AccessManaged {
 
     /// @inheritdoc IGameRegistry
     function setOperator(uint256 gameId, address operator, bool admitted) external onlyDeveloper(gameId) {
-        _operators[gameId][msg.sender][operator] = admitted;
+        _operators[gameId][_transfers[gameId]][operator] = admitted;
         emit OperatorSet(gameId, msg.sender, operator, admitted);
     }
 
     /// @inheritdoc IGameRegistry
     function retire(uint256 gameId) external onlyDeveloper(gameId) {
-        _retire(gameId);
+        Game storage game = _games[gameId];
+        if (game.retired && !isReinstatable[gameId]) revert GameIsRetired(gameId);
+        (game.retired, isReinstatable[gameId]) = (true, false);
+        emit GameRetired(gameId, msg.sender);
     }
 
     /// @inheritdoc IGameRegistry
     function retireUnsafe(uint256 gameId) external restricted {
-        _retire(gameId);
+        Game storage game = _known(gameId);
+        if (game.retired) revert GameIsRetired(gameId);
+        (game.retired, isReinstatable[gameId]) = (true, true);
+        emit GameRetired(gameId, msg.sender);
+    }
+
+    /// @inheritdoc IGameRegistry
+    function reinstate(uint256 gameId) external restricted {
+        if (!isReinstatable[gameId]) revert GameNotReinstatable(gameId);
+        (_games[gameId].retired, isReinstatable[gameId]) = (false, false);
+        emit GameReinstated(gameId);
     }
 
     /// @inheritdoc IGameRegistry
@@ -134,6 +152,7 @@ contract GameRegistry is IGameRegistry, AccessManaged {
         if (msg.sender != offered) revert NotOfferedDeveloper(msg.sender, offered);
         delete offeredDeveloper[gameId];
         _games[gameId].developer = msg.sender;
+        ++_transfers[gameId];
         emit DeveloperChanged(gameId, msg.sender);
     }
 
@@ -153,7 +172,7 @@ contract GameRegistry is IGameRegistry, AccessManaged {
     function isDeveloperOrOperator(uint256 gameId, address account) external view returns (bool) {
         address developer = _games[gameId].developer;
         if (developer == address(0)) return false;
-        return account == developer || _operators[gameId][developer][account];
+        return account == developer || _operators[gameId][_transfers[gameId]][account];
     }
 
     /// @inheritdoc IGameRegistry
@@ -171,13 +190,6 @@ contract GameRegistry is IGameRegistry, AccessManaged {
     function _setMetadata(uint256 gameId, string calldata uri) private {
         _metadata[gameId] = uri;
         emit MetadataSet(gameId, uri);
-    }
-
-    function _retire(uint256 gameId) private {
-        Game storage game = _known(gameId);
-        if (game.retired) revert GameIsRetired(gameId);
-        game.retired = true;
-        emit GameRetired(gameId, msg.sender);
     }
 
     function _setShares(uint16 developerBps, uint16 stakersBps, uint16 treasuryBps) private {

@@ -47,8 +47,10 @@ interface IGameRegistry {
     event MetadataSet(uint256 indexed gameId, string uri);
     /// @notice Emitted when a game is retired by its developer or by the guardian.
     event GameRetired(uint256 indexed gameId, address by);
-    /// @notice Emitted when a developer adds or removes a game operator. The operator's rights apply only while
-    /// `developer` is the game's developer.
+    /// @notice Emitted when the guardian's retirement of a game is reversed.
+    event GameReinstated(uint256 indexed gameId);
+    /// @notice Emitted when a developer adds or removes a game operator. The operator's rights end with the game's next
+    /// `DeveloperChanged` event.
     event OperatorSet(uint256 indexed gameId, address indexed developer, address indexed operator, bool admitted);
     /// @notice Emitted when a game is offered to a new developer. The zero address means that the offer was
     /// cancelled.
@@ -61,8 +63,10 @@ interface IGameRegistry {
     /// @notice The game would receive the ID `gameId` instead of `expected`, usually because another game was
     /// registered first.
     error GameIdMismatch(uint256 gameId, uint256 expected);
-    /// @notice The game has been permanently retired.
+    /// @notice The game is retired.
     error GameIsRetired(uint256 gameId);
+    /// @notice The game is unknown, is not retired, or was retired by its developer.
+    error GameNotReinstatable(uint256 gameId);
     /// @notice The caller is not the game's developer.
     error NotDeveloper(address caller, address developer);
     /// @notice The game has not been offered to the caller.
@@ -108,19 +112,26 @@ interface IGameRegistry {
     function setMetadata(uint256 gameId, string calldata uri) external;
 
     /// @notice Adds or removes a game operator. Only the game's developer can call this.
-    /// @dev Operators are stored per developer, so they lose their rights when the game changes hands. They regain
-    /// them if the game returns to the developer who added them.
+    /// @dev All operators lose their rights when the game is transferred, and do not regain them if it returns.
     /// @param admitted True to add the operator, or false to remove it.
     function setOperator(uint256 gameId, address operator, bool admitted) external;
 
     /// @notice Permanently retires a game. No new sessions or channels can start, and no items can be defined or
     /// minted. Games in progress can still finish. Only the game's developer can call this.
-    /// @dev Reverts with `GameIsRetired` if the game is already retired.
+    /// @dev If the guardian has retired the game, this makes the retirement permanent. Reverts with `GameIsRetired` if
+    /// it is already permanent.
     function retire(uint256 gameId) external;
 
-    /// @notice Permanently retires a game that harms its players, with the same effect as `retire`. Requires the
-    /// `GUARDIAN` role.
+    /// @notice Retires a game that harms its players. The effect is the same as that of `retire`, but `reinstate` can
+    /// reverse it. Requires the `GUARDIAN` role.
+    /// @dev Reverts with `UnknownGame`, or with `GameIsRetired` if the game is already retired.
     function retireUnsafe(uint256 gameId) external;
+
+    /// @notice Reverses `retireUnsafe`, so that the game accepts new sessions, channels and items again. Requires the
+    /// `RECOVERY` role.
+    /// @dev Reverts with `GameNotReinstatable` unless `isReinstatable` is true. If the game was closed on layer 2, it
+    /// stays closed there until someone calls `IRollupVault.reopenGame`.
+    function reinstate(uint256 gameId) external;
 
     /// @notice Sets the revenue split for games that are registered from now on. Requires the `PARAMETERS` role.
     /// @dev The shares are in basis points. Reverts with `RevenueNotWhole` unless they sum to 10,000.
@@ -149,6 +160,9 @@ interface IGameRegistry {
 
     /// @notice Returns a game's developer and revenue split. Reverts with `UnknownGame` for an unknown ID.
     function sharesOf(uint256 gameId) external view returns (Shares memory);
+
+    /// @notice Returns true if the guardian has retired the game, and its developer has not made that permanent.
+    function isReinstatable(uint256 gameId) external view returns (bool);
 
     /// @notice Returns the account to which a game is offered, or the zero address if there is no pending offer.
     function offeredDeveloper(uint256 gameId) external view returns (address);

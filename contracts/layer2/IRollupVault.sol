@@ -61,6 +61,8 @@ interface IRollupVault is IPayouts {
     event GameListed(uint64 indexed entry, uint256 indexed gameId, uint32 indexed asset);
     /// @notice Emitted when the closing of a retired game is queued. `game` is the index of its leaf.
     event GameClosed(uint64 indexed entry, uint256 indexed gameId, uint32 game);
+    /// @notice Emitted when the reopening of a reinstated game is queued. `game` is the index of its leaf.
+    event GameReopened(uint64 indexed entry, uint256 indexed gameId, uint32 game);
     /// @notice Emitted when an item's royalty and marketplace fee are queued for its layer 2 sales in `asset`.
     event ItemListed(
         uint64 indexed entry,
@@ -198,6 +200,12 @@ interface IRollupVault is IPayouts {
     /// can call this.
     /// @param game Index of the game's leaf. A game has one leaf per asset, and the entry affects only this one.
     function closeGame(uint256 gameId, uint32 game) external payable returns (uint64 entry);
+
+    /// @notice Queues an entry that reverses `closeGame`, for a game that was reinstated in the game registry. Anyone
+    /// can call this.
+    /// @dev Reverts with `UnknownGame` or `GameIsRetired` unless the game is active in the registry.
+    /// @param game Index of the game's leaf. A game has one leaf per asset, and the entry affects only this one.
+    function reopenGame(uint256 gameId, uint32 game) external payable returns (uint64 entry);
 
     /// @notice Enables layer 2 sales of an item in `asset`, or updates their terms, by queuing the item's current
     /// royalty and the marketplace's current fee. Anyone can call this.

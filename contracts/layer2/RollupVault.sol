@@ -176,6 +176,14 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     }
 
     /// @inheritdoc IRollupVault
+    function reopenGame(uint256 gameId, uint32 game) external payable nonReentrant returns (uint64 entry) {
+        // This call reverts if the game is unknown or retired.
+        _REGISTRY.rulesForNew(gameId);
+        entry = _enqueue(VaultEntry.ofReopening(game, uint64(gameId)), 0);
+        emit GameReopened(entry, gameId, game);
+    }
+
+    /// @inheritdoc IRollupVault
     function listItem(uint256 id, uint32 asset, uint32 market) external payable nonReentrant returns (uint64 entry) {
         // Check
         uint256 itemId = AssetId.itemOf(id);

@@ -50,6 +50,8 @@ interface IQCPExchange {
     error InboundLimitExceeded(uint64 chainId, uint256 amount, uint256 available);
     /// @notice The capacity or the window is outside the range that `Inbound` allows.
     error InboundOutOfRange(uint256 capacity, uint256 window);
+    /// @notice The admin role was renounced or is being renounced, so nobody could reverse a pause or a lower limit.
+    error AdminRenounced();
     /// @notice This contract sent no transfer with this ID, or has already refunded it.
     error NothingToReclaim(bytes32 sendId);
     /// @notice The transfer cannot be refunded because its status at the gateway is not `FailedFinal`.
@@ -57,9 +59,11 @@ interface IQCPExchange {
 
     /// @notice Pauses all token movements by this contract, except refunds through `qcpReclaim`. Transfers that arrive
     /// during the pause fail and can be refunded on their source chain. Only a holder of `PAUSER_ROLE` can call this.
+    /// @dev Reverts with `AdminRenounced` once the admin has started to renounce its role.
     function pause() external;
 
-    /// @notice Unpauses the contract. Only a holder of `PAUSER_ROLE` can call this.
+    /// @notice Unpauses the contract. Only a holder of `PAUSER_ROLE` can call this, unless the admin role was
+    /// renounced. In that case, anyone can.
     function unpause() external;
 
     /// @notice Changes the rate limit on transfers from a linked chain. Refunds are never rate limited. Only a holder
@@ -68,7 +72,8 @@ interface IQCPExchange {
     /// If the capacity does not increase and the window does not get shorter, the change applies immediately and
     /// cancels any scheduled change. This requires `LINKER_ROLE` or `PAUSER_ROLE`. Any other change requires
     /// `LINKER_ROLE`, replaces any scheduled change, and takes effect after `defaultAdminDelay()`.
-    /// @dev Reverts with `ChainNotLinked` or `InboundOutOfRange`.
+    /// @dev Reverts with `ChainNotLinked` or `InboundOutOfRange`. An immediate change reverts with `AdminRenounced`
+    /// once the admin has started to renounce its role.
     function setInboundLimit(uint64 chainId, Inbound calldata inbound) external;
 
     /// @notice Bridges the caller's tokens to another chain. They are burned or locked here, and the counterpart

@@ -57,11 +57,13 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
 
     /// @inheritdoc IQCPExchange
     function pause() external onlyRole(PAUSER_ROLE) {
+        _requireAdmin();
         _pause();
     }
 
     /// @inheritdoc IQCPExchange
-    function unpause() external onlyRole(PAUSER_ROLE) {
+    function unpause() external {
+        if (defaultAdmin() != address(0)) _checkRole(PAUSER_ROLE);
         _unpause();
     }
 
@@ -75,6 +77,7 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
             return _setNextInbound(chainId, inbound, defaultAdminDelay());
         }
         if (!hasRole(PAUSER_ROLE, msg.sender)) _checkRole(LINKER_ROLE);
+        _requireAdmin();
         _inbound[chainId].set(present, capacity, window);
         emit InboundLimitSet(chainId, capacity, window, block.timestamp);
     }
@@ -210,6 +213,13 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
         InboundLimit.Limit storage limit = _inbound[chainId];
         limit.setNext(limit.atTime(block.timestamp), capacity, window, uint40(from));
         emit InboundLimitSet(chainId, capacity, window, from);
+    }
+
+    /// @dev Reverts if the admin role was renounced or is being renounced. An immediate restriction needs an admin who
+    /// can have it lifted. The second case keeps anyone from lowering a limit just before the role is renounced.
+    function _requireAdmin() private view {
+        (address next, uint48 schedule) = pendingDefaultAdmin();
+        if (defaultAdmin() == address(0) || (schedule != 0 && next == address(0))) revert AdminRenounced();
     }
 
     function _checkInbound(Inbound memory inbound) private pure returns (uint96 capacity, uint24 window) {

@@ -108,8 +108,8 @@ const CORE_ROLES: readonly RoleDefinition[] = [
   {
     id: 5n,
     name: "RECOVERY",
-    purpose: "resumes paused lanes, invalidates old epochs and restores an expired epoch",
-    functions: { Gateway: ["unpauseLane", "raiseFloor", "restoreEpoch"] },
+    purpose: "resumes paused lanes, invalidates old epochs, restores an expired epoch and reinstates games",
+    functions: { Gateway: ["unpauseLane", "raiseFloor", "restoreEpoch"], GameRegistry: ["reinstate"] },
     members: [{ member: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
   },

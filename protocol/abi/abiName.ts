@@ -57,6 +57,7 @@ export type AbiName =
   | "StateChannels"
   | "SwapFactory"
   | "SwapPair"
+  | "SwapReserves"
   | "SwapRouter"
   | "Swapped"
   | "TicTacToe"

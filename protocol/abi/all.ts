@@ -57,6 +57,7 @@ import type { StakeGovernorAbi } from "./stakeGovernor";
 import type { StateChannelsAbi } from "./stateChannels";
 import type { SwapFactoryAbi } from "./swapFactory";
 import type { SwapPairAbi } from "./swapPair";
+import type { SwapReservesAbi } from "./swapReserves";
 import type { SwapRouterAbi } from "./swapRouter";
 import type { SwappedAbi } from "./swapped";
 import type { TicTacToeAbi } from "./ticTacToe";
@@ -126,6 +127,7 @@ export interface Abis {
   StateChannels: StateChannelsAbi;
   SwapFactory: SwapFactoryAbi;
   SwapPair: SwapPairAbi;
+  SwapReserves: SwapReservesAbi;
   SwapRouter: SwapRouterAbi;
   Swapped: SwappedAbi;
   TicTacToe: TicTacToeAbi;

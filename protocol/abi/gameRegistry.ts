@@ -11,6 +11,7 @@ export const GAME_REGISTRY = new ContractAbi<GameRegistryAbi>([
   "error GameCallFailed(uint256 gameId, bytes4 selector)",
   "error GameIdMismatch(uint256 gameId, uint256 expected)",
   "error GameIsRetired(uint256 gameId)",
+  "error GameNotReinstatable(uint256 gameId)",
   "error ImpureCode(address account, uint256 offset, uint8 opcode)",
   "error NoCode(address account)",
   "error NotAGameFunction(bytes4 selector)",
@@ -24,6 +25,7 @@ export const GAME_REGISTRY = new ContractAbi<GameRegistryAbi>([
   "event DeveloperChanged(uint256 indexed gameId, address indexed developer)",
   "event DeveloperOffered(uint256 indexed gameId, address indexed developer)",
   "event GameRegistered(uint256 indexed gameId, address indexed developer, address indexed rules, uint16 rakeBps, uint32 callGas)",
+  "event GameReinstated(uint256 indexed gameId)",
   "event GameRetired(uint256 indexed gameId, address by)",
   "event MetadataSet(uint256 indexed gameId, string uri)",
   "event OperatorSet(uint256 indexed gameId, address indexed developer, address indexed operator, bool admitted)",
@@ -37,10 +39,12 @@ export const GAME_REGISTRY = new ContractAbi<GameRegistryAbi>([
   "function gameOf(uint256 gameId) view returns ((address rules, uint16 rakeBps, uint32 callGas, bool retired, address developer, uint16 developerBps, uint16 stakersBps, uint16 treasuryBps))",
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function isDeveloperOrOperator(uint256 gameId, address account) view returns (bool)",
+  "function isReinstatable(uint256 gameId) view returns (bool)",
   "function metadataOf(uint256 gameId) view returns (string)",
   "function offerDeveloper(uint256 gameId, address developer)",
   "function offeredDeveloper(uint256 gameId) view returns (address)",
   "function registerGame(address rules, uint16 rakeBps, uint32 callGas, string uri, uint256 expectedId) returns (uint256 gameId)",
+  "function reinstate(uint256 gameId)",
   "function retire(uint256 gameId)",
   "function retireUnsafe(uint256 gameId)",
   "function rulesForNew(uint256 gameId) view returns (address rules, uint32 callGas)",
@@ -62,10 +66,12 @@ export interface GameRegistryAbi {
     gameOf: { args: readonly [gameId: Integer]; outputs: readonly [{ rules: string; rakeBps: Integer; callGas: Integer; retired: boolean; developer: string; developerBps: Integer; stakersBps: Integer; treasuryBps: Integer }] };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     isDeveloperOrOperator: { args: readonly [gameId: Integer, account: string]; outputs: readonly [boolean] };
+    isReinstatable: { args: readonly [gameId: Integer]; outputs: readonly [boolean] };
     metadataOf: { args: readonly [gameId: Integer]; outputs: readonly [string] };
     offerDeveloper: { args: readonly [gameId: Integer, developer: string]; outputs: readonly [] };
     offeredDeveloper: { args: readonly [gameId: Integer]; outputs: readonly [string] };
     registerGame: { args: readonly [rules: string, rakeBps: Integer, callGas: Integer, uri: string, expectedId: Integer]; outputs: readonly [gameId: Integer] };
+    reinstate: { args: readonly [gameId: Integer]; outputs: readonly [] };
     retire: { args: readonly [gameId: Integer]; outputs: readonly [] };
     retireUnsafe: { args: readonly [gameId: Integer]; outputs: readonly [] };
     rulesForNew: { args: readonly [gameId: Integer]; outputs: readonly [rules: string, callGas: Integer]; named: { rules: string; callGas: Integer } };
@@ -80,6 +86,7 @@ export interface GameRegistryAbi {
     DeveloperChanged: { gameId: Integer; developer: string };
     DeveloperOffered: { gameId: Integer; developer: string };
     GameRegistered: { gameId: Integer; developer: string; rules: string; rakeBps: Integer; callGas: Integer };
+    GameReinstated: { gameId: Integer };
     GameRetired: { gameId: Integer; by: string };
     MetadataSet: { gameId: Integer; uri: string };
     OperatorSet: { gameId: Integer; developer: string; operator: string; admitted: boolean };
@@ -94,6 +101,7 @@ export interface GameRegistryAbi {
     GameCallFailed: readonly [gameId: Integer, selector: Bytes];
     GameIdMismatch: readonly [gameId: Integer, expected: Integer];
     GameIsRetired: readonly [gameId: Integer];
+    GameNotReinstatable: readonly [gameId: Integer];
     ImpureCode: readonly [account: string, offset: Integer, opcode: Integer];
     NoCode: readonly [account: string];
     NotAGameFunction: readonly [selector: Bytes];

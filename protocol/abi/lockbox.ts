@@ -8,6 +8,7 @@ export const LOCKBOX = new ContractAbi<LockboxAbi>([
   "error AccessControlEnforcedDefaultAdminRules()",
   "error AccessControlInvalidDefaultAdmin(address defaultAdmin)",
   "error AccessControlUnauthorizedAccount(address account, bytes32 neededRole)",
+  "error AdminRenounced()",
   "error ChainNotLinked(uint256 chainId)",
   "error ERC7786RecipientUnauthorizedGateway(address gateway, bytes sender)",
   "error EnforcedPause()",
@@ -144,6 +145,7 @@ export interface LockboxAbi {
     AccessControlEnforcedDefaultAdminRules: readonly [];
     AccessControlInvalidDefaultAdmin: readonly [defaultAdmin: string];
     AccessControlUnauthorizedAccount: readonly [account: string, neededRole: Bytes];
+    AdminRenounced: readonly [];
     ChainNotLinked: readonly [chainId: Integer];
     ERC7786RecipientUnauthorizedGateway: readonly [gateway: string, sender: Bytes];
     EnforcedPause: readonly [];

@@ -38,7 +38,7 @@ export const MUTUAL = new ContractAbi<MutualAbi>([
   "event NoticeGiven(uint64 indexed clubId, address indexed member, uint40 leavesAt)",
   "function admit(uint64 clubId, address account)",
   "function awardOf(uint64 claimId) view returns (uint96)",
-  "function claimOf(uint64 claimId) view returns ((address claimant, uint96 asked, uint64 clubId, uint64 payers, uint64 voters, uint40 openedAt, bool isSettled, bytes32 document, uint96[64] votes))",
+  "function claimOf(uint64 claimId) view returns ((address claimant, uint96 asked, uint64 clubId, uint64 payers, uint64 voters, uint40 openedAt, bool isSettled, uint8 majority, bytes32 document, uint96[64] votes))",
   "function clubCount() view returns (uint64)",
   "function clubOf(uint64 clubId) view returns ((address token, uint96 cap, string name, address[] seats) club, (uint128 balance, uint40 coveredFrom, uint40 paidAt, uint40 leavesAt, uint8 seat, uint40 invitedUntil, uint40 motionEndsAt, uint64 backers, uint64 claimId)[] members)",
   "function createClub(address token, uint96 cap, string name, address[] friends) returns (uint64 clubId)",
@@ -60,7 +60,7 @@ export interface MutualAbi {
   functions: {
     admit: { args: readonly [clubId: Integer, account: string]; outputs: readonly [] };
     awardOf: { args: readonly [claimId: Integer]; outputs: readonly [Integer] };
-    claimOf: { args: readonly [claimId: Integer]; outputs: readonly [{ claimant: string; asked: Integer; clubId: Integer; payers: Integer; voters: Integer; openedAt: Integer; isSettled: boolean; document: Bytes; votes: readonly Integer[] }] };
+    claimOf: { args: readonly [claimId: Integer]; outputs: readonly [{ claimant: string; asked: Integer; clubId: Integer; payers: Integer; voters: Integer; openedAt: Integer; isSettled: boolean; majority: Integer; document: Bytes; votes: readonly Integer[] }] };
     clubCount: { args: readonly []; outputs: readonly [Integer] };
     clubOf: { args: readonly [clubId: Integer]; outputs: readonly [club: { token: string; cap: Integer; name: string; seats: readonly string[] }, members: readonly { balance: Integer; coveredFrom: Integer; paidAt: Integer; leavesAt: Integer; seat: Integer; invitedUntil: Integer; motionEndsAt: Integer; backers: Integer; claimId: Integer }[]]; named: { club: { token: string; cap: Integer; name: string; seats: readonly string[] }; members: readonly { balance: Integer; coveredFrom: Integer; paidAt: Integer; leavesAt: Integer; seat: Integer; invitedUntil: Integer; motionEndsAt: Integer; backers: Integer; claimId: Integer }[] } };
     createClub: { args: readonly [token: string, cap: Integer, name: string, friends: readonly string[]]; outputs: readonly [clubId: Integer] };

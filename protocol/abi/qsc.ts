@@ -8,6 +8,7 @@ export const QSC = new ContractAbi<QSCAbi>([
   "error AccessControlEnforcedDefaultAdminRules()",
   "error AccessControlInvalidDefaultAdmin(address defaultAdmin)",
   "error AccessControlUnauthorizedAccount(address account, bytes32 neededRole)",
+  "error AdminRenounced()",
   "error CapExceeded(uint256 amount, uint256 issuable)",
   "error CapOutOfRange(uint256 cap, uint256 max)",
   "error ChainNotLinked(uint256 chainId)",
@@ -247,6 +248,7 @@ export interface QSCAbi {
     AccessControlEnforcedDefaultAdminRules: readonly [];
     AccessControlInvalidDefaultAdmin: readonly [defaultAdmin: string];
     AccessControlUnauthorizedAccount: readonly [account: string, neededRole: Bytes];
+    AdminRenounced: readonly [];
     CapExceeded: readonly [amount: Integer, issuable: Integer];
     CapOutOfRange: readonly [cap: Integer, max: Integer];
     ChainNotLinked: readonly [chainId: Integer];

@@ -52,6 +52,7 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "event FeesClaimed(uint32 indexed leaf, uint256 indexed gameId, uint32 indexed asset, uint256 amount, uint256 reserved)",
   "event GameClosed(uint64 indexed entry, uint256 indexed gameId, uint32 game)",
   "event GameListed(uint64 indexed entry, uint256 indexed gameId, uint32 indexed asset)",
+  "event GameReopened(uint64 indexed entry, uint256 indexed gameId, uint32 game)",
   "event ItemDeposited(uint64 indexed entry, address indexed from, address indexed to, uint256 id, uint64 amount)",
   "event ItemExitClaimed(uint32 indexed leaf, address indexed owner, uint256 indexed id, uint256 amount)",
   "event ItemListed(uint64 indexed entry, uint256 indexed itemId, uint32 indexed asset, uint16 royaltyBps, uint16 feeBps)",
@@ -95,6 +96,7 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "function owedItems(address owner, uint256 id) view returns (uint256)",
   "function postingRepayment() view returns (address receiver, uint16 shareBps, uint128 reserve, uint128 repaid)",
   "function refund(uint64 number, bytes entry)",
+  "function reopenGame(uint256 gameId, uint32 game) payable returns (uint64 entry)",
   "function setAuthority(address newAuthority)",
   "function setPostingRepayment(address receiver, uint16 shareBps)",
   "function supportsInterface(bytes4 interfaceId) pure returns (bool)",
@@ -137,6 +139,7 @@ export interface RollupVaultAbi {
     owedItems: { args: readonly [owner: string, id: Integer]; outputs: readonly [Integer] };
     postingRepayment: { args: readonly []; outputs: readonly [receiver: string, shareBps: Integer, reserve: Integer, repaid: Integer]; named: { receiver: string; shareBps: Integer; reserve: Integer; repaid: Integer } };
     refund: { args: readonly [number: Integer, entry: Bytes]; outputs: readonly [] };
+    reopenGame: { args: readonly [gameId: Integer, game: Integer]; outputs: readonly [entry: Integer] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
     setPostingRepayment: { args: readonly [receiver: string, shareBps: Integer]; outputs: readonly [] };
     supportsInterface: { args: readonly [interfaceId: Bytes]; outputs: readonly [boolean] };
@@ -154,6 +157,7 @@ export interface RollupVaultAbi {
     FeesClaimed: { leaf: Integer; gameId: Integer; asset: Integer; amount: Integer; reserved: Integer };
     GameClosed: { entry: Integer; gameId: Integer; game: Integer };
     GameListed: { entry: Integer; gameId: Integer; asset: Integer };
+    GameReopened: { entry: Integer; gameId: Integer; game: Integer };
     ItemDeposited: { entry: Integer; from: string; to: string; id: Integer; amount: Integer };
     ItemExitClaimed: { leaf: Integer; owner: string; id: Integer; amount: Integer };
     ItemListed: { entry: Integer; itemId: Integer; asset: Integer; royaltyBps: Integer; feeBps: Integer };

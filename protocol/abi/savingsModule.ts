@@ -2,6 +2,7 @@
 import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 
 export const SAVINGS_MODULE = new ContractAbi<SavingsModuleAbi>([
+  "error AdministrativeTxTooLate(uint256 dueAt, uint256 latest)",
   "error AllowanceExceeded(uint256 amount, uint256 left)",
   "error DelayOutOfRange(uint256 delaySeconds, uint256 max)",
   "error IdleTooShort(uint256 idleSeconds, uint256 min)",
@@ -82,6 +83,7 @@ export interface SavingsModuleAbi {
     TxScheduled: { safe: string; txId: Integer; call: { to: string; value: Integer; data: Bytes; tip: Integer }; dueAt: Integer; everySeconds: Integer; runs: Integer; administers: boolean };
   };
   errors: {
+    AdministrativeTxTooLate: readonly [dueAt: Integer, latest: Integer];
     AllowanceExceeded: readonly [amount: Integer, left: Integer];
     DelayOutOfRange: readonly [delaySeconds: Integer, max: Integer];
     IdleTooShort: readonly [idleSeconds: Integer, min: Integer];

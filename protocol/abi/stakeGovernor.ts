@@ -29,10 +29,13 @@ export const STAKE_GOVERNOR = new ContractAbi<StakeGovernorAbi>([
   "error InvalidValidator(address validator)",
   "error NoVotes(address account)",
   "error ProposalTooLarge(uint256 calls, uint256 size)",
+  "error ProposerHasLiveProposal(address proposer, uint256 proposalId)",
+  "error ProposerVotesTooRecent(address proposer, uint256 earliest)",
   "error RulesFixed()",
   "error SafeCastOverflowedUintDowncast(uint8 bits, uint256 value)",
   "error SafeERC20FailedOperation(address token)",
   "error StringTooLong(string str)",
+  "error ValidatorRemoved(address account)",
   "event AccessManagerIgnoredSet(address target, bytes4 selector, bool ignored)",
   "event BaseDelaySet(uint32 oldBaseDelaySeconds, uint32 newBaseDelaySeconds)",
   "event EIP712DomainChanged()",
@@ -55,6 +58,7 @@ export const STAKE_GOVERNOR = new ContractAbi<StakeGovernorAbi>([
   "function accessManager() view returns (address)",
   "function ballotOf(uint256 proposalId, address account) view returns (bool voted, uint8 support, uint256 overridden)",
   "function baseDelaySeconds() view returns (uint32)",
+  "function canCancel(uint256 proposalId, address account) view returns (bool)",
   "function cancel(address[] targets, uint256[] values, bytes[] calldatas, bytes32 descriptionHash) returns (uint256)",
   "function castVote(uint256 proposalId, uint8 support) returns (uint256)",
   "function castVoteBySig(uint256 proposalId, uint8 support, address voter, bytes signature) returns (uint256)",
@@ -71,6 +75,8 @@ export const STAKE_GOVERNOR = new ContractAbi<StakeGovernorAbi>([
   "function hasVoted(uint256 proposalId, address account) view returns (bool)",
   "function hashProposal(address[] targets, uint256[] values, bytes[] calldatas, bytes32 descriptionHash) pure returns (uint256)",
   "function isAccessManagerIgnored(address target, bytes4 selector) view returns (bool)",
+  "function isRemovedValidator(address account) view returns (bool)",
+  "function liveProposalOf(address proposer) view returns (uint256 proposalId)",
   "function name() view returns (string)",
   "function nonces(address owner) view returns (uint256)",
   "function onERC1155BatchReceived(address, address, uint256[], uint256[], bytes) returns (bytes4)",
@@ -112,6 +118,7 @@ export interface StakeGovernorAbi {
     accessManager: { args: readonly []; outputs: readonly [string] };
     ballotOf: { args: readonly [proposalId: Integer, account: string]; outputs: readonly [voted: boolean, support: Integer, overridden: Integer]; named: { voted: boolean; support: Integer; overridden: Integer } };
     baseDelaySeconds: { args: readonly []; outputs: readonly [Integer] };
+    canCancel: { args: readonly [proposalId: Integer, account: string]; outputs: readonly [boolean] };
     cancel: { args: readonly [targets: readonly string[], values: readonly Integer[], calldatas: readonly Bytes[], descriptionHash: Bytes]; outputs: readonly [Integer] };
     castVote: { args: readonly [proposalId: Integer, support: Integer]; outputs: readonly [Integer] };
     castVoteBySig: { args: readonly [proposalId: Integer, support: Integer, voter: string, signature: Bytes]; outputs: readonly [Integer] };
@@ -128,6 +135,8 @@ export interface StakeGovernorAbi {
     hasVoted: { args: readonly [proposalId: Integer, account: string]; outputs: readonly [boolean] };
     hashProposal: { args: readonly [targets: readonly string[], values: readonly Integer[], calldatas: readonly Bytes[], descriptionHash: Bytes]; outputs: readonly [Integer] };
     isAccessManagerIgnored: { args: readonly [target: string, selector: Bytes]; outputs: readonly [boolean] };
+    isRemovedValidator: { args: readonly [account: string]; outputs: readonly [boolean] };
+    liveProposalOf: { args: readonly [proposer: string]; outputs: readonly [proposalId: Integer] };
     name: { args: readonly []; outputs: readonly [string] };
     nonces: { args: readonly [owner: string]; outputs: readonly [Integer] };
     onERC1155BatchReceived: { args: readonly [string, string, readonly Integer[], readonly Integer[], Bytes]; outputs: readonly [Bytes] };
@@ -194,9 +203,12 @@ export interface StakeGovernorAbi {
     InvalidValidator: readonly [validator: string];
     NoVotes: readonly [account: string];
     ProposalTooLarge: readonly [calls: Integer, size: Integer];
+    ProposerHasLiveProposal: readonly [proposer: string, proposalId: Integer];
+    ProposerVotesTooRecent: readonly [proposer: string, earliest: Integer];
     RulesFixed: readonly [];
     SafeCastOverflowedUintDowncast: readonly [bits: Integer, value: Integer];
     SafeERC20FailedOperation: readonly [token: string];
     StringTooLong: readonly [str: string];
+    ValidatorRemoved: readonly [account: string];
   };
 }

@@ -11,6 +11,10 @@ export const GAME_ERRORS: ErrorCatalogue = {
     "the game is retired and does not accept new sessions",
     "choose another game (sessions in progress can still finish)",
   ],
+  GameNotReinstatable: [
+    "only a game that the guardian has retired can be reinstated, and not if its developer has retired it too",
+    "check the game ID",
+  ],
   NotAuthorizedForGame: [
     "the account is not the game's developer or one of its operators",
     "ask the developer to add the account as a game operator",

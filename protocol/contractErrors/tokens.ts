@@ -24,6 +24,10 @@ export const TOKEN_ERRORS: ErrorCatalogue = {
   ChainNotLinked: ["the token has no counterpart on that chain", "it must be linked first", "use qsc:link"],
   HomeChainOnly: ["this can only be done on the chain where the token was issued", "run the command on that chain"],
   InboundLimitExceeded: ["the amount exceeds the bridge's current limit", "send less, or wait for the limit to refill"],
+  AdminRenounced: [
+    "nobody could reverse this, because the token's admin role was renounced or is being renounced",
+    "in an emergency, ask the guardian to pause the lane",
+  ],
   InboundOutOfRange: [
     "the inbound limit is out of range",
     "use a limit that fits in 96 bits and a window of 1 to 16,777,215 seconds",

@@ -26,7 +26,6 @@ import { BoundContract, type ChainReader, type ContractAddresses } from "../chai
 import type { KnownErrors, PreparedCall } from "../chain/preparedCall";
 import type { GovernorRules, Grant, Proposal, ProposalStatus, VotingPower } from "./governanceTypes";
 
-const GUARDIAN_ROLE = 2;
 /** The bitmap of expected states in a `GovernorUnexpectedProposalState` error, with only the `active` state set. */
 const ACTIVE_BITMAP = toBeHex(1 << PROPOSAL_STATES.indexOf("active"), 32);
 
@@ -123,15 +122,26 @@ export class GovernanceClient {
     return { state, proposer, votes: { against, for: inFavor, abstain }, snapshot, deadline, eta };
   }
 
+  /** Returns the ID of an account's pending, active, succeeded or queued proposal. An account can have only one. */
+  async liveProposalOf(proposer: string): Promise<bigint | undefined> {
+    return (await this.governor.read("liveProposalOf", [proposer])) || undefined;
+  }
+
+  /** Returns true if the proposal is live and the account can cancel it now. `prepareStep` lists who can. */
+  canCancel(id: bigint, account: string): Promise<boolean> {
+    return this.governor.read("canCancel", [id, account]);
+  }
+
   /**
    * Reads an account's voting power at a proposal's snapshot. Without a proposal, or before its snapshot, this returns
-   * the current voting power.
+   * the current voting power. A validator that was slashed or has left permanently has none.
    */
   async votingPower(account: string, proposalId?: bigint): Promise<VotingPower> {
-    const [now, snapshot, operators] = await Promise.all([
+    const [now, snapshot, operators, isRemoved] = await Promise.all([
       this.governor.read("clock", []),
       proposalId === undefined ? undefined : this.governor.read("proposalSnapshot", [proposalId]),
       this.registry.read("operators", []),
+      this.governor.read("isRemovedValidator", [account]),
     ]);
     const hasStarted = snapshot !== undefined && snapshot < now;
     const time = hasStarted ? snapshot : now - 1n;
@@ -151,8 +161,10 @@ export class GovernanceClient {
       ballotOf(account),
       Promise.all(others.map(bondWith)),
     ]);
+    if (isRemoved) return { pledges: 0n, pool: 0n, bonds: [], choice, total: 0n, isRemoved };
     const [pool, bonds] = [wholePool - overridden, found.flat()];
-    return { pledges, pool, bonds, choice, total: bonds.reduce((sum, { amount }) => sum + amount, pledges + pool) };
+    const total = bonds.reduce((sum, { amount }) => sum + amount, pledges + pool);
+    return { pledges, pool, bonds, choice, total, isRemoved };
   }
 
   /** Returns the account that votes with `account`'s staked COS, or the zero address if it has never staked or chosen one. */
@@ -165,11 +177,6 @@ export class GovernanceClient {
     if (to.toLowerCase() === this.address.toLowerCase()) return true;
     const [immediate, delay] = await this.manager.read("canCall", [this.address, to, data.slice(0, 10)]);
     return immediate || delay > 0n;
-  }
-
-  /** Returns true if the account is a guardian, which can cancel any proposal until it is executed. */
-  async isGuardian(account: string): Promise<boolean> {
-    return (await this.manager.read("hasRole", [GUARDIAN_ROLE, account])).isMember;
   }
 
   /** Encodes a grant from the governor's budget, as a call to pass to `prepareProposal`. */
@@ -188,7 +195,8 @@ export class GovernanceClient {
   }
 
   /**
-   * Prepares a call that creates a proposal. The proposer's `pledges` and `pool` together must reach the threshold.
+   * Prepares a call that creates a proposal. The proposer's `pledges` and `pool` together must reach the threshold,
+   * both now and just before the latest multiple of the voting delay in Unix time. It must have no other live proposal.
    *
    * @param proposer The account that will send the call. It is added to the description, so nobody else can send it.
    * @param calls What the governor does if the proposal passes. A proposal cannot be queued if it has a call twice.
@@ -215,8 +223,9 @@ export class GovernanceClient {
    * @param voter The account that will send the call.
    * @param reason An optional explanation, which is permanently public.
    * @returns The call, and the vote's `weight` in wei of COS.
-   * @throws `CHAIN_REVERTED` with `GovernorUnexpectedProposalState` if the proposal is not active, or with `NoVotes` if
-   *   the voter had no voting power at its snapshot.
+   * @throws `CHAIN_REVERTED` with `GovernorUnexpectedProposalState` if the proposal is not active, with
+   *   `ValidatorRemoved` if the voter is a validator that was slashed or has left, or with `NoVotes` if the voter had
+   *   no voting power at the snapshot.
    */
   async prepareVote(
     voter: string,
@@ -227,8 +236,8 @@ export class GovernanceClient {
     const state = await this.governor.read("state", [id]);
     if (PROPOSAL_STATES[Number(state)] !== "active")
       throw this.governor.revert("GovernorUnexpectedProposalState", [id, state, ACTIVE_BITMAP]);
-    const { total, bonds } = await this.votingPower(voter, id);
-    if (total === 0n) throw this.governor.revert("NoVotes", [voter]);
+    const { total, bonds, isRemoved } = await this.votingPower(voter, id);
+    if (total === 0n) throw this.governor.revert(isRemoved ? "ValidatorRemoved" : "NoVotes", [voter]);
     const args = [id, SUPPORTS.indexOf(choice), reason, voteParams(bonds.map(({ validator }) => validator))] as const;
     return { ...this.governor.prepare("castVoteWithReasonAndParams", args), weight: total };
   }
@@ -238,7 +247,8 @@ export class GovernanceClient {
    *
    * - `queue`: anyone can send it once the proposal has `succeeded`.
    * - `execute`: anyone can send it once the proposal is `queued` and its `eta` has passed.
-   * - `cancel`: the proposer can send it while the proposal is `pending`, and a guardian until it is executed.
+   * - `cancel`: the proposer can send it while the proposal is `pending`, and a guardian until it is executed. So can
+   *   anyone else while the proposer is below the threshold.
    */
   prepareStep(
     step: "queue" | "execute" | "cancel",

@@ -55,6 +55,8 @@ export interface VotingPower {
   }[];
   /** The account's own vote, or undefined if it has not voted. */
   readonly choice: Support | undefined;
+  /** True if the account is a validator that was slashed or has left permanently. All amounts are then zero. */
+  readonly isRemoved: boolean;
 }
 
 /** A payment from the governor's budget. */

@@ -110,6 +110,16 @@ export class RollupClient {
   }
 
   /**
+   * Reverses `closeGame` for a game that the registry has reinstated. Anyone can call this.
+   *
+   * @param game The leaf index of the game.
+   * @returns The number of the L1 queue entry.
+   */
+  async reopenGame(sender: Signer, gameId: bigint, game: number): Promise<bigint> {
+    return this.enqueue(sender, "reopenGame", [gameId, game], "GameReopened");
+  }
+
+  /**
    * Opens the layer 2 market for an item in one asset, with the item's current royalty and the marketplace's current
    * fee. Anyone can call this.
    *

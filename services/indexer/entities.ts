@@ -220,6 +220,8 @@ export interface Entities {
    * and is only meaningful as zero or nonzero.
    */
   voter: { readonly units: string; readonly since: number };
+  /** Marks a validator whose pool is closed, which can no longer vote. Keyed by address. */
+  removedValidator: true;
   /** Marks that an account has voted, keyed by proposal ID and voter. */
   voted: true;
   /**

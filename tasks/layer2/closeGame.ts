@@ -1,4 +1,5 @@
 import { task } from "hardhat/config";
+import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
 import { parseNumber } from "../parseValues";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
@@ -11,7 +12,8 @@ withSequencer(withCommonParams(task("layer2:close-game", "Stops a retired game f
   .addParam("game", "Game ID")
   .setAction(async (args: SequencerArgs & { readonly game: string }, hre): Promise<readonly bigint[]> => {
     const session = await openSession(hre, args);
-    const entries = await closeGame(session, await openLayer2(session, args), parseNumber("game", args.game));
+    const layer2 = await openLayer2(session, args);
+    const entries = await changeGame(session, layer2, "closeGame", parseNumber("game", args.game));
     if (entries.length === 0)
       throw new TaskError(
         `--game ${args.game}: the game is not open on layer 2 in any asset, so there is nothing to close.`,
@@ -19,16 +21,35 @@ withSequencer(withCommonParams(task("layer2:close-game", "Stops a retired game f
     return entries;
   });
 
+withSequencer(withCommonParams(task("layer2:reopen-game", "Lets a reinstated game accept wagers on layer 2 again")))
+  .addParam("game", "Game ID")
+  .setAction(async (args: SequencerArgs & { readonly game: string }, hre): Promise<readonly bigint[]> => {
+    const session = await openSession(hre, args);
+    const layer2 = await openLayer2(session, args);
+    const entries = await changeGame(session, layer2, "reopenGame", parseNumber("game", args.game));
+    if (entries.length === 0)
+      throw new TaskError(
+        `--game ${args.game}: the game is not closed on layer 2 in any asset, so there is nothing to reopen.`,
+      );
+    return entries;
+  });
+
 /**
- * Closes a retired game in every asset in which it is still open, and returns the numbers of the resulting L1 queue
- * entries.
+ * Closes or reopens a game in every asset in which that is still necessary, and returns the numbers of the resulting L1
+ * queue entries.
  */
-export async function closeGame(session: Session, { contracts, sequencer }: Layer2, gameId: bigint): Promise<bigint[]> {
+export async function changeGame(
+  session: Session,
+  { contracts, sequencer }: Layer2,
+  method: "closeGame" | "reopenGame",
+  gameId: bigint,
+): Promise<bigint[]> {
+  const closes = method === "closeGame";
   const entries: bigint[] = [];
   for (const game of await onLayer2(() => sequencer.games())) {
-    if (game.gameId !== gameId || game.retired !== 0) continue;
-    const data = contracts.vault.interface.encodeFunctionData("closeGame", [gameId, game.index]);
-    const what = `Close game ${gameId} on layer 2 in asset ${game.asset}`;
+    if (game.gameId !== gameId || (game.retired !== 0) === closes) continue;
+    const data = ROLLUP_VAULT.encodeFunctionData(method, [gameId, game.index]);
+    const what = `${closes ? "Close" : "Reopen"} game ${gameId} on layer 2 in asset ${game.asset}`;
     entries.push(await enqueue(session, contracts, what, await vaultCall(contracts, data)));
   }
   return entries;

@@ -3,7 +3,7 @@ import { parseNumber } from "../parseValues";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
-import { closeGame } from "./closeGame";
+import { changeGame } from "./closeGame";
 import { openLayer2, sequencerUrl, withSequencer, type SequencerArgs } from "./layer2";
 import { submit } from "../transactions/submit";
 import { openGames } from "../game/openGames";
@@ -24,7 +24,7 @@ withSequencer(withCommonParams(task("game:retire", "Permanently retires a game, 
       session.say(`  ${remedy}`);
       return [];
     }
-    return closeGame(session, layer2, gameId).catch((error: unknown) => {
+    return changeGame(session, layer2, "closeGame", gameId).catch((error: unknown) => {
       throw error instanceof TaskError
         ? new TaskError(`The game is retired, but closing it on layer 2 failed: ${error.message}\n${remedy}`, error)
         : error;

@@ -20,7 +20,7 @@ withSafeParam(
   task(
     "qsc:renounce",
     "Permanently renounces a token's linker role and then its admin role, one step per run. Without a linker, " +
-      "nobody can link chains or raise limits",
+      "nobody can link chains or raise limits. Without an admin, nobody can pause the token or lower its limits",
   ),
 )
   .addParam("token", "Address or symbol of the token")
@@ -56,7 +56,8 @@ withSafeParam(
       ? exchange.interface.encodeFunctionData("renounceRole", [role, admin])
       : exchange.interface.encodeFunctionData("beginDefaultAdminTransfer", [ZeroAddress]);
     const what = isBegun
-      ? `Permanently renounce the admin role of ${symbol}, so that nobody can grant its roles again`
+      ? `Permanently renounce the admin role of ${symbol}, so that nobody can grant its roles again. Check its ` +
+        "limits with qsc:limit first, because they become permanent"
       : `Start the delay for renouncing the admin role of ${symbol}`;
     await actForTokenRole({ session, args }, exchange, ["DEFAULT_ADMIN_ROLE"], what, data);
     return { step: isBegun ? "admin" : "begun" };

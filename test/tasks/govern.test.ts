@@ -31,6 +31,7 @@ async function bonded(): Promise<TasksFixture> {
     await delegation!.connect(signer).delegate(operators[0]!, amount);
   }
   await vault.transfer(governor!, parseEther("500"));
+  await time.increase(await governor!.votingDelay());
   return fixture;
 }
 
@@ -132,6 +133,23 @@ describe("The tasks of governance", () => {
     const { lines } = await recordingSay(() => ask<object>("govern:show", HOLDER, { proposal, quiet: false }));
     expect(lines.join()).to.contain("cannot be decoded").and.not.contain("\u001b");
     expect(await ask("govern:cancel", GUARDIAN, { proposal })).to.equal("cancelled");
+  });
+
+  it("allow one open proposal, which anyone can cancel once its proposer is below the threshold", async () => {
+    const [delegation, { operators, user }] = [fixture.deployment.delegation!, await parts()];
+    const grant = (amount: string) =>
+      ask<string>("govern:grant", VALIDATOR, { to: user.address, amount, purpose: "x" });
+    const proposal = await grant("1");
+    expect(await errorMessageOf(grant("2"))).to.contain(proposal);
+    expect(await errorMessageOf(ask("govern:cancel", HOLDER, { proposal }))).to.contain("threshold");
+    for (const signer of [operators[0]!, user]) {
+      const { shares } = await delegation.positionOf(operators[0]!, signer);
+      await delegation.connect(signer).undelegate(operators[0]!, shares);
+    }
+    await time.increase(2);
+    const { lines } = await recordingSay(() => ask<object>("govern:show", HOLDER, { proposal, quiet: false }));
+    expect(lines.join()).to.contain("govern:cancel");
+    expect(await ask("govern:cancel", HOLDER, { proposal })).to.equal("cancelled");
   });
 
   it("hand nothing over until three times the quorum is staked or delegated", async () => {

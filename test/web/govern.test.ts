@@ -24,6 +24,7 @@ import { codeOf } from "../support/failures";
 import { writeDeploymentFile } from "../support/deploymentFile";
 import { parts, testArtifacts } from "../support/scenes/deployment";
 import { deployForWebApp, accountScene, signerAs } from "../support/scenes/accountScene";
+import { fundedAccount } from "../support/scenes/mainnet";
 import { runIndexer } from "../support/scenes/runningIndexer";
 import { hardhatChain, siteOf } from "../support/scenes/siteFile";
 import { temporaryFolder } from "../support/temporaryFolder";
@@ -55,7 +56,7 @@ async function start() {
   }
   await home.token.cos.connect(own).approve(home.cosStaking!, cos(2_000));
   await home.cosStaking!.connect(own).pledge(0, cos(2_000), 0);
-  await time.increase(2);
+  await time.increase(await home.governor!.votingDelay());
 
   const endpoint = await startInProcessEndpoint();
   // The deployment's blocks and layer 2 would only take time.
@@ -224,6 +225,22 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     expect(await home.games.marketplace.feeBps()).to.equal(300);
   });
 
+  it("refuse a second proposal, offer to cancel an abandoned one, and stop reminding a removed validator", async () => {
+    const { site, user, home, validator } = scene;
+    const calls = [call("Marketplace.setFee", 1)];
+    const key = await propose(user, calls, "why");
+    expect(await codeOf(propose(user, calls, "again"))).to.equal("ProposerHasLiveProposal");
+    await time.increase(DELAY);
+    const steps = async () => stepsOf(site, await readProposal(site, key), STRANGER);
+    expect([await steps(), await due(validator.address)]).to.deep.equal([[], 1]);
+    await home.cosStaking!.connect(await signerAs({ getAddress: async () => user.address })).delegate(STRANGER);
+    await home.delegation.connect(await signerAs(home.validatorRegistry!)).close(validator);
+    await time.increase(2);
+    expect(await steps()).to.have.length(1);
+    expect(await weightOf(site, validator.address, key)).to.include({ total: 0n, isRemoved: true });
+    expect(await due(validator.address)).to.equal(0);
+  });
+
   it("show no calls that an index has changed, and warn in the review", async () => {
     const { site, user, lies, reviews } = scene;
     const key = await propose(user, [call("Marketplace.setFee", 0x3e8)], "why");
@@ -236,12 +253,20 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
   });
 
   it("keep a proposal with votes at the head of a flood, and can cancel one whose description is no text", async () => {
-    const { site, user, governor, validator, indexer } = scene;
+    const { site, user, governor, home, indexer } = scene;
     const calls = [call("Marketplace.setFee", 1)];
+    const spammers = await Promise.all(Array.from({ length: 21 }, (_, count) => fundedAccount(`spammer ${count}`)));
+    const vault = home.token.cos.connect(await signerAs(home.token.airdropVault));
+    for (const spammer of spammers) {
+      await vault.transfer(spammer, cos(1_000));
+      await home.token.cos.connect(spammer).approve(home.cosStaking!, cos(1_000));
+      await home.cosStaking!.connect(spammer).pledge(0, cos(1_000), 0);
+    }
+    await time.increase(DELAY);
     const key = await propose(user, calls, "why");
-    for (let count = 0; count < 21; count++) {
+    for (const [count, spammer] of spammers.entries()) {
       const data = governor.interface.encodeFunctionData("propose", [...callArguments(calls), `~~~${count}`]);
-      await validator.sendTransaction({ to: governor, data: data.replace("7e7e7e", "ff00fe") });
+      await spammer.sendTransaction({ to: governor, data: data.replace("7e7e7e", "ff00fe") });
     }
     await time.increase(DELAY);
     await governor.castVote(key.id, 1);
@@ -256,6 +281,9 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     for (const { id } of (await indexer.get<OpenProposals>("/proposals?limit=30")).rows)
       if (id !== odd.id && id !== key.id) await governor.castVote(id, 1);
     await time.increase(2 * VOTE);
+    await governor
+      .connect((await parts()).guardian)
+      .cancel(...callArguments(calls), (await readProposal(site, key)).content!.descriptionHash);
     await propose(user, calls, "after the flood");
     await time.increase(DELAY);
     expect(await due(user.address), "ended votes hide no running one").to.equal(1);

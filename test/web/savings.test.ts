@@ -159,7 +159,7 @@ describe("Savings, by the pages' code and the index", () => {
   });
 
   it("show a recovery from its first vote to the new key", async () => {
-    await time.increase(30 * DAY);
+    await time.increase(90 * DAY);
     await act(bob, "voteForRecovery", eve.address);
     expect(await read()).to.deep.include({ votes: [{ partner: bob.address, newOwner: eve.address }], readyAt: 0 });
     await act(cy, "voteForRecovery", eve.address);

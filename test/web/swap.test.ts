@@ -1,6 +1,6 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { ZeroAddress, ZeroHash, parseEther } from "ethers";
+import { Contract, ZeroAddress, ZeroHash, parseEther } from "ethers";
 import { artifacts, ethers } from "hardhat";
 import { deploy } from "../../deploy/deployment";
 import { preflight } from "../../deploy/preflight";
@@ -19,8 +19,8 @@ import { differences, writeDeploymentFile, errorMessageOf, run } from "../tasks/
 
 const [ONE, PLENTY] = [parseEther("1"), parseEther("100000")];
 
-/** A deployment that got its router later. One BNB, GOLD or HOST costs ten COS; BNB's pool has 100 of it, the others 1,000. */
-async function withPools() {
+/** A deployment that got its router later, and has no pools yet. */
+async function withRouter() {
   const [before, file, { deployer: trader, multisig }] = [
     await deployForWebApp(),
     await writeDeploymentFile(),
@@ -50,8 +50,6 @@ async function withPools() {
   const hostile = await ethers.deployContract("HostileERC20Mock");
   for (const { account, amount } of holdings) await hostile.mint(account, amount);
   await before.token.cos.connect(await signerAs(before.token.airdropVault)).transfer(trader, PLENTY);
-  await run(file, "swap:pool", { token: "BNB", amount: "100", cos: "1000" });
-  for (const token of ["GOLD", hostile.target]) await run(file, "swap:pool", { token, amount: "1000", cos: "10000" });
   return {
     before,
     deployment: { ...before, deploymentFile, parameters },
@@ -60,6 +58,15 @@ async function withPools() {
     hostile,
     router: apps.swap.address,
   };
+}
+
+/** One BNB, GOLD or HOST costs ten COS. BNB's pool has 100 of it, and the others have 1,000. */
+async function withPools() {
+  const fixture = await withRouter();
+  const { file, hostile } = fixture;
+  await run(file, "swap:pool", { token: "BNB", amount: "100", cos: "1000" });
+  for (const token of ["GOLD", hostile.target]) await run(file, "swap:pool", { token, amount: "1000", cos: "10000" });
+  return fixture;
 }
 
 async function setup() {
@@ -85,6 +92,63 @@ async function setup() {
 /** The constant product, with Uniswap's fee of 0.3 %. Reserves are whole tokens. */
 const outOf = (amount: bigint, reserveIn: bigint, reserveOut: bigint): bigint =>
   (997n * amount * reserveOut * ONE) / (1_000n * reserveIn * ONE + 997n * amount);
+
+describe("The first deposit into a pool that a stranger has prepared", () => {
+  const ABI = [
+    "function factory() view returns (address)",
+    "function WETH() view returns (address)",
+    "function createPair(address, address) returns (address)",
+    "function deposit() payable",
+    "function transfer(address, uint256)",
+    "function balanceOf(address) view returns (uint256)",
+    "function totalSupply() view returns (uint256)",
+    "function sync()",
+    "function mint(address)",
+  ];
+  /** The wei of WBNB and of COS that the stranger sends to the pool, and the function that it calls afterwards. */
+  const CASES: readonly (readonly [bnb: bigint, cos: bigint, then: "nothing" | "sync" | "mint"])[] = [
+    [1n, 0n, "sync"],
+    [0n, 1n, "sync"],
+    [1n, 1n, "sync"],
+    [ONE, 0n, "sync"],
+    [1n, 0n, "nothing"],
+    [7n, 1n, "nothing"],
+    [1_001n, 1_001n, "mint"],
+    [1n, 100n * ONE, "mint"],
+    [ONE / 10n, ONE / 100n, "mint"],
+  ];
+
+  async function withEmptyPool() {
+    const { before, file, router } = await withRouter();
+    const { user: stranger, deployer: trader } = await parts();
+    const at = (address: unknown) => new Contract(`${address}`, ABI, stranger);
+    const [factory, wrapped] = [
+      at(await at(router).getFunction("factory")()),
+      at(await at(router).getFunction("WETH")()),
+    ];
+    const createPair = factory.getFunction("createPair");
+    const pool = at(await createPair.staticCall(wrapped, before.token.cos));
+    await createPair(wrapped, before.token.cos);
+    await wrapped.getFunction("deposit")({ value: ONE });
+    return { file, pool, wrapped, stranger, trader, cos: before.token.cos.connect(trader) };
+  }
+
+  for (const [bnbSent, cosSent, then] of CASES)
+    it(`sets its own price after ${bnbSent} wei of WBNB, ${cosSent} wei of COS and ${then}`, async () => {
+      const { file, pool, wrapped, stranger, trader, cos } = await loadFixture(withEmptyPool);
+      await wrapped.getFunction("transfer")(pool, bnbSent);
+      await cos.transfer(pool, cosSent);
+      if (then !== "nothing") await pool.getFunction(then)(...(then === "mint" ? [stranger] : []));
+      await run(file, "swap:pool", { token: "BNB", amount: "100", cos: "1000" });
+      const [inBnb, inCos] = [await wrapped.getFunction("balanceOf")(pool), await cos.balanceOf(pool)];
+      expect(inBnb).to.be.closeTo(100n * ONE, ONE / 10n);
+      expect(inCos).to.be.closeTo(10n * inBnb, ONE / 1_000n);
+      // The shares of everyone else are worth no more than the stranger put in, apart from rounding.
+      const shares: bigint = await pool.getFunction("totalSupply")();
+      const others: bigint = shares - BigInt(await pool.getFunction("balanceOf")(trader));
+      expect((2n * inCos * others) / shares).to.be.at.most(10n * bnbSent + cosSent + 10n ** 10n);
+    });
+});
 
 describe("A swap", () => {
   it("goes by way of COS, after one review with the least output, and leaves no allowance", async () => {

@@ -7,9 +7,9 @@ type HandMade = readonly [before: string, after: string];
 const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
   "game/GameRegistry.sol": [
     ["rules: copy,", "rules: rules,"],
-    ["_operators[gameId][developer][account]", "_operators[gameId][account][account]"],
+    ["_operators[gameId][_transfers[gameId]][account]", "_operators[gameId][0][account]"],
     ["delete offeredDeveloper[gameId];", ""],
-    ["_operators[gameId][msg.sender][operator] = admitted;", "_operators[gameId][msg.sender][operator] = true;"],
+    ["[operator] = admitted;", "[operator] = true;"],
     ["selector == IGame.outcome.selector;", "selector != 0;"],
     ["GameCall.MAX_STATE_BYTES;", "GameCall.MAX_INPUT_BYTES;"],
   ],

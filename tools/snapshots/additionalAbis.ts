@@ -65,6 +65,13 @@ const HAND_WRITTEN = {
     "function getReserves() view returns (uint112 reserve0, uint112 reserve1, uint32 time)",
     "event Swap(address indexed sender, uint256 amount0In, uint256 amount1In, uint256 amount0Out, uint256 amount1Out, address indexed to)",
   ],
+  // The functions of a pair, of its tokens and of the wrapped native token that set the price of a nearly empty pool.
+  SwapReserves: [
+    "function sync()",
+    "function balanceOf(address account) view returns (uint256)",
+    "function transfer(address to, uint256 amount)",
+    "function deposit() payable",
+  ],
   // No contract emits this event. The indexer derives one per swap from the pools' events. The zero address stands for
   // the native token.
   Swapped: ["event Swapped(address to, address tokenIn, uint256 amountIn, address tokenOut, uint256 amountOut)"],
@@ -81,7 +88,7 @@ export async function additionalAbis(): Promise<Readonly<Record<string, readonly
       ...(await compiled("IGameAchievements")),
     ],
     // These excerpts keep the browser from loading a large ABI for a few of its members.
-    AccessChecks: await excerpt("AccessManager", ["canCall(", "hasRole(", "AccessManagerAlreadyScheduled("]),
+    AccessChecks: await excerpt("AccessManager", ["canCall(", "AccessManagerAlreadyScheduled("]),
     AllowedTokens: await excerpt("RevenueSplitter", ["isTokenAllowed("]),
     BridgeableToken: await excerpt("QSC", [
       "ERC20ExceededSafeSupply(",

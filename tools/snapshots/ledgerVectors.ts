@@ -1,7 +1,11 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { getBytes, hexlify } from "ethers";
-import { decodeL1QueueEntry, type L1QueueEntry } from "../../protocol/layer2/transactions/l1QueueEntries";
+import {
+  decodeL1QueueEntry,
+  encodeL1QueueEntry,
+  type L1QueueEntry,
+} from "../../protocol/layer2/transactions/l1QueueEntries";
 import { FREE_SEAT, encodeLeaf, type Leaf } from "../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../protocol/layer2/ledger/ledger";
 import type { RulesResult, RulesCall } from "../../protocol/layer2/transition/rulesCall";
@@ -250,7 +254,9 @@ async function main(): Promise<void> {
   write("trees", trees());
   const made = (await segments()) as { readonly segments: readonly { witness: { entries: readonly Uint8Array[] } }[] };
   write("segments", made);
-  write("entries", entries(made.segments.flatMap(({ witness }) => witness.entries)));
+  // Reopening a game is so rare that the generated segments may not contain it.
+  const reopening = encodeL1QueueEntry({ kind: "ReopenGame", queuedAt: 1_800_000_000n, game: 18, gameId: 3n });
+  write("entries", entries([...made.segments.flatMap(({ witness }) => witness.entries), reopening]));
 }
 
 main().catch((error: unknown) => {

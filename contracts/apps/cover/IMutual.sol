@@ -57,6 +57,8 @@ interface IMutual {
     /// - `voters`: The bitmap of the payers that have voted.
     /// - `openedAt`: The time at which the claim was opened.
     /// - `isSettled`: True once the claim has been settled.
+    /// - `majority`: The number of votes that an award needs. This is more than half of the other members who were not
+    ///   leaving when the claim was opened, whether or not they were covered.
     /// - `document`: The SHA-256 hash of a file that documents the loss.
     /// - `votes`: The amount per payer that each seat voted for.
     struct Claim {
@@ -67,6 +69,7 @@ interface IMutual {
         uint64 voters;
         uint40 openedAt;
         bool isSettled;
+        uint8 majority;
         bytes32 document;
         uint96[64] votes;
     }
@@ -150,7 +153,7 @@ interface IMutual {
     error ClaimStillOpen(uint64 claimId);
     /// @notice A claim asks for more than the club's cap, or a vote is for more than the claim asks for.
     error PerHeadTooHigh(uint256 amount, uint256 max);
-    /// @notice The club has fewer than two other covered members to pay the claim.
+    /// @notice Too few other members are covered. A claim needs more than half of them, and at least two.
     error TooFewPayers(uint256 payers, uint256 min);
     /// @notice The account is not one of the claim's payers, so it cannot vote.
     error NotClaimPayer(address account);
@@ -219,8 +222,8 @@ interface IMutual {
     /// @notice Opens a claim for a loss. The other members that are covered at this moment become its payers, and have
     /// 7 days to vote. Only a covered member can call this.
     /// @dev Reverts with `NotCovered` if the caller is not covered, and with `ClaimStillOpen` if it has an open claim
-    /// in this club. Reverts with `PerHeadTooHigh` if `asked` exceeds the cap, and with `TooFewPayers` if there are
-    /// fewer than two payers.
+    /// in this club. Reverts with `PerHeadTooHigh` if `asked` exceeds the cap, and with `TooFewPayers` unless more
+    /// than half of the other members, and at least two, are covered.
     /// @param asked The amount requested from each payer.
     /// @param document The SHA-256 hash of a file that documents the loss. The contract does not verify it.
     /// @return claimId The ID of the new claim. IDs start at 1 and are unique across clubs.
@@ -253,8 +256,8 @@ interface IMutual {
     /// @notice Returns a claim. Its `claimant` is the zero address if it does not exist.
     function claimOf(uint64 claimId) external view returns (Claim memory);
 
-    /// @notice Returns a claim's award per payer under the current votes. This is the highest amount that more than
-    /// half of the payers voted for or exceeded. For example, votes of 0, 5, 8 and 10 give an award of 5.
+    /// @notice Returns a claim's award per payer under the current votes. This is the highest amount that `majority`
+    /// payers voted for or exceeded. For example, in a club of five, votes of 0, 5, 8 and 10 give an award of 5.
     function awardOf(uint64 claimId) external view returns (uint96);
 
     /// @notice Returns the club's remaining cap, which is its cap minus the amounts per payer settled in the last 30

@@ -150,14 +150,17 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         for (uint256 seat; seat < club.seats.length; ++seat) {
             if (seat != member.seat && _isCovered(_members[clubId][club.seats[seat]], club.cap)) payers |= _bit(seat);
         }
-        if (_count(payers) < MIN_PAYERS) revert TooFewPayers(_count(payers), MIN_PAYERS);
+        // Members without cover count as votes for 0. Otherwise a few members could decide a claim at a moment when the
+        // others are not covered, such as right after a payment.
+        uint256 majority = Math.max(_majorityOf(_staying(clubId) & ~_bit(member.seat)), MIN_PAYERS);
+        if (_count(payers) < majority) revert TooFewPayers(_count(payers), majority);
 
         // Effect
         claimId = ++_claimCount;
         member.claimId = claimId;
         Claim storage claim = _claims[claimId];
         (claim.claimant, claim.asked, claim.document) = (msg.sender, asked, document);
-        (claim.clubId, claim.payers, claim.openedAt) = (clubId, payers, _now());
+        (claim.clubId, claim.payers, claim.openedAt, claim.majority) = (clubId, payers, _now(), uint8(majority));
         emit ClaimOpened(clubId, msg.sender, claimId, club.token, asked, payers, document);
     }
 
@@ -221,7 +224,7 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         // Seats that are not payers have a vote of 0, so they sort first and do not affect the result.
         uint256[] memory votes = new uint256[](_clubs[claim.clubId].seats.length);
         for (uint256 seat; seat < votes.length; ++seat) votes[seat] = claim.votes[seat];
-        return uint96(Arrays.sort(votes)[votes.length - _majorityOf(claim.payers)]);
+        return uint96(Arrays.sort(votes)[votes.length - claim.majority]);
     }
 
     /// @inheritdoc IMutual
@@ -267,11 +270,7 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
     function _back(uint64 clubId, Member storage subject) private returns (bool hasPassed) {
         if (_now() >= subject.motionEndsAt) (subject.backers, subject.motionEndsAt) = (0, _now() + VOTING_SECONDS);
         subject.backers |= _bit(_member(clubId, msg.sender).seat);
-        address[] storage seats = _clubs[clubId].seats;
-        uint64 staying;
-        for (uint256 seat; seat < seats.length; ++seat) {
-            if (_members[clubId][seats[seat]].leavesAt == NEVER) staying |= _bit(seat);
-        }
+        uint64 staying = _staying(clubId);
         hasPassed = _count(subject.backers & staying) >= _majorityOf(staying);
         if (hasPassed) delete subject.motionEndsAt;
     }
@@ -299,6 +298,14 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         if (member.balance < cap && _now() >= member.paidAt + REFILL_SECONDS)
             member.coveredFrom = _now() + WAITING_SECONDS;
         member.balance += SafeCast.toUint128(amount);
+    }
+
+    /// @dev Returns the bitmap of the members who are not leaving.
+    function _staying(uint64 clubId) private view returns (uint64 staying) {
+        address[] storage seats = _clubs[clubId].seats;
+        for (uint256 seat; seat < seats.length; ++seat) {
+            if (_members[clubId][seats[seat]].leavesAt == NEVER) staying |= _bit(seat);
+        }
     }
 
     function _member(uint64 clubId, address account) private view returns (Member storage member) {

@@ -28,7 +28,12 @@ struct GovernorRules {
 /// is COS staked in `COSStaking` by stakers who chose the account as their voting delegate. The second applies only to
 /// validators: all COS bonded to the validator in `Delegation`. A delegator who has bonded COS there can override its
 /// validators by passing their addresses as `params`, encoded as `abi.encode(address[])` in ascending order. Its
-/// delegations then count for its own choice instead of theirs, regardless of who voted first.
+/// delegations then count for its own choice instead of theirs, regardless of who voted first. A validator that was
+/// slashed or has left permanently cannot vote or propose, but its delegators can still vote with their delegations.
+///
+/// An account can have one live proposal, meaning one that is pending, active, succeeded or queued. To propose, it must
+/// meet the threshold both now and just before the latest checkpoint. Checkpoints are the Unix times that are multiples
+/// of the voting delay. Anyone can cancel a live proposal while its proposer is below the threshold.
 ///
 /// A proposal expires one week after it could first be queued, or one week after it could first be executed. A queued
 /// proposal counts as cancelled if one of its calls was cancelled in the access manager.
@@ -47,11 +52,18 @@ interface IStakeGovernor {
     /// @notice The account had no voting power at the snapshot. A delegator can vote again with its validators in
     /// `params`.
     error NoVotes(address account);
+    /// @notice The account is a validator that was slashed or has left permanently, so it cannot vote.
+    error ValidatorRemoved(address account);
+    /// @notice The proposer must wait until its proposal `proposalId` is executed, defeated, cancelled or expired.
+    error ProposerHasLiveProposal(address proposer, uint256 proposalId);
+    /// @notice The proposer reached the threshold only after the latest checkpoint. It can propose from the Unix time
+    /// `earliest` if it keeps its voting power.
+    error ProposerVotesTooRecent(address proposer, uint256 earliest);
     /// @notice The proposal has more than 32 calls, or its calldata and description together exceed 16,384 bytes.
     error ProposalTooLarge(uint256 calls, uint256 size);
     /// @notice The voting rules cannot be changed. Deploy a new governor instead.
     error RulesFixed();
-    /// @notice The constructor was given a voting period or an execution delay of zero.
+    /// @notice The constructor was given a voting delay, a voting period or an execution delay of zero.
     error InvalidRules();
 
     /// @notice Pays a grant from the governor's own COS balance. Only an executed proposal can call this.
@@ -65,6 +77,17 @@ interface IStakeGovernor {
 
     /// @notice Returns the voting rules.
     function rules() external view returns (GovernorRules memory);
+
+    /// @notice Returns the ID of the account's pending, active, succeeded or queued proposal, or 0 if it has none.
+    function liveProposalOf(address proposer) external view returns (uint256 proposalId);
+
+    /// @notice Returns true if the proposal is live and `account` can cancel it now.
+    /// @dev Reverts with `GovernorNonexistentProposal` for an unknown ID.
+    function canCancel(uint256 proposalId, address account) external view returns (bool);
+
+    /// @notice Returns true if the account is a validator whose delegation pool is closed, because it was slashed or
+    /// has left permanently. `getVotes` then returns zero for it, even for times before the pool was closed.
+    function isRemovedValidator(address account) external view returns (bool);
 
     /// @notice Returns the current vote counts of a proposal in wei of COS, after all overrides by delegators.
     function proposalVotes(

@@ -72,6 +72,7 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     uint32 private immutable EXTENSION_SECONDS;
 
     mapping(uint256 proposalId => Tally) private _tallies;
+    mapping(address proposer => uint256 proposalId) private _latestProposals;
 
     constructor(
         address manager,
@@ -80,7 +81,9 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         VestingFactory vestings,
         GovernorRules memory given
     ) Governor("COS governor") GovernorTimelockAccess(manager, given.delaySeconds) {
-        if (given.votingPeriodSeconds == 0 || given.delaySeconds == 0) revert InvalidRules();
+        if (given.votingDelaySeconds == 0 || given.votingPeriodSeconds == 0 || given.delaySeconds == 0) {
+            revert InvalidRules();
+        }
         (COS, PLEDGES, BONDS, VESTINGS) = (bonds.COS(), pledges, bonds, vestings);
         (THRESHOLD, QUORUM) = (given.threshold, given.quorum);
         (VOTING_DELAY_SECONDS, VOTING_PERIOD_SECONDS, EXTENSION_SECONDS) = (
@@ -126,6 +129,11 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         return (ballot.voted, ballot.support, ballot.overridden);
     }
 
+    /// @inheritdoc IStakeGovernor
+    function canCancel(uint256 proposalId, address account) external view returns (bool) {
+        return _isLive(proposalId) && _validateCancel(proposalId, account);
+    }
+
     /// @inheritdoc IGovernor
     function hasVoted(uint256 proposalId, address account) external view returns (bool) {
         return _tallies[proposalId].ballots[account].voted;
@@ -135,6 +143,17 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     // solhint-disable-next-line func-name-mixedcase
     function COUNTING_MODE() external pure returns (string memory) {
         return "support=bravo&quorum=for,abstain&params=validators";
+    }
+
+    /// @inheritdoc IStakeGovernor
+    function liveProposalOf(address proposer) public view returns (uint256 proposalId) {
+        proposalId = _latestProposals[proposer];
+        return proposalId != 0 && _isLive(proposalId) ? proposalId : 0;
+    }
+
+    /// @inheritdoc IStakeGovernor
+    function isRemovedValidator(address account) public view returns (bool) {
+        return BONDS.poolOf(account).closed;
     }
 
     /// @inheritdoc Governor
@@ -158,13 +177,15 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         return _tallies[proposalId].deadline;
     }
 
-    /// @notice Returns `getVotes` plus the COS that the account has delegated to the validators listed in `params`.
+    /// @notice Returns `getVotes` plus the COS that the account has delegated to the validators listed in `params`, or
+    /// zero for a removed validator.
     /// @dev Reverts with `InvalidValidator` if the list is not ascending or contains the account itself.
     function getVotesWithParams(
         address account,
         uint256 timepoint,
         bytes memory params
     ) public view override returns (uint256 votes) {
+        if (isRemovedValidator(account)) return 0;
         votes = getVotes(account, timepoint);
         address[] memory validators = _validatorsOf(account, params);
         for (uint256 i = 0; i < validators.length; ++i) {
@@ -220,7 +241,9 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
             size += calldatas[i].length;
         }
         if (calldatas.length > MAX_CALLS || size > MAX_BYTES) revert ProposalTooLarge(calldatas.length, size);
+        _requireEligible(proposer);
         proposalId = super._propose(targets, values, calldatas, description, proposer);
+        _latestProposals[proposer] = proposalId;
         _tallies[proposalId].deadline = uint48(super.proposalDeadline(proposalId));
     }
 
@@ -238,6 +261,8 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         Ballot storage ballot = tally.ballots[account];
         if (support > ABSTAIN) revert GovernorInvalidVoteType();
         if (ballot.voted) revert GovernorAlreadyCastVote(account);
+        // A removed validator always has a weight of zero, so other voters do not pay for a second lookup.
+        if (weight == 0 && isRemovedValidator(account)) revert ValidatorRemoved(account);
 
         // Effect: no subtraction underflows, because each delegation is rounded down, so the delegations to a validator
         // add up to at most its total.
@@ -287,6 +312,7 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     }
 
     function _getVotes(address account, uint256 timepoint, bytes memory) internal view override returns (uint256) {
+        if (isRemovedValidator(account)) return 0;
         return PLEDGES.getPastVotes(account, timepoint) + BONDS.pastBondOf(account, timepoint);
     }
 
@@ -302,13 +328,32 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
 
     function _validateCancel(uint256 proposalId, address caller) internal view override returns (bool) {
         (bool isGuardian, ) = accessManager().hasRole(GUARDIAN_ROLE, caller);
-        return isGuardian || super._validateCancel(proposalId, caller);
+        if (isGuardian || super._validateCancel(proposalId, caller)) return true;
+        return _isLive(proposalId) && getVotes(proposalProposer(proposalId), clock() - 1) < THRESHOLD;
     }
 
     function _change(Tally storage tally, uint8 support, uint96 added, uint96 taken) private {
         if (support == AGAINST) tally.againstVotes = tally.againstVotes + added - taken;
         else if (support == FOR) tally.forVotes = tally.forVotes + added - taken;
         else tally.abstainVotes = tally.abstainVotes + added - taken;
+    }
+
+    /// @dev Reverts if the proposer has a live proposal, or was below the threshold at the latest checkpoint.
+    ///
+    /// A staker can move its votes to a new address every second, so a limit per address alone would not limit
+    /// anything. All proposers are measured at the same checkpoint, when each COS counted for only one of them.
+    function _requireEligible(address proposer) private view {
+        uint256 live = liveProposalOf(proposer);
+        if (live != 0) revert ProposerHasLiveProposal(proposer, live);
+        uint256 checkpoint = block.timestamp - (block.timestamp % VOTING_DELAY_SECONDS);
+        if (getVotes(proposer, checkpoint - 1) < THRESHOLD) {
+            revert ProposerVotesTooRecent(proposer, checkpoint + VOTING_DELAY_SECONDS);
+        }
+    }
+
+    function _isLive(uint256 proposalId) private view returns (bool) {
+        ProposalState current = state(proposalId);
+        return current <= ProposalState.Active || current == ProposalState.Succeeded || current == ProposalState.Queued;
     }
 
     function _validatorsOf(address account, bytes memory params) private pure returns (address[] memory validators) {

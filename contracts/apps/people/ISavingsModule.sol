@@ -88,6 +88,9 @@ interface ISavingsModule {
     /// @notice `runs` is zero, or the transaction repeats although it is administrative or its interval is shorter than
     /// `MIN_REPEAT_SECONDS`.
     error InvalidRepetition(uint32 runs, uint32 everySeconds);
+    /// @notice The administrative transaction would still be pending when the partners can start a recovery. It must be
+    /// due at the Unix time `latest` or earlier.
+    error AdministrativeTxTooLate(uint256 dueAt, uint256 latest);
     /// @notice The transaction was never scheduled, has no executions left, has expired, or was cancelled. This also
     /// applies while the savings key is not an owner of the Safe.
     error ScheduledTxNotOpen(uint64 txId);
@@ -132,7 +135,8 @@ interface ISavingsModule {
     /// @notice Schedules a one-time or recurring transaction, which can be executed with `run` after the Safe's delay.
     /// A call to the Safe itself or to this module is administrative: it is delayed by `ADMIN_DELAY_SECONDS` and cannot
     /// recur. Only the savings key can call this.
-    /// @dev Reverts with `InvalidRepetition` if `runs` or `everySeconds` is not allowed.
+    /// @dev Reverts with `InvalidRepetition` if `runs` or `everySeconds` is not allowed, and with
+    /// `AdministrativeTxTooLate` if an administrative transaction would expire after the inactivity period ends.
     /// @param notBefore Unix time of the first execution. It is ignored if the delay ends later.
     /// @param everySeconds Interval between executions. It must be at least `MIN_REPEAT_SECONDS` if `runs` is above 1.
     /// @param runs Total number of executions, at least 1.
@@ -214,7 +218,8 @@ interface ISavingsModule {
     /// @notice Returns the minimum interval of a recurring transaction, in seconds.
     function MIN_REPEAT_SECONDS() external view returns (uint256);
 
-    /// @notice Returns the shortest inactivity period that a Safe can configure, in seconds.
+    /// @notice Returns the shortest inactivity period that a Safe can configure, in seconds. It exceeds the longest
+    /// delay plus `WINDOW_SECONDS`, so a recovery cannot start while the savings key waits for a delay.
     function MIN_IDLE_SECONDS() external view returns (uint256);
 
     /// @notice Returns the number of seconds between the last partner's vote and the earliest recovery.

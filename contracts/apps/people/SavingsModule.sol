@@ -49,7 +49,7 @@ contract SavingsModule is ISavingsModule {
     /// @inheritdoc ISavingsModule
     uint256 public constant MIN_REPEAT_SECONDS = 1 hours;
     /// @inheritdoc ISavingsModule
-    uint256 public constant MIN_IDLE_SECONDS = 30 days;
+    uint256 public constant MIN_IDLE_SECONDS = 90 days;
     /// @inheritdoc ISavingsModule
     uint256 public constant NOTICE_SECONDS = 7 days;
 
@@ -117,10 +117,13 @@ contract SavingsModule is ISavingsModule {
         if (runs == 0 || (runs > 1 && (administers || everySeconds < MIN_REPEAT_SECONDS))) {
             revert InvalidRepetition(runs, everySeconds);
         }
-
-        // Effect
         uint256 earliest = block.timestamp + (administers ? ADMIN_DELAY_SECONDS : account.delaySeconds);
         uint40 dueAt = uint40(Math.max(earliest, notBefore));
+        // Partners cannot cancel an administrative transaction, so they must not be able to end it with a recovery.
+        uint256 latest = block.timestamp + account.idleSeconds - WINDOW_SECONDS;
+        if (administers && dueAt > latest) revert AdministrativeTxTooLate(dueAt, latest);
+
+        // Effect
         txId = ++account.txCount;
         _scheduledTxs[safe][txId] = ScheduledTx(keccak256(abi.encode(call)), dueAt, everySeconds, runs, administers);
         emit TxScheduled(safe, txId, call, dueAt, everySeconds, runs, administers);

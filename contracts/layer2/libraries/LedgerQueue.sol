@@ -22,6 +22,7 @@ library LedgerQueue {
     uint256 internal constant ALLOW = 5;
     uint256 internal constant LIST_ITEM = 6;
     uint256 internal constant CLOSE_GAME = 7;
+    uint256 internal constant REOPEN_GAME = 8;
 
     /// @dev As in `LedgerLeaves`, a field constant is encoded as `(offset << 8) | length`, with both values in bytes.
     uint256 private constant QUEUED_AT = (0 << 8) | 8;
@@ -37,9 +38,9 @@ library LedgerQueue {
     uint256 private constant DEPOSIT_ID = (33 << 8) | 32;
     uint256 private constant DEPOSIT_ITEMS = (65 << 8) | 8;
     /// @dev Index of the market leaf that `LIST_ITEM` updates (0 for a new market), or of the game leaf that
-    /// `CLOSE_GAME` retires.
+    /// `CLOSE_GAME` or `REOPEN_GAME` changes.
     uint256 private constant LEAF = (9 << 8) | 4;
-    uint256 private constant CLOSED_GAME = (13 << 8) | 8;
+    uint256 private constant LEAF_GAME_ID = (13 << 8) | 8;
     uint256 private constant LISTED_ID = (13 << 8) | 32;
     uint256 private constant LISTED_ASSET = (45 << 8) | 4;
     uint256 private constant LISTED_ROYALTY_BPS = (49 << 8) | 2;
@@ -86,7 +87,8 @@ library LedgerQueue {
         if (kind == DEPOSIT) return _deposit(leaves, entry);
         if (kind == LIST_GAME) return _list(leaves, LedgerLeaves.GAME, entry, GAME_OFFSET, 17);
         if (kind == LIST_ITEM) return _listItem(leaves, entry);
-        if (kind == CLOSE_GAME) return _closeGame(leaves, entry);
+        if (kind == CLOSE_GAME) return _setRetired(leaves, entry, 1);
+        if (kind == REOPEN_GAME) return _setRetired(leaves, entry, 0);
         return _depositItem(leaves, entry, kind == ALLOW ? LedgerLeaves.ALLOWANCE : LedgerLeaves.ITEM);
     }
 
@@ -129,10 +131,10 @@ library LedgerQueue {
         return LedgerResult.APPLIED;
     }
 
-    function _closeGame(Leaves memory leaves, bytes memory entry) private pure returns (uint256) {
+    function _setRetired(Leaves memory leaves, bytes memory entry, uint256 retired) private pure returns (uint256) {
         (bool isGame, bytes memory game) = leaves.ofKind(entry.get(LEAF), LedgerLeaves.GAME);
-        if (!isGame || game.get(LedgerLeaves.GAME_ID) != entry.get(CLOSED_GAME)) return LedgerResult.WRONG_LEAF;
-        game.set(LedgerLeaves.RETIRED, 1);
+        if (!isGame || game.get(LedgerLeaves.GAME_ID) != entry.get(LEAF_GAME_ID)) return LedgerResult.WRONG_LEAF;
+        game.set(LedgerLeaves.RETIRED, retired);
         return LedgerResult.APPLIED;
     }
 

@@ -49,6 +49,10 @@ library VaultEntry {
         return abi.encodePacked(uint8(LedgerQueue.CLOSE_GAME), game, gameId);
     }
 
+    function ofReopening(uint32 game, uint64 gameId) internal pure returns (bytes memory) {
+        return abi.encodePacked(uint8(LedgerQueue.REOPEN_GAME), game, gameId);
+    }
+
     function ofMarket(
         uint32 market,
         uint256 itemId,

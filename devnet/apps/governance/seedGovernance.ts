@@ -48,7 +48,8 @@ export async function seedGovernance({ network, deploymentPath, fund, pass }: Se
     await (await delegation.connect(validator).delegate(validator, BOND, AMPLE_GAS)).wait();
     bonded.push(governor.connect(validator));
   }
-  await pass(1n);
+  // A proposer must have had its votes at the latest checkpoint, and checkpoints are one voting delay apart.
+  await pass(await governor.votingDelay());
   const [first = governor, second = first] = bonded;
   const receiver = await home.account(ACCOUNTS.alice).getAddress();
   const data = first.interface.encodeFunctionData("grant", [

@@ -40,7 +40,7 @@ export const COVER_ERRORS: ErrorCatalogue = {
     "claim no more than the cap, and vote for no more than the amount claimed",
   ],
   TooFewPayers: [
-    "fewer than two other members are covered",
+    "a claim needs more than half of the other members, and at least two, to be covered",
     "wait until more members are covered, or admit more members",
   ],
   NotClaimPayer: [

@@ -10,12 +10,27 @@ export const GOVERNANCE_ERRORS: ErrorCatalogue = {
     "the account had no voting power at the proposal's snapshot",
     "stake or delegate COS to vote on later proposals",
   ],
+  ValidatorRemoved: [
+    "a validator that was slashed or has left cannot vote or propose",
+    "delegate the votes of your staked COS to another account",
+  ],
+  ProposerHasLiveProposal: [
+    "an account can have only one open proposal",
+    "wait until your proposal is executed, defeated, cancelled or expired",
+  ],
+  ProposerVotesTooRecent: [
+    "the account reached the proposal threshold too recently",
+    "keep your voting power, and try again after the voting delay",
+  ],
   ProposalTooLarge: ["the proposal exceeds the limit of 32 calls or 16,384 bytes", "shorten it, or split it"],
   RulesFixed: [
     "a governor's voting rules cannot be changed",
     "deploy a new governor, and have ADMIN grant it the roles",
   ],
-  InvalidRules: ["a governor needs a voting period and an execution delay above 0", "correct its rules"],
+  InvalidRules: [
+    "a governor needs a voting delay, a voting period and an execution delay above 0",
+    "correct its rules",
+  ],
   GovernorAlreadyCastVote: ["the account has already voted on this proposal", "a vote cannot be changed"],
   GovernorAlreadyQueuedProposal: ["the proposal is already queued", "execute it after its delay"],
   GovernorDisabledDeposit: ["this governor does not accept deposits", "send to another account"],
@@ -42,7 +57,7 @@ export const GOVERNANCE_ERRORS: ErrorCatalogue = {
     "send from that account",
   ],
   GovernorUnableToCancel: [
-    "only the proposer (before voting starts) or the guardian (before execution) can cancel a proposal",
+    "while its proposer meets the threshold, only the proposer (before voting starts) or the guardian can cancel a proposal",
     "vote against it instead",
   ],
   GovernorUnexpectedProposalState: [

@@ -26,11 +26,15 @@ export const PEOPLE_ERRORS: ErrorCatalogue = {
     "send from an owner of the Safe other than its main key",
   ],
   DelayOutOfRange: ["the delay is too long", "choose at most 30 days"],
-  IdleTooShort: ["the inactivity period before a recovery is too short", "choose at least 30 days"],
+  IdleTooShort: ["the inactivity period before a recovery is too short", "choose at least 90 days"],
   AllowanceExceeded: ["the payment exceeds the remaining daily allowance", "pay less, or schedule the payment"],
   InvalidRepetition: [
     "the scheduled transaction cannot repeat this way",
     "leave at least an hour between runs, and schedule changes to the Safe to run only once",
+  ],
+  AdministrativeTxTooLate: [
+    "the recovery partners could replace the main key before this change to the Safe expires",
+    "schedule it for an earlier date",
   ],
   ScheduledTxNotOpen: ["the scheduled transaction was executed, has expired, or was cancelled", "schedule a new one"],
   ScheduledTxNotDue: ["the scheduled transaction is not due yet", "execute it when it is due"],

@@ -12,6 +12,7 @@ const ENTRIES = {
   Allow: { kind: 5, fields: { to: "address", account: "u32", id: "u256", amount: "u64" } },
   ListItem: { kind: 6, fields: { market: "u32", id: "u256", asset: "u32", royaltyBps: "u16", feeBps: "u16" } },
   CloseGame: { kind: 7, fields: { game: "u32", gameId: "u64" } },
+  ReopenGame: { kind: 8, fields: { game: "u32", gameId: "u64" } },
 } as const satisfies Record<string, { readonly kind: number; readonly fields: Fields }>;
 
 type Definitions = typeof ENTRIES;

@@ -43,11 +43,11 @@ export function listGame(view: LedgerView, entry: PlainEntryOf<"ListGame">): Res
   return RESULT.Applied;
 }
 
-/** Marks a game that was retired on layer 1 as retired on layer 2, so that it accepts no new wagers. */
-export function closeGame(view: LedgerView, entry: PlainEntryOf<"CloseGame">): Result {
+/** Copies a game's retirement or reinstatement from layer 1. A retired game accepts no new wagers. */
+export function setRetired(view: LedgerView, entry: PlainEntryOf<"CloseGame" | "ReopenGame">): Result {
   const game = leafOf(view, entry.game, "Game");
   if (game?.gameId !== entry.gameId) return RESULT.WrongLeaf;
-  view.put(entry.game, { ...game, retired: 1 });
+  view.put(entry.game, { ...game, retired: entry.kind === "CloseGame" ? 1 : 0 });
   return RESULT.Applied;
 }
 

@@ -2,7 +2,7 @@ import type { BatchContext, Step } from "./authority";
 import type { L1QueueEntry } from "../transactions/l1QueueEntries";
 import { changeOwner, grantKey, revokeKey } from "./accounts";
 import { burnItem, buyItem, mintItem, offerItem, transferItem, withdrawItem } from "./items";
-import { closeGame, deposit, depositItem, listGame, listItem } from "./queue";
+import { deposit, depositItem, listGame, listItem, setRetired } from "./queue";
 import { RESULT, type Result } from "./result";
 import type { Asking } from "./rulesCall";
 import { giveSeat, joinSession, leaveSession, openSession } from "./seats";
@@ -78,7 +78,8 @@ export function* applyL1QueueEntry(
     case "ListGame":
       return listGame(view, entry);
     case "CloseGame":
-      return closeGame(view, entry);
+    case "ReopenGame":
+      return setRetired(view, entry);
     case "ListItem":
       return listItem(view, entry);
     case "Forced": {

@@ -7,7 +7,7 @@ import type { BlockBody, BlockCall } from "../../../runtime/ports";
 /** The contract functions whose L1 queue entry can be reconstructed from the call's arguments. */
 const QUEUEING = [
   { name: "force", fragment: ROLLUP.getFunction("force") } as const,
-  ...(["deposit", "depositItems", "depositAllowance", "closeGame"] as const).map((name) => ({
+  ...(["deposit", "depositItems", "depositAllowance", "closeGame", "reopenGame"] as const).map((name) => ({
     name,
     fragment: ROLLUP_VAULT.getFunction(name),
   })),
@@ -48,10 +48,11 @@ function entriesOf(name: Queueing, args: Arguments, call: BlockCall, queuedAt: b
         }),
       ];
     case "closeGame":
+    case "reopenGame": {
+      const kind = name === "closeGame" ? "CloseGame" : "ReopenGame";
       // Truncate the game ID, because arbitrary calldata can hold a larger number than fits in the entry's 64 bits.
-      return [
-        encodeL1QueueEntry({ kind: "CloseGame", queuedAt, gameId: BigInt.asUintN(64, first), game: Number(second) }),
-      ];
+      return [encodeL1QueueEntry({ kind, queuedAt, gameId: BigInt.asUintN(64, first), game: Number(second) })];
+    }
     default:
       return [
         encodeL1QueueEntry({

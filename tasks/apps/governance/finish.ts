@@ -13,7 +13,9 @@ const STEPS = {
   execute:
     "Executes a queued proposal and imports the transaction into the deployment file. If it was already " +
     "executed, only imports it",
-  cancel: "Cancels a proposal. The proposer can cancel before voting starts, and the guardian until execution",
+  cancel:
+    "Cancels a proposal. The proposer can cancel before voting starts, the guardian until execution, and anyone " +
+    "while the proposer is below the threshold",
 } as const;
 
 for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, string][]) {

@@ -93,7 +93,14 @@ async function propose(session: Session, governed: Governed, calls: ProposalCall
   if (text.trim() === "")
     throw new TaskError("--description: the description cannot be empty. Explain what the proposal is for.");
   const { governance } = governed;
-  const call = governance.prepareProposal((await session.signer()).address, calls, text);
+  const { address } = await session.signer();
+  const live = await governance.liveProposalOf(address);
+  if (live !== undefined)
+    throw new TaskError(
+      `${address} can have only one open proposal, and ${live} is still open. Wait until it is executed, defeated, ` +
+        "cancelled or expired.",
+    );
+  const call = governance.prepareProposal(address, calls, text);
   const what = `Propose to the governor:\n${await formatCalls(session, governed.deploymentFile, calls)}`;
   await submit(session, what, call);
   const { id } = call.proposal;

@@ -1,4 +1,4 @@
-import { formatEther } from "ethers";
+import { ZeroAddress, formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { formatTime } from "../../explain";
 import { openSession } from "../../session";
@@ -34,5 +34,7 @@ withSessionParams(task("govern:show", "Lists the proposals, or shows one with it
     session.say(`Calls:\n${await formatCalls(session, governed.deploymentFile, calls)}`);
     session.say(`vote from ${from} until ${until}${eta === 0n ? "" : `; execution from ${formatTime(eta)}`}`);
     session.say(`${inFavour} COS for, ${against} against, ${abstain} abstain; the quorum is ${quorum}`);
+    if (await governed.governance.canCancel(id, ZeroAddress))
+      session.say("The proposer is below the threshold, so anyone can cancel this proposal with govern:cancel.");
     return states;
   });

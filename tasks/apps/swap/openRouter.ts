@@ -35,6 +35,7 @@ const REMEDIES = [
     /INSUFFICIENT_[AB]_AMOUNT/,
     "these amounts imply another price than the pool's. Check the current price with swap --quote.",
   ],
+  [/INSUFFICIENT_LIQUIDITY\b/, "someone has just changed the reserves of an empty pool. Run the command again."],
   [
     /TRANSFER(_FROM)?_FAILED|transferFrom failed/,
     "a token transfer failed. The token's issuer may have paused or frozen it.",

@@ -7,6 +7,7 @@ import { openSession } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit } from "../../transactions/submit";
+import { setFirstPrice } from "./firstPrice";
 import { SLIPPAGE_HELP, openRouter, parseSlippage, withRemedy } from "./openRouter";
 
 type PoolArgs = CommonArgs & Readonly<Record<"token" | "amount" | "cos" | "slippage", string>>;
@@ -20,12 +21,19 @@ withCommonParams(
   .addOptionalParam("slippage", SLIPPAGE_HELP, "0.5")
   .setAction(async (args: PoolArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
-    const { router, allow, deadline } = await openRouter(session);
+    const exchange = await openRouter(session);
+    const { router, allow, deadline } = exchange;
     const [cos, token] = [await openCurrency(session, "COS"), await openCurrency(session, args.token)];
     const slippage = parseSlippage(args.slippage);
     if (token.address === cos.address)
       throw new TaskError("--token cannot be COS. Set it to the token that is paired with COS in the pool.");
     const [inCos, amount] = [cos.parse("cos", args.cos), token.parse("amount", args.amount)];
+    if (inCos === 0n || amount === 0n) throw new TaskError("--amount and --cos must both be above 0.");
+    await setFirstPrice(
+      { ...exchange, session, slippage },
+      { currency: token, amount },
+      { currency: cos, amount: inCos },
+    ).catch(withRemedy);
     await allow(cos, inCos);
     await allow(token, amount);
     const rest = [

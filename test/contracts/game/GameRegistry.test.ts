@@ -261,6 +261,32 @@ describe("GameRegistry", () => {
       await manager.revokeRole(GUARDIAN_ROLE, admin);
       await expect(registry.retireUnsafe(1)).to.be.revertedWithCustomError(registry, "AccessManagedUnauthorized");
     });
+
+    it("by the guardian is reversed by the recovery role, once [GAME-7]", async () => {
+      const { registry, developer } = await loadFixture(deployGames);
+      const before = await registry.gameOf(1);
+      await registry.retireUnsafe(1);
+      expect([(await registry.gameOf(1)).retired, await registry.isReinstatable(1)]).to.deep.equal([true, true]);
+      await expect(registry.connect(developer).reinstate(1)).to.be.revertedWithCustomError(
+        registry,
+        "AccessManagedUnauthorized",
+      );
+      await expect(registry.reinstate(1)).to.emit(registry, "GameReinstated").withArgs(1);
+      expect(await registry.gameOf(1)).to.deep.equal(before);
+      for (const gameId of [1, 2])
+        await expect(registry.reinstate(gameId))
+          .to.be.revertedWithCustomError(registry, "GameNotReinstatable")
+          .withArgs(gameId);
+    });
+
+    for (const order of ["before", "after"])
+      it(`by the developer is permanent, even ${order} the guardian's [GAME-7]`, async () => {
+        const { registry, developer } = await loadFixture(deployGames);
+        if (order === "after") await registry.retireUnsafe(1);
+        await expect(registry.connect(developer).retire(1)).to.emit(registry, "GameRetired").withArgs(1, developer);
+        await expect(registry.retireUnsafe(1)).to.be.revertedWithCustomError(registry, "GameIsRetired").withArgs(1);
+        await expect(registry.reinstate(1)).to.be.revertedWithCustomError(registry, "GameNotReinstatable");
+      });
   });
 
   describe("another developer", () => {
@@ -302,6 +328,16 @@ describe("GameRegistry", () => {
       expect(await registry.isDeveloperOrOperator(1, bob)).to.equal(false);
       await registry.connect(alice).setOperator(1, bob, true);
       expect(await registry.isDeveloperOrOperator(1, bob)).to.equal(true);
+    });
+
+    it("does not get its earlier operators back when the game returns", async () => {
+      const { registry, developer, alice, bob } = await loadFixture(deployGames);
+      await registry.connect(developer).setOperator(1, bob, true);
+      await registry.connect(developer).offerDeveloper(1, alice);
+      await registry.connect(alice).acceptDeveloper(1);
+      await registry.connect(alice).offerDeveloper(1, developer);
+      await registry.connect(developer).acceptDeveloper(1);
+      expect(await registry.isDeveloperOrOperator(1, bob)).to.equal(false);
     });
   });
 

@@ -104,7 +104,16 @@ describe("the ledger's vectors in Solidity", () => {
 
   it("reads each entry of the queue", async () => {
     const { formats } = await loadFixture(deployFormats);
-    const kinds = { Deposit: 1, ItemDeposit: 2, Forced: 3, ListGame: 4, Allow: 5, ListItem: 6, CloseGame: 7 } as const;
+    const kinds = {
+      Deposit: 1,
+      ItemDeposit: 2,
+      Forced: 3,
+      ListGame: 4,
+      Allow: 5,
+      ListItem: 6,
+      CloseGame: 7,
+      ReopenGame: 8,
+    } as const;
     const vectors = entryVectors();
     expect(new Set(vectors.map(({ entry }) => entry.kind)).size).to.equal(Object.keys(kinds).length);
     for (const { bytes, entry, entryHash } of vectors) {

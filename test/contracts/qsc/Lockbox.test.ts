@@ -296,6 +296,26 @@ describe("Lockbox", function () {
       );
     });
 
+    for (const name of ["lockbox", "remote"] as const)
+      it(`cannot be stopped at the ${name} end once nobody could reverse it [QSC-12]`, async function () {
+        const { admin, pauser, linker, bob, [name]: end } = await loadFixture(bridged);
+        const lower = (by = pauser) =>
+          end.connect(by).setInboundLimit(name === "remote" ? HOME : REMOTE, { ...UNLIMITED, capacity: 0n });
+        const expectRefusals = async () => {
+          for (const stop of [lower, () => lower(linker), () => end.connect(pauser).pause()])
+            await expect(stop()).to.be.revertedWithCustomError(end, "AdminRenounced");
+        };
+        await end.connect(admin).beginDefaultAdminTransfer(bob);
+        await end.connect(pauser).pause();
+        await end.connect(admin).beginDefaultAdminTransfer(ZeroAddress);
+        await expectRefusals();
+        await expect(end.connect(bob).unpause()).to.be.revertedWithCustomError(end, "AccessControlUnauthorizedAccount");
+        await time.increase(ADMIN_DELAY);
+        await end.connect(admin).renounceRole(await end.DEFAULT_ADMIN_ROLE(), admin);
+        await expect(end.connect(bob).unpause()).to.emit(end, "Unpaused");
+        await expectRefusals();
+      });
+
     it("are released faster only after the admin's delay", async function () {
       const { lockbox, linker, pauser } = await loadFixture(bridged);
       await lockbox.connect(pauser).setInboundLimit(REMOTE, { capacity: 10n, window: 1_000n });

@@ -18,9 +18,9 @@ async function proposed() {
   const [flexible] = (await staking.lockPeriods()) as [LockPeriod];
   await sendCall(signer, staking.prepareStake(flexible, STAKED));
   await sendCall(signer, delegation.prepareDelegate((await delegation.validators())[0]?.address ?? "", DELEGATED));
-  await time.increase(2);
 
   const governance = new GovernanceClient(signer, deployment);
+  await time.increase((await governance.rules()).votingDelaySeconds);
   const grant = governance.grantCall({ receiver: RECEIVER, amount: GRANTED, vestingSeconds: 100n, purpose: "A game" });
   const call = governance.prepareProposal(signer.address, [grant], "Fund a game");
   const { blockNumber } = await sendCall(signer, call);
@@ -70,7 +70,10 @@ describe("GovernanceClient", () => {
 
   it("lets the proposer cancel, and hands voting power to a delegate", async () => {
     const { governance, signer, proposal } = await loadFixture(proposed);
+    expect(await governance.liveProposalOf(signer.address)).to.equal(proposal.id);
+    expect(await governance.canCancel(proposal.id, RECEIVER)).to.equal(false);
     await sendCall(signer, governance.prepareStep("cancel", proposal));
+    expect(await governance.liveProposalOf(signer.address)).to.equal(undefined);
     expect(await governance.state(proposal.id)).to.equal("cancelled");
     await sendCall(signer, governance.prepareDelegateVotes(RECEIVER));
     await time.increase(2);

@@ -16,6 +16,7 @@ import { BNB, CREDITOR_ROLE, deploySplitter } from "./revenue";
 export const PARAMETERS_ROLE = 20n;
 export const GUARDIAN_ROLE = 21n;
 export const GAME_CREDITOR_ROLE = 22n;
+const RECOVERY_ROLE = 25n;
 /** Revenue division in these tests. */
 export const SHARES = { developerBps: 7_000n, stakersBps: 2_000n, treasuryBps: 1_000n } as const;
 export const RAKE_BPS = 500n;
@@ -82,6 +83,7 @@ export async function deployGames(): Promise<GamesFixture> {
   for (const [target, role, account, names] of [
     [registry, PARAMETERS_ROLE, admin, ["setShares"]],
     [registry, GUARDIAN_ROLE, admin, ["retireUnsafe"]],
+    [registry, RECOVERY_ROLE, admin, ["reinstate"]],
     [revenue, GAME_CREDITOR_ROLE, engine, ["credit"]],
   ] as const) {
     const selectors = names.map((name) => target.interface.getFunction(name as never)!.selector);

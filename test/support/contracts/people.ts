@@ -9,7 +9,7 @@ import { actors, deployCOS } from "./token";
 export const NAME_PRICES = [parseEther("5000"), parseEther("1000"), parseEther("50")] as const;
 export const SECRET = id("secret");
 export const DAY = 86_400;
-export const [DELAY, IDLE, PER_DAY] = [DAY, 40 * DAY, parseEther("1")];
+export const [DELAY, IDLE, PER_DAY] = [DAY, 100 * DAY, parseEther("1")];
 
 /** `Names`, whose vault is the treasurer. Alice and Bob have COS that it may take. */
 export async function deployNames() {

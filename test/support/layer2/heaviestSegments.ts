@@ -304,6 +304,7 @@ class Maker {
         return encodeL1QueueEntry({ kind: part, queuedAt, market: named(0), ...terms });
       }
       case "CloseGame":
+      case "ReopenGame":
         return encodeL1QueueEntry({ kind: part, queuedAt, game: named(this.game("state")), gameId: LONG });
       case "Malformed":
         return encodeL1QueueEntry({
@@ -330,6 +331,7 @@ export const PLAIN_ENTRIES: readonly PlainEntry[] = [
   "ListGame",
   "ListItem",
   "CloseGame",
+  "ReopenGame",
 ];
 export const TRANSACTION_KINDS = Object.keys(TRANSACTIONS) as readonly TransactionKind[];
 

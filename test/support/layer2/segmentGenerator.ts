@@ -273,8 +273,10 @@ export class SegmentGenerator {
   private gameEntry(queuedAt: bigint): Uint8Array {
     const { random } = this;
     const gameId = BigInt(1 + random.below(3));
-    if (random.below(3) === 0)
-      return encodeL1QueueEntry({ kind: "CloseGame", queuedAt, game: this.of("Game"), gameId });
+    if (random.below(3) === 0) {
+      const kind = queuedAt % 2n === 0n ? "ReopenGame" : "CloseGame";
+      return encodeL1QueueEntry({ kind, queuedAt, game: this.of("Game"), gameId });
+    }
     const rules = random.below(10) === 0 ? random.bytes(20) : random.pick(this.games).rules;
     const rakeBps = random.below(1_001);
     // With the least gas some calls of the sample games fail.

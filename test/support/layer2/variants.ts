@@ -26,7 +26,7 @@ interface Applied {
 
 type Variant = (applied: Applied) => boolean;
 
-const ENTRY_KINDS = ["Deposit", "ItemDeposit", "Allow", "ListGame", "CloseGame", "ListItem"];
+const ENTRY_KINDS = ["Deposit", "ItemDeposit", "Allow", "ListGame", "CloseGame", "ReopenGame", "ListItem"];
 const KEYS_KINDS = ["Transfer", "RevokeKey", "SessionOpen", "SessionJoin", "SessionMove", "ItemOffer", "ItemBuy"];
 
 const is =

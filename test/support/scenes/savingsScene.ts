@@ -53,7 +53,7 @@ export async function startSavingsScene() {
     read: async (safe: string) => (await readSavings(site, safe)) as Savings,
     /** Sets up savings of ten coins, with one a day and a day's delay. */
     async save(key: ConnectedAccount, ...partners: ConnectedAccount[]): Promise<string> {
-      const rules = { delaySeconds: DAY, idleSeconds: 30 * DAY, allowances: [{ token: nativeToken, perDay: ONE }] };
+      const rules = { delaySeconds: DAY, idleSeconds: 90 * DAY, allowances: [{ token: nativeToken, perDay: ONE }] };
       const safe = await setUp(key, { ...rules, partners: partners.map(({ address }) => address) });
       await setBalance(safe, 10n * ONE);
       return safe;

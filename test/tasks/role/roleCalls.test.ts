@@ -54,6 +54,7 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
     "Gateway.pauseLane": "56",
     "Gateway.pauseAll": "",
     "GameRegistry.retireUnsafe": "1",
+    "GameRegistry.reinstate": "1",
     "Gateway.addLane": `97,${REMOTE_GATEWAY},[4,1000000,1000]`,
     "Gateway.setLimits": "56,[2,2000000,2000]",
     "Gateway.setFees": "56,[1,2,3]",

@@ -1,3 +1,4 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { toBeHex } from "ethers";
 import { signedDescription } from "../../../protocol/apps/governance/proposal";
 import type { Account } from "../../../test/support/contracts/delegation";
@@ -17,14 +18,15 @@ async function governanceGas(): Promise<GasReport> {
   for (const { address } of three) await delegation.connect(voter.signer).delegate(address, millions(2));
   await delegation.connect(validator.signer).delegate(validator.address, millions(6));
   for (const { signer } of [validator, voter]) await pledges.connect(signer).pledge(0, millions(4), 0);
-  const make = (treasury: number) =>
+  await time.increase(await governor.votingDelay());
+  const make = (treasury: number, proposer: Account) =>
     propose(
       governor,
-      validator.signer,
+      proposer.signer,
       [callTo(delegation, "setTreasury", toBeHex(treasury, 20))],
-      signedDescription(DESCRIPTION, validator.address),
+      signedDescription(DESCRIPTION, proposer.address),
     );
-  const [first, second, third] = [await make(1), await make(2), await make(3)];
+  const [first, second, third] = [await make(1, validator), await make(2, three[0]!), await make(3, three[1]!)];
   await third.open();
   return {
     governPropose: await gasOf(Promise.resolve(first.sent)),

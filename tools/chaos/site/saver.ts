@@ -11,7 +11,7 @@ const FUNDS = parseEther("1000");
  * pay.
  */
 const TIP = parseEther("0.05");
-const IDLE_SECONDS = 30 * 86_400;
+const IDLE_SECONDS = 90 * 86_400;
 
 /**
  * Scenario in which a user schedules one-wei payments that are due immediately. The keeper must execute each of them,

@@ -33,7 +33,7 @@ async function openProposals(indexer: Indexer): Promise<api.OpenProposals> {
 
 async function dueVotes(indexer: Indexer, account: string): Promise<api.DueVotes> {
   const voter = await indexer.store.entity("voter", account);
-  if (voter === undefined) return { due: 0 };
+  if (voter === undefined || (await indexer.store.entity("removedValidator", account))) return { due: 0 };
   const now = await chainTime(indexer);
   // This filter and order keep ended proposals and newer pending ones from displacing an active one.
   const running = `expires_at > 0 and deadline >= ? order by support desc, key limit ${MAX_OPEN}`;

@@ -28,6 +28,7 @@ export const VOTE_HANDLERS: Handlers<COSStakingAbi | DelegationAbi> = {
     countVotes(event, event.text("delegate"), BigInt(event.text("newVotes")) - BigInt(event.text("previousVotes"))),
   Delegated: (event) => countBond(event, 1n),
   Undelegated: (event) => countBond(event, -1n),
+  PoolDeactivated: ({ changes, text }) => changes.set("removedValidator", text("validator"), true),
 };
 
 /**

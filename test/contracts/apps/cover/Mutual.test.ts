@@ -70,7 +70,18 @@ describe("Mutual", () => {
       await emits(settling, "ClaimSettled", 1, accountAt(2), 1, f.token, 20);
       expect(await balances()).to.deep.equal([295, 295, 320, 295, 295]);
       const votes = [8, 0, 0, 10, 5, ...Array<number>(59).fill(0)];
-      expect(await f.mutual.claimOf(1)).to.deep.equal([accountAt(2), 10, 1, 27, 27, openedAt, true, DOCUMENT, votes]);
+      expect(await f.mutual.claimOf(1)).to.deep.equal([
+        accountAt(2),
+        10,
+        1,
+        27,
+        27,
+        openedAt,
+        true,
+        3,
+        DOCUMENT,
+        votes,
+      ]);
       await rejected(f.mutual.settle(1), "ClaimNotOpen", 1);
     });
 
@@ -124,7 +135,7 @@ describe("Mutual", () => {
       await back("expel", 2, 0, 1, 5);
       await time.increase(2 * DAY);
       for (const voter of [4, 5]) await rejected(f.by(voter).vote(1, 1), "NotClaimPayer", accountAt(voter));
-      for (const voter of [2, 3]) await f.by(voter).vote(1, CAP);
+      for (const voter of [1, 2, 3]) await f.by(voter).vote(1, CAP);
       await at(endsAt);
       await f.mutual.settle(1);
       expect(await balances()).to.deep.equal([600, 200, 200, 0, 300, 100]);
@@ -146,6 +157,36 @@ describe("Mutual", () => {
       await rejected(f.by(1).openClaim(1, 1, DOCUMENT), "TooFewPayers", 1, 2);
       await expect(back("expel", 1, 0)).not.to.emit(f.mutual, "MemberExpelled");
       await expect(back("admit", 5, 0, 1)).to.emit(f.mutual, "MemberInvited");
+    });
+  });
+
+  describe("a dishonest minority", () => {
+    /** Six of ten members hold exactly the cap, so a claim for one unit has just ended their cover. */
+    async function mostlyUncovered() {
+      const club = await coveredClub(10);
+      for (let index = 4; index < 10; index++) await club.by(index).withdraw(1, 2n * CAP, accountAt(index));
+      await club.by(0).openClaim(1, 1, DOCUMENT);
+      for (let index = 1; index <= 5; index++) await club.by(index).vote(1, 1);
+      await time.increase(7 * DAY);
+      await club.mutual.settle(1);
+      return club;
+    }
+    beforeEach(async () => {
+      f = await loadFixture(mostlyUncovered);
+    });
+
+    it("cannot open a claim while most members are not covered [COVER-4]", async () => {
+      await rejected(f.by(0).openClaim(1, CAP, DOCUMENT), "TooFewPayers", 3, 5);
+      await time.increase(60 * DAY);
+      await rejected(f.by(0).openClaim(1, CAP, DOCUMENT), "TooFewPayers", 3, 5);
+    });
+
+    it("gets nothing with a majority of the payers that is not one of the members [COVER-4]", async () => {
+      for (const index of [4, 5]) await f.by(index).deposit(1, 1);
+      const { claimId } = await claim(0, { 1: 9, 2: 9, 3: 9, 4: 9 });
+      expect(await f.mutual.awardOf(claimId)).to.equal(0);
+      await f.by(5).vote(claimId, 7);
+      expect(await f.mutual.awardOf(claimId)).to.equal(7);
     });
   });
 
@@ -376,13 +417,14 @@ describe("Mutual", () => {
       await by(0).admit(1, accountAt(64));
       for (let index = 1; index < 64; index++) await by(index).join(1);
       await rejected(by(64).join(1), "ClubFull");
-      for (const index of [0, 1, 63]) await fund(index, cap).then(() => by(index).deposit(1, cap));
+      const payers = Array.from({ length: 32 }, (_, index) => 32 + index);
+      for (const index of [0, ...payers]) await fund(index, cap).then(() => by(index).deposit(1, cap));
       await time.increase(30 * DAY);
       await by(0).openClaim(1, cap, DOCUMENT);
-      for (const index of [1, 63]) await by(index).vote(1, cap);
+      for (const index of payers) await by(index).vote(1, cap);
       await time.increase(7 * DAY);
       await by(0).settle(1);
-      expect(await by(0).freeBalanceOf(1, accountAt(0))).to.equal(2n * cap);
+      expect(await by(0).freeBalanceOf(1, accountAt(0))).to.equal(32n * cap);
     });
   });
 });

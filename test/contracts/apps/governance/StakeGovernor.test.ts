@@ -5,7 +5,7 @@ import { AbiCoder, ZeroAddress, toBeHex, type Result } from "ethers";
 import { ethers } from "hardhat";
 import { GOVERNANCE } from "../../../../deploy/apps/governance";
 import { PROPOSAL_STATES, voteParams, type ProposalCall } from "../../../../protocol/apps/governance/proposal";
-import { DAY, at, now, type Account } from "../../../support/contracts/delegation";
+import { DAY, at, nextEpochStart, now, type Account } from "../../../support/contracts/delegation";
 import { callTo, deployGovernor, millions, propose } from "../../../support/contracts/governance";
 
 const [AGAINST, FOR, ABSTAIN] = [0, 1, 2];
@@ -28,6 +28,7 @@ async function locked() {
   ] as const;
   for (const [from, to, amount] of bonds) await delegation.connect(from.signer).delegate(to.address, millions(amount));
   await pledges.connect(pia.signer).pledge(0, millions(4), 0);
+  await time.increase(DAY);
   return { ...fixture, a, b, dan, eve, pia, zoe };
 }
 
@@ -73,8 +74,8 @@ describe("StakeGovernor", () => {
       expect(await governor.COUNTING_MODE()).to.equal("support=bravo&quorum=for,abstain&params=validators");
     });
 
-    it("need a voting period and an execution delay", async () => {
-      for (const rule of ["votingPeriodSeconds", "delaySeconds"]) {
+    it("need a voting delay, a voting period and an execution delay", async () => {
+      for (const rule of ["votingDelaySeconds", "votingPeriodSeconds", "delaySeconds"]) {
         const deploying = ethers.deployContract("StakeGovernor", [...f.parts, { ...GOVERNANCE, [rule]: 0 }]);
         await expect(deploying, rule).to.be.revertedWithCustomError(f.governor, "InvalidRules");
       }
@@ -301,7 +302,7 @@ describe("StakeGovernor", () => {
 
     it("is cancelled with any of its calls in the access manager, also if another one schedules that again [GOV-4]", async () => {
       const calls = [callTo(f.token, "approve", f.zoe.address, 1), setting(2), setting()];
-      const [first, second] = [await propose(f.governor, f.a.signer, calls), await opened()];
+      const [first, second] = [await propose(f.governor, f.b.signer, calls), await opened()];
       for (const { vote } of [first, second]) await vote(f.a, FOR);
       await second.close();
       await f.governor.queue(...first.args);
@@ -333,6 +334,133 @@ describe("StakeGovernor", () => {
       const byOther = governor.connect(f.b.signer).cancel(...args);
       await expect(byOther).to.be.revertedWithCustomError(governor, "GovernorUnableToCancel");
       await expect(governor.connect(f.a.signer).cancel(...args)).to.emit(governor, "ProposalCanceled");
+    });
+  });
+
+  describe("a proposer", () => {
+    const proposing = (by: Account, treasury = 2) => propose(f.governor, by.signer, [setting(treasury)]);
+    const isLimitedBy = async ({ id }: { id: string }) => {
+      expect(await f.governor.liveProposalOf(f.a.address)).to.equal(id);
+      await expect(proposing(f.a))
+        .to.be.revertedWithCustomError(f.governor, "ProposerHasLiveProposal")
+        .withArgs(f.a.address, id);
+    };
+
+    it("has one proposal from its creation until its execution [GOV-7]", async () => {
+      const proposal = await proposing(f.a, 1);
+      await isLimitedBy(proposal);
+      await proposal.open();
+      await proposal.vote(f.a, FOR);
+      await isLimitedBy(proposal);
+      await proposal.close();
+      await isLimitedBy(proposal);
+      await f.governor.queue(...proposal.args);
+      await isLimitedBy(proposal);
+      await time.increase(2n * DAY);
+      await f.governor.execute(...proposal.args);
+      expect(await f.governor.liveProposalOf(f.a.address)).to.equal(0);
+      await proposing(f.a);
+    });
+
+    it("can propose again after a cancellation, a defeat or an expiry [GOV-7]", async () => {
+      await f.governor.connect(f.a.signer).cancel(...(await proposing(f.a, 3)).args);
+      await (await proposing(f.a, 4)).close();
+      await passed();
+      await time.increase(WEEK);
+      await proposing(f.a);
+    });
+
+    it("cannot propose with votes that another account had at the latest checkpoint [GOV-7]", async () => {
+      const checkpoint = await nextEpochStart();
+      await time.increaseTo(checkpoint - 1n);
+      await f.pledges.connect(f.pia.signer).delegate(f.zoe.address);
+      await expect(proposing(f.zoe))
+        .to.be.revertedWithCustomError(f.governor, "ProposerVotesTooRecent")
+        .withArgs(f.zoe.address, checkpoint + DAY);
+      await expect(proposing(f.pia)).to.be.revertedWithCustomError(f.governor, "GovernorInsufficientProposerVotes");
+      await at(checkpoint + DAY - 1n);
+      await expect(proposing(f.zoe)).to.be.revertedWithCustomError(f.governor, "ProposerVotesTooRecent");
+      await proposing(f.zoe);
+    });
+
+    it("cannot propose with COS that counts for its validator, or that it is withdrawing [GOV-7]", async () => {
+      await f.pledges.connect(f.pia.signer).leave(1);
+      await f.delegation.connect(f.dan.signer).undelegate(f.b.address, millions(1));
+      await f.delegation.connect(f.b.signer).undelegate(f.b.address, millions(5));
+      for (const account of [f.eve, f.pia, f.b])
+        await expect(proposing(account)).to.be.revertedWithCustomError(f.governor, "GovernorInsufficientProposerVotes");
+    });
+  });
+
+  describe("a proposal whose proposer is below the threshold", () => {
+    /** Leaves validator B with the given bond. */
+    async function lowerTo(bond: bigint): Promise<void> {
+      await f.delegation.connect(f.b.signer).undelegate(f.b.address, (await f.delegation.bondOf(f.b.address)) - bond);
+      await time.increase(1);
+    }
+
+    for (const [steps, state] of ["pending", "active", "succeeded", "queued"].entries())
+      it(`can be cancelled by anyone while it is ${state} [GOV-8]`, async () => {
+        await f.delegation.connect(f.dan.signer).undelegate(f.b.address, millions(1));
+        const proposal = await propose(f.governor, f.b.signer, [setting()]);
+        const voting = () => proposal.open().then(() => proposal.vote(f.a, FOR));
+        for (const step of [voting, proposal.close, () => f.governor.queue(...proposal.args)].slice(0, steps))
+          await step();
+        const canCancel = () => f.governor.canCancel(proposal.id, f.zoe.address);
+        await lowerTo(millions(1));
+        expect([await stateOf(proposal), await canCancel()]).to.deep.equal([state, false]);
+        await lowerTo(millions(1) - 1n);
+        expect(await canCancel()).to.equal(true);
+        await f.governor.connect(f.zoe.signer).cancel(...proposal.args);
+        expect([await stateOf(proposal), await canCancel()]).to.deep.equal(["cancelled", false]);
+        const operation = await f.manager.hashOperation(f.governor, f.delegation, setting().data);
+        expect(await f.manager.getSchedule(operation)).to.equal(0);
+      });
+
+    it("stays defeated once it has lost", async () => {
+      const proposal = await propose(f.governor, f.pia.signer, [setting()]);
+      await f.pledges.connect(f.pia.signer).leave(1);
+      await proposal.close();
+      await expect(f.governor.connect(f.zoe.signer).cancel(...proposal.args)).to.be.revertedWithCustomError(
+        f.governor,
+        "GovernorUnableToCancel",
+      );
+    });
+  });
+
+  describe("a removed validator", () => {
+    const remove = () => f.delegation.connect(f.registry.signer).close(f.a.address);
+
+    it("has no votes from any source, even at an earlier snapshot, but its delegators have theirs [GOV-9]", async () => {
+      await f.pledges.connect(f.pia.signer).delegate(f.a.address);
+      await f.delegation.connect(f.a.signer).delegate(f.b.address, millions(1));
+      const proposal = await opened();
+      await proposal.vote(f.eve, AGAINST, f.a);
+      await remove();
+      await expect(proposal.vote(f.a, FOR, f.b))
+        .to.be.revertedWithCustomError(f.governor, "ValidatorRemoved")
+        .withArgs(f.a.address);
+      const snapshot = await f.governor.proposalSnapshot(proposal.id);
+      expect(await f.governor.getVotesWithParams(f.a.address, snapshot, voteParams([f.b.address]))).to.equal(0);
+      await proposal.vote(f.dan, FOR, f.a);
+      expect(await tallyOf(proposal)).to.deep.equal([2, 3, 0]);
+    });
+
+    it("keeps a vote that it cast before, which its delegators can still override", async () => {
+      const proposal = await opened();
+      await proposal.vote(f.a, FOR);
+      await remove();
+      await proposal.vote(f.dan, AGAINST, f.a);
+      expect(await tallyOf(proposal)).to.deep.equal([3, 7, 0]);
+    });
+
+    it("cannot propose, and anyone can cancel its proposal [GOV-9]", async () => {
+      const { args } = await opened();
+      await remove();
+      await f.governor.connect(f.zoe.signer).cancel(...args);
+      await expect(opened([setting(2)]))
+        .to.be.revertedWithCustomError(f.governor, "GovernorInsufficientProposerVotes")
+        .withArgs(f.a.address, 0, millions(1));
     });
   });
 

@@ -11,6 +11,7 @@ const [NEW_OWNER, OTHER, SHOP] = ["heir", "other", "shop"].map((name) => getAddr
 ];
 const SENTINEL = toBeHex(1, 20);
 const [HOUR, MONTH, WINDOW, NOTICE] = [3_600, 30 * DAY, 14 * DAY, 7 * DAY];
+const MIN_IDLE = 90 * DAY;
 const RENT = { to: SHOP, value: parseEther("2"), data: "0x", tip: 7n };
 
 /** Sends a transaction in a block of that time. */
@@ -47,18 +48,18 @@ describe("SavingsModule", () => {
     const { module, asSafe, safe, alice, bob, since } = await loadFixture(deploySavings);
     const joint = module.connect(asSafe);
     expect(await module.accountOf(safe)).to.deep.equal([alice.address, DELAY, IDLE, since, 0]);
-    await expect(joint.configure(NEW_OWNER, 0, MONTH))
+    await expect(joint.configure(NEW_OWNER, 0, MIN_IDLE))
       .to.be.revertedWithCustomError(module, "NotSafeOwner")
       .withArgs(NEW_OWNER);
-    await expect(joint.configure(bob, MONTH + 1, MONTH))
+    await expect(joint.configure(bob, MONTH + 1, MIN_IDLE))
       .to.be.revertedWithCustomError(module, "DelayOutOfRange")
       .withArgs(MONTH + 1, MONTH);
-    await expect(joint.configure(bob, 0, MONTH - 1))
+    await expect(joint.configure(bob, 0, MIN_IDLE - 1))
       .to.be.revertedWithCustomError(module, "IdleTooShort")
-      .withArgs(MONTH - 1, MONTH);
-    await expect(joint.configure(bob, MONTH, MONTH))
+      .withArgs(MIN_IDLE - 1, MIN_IDLE);
+    await expect(joint.configure(bob, MONTH, MIN_IDLE))
       .to.emit(module, "SavingsConfigured")
-      .withArgs(safe, bob, MONTH, MONTH);
+      .withArgs(safe, bob, MONTH, MIN_IDLE);
     await module.connect(alice).setAllowance(ZeroAddress, 5n * PER_DAY);
     expect(await module.allowanceOf(safe, ZeroAddress)).to.deep.equal([PER_DAY, PER_DAY]);
   });
@@ -291,6 +292,60 @@ describe("SavingsModule", () => {
         await expect(partner.voteForRecovery(safe, newOwner))
           .to.be.revertedWithCustomError(module, "InvalidNewOwner")
           .withArgs(newOwner);
+    });
+
+    it("cannot begin while a removal or a payment is pending, with the shortest idle time and longest delay [SAVINGS-5]", async () => {
+      const { module, key, safe, asSafe, alice, bob, parting } = await loadFixture(planned);
+      await module
+        .connect(asSafe)
+        .configure(alice, await module.ADMIN_DELAY_SECONDS(), await module.MIN_IDLE_SECONDS());
+      await key.schedule(safe, RENT, 0, 0, 1);
+      await key.schedule(safe, parting, 0, 0, 1);
+      await time.increase(MONTH + WINDOW - 3);
+      await expect(module.connect(bob).voteForRecovery(safe, NEW_OWNER)).to.be.revertedWithCustomError(
+        module,
+        "KeyNotIdle",
+      );
+      await expect(key.run(safe, 4, parting)).to.emit(module, "ScheduledTxExecuted");
+    });
+
+    it("cannot overlap with a removal that is scheduled for a later date [SAVINGS-5]", async () => {
+      const { module, key, safe, bob, parting } = await loadFixture(planned);
+      const now = (await time.latest()) + 10;
+      const latest = (scheduledAt: number) => scheduledAt + IDLE - WINDOW;
+      await expect(at(now, () => key.schedule(safe, parting, latest(now) + 1, 0, 1)))
+        .to.be.revertedWithCustomError(module, "AdministrativeTxTooLate")
+        .withArgs(latest(now) + 1, latest(now));
+      await at(now + 1, () => key.schedule(safe, RENT, now + 2 * IDLE, 0, 1));
+      await at(now + 2, () => key.schedule(safe, parting, latest(now + 2), 0, 1));
+      await at(now + 2 + IDLE, () => module.connect(bob).voteForRecovery(safe, NEW_OWNER));
+      expect((await module.scheduledTxOf(safe, 4)).runs).to.equal(0);
+    });
+
+    it("ends when the key schedules a removal, and cannot begin again before that expires [SAVINGS-5]", async () => {
+      const { module, key, safe, bob, carol, parting } = await loadFixture(planned);
+      await time.increase(IDLE);
+      for (const partner of [bob, carol]) await module.connect(partner).voteForRecovery(safe, NEW_OWNER);
+      await time.increase(NOTICE);
+      await key.schedule(safe, parting, 0, 0, 1);
+      await time.increase(MONTH + WINDOW - 4);
+      await expect(module.recover(safe)).to.be.revertedWithCustomError(module, "RecoveryNotReady");
+      await expect(module.connect(bob).voteForRecovery(safe, OTHER)).to.be.revertedWithCustomError(
+        module,
+        "KeyNotIdle",
+      );
+      await expect(key.run(safe, 3, parting)).to.emit(module, "ScheduledTxExecuted");
+    });
+
+    it("is not stopped by a standing order that someone else executes [SAVINGS-4]", async () => {
+      const { module, key, safe, bob, carol } = await loadFixture(deploySavings);
+      await key.schedule(safe, RENT, 0, NOTICE, 52);
+      await time.increase(IDLE);
+      await module.run(safe, 1, RENT);
+      for (const partner of [bob, carol]) await module.connect(partner).voteForRecovery(safe, NEW_OWNER);
+      await time.increase(NOTICE);
+      await module.run(safe, 1, RENT);
+      await expect(module.recover(safe)).to.emit(module, "SavingsConfigured");
     });
 
     it("does not begin while the key is no owner", async () => {

@@ -183,6 +183,23 @@ describe("seats, in Solidity and in TypeScript", () => {
     ]);
   });
 
+  it("takes new stakes again in a game that is reopened [GAME-7]", async () => {
+    const scene = await Scene.open();
+    const reopen = { kind: "ReopenGame", queuedAt: TIME, game: GAME, gameId: 1n } as const;
+    const wrong = [
+      { ...reopen, game: MARKET },
+      { ...reopen, gameId: 2n },
+    ];
+    expect(await scene.consume({ ...reopen, kind: "CloseGame" }, ...wrong)).to.deep.equal([
+      Applied,
+      WrongLeaf,
+      WrongLeaf,
+    ]);
+    await scene.expectAll([[openOf(), GameRetired]]);
+    expect(await scene.consume(reopen, reopen)).to.deep.equal([Applied, Applied]);
+    await scene.expectAll([[openOf(), Applied]]);
+  });
+
   it("gives the rules the items that the seated players have shown, each its own", async () => {
     const scene = await Scene.open();
     await scene.expectAll([

@@ -415,6 +415,24 @@ describe("RollupVault: deposits", () => {
     });
   });
 
+  describe("reopenGame", () => {
+    it("reverts until the game is reinstated; then anyone allows new wagers in it on layer 2 [GAME-7]", async () => {
+      const { bank, bankOf, games, stranger, price } = await load(deployed);
+      await bankOf.listGame(BNB_ASSET);
+      await games.registry.retireUnsafe(GAME);
+      await bankOf.entryOf(bank.closeGame(GAME, 1, { value: price }));
+      await bankOf.post();
+      const reopen = () => bank.connect(stranger).reopenGame(GAME, 1, { value: 2n * price });
+      await expect(reopen()).to.be.revertedWithCustomError(games.registry, "GameIsRetired").withArgs(GAME);
+      await games.registry.reinstate(GAME);
+      const sent = reopen();
+      await expect(sent).to.emit(bank, "GameReopened").withArgs(2, GAME, 1);
+      await bankOf.entryOf(sent);
+      await bankOf.post();
+      expect(bankOf.ledger.committedLeaf(1)).to.include({ kind: "Game", gameId: GAME, retired: 0 });
+    });
+  });
+
   describe("setPostingRepayment", () => {
     it("reverts for whoever is not authorized, beyond the most, and without a receiver", async () => {
       const { bank, payer } = await load(deployed);

@@ -379,6 +379,7 @@ describe("RollupVault: exits", () => {
         abi.encodeFunctionData("depositAllowance", [sword, 1, to, 0]),
         abi.encodeFunctionData("listGame", [GAME, GOLD_ASSET]),
         abi.encodeFunctionData("closeGame", [GAME, 1]),
+        abi.encodeFunctionData("reopenGame", [GAME, 1]),
         abi.encodeFunctionData("listItem", [sword, GOLD_ASSET, 0]),
         abi.encodeFunctionData("fillExit", [gold.leaf]),
       ];

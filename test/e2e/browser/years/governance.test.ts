@@ -35,7 +35,7 @@ describe("A holder who governs", () => {
     await link(page.getByRole("main"), "Stake COS").click();
     await page.getByLabel("COS to stake").fill("1000");
     await act(button(page, /^Stake/));
-    await passSeconds(2n);
+    await passSeconds(rules.votingDelaySeconds);
 
     await open(page, "Earn", "Vote");
     await see(region(page, "Your voting power"), "10,000 COS");

@@ -115,6 +115,10 @@ describe("queue reader", () => {
         concat([vault.encodeFunctionData("closeGame", [2n ** 255n, 9]), vault.encodeFunctionData("closeGame", [4, 9])]),
         encodeL1QueueEntry({ kind: "CloseGame", queuedAt: 5n, gameId: 4n, game: 9 }),
       ],
+      [
+        vault.encodeFunctionData("reopenGame", [4, 9]),
+        encodeL1QueueEntry({ kind: "ReopenGame", queuedAt: 5n, gameId: 4n, game: 9 }),
+      ],
     ] as const) {
       await store.rollup.dropEntry(TARGET, 0n);
       const body = {

@@ -72,6 +72,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   Allow: "{to} can mint {amount_items} on layer 2",
   ListItem: "A market for an item opened on layer 2",
   CloseGame: "Game {gameId} closed on layer 2",
+  ReopenGame: "Game {gameId} reopened on layer 2",
   Forced: "A forced transaction could not be decoded",
 
   Transfer: "{from} sent {value_token} to {to}",
@@ -202,6 +203,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   AssetListed: "{token} was listed for layer 2",
   GameListed: "Game {gameId} was listed for layer 2",
   GameClosed: "Game {gameId} was delisted from layer 2",
+  GameReopened: "Game {gameId} was listed for layer 2",
   ItemListed: "An item was listed for layer 2",
   PostingRepaid: "{receiver} was reimbursed {amount_coin} for posting batches",
   PostingRepaymentSet: "The share of fees for posting batches was set to {shareBps_percent}",
@@ -209,6 +211,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
 
   GameRegistered: "{developer} registered game {gameId}",
   GameRetired: "Game {gameId} was retired",
+  GameReinstated: "Game {gameId} was reinstated",
   DeveloperOffered: "Game {gameId} was offered to {developer}",
   DeveloperChanged: "{developer} took over game {gameId}",
   MetadataSet: "The metadata of game {gameId} changed",

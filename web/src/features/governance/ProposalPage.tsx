@@ -79,7 +79,9 @@ function meaningOf(proposal: Proposal): string {
         : t("Anyone can execute this proposal until {time}.", { time }),
     executed: t("This proposal was executed."),
     defeated: t("This proposal did not reach the quorum or a majority."),
-    cancelled: t("This proposal was cancelled by its proposer, the guardian or the admin."),
+    cancelled: t(
+      "This proposal was cancelled by its proposer, the guardian or the admin, or because its proposer fell below the threshold.",
+    ),
     expired: t("This proposal was not executed in time."),
   };
   return meanings[state];
@@ -148,7 +150,11 @@ function Ballot({ site, proposal, weight }: Props & { readonly weight: VotingPow
       {weight && <WeightRows site={site} weight={weight} />}
       {weight?.choice && <p class="note">{t("You voted “{choice}”.", { choice: CHOICE_NAMES[weight.choice] })}</p>}
       {weight?.total === 0n && proposal.state === "active" && (
-        <p>{t("You had no staked or delegated COS when voting started.")}</p>
+        <p>
+          {weight.isRemoved
+            ? t("A validator that was slashed or has left cannot vote.")
+            : t("You had no staked or delegated COS when voting started.")}
+        </p>
       )}
       {proposal.state === "pending" && <a href="/earn">{t("Stake or delegate COS to vote")}</a>}
       {canVote && (

@@ -1,4 +1,4 @@
-import { keccak256 } from "ethers";
+import { ZeroAddress, keccak256 } from "ethers";
 import type { IndexedProposal, WholeProposal } from "../../../../protocol/apps/governance/governanceApi";
 import {
   SUPPORTS,
@@ -13,11 +13,11 @@ import type { GovernorRules, ProposalStatus, VotingPower } from "../../../../sdk
 import { ask } from "../../../../sdk/site/server";
 import { callOn, timeOf } from "../../chain/chain";
 import { UserFacingError } from "../../ui/userFacingError";
-import { asReverted } from "../../chain/reverted";
+import { Reverted, asReverted } from "../../chain/reverted";
 import type { Site } from "../../chain/site";
 import { transact, type Action, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
-import { amountText, isSameAddress } from "../../ui/text";
+import { amountText } from "../../ui/text";
 import { callText } from "./actions";
 
 type Key = Pick<IndexedProposal, "id">;
@@ -106,17 +106,17 @@ export async function vote(user: ConnectedAccount, proposal: Proposal, choice: S
 
 /**
  * Returns the actions other than voting that an account can take on a proposal. Anyone can queue or execute it when it
- * is ready. The guardian can cancel it, and so can the proposer while it is pending.
+ * is ready. The governor decides who can cancel it.
  */
 export async function stepsOf(site: Site, proposal: Proposal, account?: string): Promise<readonly Action[]> {
-  const { content, state, eta, now, proposer } = proposal;
+  const { id, content, state, eta, now } = proposal;
   if (content === undefined || !["pending", "active", "succeeded", "queued"].includes(state)) return [];
   const governance = governanceOf(site);
-  const isGuardian = account !== undefined && (await governance.isGuardian(account));
+  const canCancel = await governance.canCancel(BigInt(id), account ?? ZeroAddress);
   const possible = [
     [state === "succeeded", "queue", t("Queue")],
     [state === "queued" && eta <= now, "execute", t("Execute")],
-    [isGuardian || (state === "pending" && isSameAddress(account, proposer)), "cancel", t("Cancel proposal")],
+    [canCancel, "cancel", t("Cancel proposal")],
   ] as const;
   return possible.flatMap(([isPossible, method, label]) =>
     isPossible
@@ -137,7 +137,8 @@ export async function stepsOf(site: Site, proposal: Proposal, account?: string):
  */
 export async function propose(user: ConnectedAccount, calls: readonly ProposalCall[], text: string): Promise<Key> {
   const { site, address } = user;
-  const [{ threshold }, { pledges, pool }] = await Promise.all([rulesOf(site), weightOf(site, address)]);
+  const [{ threshold }, { pledges, pool, isRemoved }] = await Promise.all([rulesOf(site), weightOf(site, address)]);
+  if (isRemoved) throw new Reverted("ValidatorRemoved");
   if (pledges + pool < threshold) {
     const [needed, held] = [threshold, pledges + pool].map((amount) => amountText(amount, site.cos));
     throw new UserFacingError(

@@ -26,6 +26,8 @@ interface Claim {
   readonly id: number;
   readonly claimant: Person;
   readonly openedAt: number;
+  /** The number of other members who were not leaving when the claim was opened. */
+  readonly others: number;
   readonly votes: Map<Person, number>;
 }
 
@@ -88,8 +90,9 @@ class Club {
   open(claimant: Person, id: number): boolean {
     const payers = this.people.filter((one) => one !== claimant && this.isCovered(one));
     const hasOne = this.claims.some((claim) => claim.claimant === claimant && this.isOpen(claim));
-    if (!this.isCovered(claimant) || hasOne || payers.length < 2) return false;
-    this.claims.push({ id, claimant, openedAt: this.now, votes: new Map(payers.map((one) => [one, 0])) });
+    const others = this.people.filter(this.stays).length - 1;
+    if (!this.isCovered(claimant) || hasOne || payers.length < 2 || 2 * payers.length <= others) return false;
+    this.claims.push({ id, claimant, openedAt: this.now, others, votes: new Map(payers.map((one) => [one, 0])) });
     return true;
   }
 
@@ -101,7 +104,7 @@ class Club {
 
   settle(one: Person, claim: Claim): boolean {
     const votes = [...claim.votes.values()];
-    const award = Math.max(...votes.filter((vote) => 2 * votes.filter((each) => each >= vote).length > votes.length));
+    const award = Math.max(...votes.filter((vote) => 2 * votes.filter((each) => each >= vote).length > claim.others));
     const amount = Math.min(award, this.cap - this.recent(this.payments));
     if (!this.isOpen(claim) || this.now < claim.openedAt + 7 * DAY) return false;
     if (amount < award && one !== claim.claimant) return false;

@@ -1,3 +1,4 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { SCALE, type Account } from "../../../../support/contracts/delegation";
 import { callTo, deployGovernor, millions, propose } from "../../../../support/contracts/governance";
@@ -83,6 +84,7 @@ describe("The votes of a governor, beside a model of pledges, bonds and slashes"
     const [locks, proposer] = [new Locks(f, random), f.vault.signer];
     await f.delegation.connect(f.registry.signer).open(f.vault.address, 0, 0, 0);
     await f.delegation.connect(proposer).delegate(f.vault.address, millions(1));
+    await time.increase(await f.governor.votingDelay());
     const overrides = { before: 0, after: 0 };
     for (let round = 0; round < operationCount(ROUNDS); round++) {
       const proposal = await propose(f.governor, proposer, [callTo(f.token, "approve", f.vault.address, round)]);
@@ -117,6 +119,7 @@ describe("The votes of a governor, beside a model of pledges, bonds and slashes"
         const tally = [0, 1, 2].map((choice) => sumOf((each) => ballots.get(each)?.support === choice));
         expect([...(await f.governor.proposalVotes(proposal.id))], `round ${round}`).to.deep.equal(tally);
       }
+      await f.governor.connect(f.guardian.signer).cancel(...proposal.args);
     }
     expect(Math.min(overrides.before, overrides.after)).to.be.above(0);
   });

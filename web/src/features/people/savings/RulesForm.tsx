@@ -12,7 +12,7 @@ import { t } from "../../../ui/language";
 
 export const DAY = 86_400;
 const DELAYS = [0, 3_600, DAY, 3 * DAY, 7 * DAY, 30 * DAY];
-const IDLE_TIMES = [30 * DAY, 90 * DAY, 365 * DAY];
+const IDLE_TIMES = [90 * DAY, 180 * DAY, 365 * DAY];
 /** Default daily spending limit of a new savings account: 0.1 of the native token. */
 const ALLOWANCE = 10n ** 17n;
 
@@ -29,7 +29,7 @@ interface RulesProps {
 
 /** Form for a savings account's recovery partners, daily spending limits, payment delay and inactivity period. */
 export function RulesForm({ site, of, label, submit }: RulesProps) {
-  const { delaySeconds = DAY, idleSeconds = 30 * DAY } = of ?? {};
+  const { delaySeconds = DAY, idleSeconds = 365 * DAY } = of ?? {};
   const partners = [useTypedAccount(site), useTypedAccount(site), useTypedAccount(site)];
   const [delay, idle] = [useSignal(`${delaySeconds}`), useSignal(`${idleSeconds}`)];
   const allowances = useMemo(() => {

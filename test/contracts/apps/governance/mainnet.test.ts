@@ -1,0 +1,81 @@
+import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { parseEther, type Signer } from "ethers";
+import { ethers } from "hardhat";
+import { callTo, millions, propose } from "../../../support/contracts/governance";
+import { deployMainnet, fundedAccount, giveCos } from "../../../support/scenes/mainnet";
+
+const [AGAINST, FOR] = [0, 1];
+const DAY = 86_400;
+
+/** An attacker has staked the proposal threshold, and a holder has delegated the quorum to a validator. */
+async function staked() {
+  const mainnet = await deployMainnet();
+  const { deployment, operators } = mainnet;
+  const [governor, staking, delegation] = [deployment.governor!, deployment.cosStaking!, deployment.delegation!];
+  const [attacker, holder, validator] = [await fundedAccount("attacker"), await fundedAccount("holder"), operators[0]!];
+  const { threshold, quorum } = await governor.rules();
+  await giveCos(mainnet, attacker, threshold);
+  await deployment.token!.cos.connect(attacker).approve(staking, threshold);
+  await staking.connect(attacker).pledge(0, threshold, 0);
+  await giveCos(mainnet, holder, quorum);
+  await deployment.token!.cos.connect(holder).approve(delegation, quorum);
+  await delegation.connect(holder).delegate(validator, quorum);
+  await time.increaseTo((Math.floor((await time.latest()) / DAY) + 1) * DAY);
+  const proposing = (by: Signer, text = "why") =>
+    propose(governor, by, [callTo(governor, "grant", attacker.address, 1, 0, "")], text);
+  return { ...mainnet, governor, staking, attacker, holder, validator, proposing };
+}
+
+describe("Attacks on the governor, with the mainnet values", () => {
+  it("one stake creates one proposal a day, however often its votes move [GOV-7] [GOV-8]", async () => {
+    const { governor, staking, attacker, holder, proposing } = await loadFixture(staked);
+    const first = await proposing(attacker);
+    await expect(proposing(attacker, "again")).to.be.revertedWithCustomError(governor, "ProposerHasLiveProposal");
+    const puppets = [await fundedAccount("puppet 1"), await fundedAccount("puppet 2")];
+    for (const puppet of puppets) {
+      await staking.connect(attacker).delegate(puppet);
+      await expect(proposing(puppet, "again")).to.be.revertedWithCustomError(governor, "ProposerVotesTooRecent");
+    }
+    await time.increase(DAY);
+    await proposing(puppets[1]!, "again");
+    await expect(governor.connect(holder).cancel(...first.args)).to.emit(governor, "ProposalCanceled");
+  });
+
+  it("a proposer who withdraws its stake loses a proposal that is already queued [GOV-8]", async () => {
+    const { governor, staking, attacker, holder, validator, proposing } = await loadFixture(staked);
+    const proposal = await proposing(attacker);
+    await proposal.open();
+    await proposal.vote({ signer: validator }, FOR);
+    await proposal.close();
+    await governor.queue(...proposal.args);
+    await staking.connect(attacker).leave(1);
+    await expect(governor.connect(holder).cancel(...proposal.args)).to.emit(governor, "ProposalCanceled");
+  });
+
+  it("a validator that is slashed after the snapshot cannot vote, but its delegator can [GOV-9]", async () => {
+    const { deployment, governor, attesters, holder, validator, proposing } = await loadFixture(staked);
+    const [registry, proposal] = [deployment.validatorRegistry!, await proposing(validator)];
+    await proposal.open();
+    await setBalance(await registry.slashing(), parseEther("1"));
+    const slashing = await ethers.getImpersonatedSigner(await registry.slashing());
+    await registry.connect(slashing).slash(attesters[0]!, 0, ethers.ZeroHash);
+    await expect(proposal.vote({ signer: validator }, FOR)).to.be.revertedWithCustomError(governor, "ValidatorRemoved");
+    await proposal.vote({ signer: holder }, AGAINST, { signer: validator, address: validator.address });
+    expect(await governor.proposalVotes(proposal.id)).to.deep.equal([millions(10), 0, 0]);
+    await governor.connect(holder).cancel(...proposal.args);
+    await expect(proposing(validator, "again")).to.be.revertedWithCustomError(
+      governor,
+      "GovernorInsufficientProposerVotes",
+    );
+  });
+
+  it("the guardian cannot take a validator's votes by jailing it", async () => {
+    const { deployment, governor, guardian, validator, proposing } = await loadFixture(staked);
+    const proposal = await proposing(validator);
+    await proposal.open();
+    await deployment.validatorRegistry!.connect(guardian).jail(validator);
+    await proposal.vote({ signer: validator }, FOR);
+    expect(await governor.proposalVotes(proposal.id)).to.deep.equal([0, millions(10), 0]);
+  });
+});
