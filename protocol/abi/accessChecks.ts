@@ -3,14 +3,12 @@ import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 
 export const ACCESS_CHECKS = new ContractAbi<AccessChecksAbi>([
   "function canCall(address caller, address target, bytes4 selector) view returns (bool immediate, uint32 delay)",
-  "function hasRole(uint64 roleId, address account) view returns (bool isMember, uint32 executionDelay)",
   "error AccessManagerAlreadyScheduled(bytes32 operationId)",
 ]);
 
 export interface AccessChecksAbi {
   functions: {
     canCall: { args: readonly [caller: string, target: string, selector: Bytes]; outputs: readonly [immediate: boolean, delay: Integer]; named: { immediate: boolean; delay: Integer } };
-    hasRole: { args: readonly [roleId: Integer, account: string]; outputs: readonly [isMember: boolean, executionDelay: Integer]; named: { isMember: boolean; executionDelay: Integer } };
   };
   events: Record<never, never>;
   errors: {

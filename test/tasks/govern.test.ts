@@ -137,8 +137,8 @@ describe("The tasks of governance", () => {
 
   it("allow one open proposal, which anyone can cancel once its proposer is below the threshold", async () => {
     const [delegation, { operators, user }] = [fixture.deployment.delegation!, await parts()];
-    const grant = (amount: string) =>
-      ask<string>("govern:grant", VALIDATOR, { to: user.address, amount, purpose: "x" });
+    const to = await user.getAddress();
+    const grant = (amount: string) => ask<string>("govern:grant", VALIDATOR, { to, amount, purpose: "x" });
     const proposal = await grant("1");
     expect(await errorMessageOf(grant("2"))).to.contain(proposal);
     expect(await errorMessageOf(ask("govern:cancel", HOLDER, { proposal }))).to.contain("threshold");

@@ -226,19 +226,19 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
   });
 
   it("refuse a second proposal, offer to cancel an abandoned one, and stop reminding a removed validator", async () => {
-    const { site, user, home, validator } = scene;
+    const [{ site, user, home }, validator] = [scene, await scene.validator.getAddress()];
     const calls = [call("Marketplace.setFee", 1)];
     const key = await propose(user, calls, "why");
     expect(await codeOf(propose(user, calls, "again"))).to.equal("ProposerHasLiveProposal");
     await time.increase(DELAY);
     const steps = async () => stepsOf(site, await readProposal(site, key), STRANGER);
-    expect([await steps(), await due(validator.address)]).to.deep.equal([[], 1]);
+    expect([await steps(), await due(validator)]).to.deep.equal([[], 1]);
     await home.cosStaking!.connect(await signerAs({ getAddress: async () => user.address })).delegate(STRANGER);
     await home.delegation.connect(await signerAs(home.validatorRegistry!)).close(validator);
     await time.increase(2);
     expect(await steps()).to.have.length(1);
-    expect(await weightOf(site, validator.address, key)).to.include({ total: 0n, isRemoved: true });
-    expect(await due(validator.address)).to.equal(0);
+    expect(await weightOf(site, validator, key)).to.include({ total: 0n, isRemoved: true });
+    expect(await due(validator)).to.equal(0);
   });
 
   it("show no calls that an index has changed, and warn in the review", async () => {

@@ -465,13 +465,16 @@ describe("tasks of layer 2", () => {
 
     it("reopens a game on layer 2 once the guardian's retirement is reversed", async () => {
       const [{ guardian, multisig }, { games, accessManager }] = [await parts(), fixture.deployment];
-      const [game, registry] = [{ game: TIC_TAC_TOE }, games!.registry];
-      const shows = (retired: number) => until(async () => (await api.games())[0]?.retired === retired || undefined);
-      await registry.connect(guardian).retireUnsafe(TIC_TAC_TOE);
+      const [game, registry] = [{ game: "3" }, games!.registry];
+      const shows = (retired: number) =>
+        until(async () => (await api.games()).find((each) => each.gameId === 3n && each.retired === retired));
+      await ask("layer2:list-game", ALICE, game);
+      await shows(0);
+      await registry.connect(guardian).retireUnsafe(3);
       await ask("layer2:close-game", DAVE, game);
       await shows(1);
       expect(await rejected("layer2:reopen-game", DAVE, game)).to.contain("retired");
-      const { to, data } = await registry.reinstate.populateTransaction(TIC_TAC_TOE);
+      const { to, data } = await registry.reinstate.populateTransaction(3);
       await accessManager.connect(multisig).schedule(to, data, 0);
       await time.increase(fixture.deployment.parameters.delays.timelock);
       await multisig.sendTransaction({ to, data });
