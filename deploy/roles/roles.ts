@@ -110,8 +110,12 @@ const CORE_ROLES: readonly RoleDefinition[] = [
   {
     id: 5n,
     name: "RECOVERY",
-    purpose: "resumes paused lanes, invalidates old epochs and restores an expired epoch",
-    functions: { Gateway: ["unpauseLane", "raiseFloor", "restoreEpoch"], AccessManager: ["replaceGuardian"] },
+    purpose: "resumes paused lanes, restores or invalidates epochs, reinstates games and replaces a revoked guardian",
+    functions: {
+      Gateway: ["unpauseLane", "raiseFloor", "restoreEpoch"],
+      GameRegistry: ["reinstate"],
+      AccessManager: ["replaceGuardian"],
+    },
     members: [{ member: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
   },

@@ -58,6 +58,7 @@ export type AbiName =
   | "StateChannels"
   | "SwapFactory"
   | "SwapPair"
+  | "SwapReserves"
   | "SwapRouter"
   | "Swapped"
   | "TicTacToe"

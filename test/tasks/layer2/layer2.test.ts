@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { impersonateAccount, setBalance } from "@nomicfoundation/hardhat-network-helpers";
+import { impersonateAccount, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { Wallet, ZeroAddress, parseEther, type Signer } from "ethers";
 import type { Rollup, RollupVault } from "../../../typechain-types";
 import { SequencerApi, type LeafEvidence, type L2Holder, type Receipt } from "../../../sdk/layer2/sequencerApi";
@@ -12,6 +12,7 @@ import type { L2Table } from "../../../tasks/layer2/play";
 import type { Withdrawn } from "../../../tasks/layer2/withdraw";
 import type { RollupStatus } from "../../../tasks/layer2/contract/status";
 import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
+import { parts } from "../../support/scenes/deployment";
 import { errorMessageOf, run, running, type TasksFixture } from "../support";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { questEvidence } from "../../../sdk/layer2/questEvidence";
@@ -460,6 +461,26 @@ describe("tasks of layer 2", () => {
       await until(async () => (await api.games()).every(({ retired }) => retired === 1) || undefined);
       expect(await rejected("layer2:play", ALICE, { game: TIC_TAC_TOE })).to.contain("retired");
       expect(await rejected("layer2:close-game", DAVE, { game: "2" })).to.contain("--game 2");
+    });
+
+    it("reopens a game on layer 2 once the guardian's retirement is reversed", async () => {
+      const [{ guardian, multisig }, { games, accessManager }] = [await parts(), fixture.deployment];
+      const [game, registry] = [{ game: "3" }, games!.registry];
+      const shows = (retired: number) =>
+        until(async () => (await api.games()).find((each) => each.gameId === 3n && each.retired === retired));
+      await ask("layer2:list-game", ALICE, game);
+      await shows(0);
+      await registry.connect(guardian).retireUnsafe(3);
+      await ask("layer2:close-game", DAVE, game);
+      await shows(1);
+      expect(await rejected("layer2:reopen-game", DAVE, game)).to.contain("retired");
+      const { to, data } = await registry.reinstate.populateTransaction(3);
+      await accessManager.connect(multisig).schedule(to, data, 0);
+      await time.increase(fixture.deployment.parameters.delays.timelock);
+      await multisig.sendTransaction({ to, data });
+      expect(await ask("layer2:reopen-game", DAVE, game)).to.have.length(1);
+      await shows(0);
+      expect(await rejected("layer2:reopen-game", DAVE, game)).to.contain("nothing to reopen");
     });
   });
 });
