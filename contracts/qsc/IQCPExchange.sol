@@ -50,7 +50,8 @@ interface IQCPExchange {
     error InboundLimitExceeded(uint64 chainId, uint256 amount, uint256 available);
     /// @notice The capacity or the window is outside the range that `Inbound` allows.
     error InboundOutOfRange(uint256 capacity, uint256 window);
-    /// @notice The admin role was renounced or is being renounced, so nobody could reverse a pause or a lower limit.
+    /// @notice The admin role was renounced or is being renounced, which makes the links and limits final and
+    /// disables pausing.
     error AdminRenounced();
     /// @notice This contract sent no transfer with this ID, or has already refunded it.
     error NothingToReclaim(bytes32 sendId);
@@ -72,8 +73,8 @@ interface IQCPExchange {
     /// If the capacity does not increase and the window does not get shorter, the change applies immediately and
     /// cancels any scheduled change. This requires `LINKER_ROLE` or `PAUSER_ROLE`. Any other change requires
     /// `LINKER_ROLE`, replaces any scheduled change, and takes effect after `defaultAdminDelay()`.
-    /// @dev Reverts with `ChainNotLinked` or `InboundOutOfRange`. An immediate change reverts with `AdminRenounced`
-    /// once the admin has started to renounce its role.
+    /// @dev Reverts with `ChainNotLinked` or `InboundOutOfRange`, and with `AdminRenounced` once the admin has
+    /// started to renounce its role.
     function setInboundLimit(uint64 chainId, Inbound calldata inbound) external;
 
     /// @notice Bridges the caller's tokens to another chain. They are burned or locked here, and the counterpart

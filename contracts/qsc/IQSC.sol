@@ -100,7 +100,7 @@ interface IQSC is IQCPExchange {
     /// @notice Permanently links the token's counterpart on another chain. Only a holder of `LINKER_ROLE` can call
     /// this.
     /// @dev Reverts if the chain is already linked, and with `InvalidLink` or `InboundOutOfRange` for invalid
-    /// arguments.
+    /// arguments. Reverts with `AdminRenounced` once the admin has started to renounce its role.
     /// @param inbound The rate limit on transfers from that chain. It takes effect after `defaultAdminDelay()`. Until
     /// then the limit is zero, so incoming transfers fail.
     function link(uint64 chainId, address counterpart, Inbound calldata inbound) external;

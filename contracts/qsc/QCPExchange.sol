@@ -208,6 +208,7 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
     /// @dev Schedules a rate limit to take effect after `delay` seconds, which leaves time to react if the linker's key
     /// is stolen.
     function _setNextInbound(uint64 chainId, Inbound memory inbound, uint256 delay) private {
+        _requireAdmin();
         (uint96 capacity, uint24 window) = _checkInbound(inbound);
         uint256 from = block.timestamp + delay;
         InboundLimit.Limit storage limit = _inbound[chainId];
@@ -215,8 +216,9 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
         emit InboundLimitSet(chainId, capacity, window, from);
     }
 
-    /// @dev Reverts if the admin role was renounced or is being renounced. An immediate restriction needs an admin who
-    /// can have it lifted. The second case keeps anyone from lowering a limit just before the role is renounced.
+    /// @dev Reverts if the admin role was renounced or is being renounced. From then on, nobody could replace a stolen
+    /// linker or pauser or undo what it does, so the links and limits are final and the contract cannot be paused. The
+    /// second case keeps anyone from making a change just before the role is renounced.
     function _requireAdmin() private view {
         (address next, uint48 schedule) = pendingDefaultAdmin();
         if (defaultAdmin() == address(0) || (schedule != 0 && next == address(0))) revert AdminRenounced();

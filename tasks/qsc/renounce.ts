@@ -20,7 +20,7 @@ withSafeParam(
   task(
     "qsc:renounce",
     "Permanently renounces a token's linker role and then its admin role, one step per run. Without a linker, " +
-      "nobody can link chains or raise limits. Without an admin, nobody can pause the token or lower its limits",
+      "nobody can link chains or raise limits. Without an admin, nobody can do that, pause the token or lower its limits",
   ),
 )
   .addParam("token", "Address or symbol of the token")

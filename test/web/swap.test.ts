@@ -133,6 +133,33 @@ describe("The first deposit into a pool that a stranger has prepared", () => {
     return { file, pool, wrapped, stranger, trader, cos: before.token.cos.connect(trader) };
   }
 
+  it("gives nothing away when the stranger inflates the pool between two steps", async () => {
+    const { file, pool, wrapped, stranger, trader, cos } = await loadFixture(withEmptyPool);
+    await wrapped.getFunction("transfer")(pool, 1_001n);
+    await cos.transfer(pool, 1_001n);
+    await pool.getFunction("mint")(stranger);
+    const before = await cos.balanceOf(trader);
+    const { provider } = hre.network;
+    const send = provider.send.bind(provider);
+    const swapped = () => cos.balanceOf(pool).then((balance) => balance !== 1_001n);
+    provider.send = async (method, params) => {
+      const result: unknown = await send(method, params);
+      if (method === "eth_sendTransaction" && (await swapped())) {
+        provider.send = send;
+        await wrapped.getFunction("transfer")(pool, ONE / 2n);
+        await pool.getFunction("sync")();
+      }
+      return result;
+    };
+    try {
+      const pooling = run(file, "swap:pool", { token: "BNB", amount: "100", cos: "1000" });
+      expect(await errorMessageOf(pooling)).to.contain("thousandth");
+    } finally {
+      provider.send = send;
+    }
+    expect(before - (await cos.balanceOf(trader))).to.be.below(10_000n);
+  });
+
   for (const [bnbSent, cosSent, then] of CASES)
     it(`sets its own price after ${bnbSent} wei of WBNB, ${cosSent} wei of COS and ${then}`, async () => {
       const { file, pool, wrapped, stranger, trader, cos } = await loadFixture(withEmptyPool);

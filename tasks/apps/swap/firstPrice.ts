@@ -4,6 +4,7 @@ import { SWAP_RESERVES } from "../../../protocol/abi/swapReserves";
 import { minAmountOut } from "../../../sdk/chain/swapRouter";
 import type { Currency } from "../../currency";
 import type { Session } from "../../session";
+import { TaskError } from "../../taskError";
 import { submit } from "../../transactions/submit";
 import type { openRouter } from "./openRouter";
 
@@ -76,13 +77,27 @@ function needsPrice([a, b]: Sides, slippage: bigint): boolean {
   return !isAccepted && a.reserve * b.reserve * NEARLY_EMPTY ** 2n <= a.amount * b.amount;
 }
 
+/**
+ * Throws if one step would spend more than a thousandth of the deposit. Anyone can change the pool between two steps,
+ * so this limit is what bounds the loss.
+ */
+function requireSmall({ currency, amount }: Deposit, spent: bigint): void {
+  if (spent * NEARLY_EMPTY <= amount) return;
+  throw new TaskError(
+    `Correcting the pool's price would now cost ${currency.show(spent)}, which is more than a thousandth of your ` +
+      "deposit. Someone has probably changed the pool in the meantime. Check its price, and run the task again.",
+  );
+}
+
 /** Sends the pool what it lacks for the given reserves, and makes it record its balances as its reserves. */
 async function raiseReserves({ session, address }: Pool, sides: Sides, wanted: readonly bigint[]): Promise<void> {
   let isStale = false;
-  for (const [index, { currency, token, balance, reserve }] of sides.entries()) {
+  for (const [index, side] of sides.entries()) {
+    const { currency, token, balance, reserve } = side;
     const missing = (wanted[index] as bigint) - balance;
     isStale ||= missing > 0n || balance !== reserve;
     if (missing <= 0n) continue;
+    requireSmall(side, missing);
     if (currency.address === ZeroAddress) {
       const data = SWAP_RESERVES.encodeFunctionData("deposit", []);
       await submit(session, `Wrap ${currency.show(missing)}`, { to: token, data, value: missing });
@@ -103,6 +118,7 @@ async function buyUnderpriced(pool: Pool, [a, b]: Sides): Promise<void> {
   const [sold, bought] = a.reserve * b.amount < b.reserve * a.amount ? [a, b] : [b, a];
   const amountIn = sqrt((sold.reserve * bought.reserve * sold.amount) / bought.amount) - sold.reserve;
   if (amountIn <= 0n) return;
+  requireSmall(sold, amountIn);
   const quote = await router.quote(sold.currency.address, bought.currency.address, amountIn);
   if (quote === undefined || quote.amountOut === 0n) return;
   await allow(sold.currency, amountIn);

@@ -296,13 +296,22 @@ describe("Lockbox", function () {
       );
     });
 
+    it("cannot be linked to another chain by a linker that outlives the admin [QSC-12]", async function () {
+      const { admin, linker, bob, remote } = await loadFixture(bridged);
+      await remote.connect(admin).beginDefaultAdminTransfer(ZeroAddress);
+      await expect(remote.connect(linker).link(999, bob, UNLIMITED)).to.be.revertedWithCustomError(remote, "AdminRenounced");
+    });
+
     for (const name of ["lockbox", "remote"] as const)
       it(`cannot be stopped at the ${name} end once nobody could reverse it [QSC-12]`, async function () {
         const { admin, pauser, linker, bob, [name]: end } = await loadFixture(bridged);
         const lower = (by = pauser) =>
           end.connect(by).setInboundLimit(name === "remote" ? HOME : REMOTE, { ...UNLIMITED, capacity: 0n });
         const expectRefusals = async () => {
-          for (const stop of [lower, () => lower(linker), () => end.connect(pauser).pause()])
+          // A shorter window makes this a delayed change, which must not get around the rule.
+          const closeLater = () =>
+            end.connect(linker).setInboundLimit(name === "remote" ? HOME : REMOTE, { capacity: 0n, window: 1n });
+          for (const stop of [lower, () => lower(linker), closeLater, () => end.connect(pauser).pause()])
             await expect(stop()).to.be.revertedWithCustomError(end, "AdminRenounced");
         };
         await end.connect(admin).beginDefaultAdminTransfer(bob);

@@ -5,12 +5,12 @@ export const ROLE_DESCRIPTIONS: Readonly<Record<string, string>> = {
   ADMIN: t("Can grant and revoke every other role, and change its delay."),
   LANE_ADMIN: t("Can open lanes to other chains, and set their fees and limits."),
   GUARDIAN: t(
-    "Can stop a lane, a validator or a game’s new sessions, and cancel calls that other roles have scheduled. Stopping the world’s game permanently ends land claims and sales of creations.",
+    "Can stop a lane, a validator or a game’s new sessions, and cancel calls that other roles have scheduled.",
   ),
   PAUSER: t("Can pause all lanes. Tokens in transit wait until they are unpaused."),
   PARAMETERS: t("Can change fees, revenue shares and future issuance within its fixed budget."),
   RECOVERY: t(
-    "Can unpause a lane, and appoint new signers after a set expires. Together with over a third of the old signers, it could then forge messages.",
+    "Can unpause a lane, reinstate a game, and appoint new signers after a set expires. Together with over a third of the old signers, it could then forge messages.",
   ),
   CERTIFIER: t("Can allow an account to create tokens."),
   TREASURER: t("Can spend the COS in the ecosystem and airdrop funds, and redirect the treasury’s income."),
