@@ -12,6 +12,9 @@ import {EmissionSchedule, PHASES} from "./libraries/EmissionSchedule.sol";
 /// @dev The inheriting contract implements `_pay`, which determines where the tokens come from. The invariants and
 /// design decisions are in `docs/specification/token-and-staking.md`.
 abstract contract Emission is IEmission, AccessManaged, ReentrancyGuardTransient {
+    /// @dev How long before its start a phase can last be set to an amount other than its default.
+    uint256 private constant MIN_NOTICE_SECONDS = 180 days;
+
     /// @inheritdoc IEmission
     uint128 public immutable BUDGET;
     /// @inheritdoc IEmission
@@ -64,6 +67,10 @@ abstract contract Emission is IEmission, AccessManaged, ReentrancyGuardTransient
         _requirePhase(phase);
         uint256 start = EmissionSchedule.startOf(START, phase);
         if (block.timestamp >= start) revert PhaseBegun(block.timestamp, start);
+        uint256 notice = start - block.timestamp;
+        if (notice < MIN_NOTICE_SECONDS && total != EmissionSchedule.split(BUDGET)[phase]) {
+            revert NoticeTooShort(notice, MIN_NOTICE_SECONDS);
+        }
 
         // Effect
         _totals[phase] = total;

@@ -6,8 +6,8 @@ pragma solidity 0.8.30;
 /// first phase releases half of the budget and each later phase half as much as the one before, except that the last
 /// two are equal. Within a phase, tokens become due at a constant rate per second.
 ///
-/// There are two implementations. `ReleaseSchedule` takes existing tokens from a vault, and `IssuanceSchedule` mints
-/// new ones.
+/// There are two implementations. `ReleaseSchedule` pays out tokens that it holds, and `IssuanceSchedule` mints new
+/// ones.
 /// @dev Phases are numbered from 0 to 6. Amounts are in the token's smallest unit. Source: QOS paper (issuance).
 interface IEmission {
     /// @notice Emitted when tokens are released to the recipient.
@@ -23,6 +23,9 @@ interface IEmission {
     error UnknownPhase(uint256 phase, uint256 count);
     /// @notice The phase began at the Unix time `start`, so it can no longer be changed.
     error PhaseBegun(uint256 timestamp, uint256 start);
+    /// @notice The phase begins in `notice` seconds, which is less than `minNotice`. Until it begins, it can only be
+    /// reset to its default amount.
+    error NoticeTooShort(uint256 notice, uint256 minNotice);
     /// @notice The amounts of all phases would add up to more than the budget.
     error BudgetExceeded(uint256 total, uint256 budget);
 
@@ -37,9 +40,11 @@ interface IEmission {
     function setRecipient(address recipient) external;
 
     /// @notice Changes the amount that a future phase releases. Requires the `PARAMETERS` role. The governor can hold
-    /// that role, and the guardian can cancel the scheduled call.
-    /// @dev Reverts with `UnknownPhase` if the phase does not exist, with `PhaseBegun` once it has started, and with
-    /// `BudgetExceeded` if all phases together would exceed `BUDGET`.
+    /// that role, and the guardian can cancel the scheduled call. In the last 180 days before a phase begins, it can
+    /// only be reset to its default amount, so there is always time to undo a change.
+    /// @dev Reverts with `UnknownPhase` if the phase does not exist, with `PhaseBegun` once it has started, with
+    /// `NoticeTooShort` for any other amount than the default in those 180 days, and with `BudgetExceeded` if all
+    /// phases together would exceed `BUDGET`.
     /// @param total The new amount for the whole phase, in the token's smallest unit.
     function setPhase(uint256 phase, uint128 total) external;
 

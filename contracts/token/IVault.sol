@@ -20,8 +20,9 @@ interface IVault {
     /// @notice The target took `taken` from the vault instead of exactly `amount`.
     error FundingMismatch(uint256 taken, uint256 amount);
 
-    /// @notice Sets the allowance of `spender`, which is typically a release schedule or an airdrop. An amount of 0
-    /// revokes the allowance. Requires the `TREASURER` role.
+    /// @notice Sets the allowance of `spender`, which is typically an airdrop. An amount of 0 revokes the allowance.
+    /// Requires the `TREASURER` role.
+    /// @dev An allowance stays valid when the role changes hands. `spendersOf` lists the accounts that may have one.
     function approve(IERC20 token, address spender, uint256 amount) external;
 
     /// @notice Approves `target` and calls its `fund` function in one step, to add exactly `amount` to its reward
@@ -33,4 +34,11 @@ interface IVault {
 
     /// @notice Sends `amount` of `token` to `to`. Requires the `TREASURER` role.
     function transfer(IERC20 token, address to, uint256 amount) external;
+
+    /// @notice Returns a page of the accounts that the vault has approved for `token` and not revoked since. Every
+    /// account with an allowance is in the list. An account that has used up its allowance stays in it until revoked.
+    /// @dev The order can change when an allowance is revoked.
+    /// @param start The index of the first account.
+    /// @param end The index after the last account. It may exceed the length of the list.
+    function spendersOf(IERC20 token, uint256 start, uint256 end) external view returns (address[] memory);
 }

@@ -7,16 +7,14 @@ import {Emission} from "./Emission.sol";
 import {ICreditable} from "./ICreditable.sol";
 
 /// @title ReleaseSchedule
-/// @notice An emission schedule that releases existing tokens from a vault. See `IEmission` for the schedule.
-/// @dev The tokens stay in the vault until they are released, so the vault must give this contract an allowance. The
-/// recipient must implement `ICreditable`, through which it accounts for each payment.
+/// @notice An emission schedule that holds its budget and releases it over time. See `IEmission` for the schedule.
+/// @dev Fund it by transferring the budget to it. Tokens can leave only through `release`, so no role can take them
+/// before they are due. The recipient must implement `ICreditable`, through which it accounts for each payment.
 contract ReleaseSchedule is Emission {
     using SafeERC20 for IERC20;
 
     /// @notice The token that this schedule releases.
     IERC20 public immutable TOKEN;
-    /// @notice The vault from which the tokens are taken.
-    address public immutable VAULT;
 
     /// @notice The recipient's `credit` function did not collect exactly the released `amount`. `taken` is the amount
     /// that it collected.
@@ -26,25 +24,21 @@ contract ReleaseSchedule is Emission {
     /// @dev Reverts with `ZeroRecipient` if the recipient is zero.
     /// @param authority The `AccessManager` that controls the restricted functions.
     /// @param token The token to release.
-    /// @param vault The account that holds the tokens.
     /// @param budget The total to release, in the token's smallest unit.
     /// @param start The Unix time at which the first phase begins.
     /// @param initialRecipient The `ICreditable` contract that receives the releases.
     constructor(
         address authority,
         IERC20 token,
-        address vault,
         uint128 budget,
         uint64 start,
         address initialRecipient
     ) Emission(authority, budget, start, initialRecipient) {
         TOKEN = token;
-        VAULT = vault;
     }
 
     /// @inheritdoc Emission
     function _pay(address to, uint256 amount) internal override {
-        TOKEN.safeTransferFrom(VAULT, address(this), amount);
         uint256 held = TOKEN.balanceOf(address(this));
         TOKEN.forceApprove(to, amount);
         ICreditable(to).credit(amount);

@@ -5,6 +5,7 @@ import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManage
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
+import {EnumerableSet} from "@openzeppelin/contracts/utils/structs/EnumerableSet.sol";
 import {IFundable} from "./IFundable.sol";
 import {IVault} from "./IVault.sol";
 
@@ -12,7 +13,10 @@ import {IVault} from "./IVault.sol";
 /// @notice Holds ERC-20 tokens, which only the `TREASURER` role can transfer, approve or use to fund rewards. See
 /// `IVault`.
 contract Vault is IVault, AccessManaged, ReentrancyGuardTransient {
+    using EnumerableSet for EnumerableSet.AddressSet;
     using SafeERC20 for IERC20;
+
+    mapping(IERC20 token => EnumerableSet.AddressSet) private _spenders;
 
     /// @notice Deploys an empty vault.
     /// @param authority The `AccessManager` that controls who can spend the vault's tokens.
@@ -21,7 +25,7 @@ contract Vault is IVault, AccessManaged, ReentrancyGuardTransient {
     /// @inheritdoc IVault
     function approve(IERC20 token, address spender, uint256 amount) external restricted {
         emit VaultApproved(address(token), spender, amount);
-        token.forceApprove(spender, amount);
+        _approve(token, spender, amount);
     }
 
     /// @inheritdoc IVault
@@ -32,11 +36,24 @@ contract Vault is IVault, AccessManaged, ReentrancyGuardTransient {
         target.fund(amount, newEnd);
         uint256 taken = before - token.balanceOf(address(this));
         if (taken != amount) revert FundingMismatch(taken, amount);
+        // Another spender may have taken the amount in the target's place, which leaves the target's allowance unused.
+        _approve(token, address(target), 0);
     }
 
     /// @inheritdoc IVault
     function transfer(IERC20 token, address to, uint256 amount) external restricted nonReentrant {
         emit VaultTransferred(address(token), to, amount);
         token.safeTransfer(to, amount);
+    }
+
+    /// @inheritdoc IVault
+    function spendersOf(IERC20 token, uint256 start, uint256 end) external view returns (address[] memory) {
+        return _spenders[token].values(start, end);
+    }
+
+    function _approve(IERC20 token, address spender, uint256 amount) private {
+        if (amount == 0) _spenders[token].remove(spender);
+        else _spenders[token].add(spender);
+        token.forceApprove(spender, amount);
     }
 }

@@ -144,7 +144,7 @@ contract Liveness is ILiveness {
         emit PeriodClosed(period, checks, paid, signed);
         _electProposer(active);
 
-        // Interaction: a failed release, for example because the vault's allowance is too low, does not block closing.
+        // Interaction: a failed release, for example because the schedule is not funded yet, does not block closing.
         // A later period releases the amount. The caller cannot make only the release run out of gas, because the
         // settlement needs more than the 1/64 of the gas that would be left.
         try SCHEDULE.release() {} catch {}

@@ -8,6 +8,7 @@ export const ISSUANCE_SCHEDULE = new ContractAbi<IssuanceScheduleAbi>([
   "error AccessManagedUnauthorized(address caller)",
   "error BudgetBeyondCap(uint256 budget, uint256 issuable)",
   "error BudgetExceeded(uint256 total, uint256 budget)",
+  "error NoticeTooShort(uint256 notice, uint256 minNotice)",
   "error PhaseBegun(uint256 timestamp, uint256 start)",
   "error ReentrancyGuardReentrantCall()",
   "error UnknownPhase(uint256 phase, uint256 count)",
@@ -59,6 +60,7 @@ export interface IssuanceScheduleAbi {
     AccessManagedUnauthorized: readonly [caller: string];
     BudgetBeyondCap: readonly [budget: Integer, issuable: Integer];
     BudgetExceeded: readonly [total: Integer, budget: Integer];
+    NoticeTooShort: readonly [notice: Integer, minNotice: Integer];
     PhaseBegun: readonly [timestamp: Integer, start: Integer];
     ReentrancyGuardReentrantCall: readonly [];
     UnknownPhase: readonly [phase: Integer, count: Integer];

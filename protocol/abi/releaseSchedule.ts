@@ -2,12 +2,13 @@
 import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 
 export const RELEASE_SCHEDULE = new ContractAbi<ReleaseScheduleAbi>([
-  "constructor(address authority, address token, address vault, uint128 budget, uint64 start, address initialRecipient)",
+  "constructor(address authority, address token, uint128 budget, uint64 start, address initialRecipient)",
   "error AccessManagedInvalidAuthority(address authority)",
   "error AccessManagedRequiredDelay(address caller, uint32 delay)",
   "error AccessManagedUnauthorized(address caller)",
   "error BudgetExceeded(uint256 total, uint256 budget)",
   "error CreditMismatch(uint256 taken, uint256 amount)",
+  "error NoticeTooShort(uint256 notice, uint256 minNotice)",
   "error PhaseBegun(uint256 timestamp, uint256 start)",
   "error ReentrancyGuardReentrantCall()",
   "error SafeERC20FailedOperation(address token)",
@@ -20,7 +21,6 @@ export const RELEASE_SCHEDULE = new ContractAbi<ReleaseScheduleAbi>([
   "function BUDGET() view returns (uint128)",
   "function START() view returns (uint64)",
   "function TOKEN() view returns (address)",
-  "function VAULT() view returns (address)",
   "function authority() view returns (address)",
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function phaseOf(uint256 phase) view returns (uint256 total, uint256 start, uint256 end)",
@@ -38,7 +38,6 @@ export interface ReleaseScheduleAbi {
     BUDGET: { args: readonly []; outputs: readonly [Integer] };
     START: { args: readonly []; outputs: readonly [Integer] };
     TOKEN: { args: readonly []; outputs: readonly [string] };
-    VAULT: { args: readonly []; outputs: readonly [string] };
     authority: { args: readonly []; outputs: readonly [string] };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     phaseOf: { args: readonly [phase: Integer]; outputs: readonly [total: Integer, start: Integer, end: Integer]; named: { total: Integer; start: Integer; end: Integer } };
@@ -62,6 +61,7 @@ export interface ReleaseScheduleAbi {
     AccessManagedUnauthorized: readonly [caller: string];
     BudgetExceeded: readonly [total: Integer, budget: Integer];
     CreditMismatch: readonly [taken: Integer, amount: Integer];
+    NoticeTooShort: readonly [notice: Integer, minNotice: Integer];
     PhaseBegun: readonly [timestamp: Integer, start: Integer];
     ReentrancyGuardReentrantCall: readonly [];
     SafeERC20FailedOperation: readonly [token: string];

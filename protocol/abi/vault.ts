@@ -18,6 +18,7 @@ export const VAULT = new ContractAbi<VaultAbi>([
   "function fund(address token, address target, uint256 amount, uint64 newEnd)",
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function setAuthority(address newAuthority)",
+  "function spendersOf(address token, uint256 start, uint256 end) view returns (address[])",
   "function transfer(address token, address to, uint256 amount)",
 ]);
 
@@ -28,6 +29,7 @@ export interface VaultAbi {
     fund: { args: readonly [token: string, target: string, amount: Integer, newEnd: Integer]; outputs: readonly [] };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
+    spendersOf: { args: readonly [token: string, start: Integer, end: Integer]; outputs: readonly [readonly string[]] };
     transfer: { args: readonly [token: string, to: string, amount: Integer]; outputs: readonly [] };
   };
   events: {

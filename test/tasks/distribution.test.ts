@@ -69,7 +69,7 @@ describe("A token with its distribution", () => {
     const { token, start } = await create(QOS);
     const percent = (await token.CAP()) / 100n;
     expect(await token.balanceOf(account(4))).to.equal(49n * percent);
-    const emission = await ethers.deployContract("ReleaseSchedule", [token, token, token, 51n * percent, start, token]);
+    const emission = await ethers.deployContract("ReleaseSchedule", [token, token, 51n * percent, start, token]);
     for (const year of [1, 4, 8, 10, 12, 16, 20, 24, 28]) {
       await time.setNextBlockTimestamp(start + year * YEAR);
       await release({ from: "5" });

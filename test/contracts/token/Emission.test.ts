@@ -1,6 +1,6 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { MaxUint256, ZeroAddress, parseEther } from "ethers";
+import { ZeroAddress, parseEther } from "ethers";
 import { ethers } from "hardhat";
 import type { IssuanceSchedule, ReleaseSchedule } from "../../../typechain-types";
 import { actors as qscActors, paramsOf } from "../../support/contracts/qsc";
@@ -12,15 +12,23 @@ const BUDGET = parseEther("250000000") + 1n;
 const SHARES = ["125000000", "62500000", "31250000", "15625000", "7812500", "3906250", "3906250"].map(parseEther);
 const TOTALS = SHARES.map((share, phase) => (phase === 6 ? share + 1n : share));
 
-async function deployRelease() {
+const NOTICE = 180n * DAY;
+
+/** A schedule that does not hold its budget yet. */
+async function deployUnfunded() {
   const fixture = await deployVault();
-  const { manager, cos, vault, treasurer } = fixture;
+  const { manager, cos, treasurer } = fixture;
   const rewards = await ethers.deployContract("CreditableMock", [cos]);
   const start = BigInt(await time.latest()) + 100n;
-  const schedule = await ethers.deployContract("ReleaseSchedule", [manager, cos, vault, BUDGET, start, rewards]);
+  const schedule = await ethers.deployContract("ReleaseSchedule", [manager, cos, BUDGET, start, rewards]);
   await restrict(manager, schedule, ["setPhase", "setRecipient"]);
-  await vault.approve(cos, schedule, BUDGET);
   return { ...fixture, schedule: schedule.connect(treasurer), rewards, start };
+}
+
+async function deployRelease() {
+  const fixture = await deployUnfunded();
+  await fixture.vault.transfer(fixture.cos, fixture.schedule, BUDGET);
+  return fixture;
 }
 
 const CAP = parseEther("10000000000");
@@ -58,16 +66,16 @@ async function releaseAt(schedule: Schedule, timestamp: bigint): Promise<bigint>
 describe("ReleaseSchedule", function () {
   describe("constructor", function () {
     it("reverts without a recipient", async function () {
-      const { manager, cos, vault } = await loadFixture(deployRelease);
+      const { manager, cos } = await loadFixture(deployRelease);
       const factory = await ethers.getContractFactory("ReleaseSchedule");
-      await expect(factory.deploy(manager, cos, vault, BUDGET, 1n, ZeroAddress)).to.be.revertedWithCustomError(
+      await expect(factory.deploy(manager, cos, BUDGET, 1n, ZeroAddress)).to.be.revertedWithCustomError(
         factory,
         "ZeroRecipient",
       );
     });
 
     it("splits the budget by the paper's shares and puts what rounding leaves into the last phase", async function () {
-      const { schedule, start, cos, vault, rewards } = await loadFixture(deployRelease);
+      const { schedule, start, cos, rewards } = await loadFixture(deployRelease);
       for (const [phase, total] of TOTALS.entries()) {
         const begins = start + BigInt(phase) * PHASE;
         expect(await schedule.phaseOf(phase)).to.deep.equal([total, begins, begins + PHASE]);
@@ -75,14 +83,13 @@ describe("ReleaseSchedule", function () {
       expect(await schedule.BUDGET()).to.equal(BUDGET);
       expect(await schedule.START()).to.equal(start);
       expect(await schedule.TOKEN()).to.equal(cos);
-      expect(await schedule.VAULT()).to.equal(vault);
       expect(await schedule.recipient()).to.equal(rewards);
     });
 
     it("loses no wei of a budget that seven phases cannot divide", async function () {
-      const { manager, cos, vault, rewards } = await loadFixture(deployRelease);
+      const { manager, cos, rewards } = await loadFixture(deployRelease);
       for (const budget of [0n, 1n, 63n, 127n, 2n ** 128n - 1n]) {
-        const odd = await ethers.deployContract("ReleaseSchedule", [manager, cos, vault, budget, 1n, rewards]);
+        const odd = await ethers.deployContract("ReleaseSchedule", [manager, cos, budget, 1n, rewards]);
         let sum = 0n;
         for (let phase = 0; phase < 7; ++phase) sum += (await odd.phaseOf(phase)).total;
         expect(sum).to.equal(budget);
@@ -106,14 +113,14 @@ describe("ReleaseSchedule", function () {
       await expect(schedule.release()).not.to.emit(schedule, "Emitted");
     });
 
-    it("takes from the vault and credits the recipient, whoever calls", async function () {
+    it("pays from its own balance and credits the recipient, whoever calls", async function () {
       const { schedule, cos, vault, rewards, bob, start } = await loadFixture(deployRelease);
       await time.increaseTo(start + PHASE / 2n - 1n);
       const due = TOTALS[0]! / 2n;
       await time.setNextBlockTimestamp(start + PHASE / 2n);
       const release = schedule.connect(bob).release();
       await expect(release).to.emit(schedule, "Emitted").withArgs(rewards, due);
-      await expect(release).to.changeTokenBalances(cos, [vault, rewards, schedule, bob], [-due, due, 0n, 0n]);
+      await expect(release).to.changeTokenBalances(cos, [vault, rewards, schedule, bob], [0n, due, -due, 0n]);
       expect(await schedule.released()).to.equal(due);
     });
 
@@ -151,32 +158,24 @@ describe("ReleaseSchedule", function () {
       expect(await schedule.released()).to.equal(BUDGET);
     });
 
-    it("reverts where the vault approved too little, and pays it later", async function () {
-      const { schedule, cos, vault, start } = await loadFixture(deployRelease);
-      await vault.approve(cos, schedule, TOTALS[0]! - 1n);
+    it("reverts where it holds too little, and pays it later", async function () {
+      const { schedule, cos, vault, start } = await loadFixture(deployUnfunded);
+      await vault.transfer(cos, schedule, TOTALS[0]! - 1n);
       await time.setNextBlockTimestamp(start + PHASE);
       await expect(schedule.release())
-        .to.be.revertedWithCustomError(cos, "ERC20InsufficientAllowance")
+        .to.be.revertedWithCustomError(cos, "ERC20InsufficientBalance")
         .withArgs(schedule, TOTALS[0]! - 1n, TOTALS[0]);
       expect(await schedule.released()).to.equal(0n);
-      await vault.approve(cos, schedule, BUDGET);
+      await vault.transfer(cos, schedule, BUDGET);
       expect(await releaseAt(schedule, start + PHASE + 100n)).to.equal(TOTALS[0]! + (TOTALS[1]! * 100n) / PHASE);
     });
 
     it("reverts where the token calls back", async function () {
-      const { manager, treasurer, start } = await loadFixture(deployRelease);
+      const { manager, start } = await loadFixture(deployRelease);
       const token = await ethers.deployContract("HostileERC20Mock");
-      await token.mint(treasurer, 1_000n);
       const rewards = await ethers.deployContract("CreditableMock", [token]);
-      const schedule = await ethers.deployContract("ReleaseSchedule", [
-        manager,
-        token,
-        treasurer,
-        1_000n,
-        start,
-        rewards,
-      ]);
-      await token.connect(treasurer).approve(schedule, MaxUint256);
+      const schedule = await ethers.deployContract("ReleaseSchedule", [manager, token, 1_000n, start, rewards]);
+      await token.mint(schedule, 1_000n);
       await token.setReaction(schedule, schedule.interface.encodeFunctionData("release"));
       await time.increaseTo(start + PHASE);
       await schedule.release();
@@ -193,11 +192,11 @@ describe("ReleaseSchedule", function () {
       await expect(schedule.release())
         .to.be.revertedWithCustomError(schedule, "CreditMismatch")
         .withArgs(TOTALS[0]! - 1n, TOTALS[0]);
-      // The shortfall that was left there belongs to no account, and blocks nothing.
+      // Tokens beyond the budget belong to no account, and block nothing.
       await rewards.setShortfall(0n);
       await vault.transfer(cos, schedule, 5n);
       await schedule.release();
-      expect(await cos.balanceOf(schedule)).to.equal(5n);
+      expect(await cos.balanceOf(schedule)).to.equal(BUDGET - (await schedule.released()) + 5n);
       expect(await cos.allowance(schedule, rewards)).to.equal(0n);
     });
 
@@ -281,13 +280,28 @@ describe("ReleaseSchedule", function () {
       await expect(schedule.setPhase(6n, TOTALS[6]! + 1n))
         .to.be.revertedWithCustomError(schedule, "BudgetExceeded")
         .withArgs(BUDGET + 1n, BUDGET);
-      await expect(schedule.setPhase(0n, 2n ** 128n - 1n)).to.be.revertedWithCustomError(schedule, "BudgetExceeded");
+      await expect(schedule.setPhase(1n, 2n ** 128n - 1n)).to.be.revertedWithCustomError(schedule, "BudgetExceeded");
     });
 
-    it("changes a phase until the second before it begins, and no other", async function () {
+    it("only restores the default in the last 180 days before a phase [TOKEN-7]", async function () {
+      for (const deploy of [deployRelease, deployIssuance] as (() => Promise<{ schedule: Schedule }>)[]) {
+        const { schedule } = await loadFixture(deploy);
+        const { total, start } = await schedule.phaseOf(1n);
+        await time.setNextBlockTimestamp(start - NOTICE);
+        await schedule.setPhase(1n, 0n);
+        await time.setNextBlockTimestamp(start - NOTICE + 1n);
+        await expect(schedule.setPhase(1n, total - 1n))
+          .to.be.revertedWithCustomError(schedule, "NoticeTooShort")
+          .withArgs(NOTICE - 1n, NOTICE);
+        await time.setNextBlockTimestamp(start - 1n);
+        await expect(schedule.setPhase(1n, total)).to.emit(schedule, "PhaseSet").withArgs(1n, total);
+      }
+    });
+
+    it("changes a phase until 180 days before it begins, and no other", async function () {
       const { schedule, start } = await loadFixture(deployRelease);
       await releaseAt(schedule, start + 5n);
-      await time.setNextBlockTimestamp(start + PHASE - 1n);
+      await time.setNextBlockTimestamp(start + PHASE - NOTICE);
       await expect(schedule.setPhase(1n, 1_000n)).to.emit(schedule, "PhaseSet").withArgs(1n, 1_000n);
       // An amount removed from one phase can be added to another.
       await schedule.setPhase(2n, TOTALS[2]! + TOTALS[1]! - 1_000n);

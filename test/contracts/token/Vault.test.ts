@@ -47,7 +47,34 @@ describe("Vault", function () {
     });
   });
 
+  describe("spendersOf", function () {
+    it("lists each token's spenders in pages, until they are revoked [TOKEN-10]", async function () {
+      const { vault, cos, alice, bob, carol } = await loadFixture(deploy);
+      for (const spender of [alice, bob, carol, alice]) await vault.approve(cos, spender, 5n);
+      expect(await vault.spendersOf(cos, 0, 2)).to.deep.equal([alice.address, bob.address]);
+      expect(await vault.spendersOf(cos, 2, 4)).to.deep.equal([carol.address]);
+      expect(await vault.spendersOf(cos, 4, 6)).to.deep.equal([]);
+      expect(await vault.spendersOf(alice, 0, 9)).to.deep.equal([]);
+      await vault.approve(cos, alice, 0n);
+      expect([...(await vault.spendersOf(cos, 0, 9))]).to.have.members([bob.address, carol.address]);
+    });
+  });
+
   describe("fund", function () {
+    it("leaves no unlisted allowance where another spender takes the amount [TOKEN-10]", async function () {
+      const { vault, cos, target, bob } = await loadFixture(deploy);
+      const accomplice = await ethers.deployContract("FundableMock", [cos]);
+      await vault.approve(cos, accomplice, 100n);
+      await accomplice.setReaction(
+        cos,
+        cos.interface.encodeFunctionData("transferFrom", [vault.target, bob.address, 100n]),
+      );
+      await target.setShortfall(100n);
+      await target.setReaction(accomplice, accomplice.interface.encodeFunctionData("fund", [0n, 9n]));
+      await expect(vault.fund(cos, target, 100n, 9n)).to.changeTokenBalance(cos, bob, 100n);
+      expect(await cos.allowance(vault, target)).to.equal(0n);
+    });
+
     it("reverts where the target takes less", async function () {
       const { vault, cos, target } = await loadFixture(deploy);
       await target.setShortfall(1n);
@@ -79,6 +106,7 @@ describe("Vault", function () {
       await expect(funding).to.changeTokenBalances(cos, [vault, target], [-100n, 100n]);
       expect(await target.fundedUntil()).to.equal(9n);
       expect(await cos.allowance(vault, target)).to.equal(0n);
+      expect(await vault.spendersOf(cos, 0, 9)).to.deep.equal([]);
     });
   });
 

@@ -31,7 +31,7 @@ describe("The release schedule", () => {
 
   it("pays validators and delegators, period by period, by nobody's leave", async () => {
     const { delegation, token, operators, user, close } = await loadFixture(running);
-    const { cos, releaseSchedule: schedule, ecosystemVault } = token;
+    const { cos, releaseSchedule: schedule } = token;
     // Amounts that were due before the first bond belong to the vault.
     await close();
     const early = await schedule.released();
@@ -42,12 +42,12 @@ describe("The release schedule", () => {
     await cos.connect(user).approve(delegation, parseEther("1000"));
     await delegation.connect(user).delegate(validator!, parseEther("1000"));
     const bondedAt = BigInt(await time.latest());
-    const vaulted = await cos.balanceOf(ecosystemVault);
+    const held = await cos.balanceOf(schedule);
     // Its proposer was elected before the first bond; the next one is the only validator with a bond.
     await close();
     await close();
     const released = (await schedule.released()) - early;
-    expect(vaulted - (await cos.balanceOf(ecosystemVault))).to.equal(released);
+    expect(held - (await cos.balanceOf(schedule))).to.equal(released);
     const { reward } = await delegation.positionOf(validator!, user);
     const { reward: commission } = await delegation.positionOf(validator!, validator!);
     // The only bond earns half of itself a year, not the whole release.
@@ -60,21 +60,21 @@ describe("The release schedule", () => {
     expect(await delegation.unsettled()).to.equal(0);
   });
 
-  it("holds no period up where the vault approved too little, and pays what is due with a later one", async () => {
-    const { delegation, liveness, token, close } = await loadFixture(running);
-    const { cos, releaseSchedule: schedule, ecosystemVault } = token;
+  it("holds no period up where a release fails, and pays what is due with a later one", async () => {
+    const { delegation, liveness, token, user, close } = await loadFixture(running);
+    const { cos, releaseSchedule: schedule } = token;
     await close();
     const before = await schedule.released();
-    const allowance = await cos.allowance(ecosystemVault, schedule);
-    const vault = await ethers.getImpersonatedSigner(await ecosystemVault.getAddress());
-    await setBalance(vault.address, parseEther("100"));
-    await cos.connect(vault).approve(schedule, 0);
+    const held = await cos.balanceOf(schedule);
+    const sender = await ethers.getImpersonatedSigner(await schedule.getAddress());
+    await setBalance(sender.address, parseEther("100"));
+    await cos.connect(sender).transfer(user, held);
     const period = await liveness.openPeriod();
     await close();
     expect(await liveness.openPeriod()).to.equal(period + 1n);
     expect(await schedule.released()).to.equal(before);
 
-    await cos.connect(vault).approve(schedule, allowance);
+    await cos.connect(user).transfer(schedule, held);
     await close();
     expect(await schedule.releasable()).to.equal(0);
     const settled = await delegation.queryFilter(delegation.filters.EpochSettled(period + 1n));

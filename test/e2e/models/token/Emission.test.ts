@@ -11,6 +11,7 @@ const OPERATIONS = operationCount(200);
 const SEED = 20_261_123;
 const PHASE = 1_460n * DAY;
 const PHASES = 7;
+const NOTICE = 180n * DAY;
 const GAS = { gasLimit: 1_000_000n };
 
 /** A fraction of whole numbers, its denominator positive. */
@@ -22,6 +23,7 @@ interface Fraction {
 interface Plan {
   readonly start: bigint;
   readonly budget: bigint;
+  readonly defaults: readonly bigint[];
   readonly totals: bigint[];
 }
 
@@ -63,7 +65,7 @@ class Walk {
   private readonly releases: bigint[] = [];
   private readonly paid = new Map<string, bigint>();
   private recipient: string;
-  private allowance = 0n;
+  private held = 0n;
   private vaultBalance = SUPPLY;
   private now: bigint;
 
@@ -90,7 +92,7 @@ class Walk {
       () => this.setPhase(),
       () => this.setPhase(),
       () => this.setRecipient(),
-      () => this.approve(),
+      () => this.fund(),
     ];
     await operations[this.below(operations.length)]!();
   }
@@ -107,6 +109,7 @@ class Walk {
     expect(released * under <= over).to.equal(true);
     expect((released + BigInt(this.releases.length)) * under >= over).to.equal(true);
     expect(await cos.balanceOf(vault)).to.equal(this.vaultBalance);
+    expect(await cos.balanceOf(schedule)).to.equal(this.held);
     const account = this.recipients[this.below(3)]!;
     expect(await cos.balanceOf(account)).to.equal(this.paid.get(account) ?? 0n);
     expect(plan.totals.reduce((sum, total) => sum + total, 0n) <= plan.budget).to.equal(true);
@@ -147,13 +150,12 @@ class Walk {
     const due = inSteps(this.plan, [...this.releases, this.now]) - inSteps(this.plan, this.releases);
     await this.outcome(
       due === 0n ? "release of nothing" : "release",
-      due > this.allowance ? "ERC20InsufficientAllowance" : undefined,
+      due > this.held ? "ERC20InsufficientBalance" : undefined,
       () => this.schedule.connect(this.fixture.carol).release(GAS),
       () => {
         if (due === 0n) return;
         this.releases.push(this.now);
-        this.allowance -= due;
-        this.vaultBalance -= due;
+        this.held -= due;
         this.paid.set(this.recipient, (this.paid.get(this.recipient) ?? 0n) + due);
       },
     );
@@ -162,7 +164,9 @@ class Walk {
   private async setPhase(): Promise<void> {
     const { plan } = this;
     const phase = this.below(PHASES + 1);
-    const total = (plan.budget * BigInt(this.below(1_000))) / BigInt(1_000 * (1 + this.below(20)));
+    const drawn = (plan.budget * BigInt(this.below(1_000))) / BigInt(1_000 * (1 + this.below(20)));
+    const total = this.below(5) === 0 ? (plan.defaults[phase] ?? drawn) : drawn;
+    const notice = plan.start + BigInt(phase) * PHASE - this.now;
     const others = plan.totals.reduce((sum, each, index) => (index === phase ? sum : sum + each), 0n);
     const stranger = this.below(10) === 0;
     await this.outcome(
@@ -171,11 +175,13 @@ class Walk {
         ? "AccessManagedUnauthorized"
         : phase === PHASES
           ? "UnknownPhase"
-          : this.now >= plan.start + BigInt(phase) * PHASE
+          : notice <= 0n
             ? "PhaseBegun"
-            : others + total > plan.budget
-              ? "BudgetExceeded"
-              : undefined,
+            : notice < NOTICE && total !== plan.defaults[phase]
+              ? "NoticeTooShort"
+              : others + total > plan.budget
+                ? "BudgetExceeded"
+                : undefined,
       () => this.schedule.connect(stranger ? this.fixture.bob : this.fixture.treasurer).setPhase(phase, total, GAS),
       () => (plan.totals[phase] = total),
     );
@@ -191,13 +197,18 @@ class Walk {
     );
   }
 
-  private async approve(): Promise<void> {
-    const amount = this.below(4) === 0 ? (this.plan.budget * BigInt(this.below(1_000))) / 10_000n : this.plan.budget;
+  /** Sends the schedule all or a small part of the budget that it has not received yet. */
+  private async fund(): Promise<void> {
+    const missing = this.plan.budget - (SUPPLY - this.vaultBalance);
+    const amount = this.below(4) === 0 ? missing : (missing * BigInt(this.below(1_000))) / 10_000n;
     await this.outcome(
-      "approve",
+      "fund",
       undefined,
-      () => this.fixture.vault.approve(this.fixture.cos, this.schedule, amount, GAS),
-      () => (this.allowance = amount),
+      () => this.fixture.vault.transfer(this.fixture.cos, this.schedule, amount, GAS),
+      () => {
+        this.held += amount;
+        this.vaultBalance -= amount;
+      },
     );
   }
 }
@@ -207,7 +218,7 @@ describe("ReleaseSchedule model", function () {
     const below = generator(SEED);
     const seen = new Map<string, number>();
     const fixture = await deployVault();
-    const { manager, cos, vault } = fixture;
+    const { manager, cos } = fixture;
     const mocks = [0, 1, 2].map(async () => (await ethers.deployContract("CreditableMock", [cos])).getAddress());
     const recipients = await Promise.all(mocks);
     for (let walk = 0; walk < WALKS; ++walk) {
@@ -216,18 +227,11 @@ describe("ReleaseSchedule model", function () {
       const start = now + BigInt(below(2_000)) - 500n;
       // Whole coins, a few wei, and an indivisible number.
       const budget = [SUPPLY / 4n, 1_000n + BigInt(below(100_000)), SUPPLY / 7n + BigInt(below(1_000_000))][walk % 3]!;
-      const schedule = await ethers.deployContract("ReleaseSchedule", [
-        manager,
-        cos,
-        vault,
-        budget,
-        start,
-        recipients[0]!,
-      ]);
+      const schedule = await ethers.deployContract("ReleaseSchedule", [manager, cos, budget, start, recipients[0]!]);
       await restrict(manager, schedule, ["setPhase", "setRecipient"]);
       const totals = Array.from({ length: PHASES }, (_, phase) => budget / 2n ** BigInt(phase + 1));
       totals[PHASES - 1] = budget - totals.slice(0, -1).reduce((sum, total) => sum + total, 0n);
-      const plan = { start, budget, totals };
+      const plan = { start, budget, defaults: [...totals], totals };
       const run = new Walk(fixture, schedule, plan, BigInt(await time.latest()), below, seen, recipients);
       for (let count = 0; count < OPERATIONS; ++count) {
         await run.step();
@@ -238,15 +242,16 @@ describe("ReleaseSchedule model", function () {
     for (const outcome of [
       "release: done",
       "release of nothing: done",
-      "release: ERC20InsufficientAllowance",
+      "release: ERC20InsufficientBalance",
       "setPhase: done",
       "setPhase: AccessManagedUnauthorized",
       "setPhase: UnknownPhase",
       "setPhase: PhaseBegun",
+      "setPhase: NoticeTooShort",
       "setPhase: BudgetExceeded",
       "setRecipient: done",
       "setRecipient: ZeroRecipient",
-      "approve: done",
+      "fund: done",
     ]) {
       expect(seen.get(outcome) ?? 0, outcome).to.be.above(0);
     }

@@ -97,7 +97,7 @@ export const PARAMETERS: readonly Parameter[] = [
         return [{ name, value: amountText(total, site.cos), fields: now < start ? { phase: `${phase}` } : undefined }];
       });
       return {
-        bounds: t("All phases together can release up to {budget}. A phase cannot be changed after it starts.", {
+        bounds: t("All phases together can release up to {budget}. Changes need 180 days' notice.", {
           budget: amountText(budget, site.cos),
         }),
         settings,
