@@ -3,7 +3,7 @@ import type * as Typechain from "../typechain-types";
 import { typechain, type Addresses, type ContractRow, type ContractTable } from "./contractTable";
 import type { CoreParameters } from "./parameters/coreParameters";
 import type { GameParameters } from "./parameters/games";
-import { COS_SHARES, COS_SUPPLY, type VestingGroup } from "./parameters/token";
+import { COS_SHARES, shareOf, type Reserve, type VestingGroup } from "./parameters/token";
 
 type CreationRule = Required<Pick<ContractRow<CoreParameters>, "when" | "args">>;
 
@@ -22,6 +22,13 @@ function vestingFor(group: VestingGroup): CreationRule {
   return withParameters("token", (_, { vesting }) => {
     const { beneficiary, start, duration, cliff } = vesting[group];
     return [beneficiary, start, duration, cliff];
+  });
+}
+
+function reserveFor(reserve: Reserve, vault: string): CreationRule {
+  return withParameters("token", (addresses, { reserves }) => {
+    const { start, duration } = reserves[reserve];
+    return [addresses[vault], start, duration, 0n];
   });
 }
 
@@ -79,8 +86,19 @@ export const CORE_CONTRACTS = {
     source: "contracts/token/COSToken.sol",
     type: typechain<Typechain.COSToken>(),
     ...withParameters("token", (addresses) => [
-      COS_SHARES.map(({ holder, bps }) => ({ vault: addresses[holder], amount: (COS_SUPPLY * bps) / 10_000n })),
+      COS_SHARES.map(({ holder }) => ({ vault: addresses[holder], amount: shareOf(holder) })),
     ]),
+  },
+  // The handover moves the locked part of each vault's reserve into these wallets.
+  EcosystemVesting: {
+    source: "contracts/token/Vesting.sol",
+    type: typechain<Typechain.Vesting>(),
+    ...reserveFor("ecosystem", "EcosystemVault"),
+  },
+  AirdropVesting: {
+    source: "contracts/token/Vesting.sol",
+    type: typechain<Typechain.Vesting>(),
+    ...reserveFor("airdrop", "AirdropVault"),
   },
   MerkleAirdrop: {
     source: "contracts/token/MerkleAirdrop.sol",
@@ -103,10 +121,9 @@ export const CORE_CONTRACTS = {
   ReleaseSchedule: {
     source: "contracts/token/ReleaseSchedule.sol",
     type: typechain<Typechain.ReleaseSchedule>(),
-    ...withParameters("token", ({ AccessManager, COSToken, EcosystemVault, Delegation }, { release }) => [
+    ...withParameters("token", ({ AccessManager, COSToken, Delegation }, { release }) => [
       AccessManager,
       COSToken,
-      EcosystemVault,
       release.budget,
       release.start,
       Delegation,

@@ -6,6 +6,7 @@ import type { DeploymentParameters } from "./parameters";
 import { NO_FEES, type LaneParameters } from "./parameters/lanes";
 import { ADMIN_ROLE, CONTRACT_ROLES, ROLES } from "./roles/roles";
 import { createContracts } from "./createContracts";
+import { tokenPlanSetup } from "./tokenPlan";
 import { Run, deployerOf, type DeploymentOptions } from "./deploymentRun";
 
 export interface Deployment extends DeployedContracts {
@@ -17,7 +18,6 @@ export async function deployChain(options: DeploymentOptions): Promise<Deploymen
   const run = await Run.start(options);
   await createContracts(run);
   await recordExternal(run);
-  await approveBudget(run);
   await grantContractRoles(run);
   return deploymentOf(run);
 }
@@ -29,7 +29,10 @@ export async function openLane(options: DeploymentOptions, lane: LaneParameters)
   return deploymentOf(run);
 }
 
-/** Sets up layer 2, grants every account its roles and removes the deployer's, all in one transaction. */
+/**
+ * Sets up layer 2, funds the token plan, grants every account its roles and removes the deployer's, all in one
+ * transaction.
+ */
 export async function handOver(options: DeploymentOptions): Promise<Deployment> {
   const run = await Run.start(options);
   await giveRolesAway(run);
@@ -62,32 +65,6 @@ async function grantContractRoles(run: Run): Promise<void> {
   if (calls.length === 0) return run.observe({ step, phase: "done" });
   await requireAdmin(run, step);
   await multicall(run, step, calls);
-}
-
-/**
- * Approves `ReleaseSchedule` to spend its budget from the ecosystem vault. This must happen while the deployer is still
- * allowed to call the vault.
- */
-async function approveBudget(run: Run): Promise<void> {
-  const { token } = run.options.parameters;
-  if (token === undefined) return;
-  const step = "release budget";
-  const [vault, cos, schedule] = [
-    await run.contract("EcosystemVault"),
-    await run.contract("COSToken"),
-    await run.contract("ReleaseSchedule"),
-  ];
-  const manager = await run.contract("AccessManager");
-  const { selector } = vault.interface.getFunction("approve");
-  const role = await manager.getTargetFunctionRole(await vault.getAddress(), selector);
-  const due = token.release.budget - (await schedule.released());
-  if (role !== ADMIN_ROLE || (await cos.allowance(vault, schedule)) === due) {
-    return run.observe({ step, phase: "done" });
-  }
-  await requireAdmin(run, step);
-  const args = [await cos.getAddress(), await schedule.getAddress(), due] as const;
-  const data = vault.interface.encodeFunctionData("approve", [...args]);
-  await run.send(step, { to: await vault.getAddress(), data });
 }
 
 async function addLane(run: Run, lane: LaneParameters): Promise<void> {
@@ -137,8 +114,8 @@ async function giveRolesAway(run: Run): Promise<void> {
   if (isAdmin) {
     const renounce = manager.interface.encodeFunctionData("renounceRole", [ADMIN_ROLE, run.deployer]);
     const setup = await setupOf(run);
-    // Set up layer 2 first, because the admin can call its functions only until they are assigned to their role.
-    const calls = [...(await missingWires(setup)), ...(await rollupSetup(setup))];
+    // The setup comes first, because the admin can call these functions only until they are assigned to their role.
+    const calls = [...(await missingWires(setup)), ...(await rollupSetup(setup)), ...tokenPlanSetup(setup)];
     await multicall(run, step, [...calls, ...(await missingGrants(setup, ROLES)), renounce]);
   } else {
     await run.observe({ step, phase: "done" });

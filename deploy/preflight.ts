@@ -54,7 +54,7 @@ const MAX_INIT_CODE_BYTES = 49_152;
 /** The longest time for which an epoch can be valid, in seconds. Mirrors `Quorum.MAX_VALIDITY`. */
 const MAX_VALIDITY = 7n * DAY;
 
-/** Gas budget for setting up roles, the release budget and layer 2, and for the handover. */
+/** Gas budget for setting up roles, the token plan and layer 2, and for the handover. */
 const STEPS_GAS = 4_000_000n;
 const LANE_GAS = 400_000n;
 /** The measured gas use of the setup steps on the home chain and on a remote chain, and of opening one lane. */

@@ -10,5 +10,7 @@ export interface DeployedAbis extends Abis {
   ContributorsVesting: Abis["Vesting"];
   AdvisorsVesting: Abis["Vesting"];
   InvestorsVesting: Abis["Vesting"];
+  EcosystemVesting: Abis["Vesting"];
+  AirdropVesting: Abis["Vesting"];
   StakeGovernor: Abis["StakeGovernor"];
 }

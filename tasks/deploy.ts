@@ -5,6 +5,7 @@ import { deploy, type Deployment } from "../deploy/deployment";
 import { deployerOf, type DeploymentEvent } from "../deploy/deploymentRun";
 import { feesOf, noMoreThan } from "../deploy/transactions/gasPrice";
 import { buildOrigin } from "../deploy/deploymentFile/origin";
+import { checkExposure } from "../deploy/parameters/exposure";
 import { preflight } from "../deploy/preflight";
 import {
   fileDeploymentStore,
@@ -45,6 +46,8 @@ withSessionParams(
         `native tokens; at most ${gas} gas: ${formatEther(cost)} native tokens`,
     );
     if (gas > 0n) {
+      const exposure = await withExplainedErrors(session, async () => checkExposure(parameters, await session.time()));
+      for (const line of exposure) say(`  ${line}`);
       await session.confirm(
         `Deploy on ${session.network} (chain ${session.chainId}) from ${account.address} (balance: ` +
           `${formatEther(balance)} native tokens). Roles go to the multisig ${parameters.multisig} and the ` +

@@ -39,6 +39,7 @@ const VESTING = {
   advisors: "AdvisorsVesting",
   investors: "InvestorsVesting",
 } as const;
+const RESERVES = { ecosystem: "EcosystemVesting", airdrop: "AirdropVesting" } as const;
 const GAMES = {
   registry: "GameRegistry",
   revenue: "GameRevenue",
@@ -73,7 +74,11 @@ const APPS = Object.fromEntries(
 
 export type RollupContracts = Connected<typeof ROLLUP>;
 export type GameContracts = Connected<typeof GAMES>;
-export type TokenContracts = Connected<typeof TOKEN> & { readonly vesting: Connected<typeof VESTING> };
+export type TokenContracts = Connected<typeof TOKEN> & {
+  readonly vesting: Connected<typeof VESTING>;
+  /** The vesting wallets whose beneficiaries are the vaults. */
+  readonly reserves: Connected<typeof RESERVES>;
+};
 
 /**
  * The contracts of a deployed chain. Core contracts that can be undefined exist only on the home chain. An
@@ -114,6 +119,6 @@ export async function connectContracts(
     ...(await ifDeployed(APPS)),
     games: contracts.GameRegistry && (await all(GAMES)),
     rollup: contracts.Rollup && (await all(ROLLUP)),
-    token: contracts.COSToken && { ...(await all(TOKEN)), vesting: await all(VESTING) },
+    token: contracts.COSToken && { ...(await all(TOKEN)), vesting: await all(VESTING), reserves: await all(RESERVES) },
   };
 }

@@ -48,7 +48,7 @@ TREASURY: ""
 # Account that receives the community's share of validator rewards. Defaults to MULTISIG.
 COMMUNITY: ""
 
-# --- COS ---
+# --- COS (docs/concepts/economics.md#the-token-plan) ---
 # Account that receives the contributors' vested COS (15% of the supply). The three beneficiaries cannot be changed
 # later, so use accounts whose keys can be replaced, such as multisigs.
 CONTRIBUTORS: ""
@@ -56,7 +56,8 @@ CONTRIBUTORS: ""
 ADVISORS: ""
 # Account that receives the investors' vested COS (10% of the supply).
 INVESTORS: ""
-# Time at which vesting starts, as a Unix timestamp in seconds.
+# Time at which vesting starts, as a Unix timestamp in seconds. Choose the time of the deployment. An earlier time
+# unlocks COS immediately, and at most 10% of the supply should be unlocked in the first 30 days.
 COS_START: ""
 # Contributors' vesting schedule as cliff:duration, both in days from COS_START.
 CONTRIBUTORS_VESTING: 365:1460
@@ -64,11 +65,22 @@ CONTRIBUTORS_VESTING: 365:1460
 ADVISORS_VESTING: 180:730
 # Investors' vesting schedule as cliff:duration, both in days from COS_START.
 INVESTORS_VESTING: 180:730
-# Total validator rewards, in whole COS. The ecosystem vault releases them over seven phases.
+# Total validator rewards, in whole COS, which are released over seven phases. RELEASE_BUDGET, NODE_REWARDS,
+# COS_STAKING_REWARDS and ECOSYSTEM_RESERVE must add up to the ecosystem's 500 million COS (50% of the supply).
 RELEASE_BUDGET: 250000000
 # Time at which validator rewards start, as a Unix timestamp in seconds. Choose a time when the validators will be
 # running, because rewards due before then return to the vault. Defaults to COS_START.
 RELEASE_START: ""
+# Rewards for BNB stakers as amount:days, in whole COS. They stream from the deployment until that many days after
+# COS_START.
+NODE_REWARDS: "90000000:2920"
+# Rewards for COS stakers, in the same format.
+COS_STAKING_REWARDS: "60000000:2920"
+# COS for grants and liquidity as unlocked:vesting:days, in whole COS. The treasurer can spend the first amount at
+# launch. The second amount vests into the ecosystem vault over that many days from COS_START.
+ECOSYSTEM_RESERVE: "20000000:80000000:1460"
+# COS for airdrops, in the same format. The two amounts must add up to 200 million COS (20% of the supply).
+AIRDROP_RESERVE: "40000000:160000000:1460"
 # Maximum yearly reward for COS stakes and delegations, in basis points of the COS locked in the pool.
 MAX_YEARLY_BPS: 5000
 # Limits node rewards while few nodes exist. Rewards are divided as if at least this share of the total node capacity,

@@ -18,7 +18,7 @@ export interface VestingParameters {
 
 export type VestingGroup = "contributors" | "advisors" | "investors";
 
-/** The schedule on which the ecosystem vault releases COS to validators and their delegators, in seven phases. */
+/** The schedule on which COS is released to validators and their delegators, in seven phases. */
 export interface ReleaseParameters {
   /** The maximum amount that all phases together release, in wei of COS. */
   readonly budget: bigint;
@@ -26,9 +26,39 @@ export interface ReleaseParameters {
   readonly start: bigint;
 }
 
-/** The parameters of the COS token on the home chain. */
+/** The rewards of a staking pool. They stream from the handover until `start + duration`. */
+export interface StreamParameters {
+  /** The total rewards, in wei of COS. If it is 0, the deployment does not fund the pool. */
+  readonly amount: bigint;
+  /** The Unix time, in seconds, from which the duration is counted. */
+  readonly start: bigint;
+  readonly duration: bigint;
+}
+
+/** The staking pools that get a reward stream: BNB staking (nodes) and COS staking. */
+export const STREAMS = ["nodes", "cos"] as const;
+export type Stream = (typeof STREAMS)[number];
+
+/** The COS that the treasurer can spend from a vault. */
+export interface ReserveParameters {
+  /** The amount that stays in the vault at the deployment, in wei of COS. */
+  readonly unlocked: bigint;
+  /** The amount that vests linearly into the vault, in wei of COS. */
+  readonly vesting: bigint;
+  /** The Unix time, in seconds, at which vesting starts. */
+  readonly start: bigint;
+  /** The number of seconds after `start` at which everything has vested. */
+  readonly duration: bigint;
+}
+
+export const RESERVES = ["ecosystem", "airdrop"] as const;
+export type Reserve = (typeof RESERVES)[number];
+
+/** The token plan, which assigns the whole supply of COS on the home chain. */
 export interface TokenParameters {
   readonly release: ReleaseParameters;
+  readonly streams: Readonly<Record<Stream, StreamParameters>>;
+  readonly reserves: Readonly<Record<Reserve, ReserveParameters>>;
   readonly vesting: Readonly<Record<VestingGroup, VestingParameters>>;
 }
 
@@ -51,6 +81,22 @@ export const COS_SHARES = [
 
 export const VESTING_GROUPS: readonly VestingGroup[] = ["contributors", "advisors", "investors"];
 
+const GROUP_WALLETS = {
+  contributors: "ContributorsVesting",
+  advisors: "AdvisorsVesting",
+  investors: "InvestorsVesting",
+} as const;
+
+/** Returns the amount that the token's constructor mints to a contract, in wei of COS. */
+export function shareOf(holder: (typeof COS_SHARES)[number]["holder"]): bigint {
+  return (COS_SUPPLY * (COS_SHARES.find((share) => share.holder === holder)?.bps ?? 0n)) / 10_000n;
+}
+
+/** Returns the amount that vests to a group, in wei of COS. */
+export function groupShareOf(group: VestingGroup): bigint {
+  return shareOf(GROUP_WALLETS[group]);
+}
+
 type Schedule = Pick<VestingParameters, "cliff" | "duration">;
 
 /**
@@ -69,11 +115,23 @@ const VESTING: Readonly<Record<VestingGroup, Schedule>> = {
  */
 const MAX_DURATION = 7_305n * DAY;
 
-/**
- * The default budget for validator rewards, which is half of the ecosystem vault's COS. The other half funds staking
- * rewards.
- */
+/** The default budget for validator rewards, which is half of the ecosystem's allocation. */
 const RELEASE_BUDGET = parseEther("250000000");
+
+export const STREAM_KEYS = { nodes: "NODE_REWARDS", cos: "COS_STAKING_REWARDS" } as const;
+const RESERVE_KEYS = { ecosystem: "ECOSYSTEM_RESERVE", airdrop: "AIRDROP_RESERVE" } as const;
+
+/** The default staking rewards, in whole COS. The two pools share them 60 to 40, as they share revenue. */
+const DEFAULT_STREAMS = {
+  nodes: { amount: 90_000_000n, days: 2_920n },
+  cos: { amount: 60_000_000n, days: 2_920n },
+} as const;
+
+/** The default reserves, in whole COS. A fifth of each is available at launch, and the rest vests over four years. */
+const DEFAULT_RESERVES = {
+  ecosystem: { unlocked: 20_000_000n, vesting: 80_000_000n, days: 1_460n },
+  airdrop: { unlocked: 40_000_000n, vesting: 160_000_000n, days: 1_460n },
+} as const;
 
 /**
  * The default vesting start on a local chain. It is far enough in the past that all cliffs have ended and there is COS
@@ -82,10 +140,18 @@ const RELEASE_BUDGET = parseEther("250000000");
 export const LOCAL_START = 1_700_000_000n;
 
 /**
- * Returns the token parameters for a local network. They are the live defaults, with one beneficiary for all groups.
+ * Returns the token parameters for a local network. Everything in the vaults except the validator rewards is unlocked,
+ * so that it can fund a faucet and the staking pools. All vesting groups have the same beneficiary.
  */
 export function localToken(beneficiary: string, start: bigint): TokenParameters {
+  const stream = { amount: 0n, start, duration: DAY };
+  const reserve = (unlocked: bigint): ReserveParameters => ({ unlocked, vesting: 0n, start, duration: DAY });
   return {
+    streams: { nodes: stream, cos: stream },
+    reserves: {
+      ecosystem: reserve(shareOf("EcosystemVault") - RELEASE_BUDGET),
+      airdrop: reserve(shareOf("AirdropVault")),
+    },
     vesting: forEachGroup((group) => ({ beneficiary, start, ...VESTING[group] })),
     release: { budget: RELEASE_BUDGET, start },
   };
@@ -94,6 +160,8 @@ export function localToken(beneficiary: string, start: bigint): TokenParameters 
 export function readToken(read: EnvironmentReader): TokenParameters {
   return {
     vesting: forEachGroup((group) => readVesting(read, group, VESTING[group])),
+    streams: { nodes: readStream(read, "nodes"), cos: readStream(read, "cos") },
+    reserves: { ecosystem: readReserve(read, "ecosystem"), airdrop: readReserve(read, "airdrop") },
     release: {
       budget: read.integer("RELEASE_BUDGET", RELEASE_BUDGET / COS) * COS,
       start: read.integer("RELEASE_START", readStart(read)),
@@ -101,11 +169,9 @@ export function readToken(read: EnvironmentReader): TokenParameters {
   };
 }
 
-/**
- * Throws if a vesting or release schedule is implausible, or if the release budget exceeds the ecosystem vault's
- * allocation.
- */
-export function validateToken({ vesting, release }: TokenParameters, accounts: AccountRules): void {
+/** Throws if a schedule is implausible, or if the plan does not assign exactly the whole supply. */
+export function validateToken(token: TokenParameters, accounts: AccountRules): void {
+  const { vesting, release } = token;
   for (const group of VESTING_GROUPS) {
     const { beneficiary, start, cliff, duration } = vesting[group];
     const key = group.toUpperCase();
@@ -123,7 +189,7 @@ export function validateToken({ vesting, release }: TokenParameters, accounts: A
     }
   }
   const { budget, start } = release;
-  const max = (COS_SUPPLY * 5_000n) / 10_000n;
+  const max = shareOf("EcosystemVault");
   if (budget > max) {
     throwInvalid(
       "RELEASE_BUDGET",
@@ -132,6 +198,46 @@ export function validateToken({ vesting, release }: TokenParameters, accounts: A
     );
   }
   if (!isStart(start)) throwInvalid("RELEASE_START", `must be a Unix timestamp in seconds, but is ${start}.`);
+  validatePlan(token);
+}
+
+function validatePlan({ release, streams, reserves }: TokenParameters): void {
+  for (const name of STREAMS) requireDuration(STREAM_KEYS[name], streams[name].duration);
+  for (const name of RESERVES) requireDuration(RESERVE_KEYS[name], reserves[name].duration);
+  const rewards = release.budget + streams.nodes.amount + streams.cos.amount;
+  const parts = {
+    ecosystem: { others: rewards, share: shareOf("EcosystemVault") },
+    airdrop: { others: 0n, share: shareOf("AirdropVault") },
+  };
+  for (const name of RESERVES) {
+    const { others, share } = parts[name];
+    const sum = others + reserves[name].unlocked + reserves[name].vesting;
+    if (sum === share) continue;
+    const including = others === 0n ? "" : ` together with RELEASE_BUDGET, ${Object.values(STREAM_KEYS).join(" and ")}`;
+    throwInvalid(
+      RESERVE_KEYS[name],
+      `adds up to ${sum / COS} COS${including}, but the ${name} allocation is ${share / COS}. Change the amounts so ` +
+        "that they assign exactly that much.",
+    );
+  }
+}
+
+function requireDuration(key: string, duration: bigint): void {
+  if (duration > 0n && duration <= MAX_DURATION) return;
+  throwInvalid(key, `must last from 1 to ${MAX_DURATION / DAY} days, but lasts ${duration / DAY} days.`);
+}
+
+/** Reads a setting such as `NODE_REWARDS=90000000:2920`, which is an amount in whole COS and a duration in days. */
+function readStream(read: EnvironmentReader, name: Stream): StreamParameters {
+  const { amount, days } = read.integers(STREAM_KEYS[name], "amount", "days") ?? DEFAULT_STREAMS[name];
+  return { amount: amount * COS, start: readStart(read), duration: days * DAY };
+}
+
+/** Reads a setting such as `AIRDROP_RESERVE=40000000:160000000:1460`, with two amounts in whole COS and the days. */
+function readReserve(read: EnvironmentReader, name: Reserve): ReserveParameters {
+  const { unlocked, vesting, days } =
+    read.integers(RESERVE_KEYS[name], "unlocked", "vesting", "days") ?? DEFAULT_RESERVES[name];
+  return { unlocked: unlocked * COS, vesting: vesting * COS, start: readStart(read), duration: days * DAY };
 }
 
 function readStart(read: EnvironmentReader): bigint {

@@ -110,7 +110,7 @@ const LIVE_REWARD_EPOCH = DAY;
 const MAX_NODE_CAP = 1_000_000n;
 /** The minimum price of a cellular node. A smaller value was probably entered in BNB instead of wei. */
 const MIN_PRICE = parseUnits("1", "gwei");
-const BSC_CHAIN_ID = 56n;
+export const BSC_CHAIN_ID = 56n;
 const [MIN_ADMISSION_BPS, MAX_ADMISSION_BPS] = [5_000n, 9_999n];
 
 /** Returns the stake of a core node, in wei of BNB. */

@@ -25,7 +25,10 @@ type Args = Readonly<Record<string, unknown>>;
 type Contracts = ReadonlyMap<string, { readonly name: ContractName; readonly abi: Interface }>;
 type ExpectedStateOf = (args: Args, contracts: Contracts) => Expected;
 
-export const RELEASE_APPROVAL = "ReleaseSchedule released or approved";
+/** Returns the subject of the check of what `spender` can take from a vault. */
+export function allowanceSubject(vault: ContractName, token: string, spender: string): string {
+  return `${vault} allowance of ${spender} for ${token}`;
+}
 
 /** Values that `verify:state` expects after an event, by contract and event. */
 const EXPECTED_STATE_BY_EVENT: ExpectedStateByEvent<Contracts> = {
@@ -70,10 +73,19 @@ const EXPECTED_STATE_BY_EVENT: ExpectedStateByEvent<Contracts> = {
     }),
   },
   EcosystemVault: {
-    VaultApproved: ({ spender, amount }, contracts) =>
-      contracts.get(String(spender))?.name === "ReleaseSchedule" ? { [RELEASE_APPROVAL]: amount } : {},
+    VaultApproved: ({ token, spender, amount }) => ({
+      [allowanceSubject("EcosystemVault", String(token), String(spender))]: amount,
+    }),
   },
-  ReleaseSchedule: { RecipientSet: ({ recipient }) => ({ "ReleaseSchedule recipient": recipient }) },
+  AirdropVault: {
+    VaultApproved: ({ token, spender, amount }) => ({
+      [allowanceSubject("AirdropVault", String(token), String(spender))]: amount,
+    }),
+  },
+  ReleaseSchedule: {
+    RecipientSet: ({ recipient }) => ({ "ReleaseSchedule recipient": recipient }),
+    PhaseSet: ({ phase, total }) => ({ [`ReleaseSchedule phase ${phase}`]: total }),
+  },
   AccessManager: {
     RoleGranted: ({ roleId, account, delay }) => ({ [`${role(roleId)} of ${account}`]: `member, delay ${delay} s` }),
     RoleRevoked: ({ roleId, account }) => ({ [`${role(roleId)} of ${account}`]: "no member" }),

@@ -2,7 +2,6 @@ import { ZeroAddress } from "ethers";
 import type { Deployment } from "../deployment";
 import { finding, type Finding } from "../finding";
 import { COS_SUPPLY, VESTING_GROUPS } from "../parameters/token";
-import { RELEASE_APPROVAL } from "../roles/adminTxs";
 
 /**
  * A revenue period later than any real one. Querying it returns the most recently set value, even if that has not taken
@@ -11,10 +10,8 @@ import { RELEASE_APPROVAL } from "../roles/adminTxs";
 const LATER_EPOCH = 2n ** 64n;
 
 /** Compares COS, its vaults, vesting, airdrop and release schedule with the parameters. */
-export async function verifyToken(
-  { token, accessManager, parameters, deploymentFile }: Deployment,
-  decided: ReadonlyMap<string, string>,
-): Promise<readonly Finding[]> {
+export async function verifyToken(deployment: Deployment): Promise<readonly Finding[]> {
+  const { token, accessManager, parameters, deploymentFile } = deployment;
   if (token === undefined || parameters.token === undefined) return [];
   const manager = await accessManager.getAddress();
   const findings = [
@@ -34,21 +31,12 @@ export async function verifyToken(
   }
   const { airdrop, releaseSchedule, cos } = token;
   const { budget, start } = parameters.token.release;
-  const allowance = await cos.allowance(token.ecosystemVault, releaseSchedule);
-  // An allowance that an admin transaction renewed decreases with each release, so accept any lower value.
-  const approved = BigInt(decided.get(RELEASE_APPROVAL) ?? 0);
-  const open = decided.has(RELEASE_APPROVAL)
-    ? allowance <= approved
-      ? approved
-      : allowance
-    : allowance + (await releaseSchedule.released());
   findings.push(
     finding("MerkleAirdrop authority", manager, await airdrop.authority()),
     finding("MerkleAirdrop TOKEN", await cos.getAddress(), await airdrop.TOKEN()),
     finding("MerkleAirdrop VAULT", await token.airdropVault.getAddress(), await airdrop.VAULT()),
     finding("ReleaseSchedule authority", manager, await releaseSchedule.authority()),
     finding("ReleaseSchedule TOKEN", await cos.getAddress(), await releaseSchedule.TOKEN()),
-    finding("ReleaseSchedule VAULT", await token.ecosystemVault.getAddress(), await releaseSchedule.VAULT()),
     finding("ReleaseSchedule BUDGET", budget, await releaseSchedule.BUDGET()),
     finding("ReleaseSchedule START", start, await releaseSchedule.START()),
     finding(
@@ -56,7 +44,6 @@ export async function verifyToken(
       deploymentFile.contracts.Delegation?.address,
       await releaseSchedule.recipient(),
     ),
-    finding(RELEASE_APPROVAL, budget, open),
   );
   return findings;
 }

@@ -17,6 +17,8 @@ import { verifyLanes } from "./verifyLanes";
 import { managerFindings, verifyFunctions, verifyMembers } from "./verifyRoles";
 import { verifyLockboxes } from "./verifyLockboxes";
 import { verifyLayer2 } from "./verifyLayer2";
+import { verifyTokenPlan } from "./verifyTokenPlan";
+import { verifyVaults } from "./verifyVaults";
 import { readWiring } from "../wiring";
 
 export interface VerifyOptions {
@@ -44,7 +46,9 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyCode({ provider, deploymentFile, parameters, artifacts, compilations, ...(commit && { commit }) }),
     verifyValues(deployment),
     readWiring(deploymentFile, provider, artifacts).then((wires) => wires.flatMap(({ findings }) => findings)),
-    verifyToken(deployment, decided),
+    verifyToken(deployment),
+    verifyTokenPlan(deployment, provider),
+    verifyVaults(deployment.token, decided),
     verifyRevenue(deployment),
     verifyGames(deployment),
     verifyApplications(deployment, provider, artifacts),

@@ -1,5 +1,6 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
+import type { TokenContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import {
@@ -8,11 +9,13 @@ import {
   requireExecutable,
   withRoleParams,
   type RoleArgs,
+  type RoleContext,
   type RoleOutcome,
 } from "../role/act";
 import { loadDeployed, openCOS } from "../openDeployment";
 import { openSession } from "../session";
 import { parseTime } from "../parseValues";
+import { submit } from "../transactions/submit";
 import { loadTree } from "./treeFile";
 
 interface OpenArgs extends RoleArgs {
@@ -41,7 +44,8 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with th
     if (end <= (await session.time()))
       throw new TaskError(`--end ${args.end}: this time is in the past. Choose a future time.`);
     const { root, total, entries } = await loadTree(args.tree);
-    const { cos, airdrop, airdropVault } = await openCOS(session);
+    const token = await openCOS(session);
+    const { cos, airdrop, airdropVault } = token;
     const context = { session, args, deploymentFile: await loadDeployed(session) };
     const what =
       `Open a round for ${entries.length} accounts, ${formatEther(total)} COS, from ${formatTime(start)} to ` +
@@ -53,13 +57,7 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with th
     const done = await doneBefore(context, what, call);
     if (done !== undefined) return { approval: undefined, opening: done };
 
-    const held = await cos.balanceOf(airdropVault);
-    if (held < BigInt(total)) {
-      throw new TaskError(
-        `Cannot fund the round: the list totals ${formatEther(total)} COS, but the airdrop vault holds ` +
-          `${formatEther(held)} COS.`,
-      );
-    }
+    await requireFunds(context, token, BigInt(total));
     if (args.cancel !== true) await requireExecutable(context, what, call);
     let approval: RoleOutcome | undefined;
     if ((await cos.allowance(airdropVault, airdrop)) < BigInt(total)) {
@@ -79,3 +77,26 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with th
     if (opening.outcome === "executed") session.say(`  round ${(await airdrop.roundCount()) - 1n} is open`);
     return { approval, opening };
   });
+
+/** Makes sure that the airdrop vault holds `total`, and releases its vested COS into it if that is needed. */
+async function requireFunds({ session, args }: RoleContext, token: TokenContracts, total: bigint): Promise<void> {
+  const [cos, wallet] = [await token.cos.getAddress(), token.reserves.airdrop];
+  const held = await token.cos.balanceOf(token.airdropVault);
+  if (held >= total || args.cancel === true) return;
+  const vested = await wallet["releasable(address)"](cos);
+  if (held + vested < total) {
+    throw new TaskError(
+      `Cannot fund the round: the list totals ${formatEther(total)} COS, but the airdrop vault holds ` +
+        `${formatEther(held)} COS, and only ${formatEther(vested)} more has vested.`,
+    );
+  }
+  if (args.safe !== undefined || (await session.signerAtHand()) === undefined) {
+    throw new TaskError(
+      "The round needs vested COS that is not in the airdrop vault yet. Release it from any account, and then run " +
+        `this command again: npx hardhat vesting:release --network ${session.network} --group airdrop`,
+    );
+  }
+  const data = wallet.interface.encodeFunctionData("release(address)", [cos]);
+  const what = `Release ${formatEther(vested)} vested COS to the airdrop vault`;
+  await submit(session, what, { to: await wallet.getAddress(), data });
+}

@@ -1,6 +1,6 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { VESTING_GROUPS } from "../../deploy/parameters/token";
+import { RESERVES, VESTING_GROUPS } from "../../deploy/parameters/token";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openCOS } from "../openDeployment";
@@ -12,15 +12,18 @@ interface ReleaseArgs extends CommonArgs {
   readonly group: string;
 }
 
-withCommonParams(task("vesting:release", "Releases vested COS to the beneficiary of a vesting group"))
-  .addParam("group", `One of ${VESTING_GROUPS.join(", ")}`)
+/** The beneficiary of a reserve is its vault. */
+const GROUPS = [...VESTING_GROUPS, ...RESERVES];
+
+withCommonParams(task("vesting:release", "Releases vested COS to a vesting group's beneficiary or to a vault"))
+  .addParam("group", `One of ${GROUPS.join(", ")}`)
   .setAction(async (args: ReleaseArgs, hre): Promise<{ readonly beneficiary: string; readonly amount: bigint }> => {
     const session = await openSession(hre, args);
-    const group = VESTING_GROUPS.find((each) => each === args.group);
+    const group = GROUPS.find((each) => each === args.group);
     if (group === undefined)
-      throw new TaskError(`Invalid --group ${args.group}. Expected one of: ${VESTING_GROUPS.join(", ")}.`);
-    const { cos, vesting } = await openCOS(session);
-    const wallet = vesting[group];
+      throw new TaskError(`Invalid --group ${args.group}. Expected one of: ${GROUPS.join(", ")}.`);
+    const { cos, vesting, reserves } = await openCOS(session);
+    const wallet = { ...vesting, ...reserves }[group];
     const [token, beneficiary] = [await cos.getAddress(), await wallet.owner()];
     const cliff = await wallet.cliff();
     if ((await session.time()) < cliff)
@@ -40,7 +43,7 @@ withCommonParams(task("vesting:release", "Releases vested COS to the beneficiary
     await submit(session, what, { to: await wallet.getAddress(), data });
     const amount = (await cos.balanceOf(beneficiary)) - before;
     session.say(
-      `  ${formatEther(amount)} COS released to the ${group}, ${formatEther(await cos.balanceOf(wallet))} left`,
+      `  ${formatEther(amount)} COS released to the ${group}${group in reserves ? " vault" : ""}, ${formatEther(await cos.balanceOf(wallet))} left`,
     );
     return { beneficiary, amount };
   });

@@ -103,11 +103,12 @@ describe("deployment", () => {
     expect(await nodeStaking?.totalPrincipal()).to.equal(parseEther("400"));
   });
 
-  it("mints COS to two vaults and three vesting wallets by the white paper's table", async () => {
+  it("mints COS to two vaults and three vesting wallets by the white paper's table, and funds the schedule", async () => {
     const { deploymentFile, token, parameters } = await loadFixture(deployHome);
     if (token === undefined) throw new Error("no COS");
     for (const [name, millions] of [
-      ["EcosystemVault", 500n],
+      ["EcosystemVault", 250n],
+      ["ReleaseSchedule", 250n],
       ["ContributorsVesting", 150n],
       ["AdvisorsVesting", 50n],
       ["InvestorsVesting", 100n],
@@ -119,7 +120,7 @@ describe("deployment", () => {
     for (const wallet of Object.values(token.vesting)) expect(await wallet.owner()).to.equal(parameters.multisig);
     const { budget } = parameters.token?.release ?? { budget: 0n };
     expect(budget).to.equal(250_000_000n * 10n ** 18n);
-    expect(await token.cos.allowance(token.ecosystemVault, token.releaseSchedule)).to.equal(budget);
+    expect(await token.ecosystemVault.spendersOf(token.cos, 0, 1)).to.deep.equal([]);
     const { start } = parameters.token?.vesting.contributors ?? { start: 0n };
     expect(await token.vesting.contributors.cliff()).to.equal(start + 365n * 86_400n);
     expect(await token.vesting.investors.end()).to.equal(start + 730n * 86_400n);
@@ -405,15 +406,17 @@ describe("deployment", () => {
     expect((await layer2?.rollup.posterOf(meant.rollup?.sequencer ?? ""))?.sequencer).to.equal(true);
   });
 
-  it("approves what is left of the budget, once, where releases came before the hand-over", async () => {
+  it("funds the release schedule in the hand-over, and only once", async () => {
     const options = await optionsFor(await homeParameters());
     const { token, parameters } = await deployChain(options);
-    const budget = parameters.token?.release.budget ?? 0n;
-    await token?.releaseSchedule.release();
-    const released = (await token?.releaseSchedule.released()) ?? 0n;
+    const { cos, releaseSchedule } = token!;
+    expect(await cos.balanceOf(releaseSchedule)).to.equal(0n);
+    await deploy(options);
+    await releaseSchedule.release();
+    const released = await releaseSchedule.released();
     expect(released).to.be.above(0n);
     await deploy(options);
-    expect(await token?.cos.allowance(token.ecosystemVault, token.releaseSchedule)).to.equal(budget - released);
+    expect(await cos.balanceOf(releaseSchedule)).to.equal(parameters.token!.release.budget - released);
   });
 
   it("goes on only with the deployer that began", async () => {

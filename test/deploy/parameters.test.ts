@@ -95,7 +95,7 @@ describe("deployment parameters of a live network", () => {
   it("take the release budget in whole COS, and the usual one otherwise", () => {
     const usual = { budget: 250_000_000n * 10n ** 18n, start: 1_800_000_000n };
     expect(parameters().token?.release).to.deep.equal(usual);
-    const other = parameters({ RELEASE_BUDGET: "5", RELEASE_START: "1810000000" });
+    const other = parameters({ RELEASE_BUDGET: "5", RELEASE_START: "1810000000", ECOSYSTEM_RESERVE: "0:349999995:1" });
     expect(other.token?.release).to.deep.equal({ budget: 5n * 10n ** 18n, start: 1_810_000_000n });
   });
 
@@ -276,6 +276,12 @@ describe("deployment parameters of a live network", () => {
     ["the deployer as advisor", "ADVISORS", { ADVISORS: DEPLOYER }],
     ["a well-known investor", "INVESTORS", { INVESTORS: DEV }],
     ["a budget beyond the vault", "RELEASE_BUDGET", { RELEASE_BUDGET: "500000001" }],
+    ["a plan that leaves one COS unassigned", "ECOSYSTEM_RESERVE", { RELEASE_BUDGET: "249999999" }],
+    ["a plan that assigns one COS twice", "ECOSYSTEM_RESERVE", { NODE_REWARDS: "90000001:2920" }],
+    ["a plan without rewards for COS stakers", "ECOSYSTEM_RESERVE", { COS_STAKING_REWARDS: "0:2920" }],
+    ["an airdrop that is not its share", "AIRDROP_RESERVE", { AIRDROP_RESERVE: "40000000:150000000:1460" }],
+    ["a reserve that vests in no time", "AIRDROP_RESERVE", { AIRDROP_RESERVE: "40000000:160000000:0" }],
+    ["a stream in seconds", "NODE_REWARDS", { NODE_REWARDS: "90000000:252288000" }],
     ["a release from milliseconds on", "RELEASE_START", { RELEASE_START: "1810000000000" }],
     ["a release from before there was any", "RELEASE_START", { RELEASE_START: "1577836799" }],
     ["a missing start", "COS_START", { COS_START: "" }],

@@ -99,6 +99,22 @@ describe("The tasks of governance", () => {
     expect((await differences(fixture)).map(({ subject }) => subject)).to.deep.equal(["AccessManager.revokeRole role"]);
   });
 
+  it("hand nothing over while an account other than the airdrop can spend from a vault", async () => {
+    const { cos, airdrop } = fixture.deployment.token!;
+    const approve = async (contract: string, spender: unknown, amount: number) => {
+      const call = { contract, function: "approve", args: [cos.target, spender, amount].join() };
+      await ask("role:call", MULTISIG, call);
+      await time.increase(DELAY);
+      await ask("role:call", MULTISIG, call);
+    };
+    const { address } = Wallet.createRandom();
+    await approve("AirdropVault", airdrop.target, 1);
+    await approve("EcosystemVault", address, 1);
+    expect(await errorMessageOf(handOver("parameters"))).to.contain(address);
+    await approve("EcosystemVault", address, 0);
+    expect(await handOver("parameters")).to.deep.equal(["scheduled", "scheduled"]);
+  });
+
   it("pay a grant, and rule on a complaint", async () => {
     const { token, files } = fixture.deployment;
     const [{ address: to }, { user }] = [Wallet.createRandom(), await parts()];

@@ -87,7 +87,10 @@ describe("tasks", () => {
     it("deploy, do nothing the second time, and find no difference", async () => {
       const file = await writeDeploymentFile();
       const start = (await ethers.provider.send("evm_snapshot", [])) as string;
-      const deploymentFile = await run<Deployment["deploymentFile"]>(file, "deploy", { noCompile: true });
+      const { lines, ...deploymentFile } = await recordingSay(() =>
+        run<Deployment["deploymentFile"]>(file, "deploy", { noCompile: true, quiet: false }),
+      );
+      expect(lines.join("\n")).to.contain("of the supply) in the first 30 days");
       expect(await fileDeploymentStore(file).load()).to.deep.equal(deploymentFile);
       const height = await ethers.provider.getBlockNumber();
       await run(file, "deploy", { noCompile: true });

@@ -13,6 +13,7 @@ import { snapshotPacked } from "./packed";
 import { snapshotRecords } from "./records";
 import { snapshotRulesEvm } from "./rulesEvm";
 import { snapshotSampleRules } from "./sampleRules";
+import { snapshotTokenPlan } from "./tokenPlan";
 import { layoutOf, sizeOf, type Compiled } from "./views";
 
 /**
@@ -22,6 +23,7 @@ import { layoutOf, sizeOf, type Compiled } from "./views";
  * - The packed build for `npm start`, and the sample games' bytecode.
  * - The SDK's compiled EVM for game rules.
  * - The audit scope and the list of invariants in `docs/security`.
+ * - The token plan in `docs/concepts/economics.md`.
  * - The gas benchmark results.
  * - The coverage and mutation testing results, from which deleted contracts are removed.
  *
@@ -48,6 +50,7 @@ const SUBJECTS: Readonly<Record<string, Snapshot>> = {
   "rules-evm": snapshotRulesEvm,
   records: snapshotRecords,
   audit: snapshotAuditPages,
+  "token-plan": snapshotTokenPlan,
   gas: snapshotGas,
   vectors: snapshotVectors,
 };

@@ -63,6 +63,8 @@ const CORE_CONTRACTS: Readonly<Record<string, IndexedContract>> = {
   ContributorsVesting: { abi: VESTING },
   AdvisorsVesting: { abi: VESTING },
   InvestorsVesting: { abi: VESTING },
+  EcosystemVesting: { abi: VESTING },
+  AirdropVesting: { abi: VESTING },
   MerkleAirdrop: { abi: MERKLE_AIRDROP },
   ReleaseSchedule: { abi: RELEASE_SCHEDULE },
   RevenueSplitter: { abi: REVENUE_SPLITTER, handlers: STAKE_HANDLERS },

@@ -2,6 +2,7 @@ import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { HANDOVERS, LOCKED_QUORUMS, handoverCalls, lockedVotes, type Handover } from "./handovers";
 import { managerFindings } from "../../../deploy/verify/verifyRoles";
+import { openAllowances } from "../../../deploy/verify/verifyVaults";
 import { importedExecution } from "../../../deploy/roles/adminTxs";
 import { formatTime } from "../../explain";
 import { actForRole, type RoleOutcome } from "../../role/act";
@@ -68,7 +69,18 @@ async function currentMember(
   return deploymentFile.roleMembers?.multisig ?? deploymentFile.deployer;
 }
 
+/** An allowance outlasts every change of roles, so it must not be hidden behind a handover. */
+async function requireNoAllowance({ token }: Governed): Promise<void> {
+  const open = token && (await openAllowances(token)).find(({ isExpected }) => !isExpected);
+  if (open === undefined) return;
+  throw new TaskError(
+    `Cannot hand over the role: ${open.spender} can still take ${formatEther(open.amount)} COS from ${open.vault}. ` +
+      `Set that allowance to 0 with ${open.vault}.approve first. verify:state lists all open allowances.`,
+  );
+}
+
 async function requireReady(governed: Governed): Promise<void> {
+  await requireNoAllowance(governed);
   const odd = (await managerFindings(governed)).find(({ verdict }) => verdict !== "same");
   if (odd !== undefined)
     throw new TaskError(

@@ -12,6 +12,7 @@ import type { DeploymentFile } from "../../../deploy/deploymentFile/deploymentFi
 import type { Finding } from "../../../deploy/finding";
 import { verifyCode } from "../../../deploy/verify/verifyCode";
 import { verifyState } from "../../../deploy/verify/verifyState";
+import { verifyVaults } from "../../../deploy/verify/verifyVaults";
 import {
   REMOTE_CHAIN,
   REMOTE_GATEWAY,
@@ -212,14 +213,13 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds an allowance of the vault that was changed, and other terms of the release", async () => {
+  it("finds a phase that was changed, and other terms of the release", async () => {
     const deployment = await loadFixture(deployHome);
     const { token } = deployment;
     if (token === undefined || deployment.parameters.token === undefined) throw new Error("no COS");
     const { release } = deployment.parameters.token;
-    const args = [await token.cos.getAddress(), await token.releaseSchedule.getAddress(), 7n] as const;
-    const data = token.ecosystemVault.interface.encodeFunctionData("approve", [...args]);
-    await asMultisig(deployment, await token.ecosystemVault.getAddress(), data);
+    const data = token.releaseSchedule.interface.encodeFunctionData("setPhase", [6, 7]);
+    await asMultisig(deployment, await token.releaseSchedule.getAddress(), data);
     const terms = { ...release, start: release.start + 1n };
     const found = await differences(deployment, {
       parameters: { token: { ...deployment.parameters.token, release: terms } },
@@ -227,8 +227,42 @@ describe("verifyState", () => {
     const values = found.filter(({ subject }) => subject !== "ReleaseSchedule arguments");
     expect(values.map(({ subject, found: present }) => [subject, present])).to.deep.equal([
       ["ReleaseSchedule START", release.start.toString()],
-      ["ReleaseSchedule released or approved", "7"],
+      ["ReleaseSchedule phase 6", "7"],
     ]);
+  });
+
+  it("finds the allowances of both vaults without logs, and accepts one up to its imported amount", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { cos, airdrop, ecosystemVault, airdropVault } = deployment.token!;
+    const { user } = await parts();
+    const spender = await user.getAddress();
+    const approve = (vault: typeof airdropVault, to: string, amount: bigint) =>
+      asMultisig(
+        deployment,
+        `${vault.target}`,
+        vault.interface.encodeFunctionData("approve", [cos.target, to, amount]),
+      );
+    const receipt = await approve(ecosystemVault, spender, 7n);
+    await approve(airdropVault, spender, 8n);
+    await approve(airdropVault, `${airdrop.target}`, 9n);
+    const opening = airdrop.interface.encodeFunctionData("openRound", [ethers.id("root"), 4n, 0n, 2n ** 40n]);
+    await asMultisig(deployment, `${airdrop.target}`, opening);
+    const findings = await verifyVaults(deployment.token, new Map());
+    expect(findings.map(({ verdict, found }) => [verdict, found.split(" ")[0]])).to.deep.equal([
+      ["different", "7"],
+      ["different", "8"],
+      ["same", "5"],
+      ["same", "4"],
+    ]);
+
+    const adminTx = (await AdminTxReader.over(deployment.deploymentFile, testArtifacts)).adminTxOf(receipt!)!;
+    const amounts = async () =>
+      (await differences(deployment, { deploymentFile: { adminTxs: [adminTx] } })).map(({ found }) => found);
+    await cos.connect(user).transferFrom(ecosystemVault, spender, 1n);
+    expect(await amounts()).to.deep.equal(["8"]);
+    await approve(ecosystemVault, spender, 70n);
+    await approve(airdropVault, spender, 0n);
+    expect(await amounts()).to.deep.equal(["70"]);
   });
 
   it("finds another treasury, community and reward epoch of the bonds than those of the parameters", async () => {
