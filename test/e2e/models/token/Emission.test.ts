@@ -163,7 +163,9 @@ class Walk {
 
   private async setPhase(): Promise<void> {
     const { plan } = this;
-    const phase = this.below(PHASES + 1);
+    // The notice period is short, so the next phase is chosen more often than the others.
+    const next = Math.min(PHASES, Number((this.now - plan.start + PHASE) / PHASE));
+    const phase = this.below(2) === 0 ? next : this.below(PHASES + 1);
     const drawn = (plan.budget * BigInt(this.below(1_000))) / BigInt(1_000 * (1 + this.below(20)));
     const total = this.below(5) === 0 ? (plan.defaults[phase] ?? drawn) : drawn;
     const notice = plan.start + BigInt(phase) * PHASE - this.now;
