@@ -41,9 +41,10 @@ withCommonParams(task("vesting:release", "Releases vested COS to a vesting group
     const data = wallet.interface.encodeFunctionData("release(address)", [token]);
     const what = `Release ${formatEther(due)} COS, plus whatever vests before the transaction is mined, to ${beneficiary}`;
     await submit(session, what, { to: await wallet.getAddress(), data });
+    const receiver = group in reserves ? `${group} vault` : group;
     const amount = (await cos.balanceOf(beneficiary)) - before;
     session.say(
-      `  ${formatEther(amount)} COS released to the ${group}${group in reserves ? " vault" : ""}, ${formatEther(await cos.balanceOf(wallet))} left`,
+      `  ${formatEther(amount)} COS released to the ${receiver}, ${formatEther(await cos.balanceOf(wallet))} left`,
     );
     return { beneficiary, amount };
   });
