@@ -97,7 +97,8 @@ abstract contract Admission is IAdmission {
 
     /// @inheritdoc IAdmission
     function electorate() public view returns (uint256) {
-        return Math.max(members + _jailedCount(), MIN_ELECTORATE);
+        // With so few members no signer set can be published, so absent operators must not block their replacement.
+        return members < MIN_ELECTORATE ? MIN_ELECTORATE : members + _jailedCount();
     }
 
     /// @inheritdoc IAdmission

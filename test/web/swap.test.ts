@@ -1,7 +1,7 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Contract, ZeroAddress, ZeroHash, parseEther } from "ethers";
-import { artifacts, ethers } from "hardhat";
+import hre, { artifacts, ethers } from "hardhat";
 import { deploy } from "../../deploy/deployment";
 import { preflight } from "../../deploy/preflight";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";

@@ -183,7 +183,8 @@ describe("Admission", () => {
       await registry.setLiveness(admin);
       await registry.jail(first.address);
       await registry.jailMissing(second.address);
-      expect(await counts()).to.deep.equal([3n, 5n]);
+      // Three members cannot publish a signer set, so they must be able to admit a fourth.
+      expect(await counts()).to.deep.equal([3n, 4n]);
       await registry.connect(first.account).unjail();
       expect(await counts()).to.deep.equal([4n, 5n]);
       await slashing.proveMessages(...messagesEvidence(second.key));

@@ -1,17 +1,23 @@
+import { join } from "node:path";
 import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/signers";
 import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { getAddress, id, parseEther, type AddressLike, type BaseContract, type Signer, type Wallet } from "ethers";
 import { ethers } from "hardhat";
+import { deploy, type Deployment } from "../../../deploy/deployment";
+import { fileDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import { networkSettings } from "../../../deploy/networkFile";
 import { publishEpoch, registerOperator } from "../../../deploy/operators";
 import { liveParameters } from "../../../deploy/parameters";
 import type { Environment } from "../../../deploy/parameters/environment";
-import { deployed, type TasksFixture } from "../../tasks/support";
 import { namedWallet } from "../namedWallet";
-import { REMOTE_CHAIN, REMOTE_GATEWAY } from "./deployment";
+import { temporaryFolder } from "../temporaryFolder";
+import { REMOTE_CHAIN, REMOTE_GATEWAY, optionsFor } from "./deployment";
 
 /** The home chain, deployed with the committed mainnet values, and the accounts that hold its roles. */
-export interface Mainnet extends TasksFixture {
+export interface Mainnet {
+  readonly deployment: Deployment;
+  /** The path of the deployment file. */
+  readonly file: string;
   readonly multisig: HardhatEthersSigner;
   readonly guardian: HardhatEthersSigner;
   readonly council: HardhatEthersSigner;
@@ -59,13 +65,15 @@ export async function deployMainnet(overrides: Environment = {}): Promise<Mainne
     ...overrides,
   });
   const testChain = { network: "hardhat", chainId: 31_337n, live: false, confirmations: 1, pollMs: 5 };
-  const fixture = await deployed({ ...liveParameters("bsc", 56n, settings), ...testChain });
+  const options = await optionsFor({ ...liveParameters("bsc", 56n, settings), ...testChain });
+  const file = join(temporaryFolder("mainnet-"), "bsc.json");
+  const deployment = await deploy({ ...options, deploymentStore: fileDeploymentStore(file) });
   for (const [index, operator] of operators.entries()) {
     const registration = { operator, attester: attesters[index]!, publicUrl: "https://example.org" };
-    await registerOperator(fixture.deployment, registration);
+    await registerOperator(deployment, registration);
   }
-  await publishEpoch(fixture.deployment.validatorRegistry!, operators[0]!);
-  return { ...fixture, multisig, guardian, council, operators, attesters, start };
+  await publishEpoch(deployment.validatorRegistry!, operators[0]!);
+  return { deployment, file, multisig, guardian, council, operators, attesters, start };
 }
 
 /** Schedules calls as `caller`, waits until the last of them is ready, and executes them in order. */

@@ -153,7 +153,8 @@ class Model {
   }
 
   get electorate(): number {
-    return Math.max(this.members.length + this.inactiveFor(ABSENCE.jailed, ABSENCE.missed).length, 4);
+    const { length } = this.members;
+    return length < 4 ? 4 : length + this.inactiveFor(ABSENCE.jailed, ABSENCE.missed).length;
   }
 
   joinsWithoutVote({ genesis }: ModelOperator, time: bigint): boolean {
