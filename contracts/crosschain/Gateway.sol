@@ -34,6 +34,9 @@ contract Gateway is IGateway, Inbox, AccessManaged, RegistryBound {
     /// @dev Gas per payload byte: calldata at the floor price of EIP-7623, plus the cost of copying it.
     uint256 private constant DELIVERY_GAS_PER_BYTE = 64;
     uint256 private constant DELIVERY_BYTES = 32 * MAX_IN_FLIGHT + 4_096;
+    /// @dev Upper bound of a lane's `minGas`. With this much gas, the longest message that any lane allows still fits in
+    /// a transaction.
+    uint256 private constant HIGHEST_MIN_GAS = 5_000_000;
 
     uint64[] private _chainIds;
 
@@ -77,6 +80,13 @@ contract Gateway is IGateway, Inbox, AccessManaged, RegistryBound {
     /// @inheritdoc IGateway
     function setLimits(uint64 chainId, LaneLimits calldata limits) external restricted {
         _setLimits(chainId, _lane(chainId), limits);
+    }
+
+    /// @inheritdoc IGateway
+    function setMinGas(uint64 chainId, uint32 minGas) external restricted {
+        if (minGas > HIGHEST_MIN_GAS) revert GasLimitTooHigh(minGas, HIGHEST_MIN_GAS);
+        _lane(chainId).minGas = minGas;
+        emit MinGasSet(chainId, minGas);
     }
 
     /// @inheritdoc IGateway
@@ -148,7 +158,8 @@ contract Gateway is IGateway, Inbox, AccessManaged, RegistryBound {
                 headerInterval: lane.headerInterval,
                 maxGas: lane.maxGas,
                 maxBytes: lane.maxBytes,
-                paused: lane.outPaused
+                paused: lane.outPaused,
+                minGas: lane.minGas
             });
     }
 

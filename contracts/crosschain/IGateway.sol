@@ -18,6 +18,7 @@ import {LaneFees} from "./types/QCP.sol";
 ///   created here.
 /// - `headerInterval`, `maxGas` and `maxBytes`: see `LaneLimits`.
 /// - `paused`: true while sending, delivery and retries are paused.
+/// - `minGas`: the minimum gas for the recipient of an incoming message. See `IGateway.setMinGas`.
 struct LaneView {
     address remoteGateway;
     uint64 outSeq;
@@ -30,6 +31,7 @@ struct LaneView {
     uint32 maxGas;
     uint24 maxBytes;
     bool paused;
+    uint32 minGas;
 }
 
 /// @notice Limits of an outgoing lane. A change does not affect messages that were already sent.
@@ -55,6 +57,8 @@ interface IGateway is IOutbox, IInbox, IQuorum, IRegistryBound {
     event LaneAdded(uint64 indexed chainId, address gateway);
     /// @notice Emitted when a lane's limits are set, including when it is opened. See `LaneLimits`.
     event LimitsSet(uint64 indexed chainId, uint16 headerInterval, uint32 maxGas, uint24 maxBytes);
+    /// @notice Emitted when the minimum gas for messages from a chain is set.
+    event MinGasSet(uint64 indexed chainId, uint32 minGas);
     /// @notice Emitted when a lane's prices are set. They are in units of 10^6 wei, as in `LaneFees`.
     event FeesSet(uint64 indexed chainId, uint48 base, uint32 perGas, uint32 perByte);
     /// @notice Emitted when a lane pair is paused or unpaused.
@@ -82,6 +86,15 @@ interface IGateway is IOutbox, IInbox, IQuorum, IRegistryBound {
     /// @notice Sets the limits for new messages to a chain. Requires the `LANE_ADMIN` role.
     /// @dev Reverts with `ZeroHeaderInterval`, `GasBelowDefault` or `LimitsUndeliverable` if the limits are out of range.
     function setLimits(uint64 chainId, LaneLimits calldata limits) external;
+
+    /// @notice Sets the minimum gas for the recipient of a message from a chain. A message with a lower gas limit is
+    /// executed with `minGas`, even if it was sent before this call. This keeps senders with a fixed gas limit working
+    /// after a hard fork makes execution on this chain more expensive. Requires the `LANE_ADMIN` role.
+    /// @dev Reverts with `UnknownLane`, or with `GasLimitTooHigh` if `minGas` exceeds 5,000,000. The source chain
+    /// charges only for the message's own gas limit, so the base fee there should cover `minGas`.
+    /// @param chainId ID of the source chain.
+    /// @param minGas The minimum, in gas. It is zero when a lane is opened.
+    function setMinGas(uint64 chainId, uint32 minGas) external;
 
     /// @notice Sets the prices of new messages to a chain. They are zero when a lane is opened. Requires the
     /// `LANE_ADMIN` role.

@@ -11,8 +11,8 @@ import {Status} from "./types/QCP.sol";
 /// "result" in identifiers) is relayed back from the target chain.
 ///
 /// `sendMessage` accepts these attributes, each ABI-encoded with its selector and given at most once:
-/// - `gasLimit(uint256)`: the exact gas that the recipient is called with. The default is 200,000, and the maximum is
-///   the lane's `maxGas`.
+/// - `gasLimit(uint256)`: the gas that the recipient is called with. The default is 200,000, and the maximum is the
+///   lane's `maxGas`. The target gateway raises a lower value to its `minGas` (see `IGateway.setMinGas`).
 /// - `deadline(uint256)`: the Unix time after which the message fails without being executed. The default, 0, means no
 ///   deadline.
 /// - `reclaimable(bool)`: if true, a failed message can never be retried, so the sender can safely refund whatever the
@@ -50,7 +50,7 @@ interface IOutbox is IERC7786GatewaySource, IPayouts {
     error DuplicateAttribute(bytes4 selector);
     /// @notice The deadline is not in the future, or does not fit in 40 bits.
     error DeadlineOutOfRange(uint256 deadline, uint256 earliest);
-    /// @notice The gas limit exceeds the lane's `maxGas`.
+    /// @notice A message's gas limit exceeds the lane's `maxGas`, or a new `minGas` exceeds its upper bound.
     error GasLimitTooHigh(uint256 gasLimit, uint256 maxGas);
     /// @notice The payload is longer than the lane's `maxBytes`.
     error PayloadTooLong(uint256 length, uint256 maxBytes);
@@ -75,7 +75,8 @@ interface IOutbox is IERC7786GatewaySource, IPayouts {
     function topUp(bytes32 sendId) external payable;
 
     /// @notice Returns the fee in wei that `sendMessage` currently requires for a message.
-    /// @dev Reverts with `UnknownLane` if there is no lane to the chain.
+    /// @dev Reverts with `UnknownLane` if there is no lane to the chain, and with `PayloadTooLong` or `GasLimitTooHigh`
+    /// if the message exceeds the lane's limits.
     /// @param chainId ID of the target chain.
     /// @param payloadBytes Length of the payload.
     /// @param gasLimit The message's gas limit. Pass 200,000 for a message without a `gasLimit` attribute.

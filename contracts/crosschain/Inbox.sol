@@ -172,16 +172,22 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         bytes calldata delivery,
         uint256 start
     ) private {
-        uint256 failures = _executeBatch(lane, inSeq + 1, delivery, start, last - inSeq);
+        uint64 first;
+        uint256 failures;
+        unchecked {
+            // The caller has checked that `last` is greater than `inSeq`, so neither operation can wrap.
+            first = inSeq + 1;
+            failures = _executeBatch(lane, first, delivery, start, last - inSeq);
+        }
 
         // Effect: writing after the calls is safe, because only `deliver` updates `resAcc` and it is not reentrant.
-        bytes32 leaf = HashChain.resultLeaf(inSeq + 1, last, failures, delivery.payout());
+        bytes32 leaf = HashChain.resultLeaf(first, last, failures, delivery.payout());
         bytes32 acc = HashChain.extend(lane.resAcc, leaf);
         lane.resAcc = acc;
         if (last / CHECKPOINT_INTERVAL != inSeq / CHECKPOINT_INTERVAL) {
             lane.resultCheckpoints[last / CHECKPOINT_INTERVAL] = acc;
         }
-        emit BatchDelivered(delivery.source(), inSeq + 1, last, failures, delivery.payout());
+        emit BatchDelivered(delivery.source(), first, last, failures, delivery.payout());
     }
 
     /// @dev Executes `count` messages, starting with sequence number `first`. `cursor` is the offset of the delivery's
@@ -196,6 +202,7 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
     ) private returns (uint256 failures) {
         // All calls reuse one calldata buffer, so memory grows only with the longest payload that is written to it.
         RecipientCall.Buffer memory buffer = RecipientCall.prepare(delivery.source());
+        buffer.minGas = lane.minGas;
         // The sequence number is the lowest part of a message ID, so consecutive IDs differ by one.
         uint256 receiveId = uint256(
             messageId(delivery.source(), uint64(block.chainid), lane.remoteTag, first).unwrap()
@@ -225,6 +232,7 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         if (recipient == address(this) || _expired(message)) return false;
         uint256 length = buffer.fill(receiveId, message);
         uint256 gasLimit = message.gasLimitOf();
+        if (gasLimit < buffer.minGas) gasLimit = buffer.minGas;
         _requireGas(message, gasLimit);
         return buffer.invoke(recipient, gasLimit, length);
     }
@@ -235,7 +243,7 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
     function _requireGas(bytes calldata message, uint256 gasLimit) private view {
         uint256 required;
         unchecked {
-            // This cannot overflow, because a message's gas limit has 32 bits.
+            // This cannot overflow, because a message's gas limit and a lane's `minGas` have 32 bits.
             required = (gasLimit * 64) / 63 + CALL_OVERHEAD_GAS;
         }
         if (gasleft() < required) revert InsufficientGas(message.seqOf(), gasleft(), required);

@@ -28,7 +28,7 @@ abstract contract Outbox is IOutbox, Payouts {
     /// @dev Length of an encoded attribute: a 4-byte selector and one 32-byte word.
     uint256 private constant ATTRIBUTE_BYTES = 36;
 
-    /// @notice The gas that a recipient is called with if the message has no `gasLimit` attribute.
+    /// @notice The gas limit of a message that has no `gasLimit` attribute.
     uint32 public constant DEFAULT_GAS_LIMIT = 200_000;
     /// @notice Maximum number of unacknowledged messages in a lane. The limit ensures that the hashes needed to prove
     /// any of them fit in one delivery.
@@ -74,7 +74,10 @@ abstract contract Outbox is IOutbox, Payouts {
     /// @inheritdoc IOutbox
     function quote(uint64 chainId, uint256 payloadBytes, uint256 gasLimit) external view returns (uint256 fee) {
         Lane storage lane = LaneStorage.lanes()[chainId];
-        if (lane.maxGas == 0) revert UnknownLane(chainId);
+        (uint256 maxGas, uint256 maxBytes) = (lane.maxGas, lane.maxBytes);
+        if (maxGas == 0) revert UnknownLane(chainId);
+        if (payloadBytes > maxBytes) revert PayloadTooLong(payloadBytes, maxBytes);
+        if (gasLimit > maxGas) revert GasLimitTooHigh(gasLimit, maxGas);
         return lane.price(gasLimit, payloadBytes) * FeeLedger.UNIT;
     }
 

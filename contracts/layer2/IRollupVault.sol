@@ -263,6 +263,18 @@ interface IRollupVault is IPayouts {
     /// amount. Reverts with `NothingOwed` if there are none. Anyone can call this.
     function withdrawOwedItems(uint256 id, address to) external returns (uint256 amount);
 
+    /// @notice Repeats a deferred payment to `account` without a gas limit, and returns the amount in the token's
+    /// smallest unit. Use it for a contract that needs more gas than the first attempt had, and cannot call `withdraw`
+    /// itself. Anyone can call this.
+    /// @dev Reverts with `NothingOwed` if nothing is owed, and also reverts if the payment fails.
+    /// @param token The token, or the zero address for BNB.
+    function payOwed(address account, address token) external returns (uint256 amount);
+
+    /// @notice Repeats the failed transfers of an item to `account` without a gas limit, and returns the number of
+    /// units. Anyone can call this.
+    /// @dev Reverts with `NothingOwed` if nothing is owed, and also reverts if the transfer fails.
+    function payOwedItems(address account, uint256 id) external returns (uint256 amount);
+
     /// @notice Configures the reimbursement for posting batches. A share of all fees in BNB goes into a reserve, which
     /// reimburses `receiver` up to the posting costs that the rollup has counted. Requires the `ROLLUP_ADMIN` role.
     /// @param shareBps The share in basis points, at most `MAX_REPAYMENT_BPS`.

@@ -333,16 +333,26 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
 
     /// @inheritdoc IRollupVault
     function withdrawOwedItems(uint256 id, address to) external nonReentrant returns (uint256 amount) {
+        return _sendOwedItems(msg.sender, id, to);
+    }
+
+    /// @inheritdoc IRollupVault
+    function payOwed(address account, address token) external nonReentrant returns (uint256 amount) {
         // Check
-        amount = owedItems[msg.sender][id];
-        if (amount == 0) revert NothingOwed(address(ASSETS));
+        amount = _owedTo(account, token);
+        if (amount == 0) revert NothingOwed(token);
 
         // Effect
-        owedItems[msg.sender][id] = 0;
-        emit OwedItemsWithdrawn(msg.sender, id, to, amount);
+        _setOwed(account, token, 0);
+        emit PayoutWithdrawn(account, token, account, amount);
 
         // Interaction
-        ASSETS.safeTransferFrom(address(this), to, id, amount, "");
+        _transferOut(token, account, amount);
+    }
+
+    /// @inheritdoc IRollupVault
+    function payOwedItems(address account, uint256 id) external nonReentrant returns (uint256 amount) {
+        return _sendOwedItems(account, id, account);
     }
 
     /// @inheritdoc IRollupVault
@@ -485,6 +495,20 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         if (amount == 0 || ItemPayment.push(ASSETS, to, id, amount)) return;
         owedItems[to][id] += amount;
         emit ItemsOwed(to, id, amount);
+    }
+
+    /// @dev Sends `to` all units of an item that are owed to `account`, without a gas limit.
+    function _sendOwedItems(address account, uint256 id, address to) private returns (uint256 amount) {
+        // Check
+        amount = owedItems[account][id];
+        if (amount == 0) revert NothingOwed(address(ASSETS));
+
+        // Effect
+        owedItems[account][id] = 0;
+        emit OwedItemsWithdrawn(account, id, to, amount);
+
+        // Interaction
+        ASSETS.safeTransferFrom(address(this), to, id, amount, "");
     }
 
     /// @dev Pays out the royalties and fees in a `Market` or `MarketExit` leaf. The royalties go to the item's current

@@ -33,11 +33,13 @@ const EXPECTED_STATE_BY_EVENT: ExpectedStateByEvent<Contracts> = {
     LaneAdded: ({ chainId, gateway }) => ({
       [`lane ${chainId}`]: gateway,
       [`lane ${chainId} paused`]: false,
+      [`lane ${chainId} minimum gas`]: 0n,
       [`lane ${chainId} fees`]: formatLaneFees(NO_FEES),
     }),
     LimitsSet: ({ chainId, headerInterval, maxGas, maxBytes }) => ({
       [`lane ${chainId} limits`]: formatLaneLimits({ headerInterval, maxGas, maxBytes }),
     }),
+    MinGasSet: ({ chainId, minGas }) => ({ [`lane ${chainId} minimum gas`]: minGas }),
     FeesSet: ({ chainId, base, perGas, perByte }) => ({
       [`lane ${chainId} fees`]: formatLaneFees({ base, perGas, perByte }),
     }),

@@ -71,7 +71,7 @@ const CORE_ROLES: readonly RoleDefinition[] = [
     id: LANE_ADMIN_ROLE,
     name: "LANE_ADMIN",
     purpose: "opens lanes, sets their limits and fees, and links and configures the applications' bridges",
-    functions: { Gateway: ["addLane", "setLimits", "setFees"] },
+    functions: { Gateway: ["addLane", "setLimits", "setMinGas", "setFees"] },
     members: [{ member: "multisig", delay: "lanes" }],
     cancelledBy: GUARDIAN_ROLE,
   },

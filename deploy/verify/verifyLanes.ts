@@ -19,6 +19,7 @@ export async function verifyLanes(
     const state = await gateway.laneState(chainId);
     findings.push(finding(`lane ${chainId}`, remote, state.remoteGateway));
     findings.push(finding(`lane ${chainId} paused`, false, state.paused));
+    findings.push(finding(`lane ${chainId} minimum gas`, 0n, state.minGas));
     const lane = parameters.lanes.find((each) => each.chainId === chainId);
     const [fees, limits] = [`lane ${chainId} fees`, `lane ${chainId} limits`];
     if (lane !== undefined || decided.has(fees)) {

@@ -78,6 +78,7 @@ export const GATEWAY = new ContractAbi<GatewayAbi>([
   "event MessageFunded(bytes32 indexed sendId, uint256 amount)",
   "event MessageRetried(bytes32 indexed receiveId)",
   "event MessageSent(bytes32 indexed sendId, bytes sender, bytes recipient, bytes payload, uint256 value, bytes[] attributes)",
+  "event MinGasSet(uint64 indexed chainId, uint32 minGas)",
   "event PayoutDeferred(address indexed account, address indexed token, uint256 amount)",
   "event PayoutWithdrawn(address indexed account, address indexed token, address to, uint256 amount)",
   "event RegistrySet(address indexed registry)",
@@ -104,7 +105,7 @@ export const GATEWAY = new ContractAbi<GatewayAbi>([
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function laneChainIds() view returns (uint64[])",
   "function laneFees(uint64 chainId) view returns ((uint48 base, uint32 perGas, uint32 perByte))",
-  "function laneState(uint64 chainId) view returns ((address remoteGateway, uint64 outSeq, bytes32 outAcc, uint64 ackSeq, bytes32 ackAcc, uint64 inSeq, bytes32 resAcc, uint16 headerInterval, uint32 maxGas, uint24 maxBytes, bool paused))",
+  "function laneState(uint64 chainId) view returns ((address remoteGateway, uint64 outSeq, bytes32 outAcc, uint64 ackSeq, bytes32 ackAcc, uint64 inSeq, bytes32 resAcc, uint16 headerInterval, uint32 maxGas, uint24 maxBytes, bool paused, uint32 minGas))",
   "function owed(address account, address token) view returns (uint256)",
   "function pauseAll()",
   "function pauseLane(uint64 chainId)",
@@ -122,6 +123,7 @@ export const GATEWAY = new ContractAbi<GatewayAbi>([
   "function setEpoch((uint64 epoch, uint64 validUntil, address[] signers) rotation)",
   "function setFees(uint64 chainId, (uint48 base, uint32 perGas, uint32 perByte) fees)",
   "function setLimits(uint64 chainId, (uint16 headerInterval, uint32 maxGas, uint24 maxBytes) limits)",
+  "function setMinGas(uint64 chainId, uint32 minGas)",
   "function setRegistry(address account)",
   "function signersOf(uint64 epoch) view returns (address[] signers)",
   "function statusOf(bytes32 sendId) view returns (uint8)",
@@ -155,7 +157,7 @@ export interface GatewayAbi {
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     laneChainIds: { args: readonly []; outputs: readonly [readonly Integer[]] };
     laneFees: { args: readonly [chainId: Integer]; outputs: readonly [{ base: Integer; perGas: Integer; perByte: Integer }] };
-    laneState: { args: readonly [chainId: Integer]; outputs: readonly [{ remoteGateway: string; outSeq: Integer; outAcc: Bytes; ackSeq: Integer; ackAcc: Bytes; inSeq: Integer; resAcc: Bytes; headerInterval: Integer; maxGas: Integer; maxBytes: Integer; paused: boolean }] };
+    laneState: { args: readonly [chainId: Integer]; outputs: readonly [{ remoteGateway: string; outSeq: Integer; outAcc: Bytes; ackSeq: Integer; ackAcc: Bytes; inSeq: Integer; resAcc: Bytes; headerInterval: Integer; maxGas: Integer; maxBytes: Integer; paused: boolean; minGas: Integer }] };
     owed: { args: readonly [account: string, token: string]; outputs: readonly [Integer] };
     pauseAll: { args: readonly []; outputs: readonly [] };
     pauseLane: { args: readonly [chainId: Integer]; outputs: readonly [] };
@@ -173,6 +175,7 @@ export interface GatewayAbi {
     setEpoch: { args: readonly [rotation: { epoch: Integer; validUntil: Integer; signers: readonly string[] }]; outputs: readonly [] };
     setFees: { args: readonly [chainId: Integer, fees: { base: Integer; perGas: Integer; perByte: Integer }]; outputs: readonly [] };
     setLimits: { args: readonly [chainId: Integer, limits: { headerInterval: Integer; maxGas: Integer; maxBytes: Integer }]; outputs: readonly [] };
+    setMinGas: { args: readonly [chainId: Integer, minGas: Integer]; outputs: readonly [] };
     setRegistry: { args: readonly [account: string]; outputs: readonly [] };
     signersOf: { args: readonly [epoch: Integer]; outputs: readonly [signers: readonly string[]] };
     statusOf: { args: readonly [sendId: Bytes]; outputs: readonly [Integer] };
@@ -194,6 +197,7 @@ export interface GatewayAbi {
     MessageFunded: { sendId: Bytes; amount: Integer };
     MessageRetried: { receiveId: Bytes };
     MessageSent: { sendId: Bytes; sender: Bytes; recipient: Bytes; payload: Bytes; value: Integer; attributes: readonly Bytes[] };
+    MinGasSet: { chainId: Integer; minGas: Integer };
     PayoutDeferred: { account: string; token: string; amount: Integer };
     PayoutWithdrawn: { account: string; token: string; to: string; amount: Integer };
     RegistrySet: { registry: string };

@@ -21,7 +21,7 @@ export const GATEWAY_MESSAGING = new ContractAbi<GatewayMessagingAbi>([
   "function epochValidUntil(uint64 epoch) view returns (uint64)",
   "function feeOf(bytes32 sendId) view returns (uint256 fee)",
   "function laneChainIds() view returns (uint64[])",
-  "function laneState(uint64 chainId) view returns ((address remoteGateway, uint64 outSeq, bytes32 outAcc, uint64 ackSeq, bytes32 ackAcc, uint64 inSeq, bytes32 resAcc, uint16 headerInterval, uint32 maxGas, uint24 maxBytes, bool paused))",
+  "function laneState(uint64 chainId) view returns ((address remoteGateway, uint64 outSeq, bytes32 outAcc, uint64 ackSeq, bytes32 ackAcc, uint64 inSeq, bytes32 resAcc, uint16 headerInterval, uint32 maxGas, uint24 maxBytes, bool paused, uint32 minGas))",
   "function retriable(uint64 sourceChainId, uint64 seq) view returns (bytes32 leaf)",
   "function retry(uint64 sourceChainId, bytes message)",
   "function statusOf(bytes32 sendId) view returns (uint8)",
@@ -34,7 +34,7 @@ export interface GatewayMessagingAbi {
     epochValidUntil: { args: readonly [epoch: Integer]; outputs: readonly [Integer] };
     feeOf: { args: readonly [sendId: Bytes]; outputs: readonly [fee: Integer] };
     laneChainIds: { args: readonly []; outputs: readonly [readonly Integer[]] };
-    laneState: { args: readonly [chainId: Integer]; outputs: readonly [{ remoteGateway: string; outSeq: Integer; outAcc: Bytes; ackSeq: Integer; ackAcc: Bytes; inSeq: Integer; resAcc: Bytes; headerInterval: Integer; maxGas: Integer; maxBytes: Integer; paused: boolean }] };
+    laneState: { args: readonly [chainId: Integer]; outputs: readonly [{ remoteGateway: string; outSeq: Integer; outAcc: Bytes; ackSeq: Integer; ackAcc: Bytes; inSeq: Integer; resAcc: Bytes; headerInterval: Integer; maxGas: Integer; maxBytes: Integer; paused: boolean; minGas: Integer }] };
     retriable: { args: readonly [sourceChainId: Integer, seq: Integer]; outputs: readonly [leaf: Bytes] };
     retry: { args: readonly [sourceChainId: Integer, message: Bytes]; outputs: readonly [] };
     statusOf: { args: readonly [sendId: Bytes]; outputs: readonly [Integer] };

@@ -29,8 +29,8 @@ export const ITEM_LOCKBOX = new ContractAbi<ItemLockboxAbi>([
   "function authority() view returns (address)",
   "function counterpartOn(uint64 chainId) view returns (address)",
   "function custodyOf(uint64 chainId) view returns (address)",
-  "function describe(uint64 chainId, uint256 id) payable returns (bytes32 sendId)",
-  "function describeFee(uint64 chainId, uint256 id) view returns (uint256)",
+  "function describe(uint64 chainId, uint256 id, uint256 gasLimit) payable returns (bytes32 sendId)",
+  "function describeFee(uint64 chainId, uint256 id, uint256 gasLimit) view returns (uint256)",
   "function fee(uint64 chainId, uint256 gasLimit) view returns (uint256)",
   "function inboundLimit(uint64 chainId, uint256 id) view returns (uint256 capacity, uint256 available)",
   "function isConsumingScheduledOp() view returns (bytes4)",
@@ -51,8 +51,8 @@ export interface ItemLockboxAbi {
     authority: { args: readonly []; outputs: readonly [string] };
     counterpartOn: { args: readonly [chainId: Integer]; outputs: readonly [string] };
     custodyOf: { args: readonly [chainId: Integer]; outputs: readonly [string] };
-    describe: { args: readonly [chainId: Integer, id: Integer]; outputs: readonly [sendId: Bytes] };
-    describeFee: { args: readonly [chainId: Integer, id: Integer]; outputs: readonly [Integer] };
+    describe: { args: readonly [chainId: Integer, id: Integer, gasLimit: Integer]; outputs: readonly [sendId: Bytes] };
+    describeFee: { args: readonly [chainId: Integer, id: Integer, gasLimit: Integer]; outputs: readonly [Integer] };
     fee: { args: readonly [chainId: Integer, gasLimit: Integer]; outputs: readonly [Integer] };
     inboundLimit: { args: readonly [chainId: Integer, id: Integer]; outputs: readonly [capacity: Integer, available: Integer]; named: { capacity: Integer; available: Integer } };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };

@@ -93,6 +93,8 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "function onERC1155Received(address operator, address, uint256, uint256, bytes) view returns (bytes4)",
   "function owed(address account, address token) view returns (uint256)",
   "function owedItems(address owner, uint256 id) view returns (uint256)",
+  "function payOwed(address account, address token) returns (uint256 amount)",
+  "function payOwedItems(address account, uint256 id) returns (uint256 amount)",
   "function postingRepayment() view returns (address receiver, uint16 shareBps, uint128 reserve, uint128 repaid)",
   "function refund(uint64 number, bytes entry)",
   "function setAuthority(address newAuthority)",
@@ -135,6 +137,8 @@ export interface RollupVaultAbi {
     onERC1155Received: { args: readonly [operator: string, string, Integer, Integer, Bytes]; outputs: readonly [Bytes] };
     owed: { args: readonly [account: string, token: string]; outputs: readonly [Integer] };
     owedItems: { args: readonly [owner: string, id: Integer]; outputs: readonly [Integer] };
+    payOwed: { args: readonly [account: string, token: string]; outputs: readonly [amount: Integer] };
+    payOwedItems: { args: readonly [account: string, id: Integer]; outputs: readonly [amount: Integer] };
     postingRepayment: { args: readonly []; outputs: readonly [receiver: string, shareBps: Integer, reserve: Integer, repaid: Integer]; named: { receiver: string; shareBps: Integer; reserve: Integer; repaid: Integer } };
     refund: { args: readonly [number: Integer, entry: Bytes]; outputs: readonly [] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };

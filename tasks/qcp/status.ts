@@ -107,6 +107,7 @@ async function lanes(
     session.say(`lane to ${remoteGateway} on chain ${chainId}${paused ? ", PAUSED" : ""}`);
     session.say(`  sent ${outSeq}, acknowledged ${ackSeq}, in flight ${outSeq - ackSeq}; received ${inSeq}`);
     session.say(`  each message is limited to ${maxBytes} bytes and ${maxGas} gas; header interval ${headerInterval}`);
+    if (lane.minGas > 0n) session.say(`  each incoming message is executed with at least ${lane.minGas} gas`);
   }
   if (all.length === 0) session.say("no lane is open: qcp:add-lane opens one");
   return all;

@@ -20,11 +20,13 @@ interface IItemLockbox is IItemBridge {
     /// there can read them. Anyone can call this. `msg.value` must equal the quote from `describeFee`.
     /// @dev Reverts with `UnknownAsset` for an undefined item, and with `ItemChainNotLinked` for an unlinked chain.
     /// @param id The item ID, or the ID of any of the item's tokens.
+    /// @param gasLimit Gas for storing the description on the target chain. Values below 250,000 plus 750 for each byte
+    /// of the URI are raised to that amount, so 0 selects the default.
     /// @return sendId The gateway's ID of the message.
-    function describe(uint64 chainId, uint256 id) external payable returns (bytes32 sendId);
+    function describe(uint64 chainId, uint256 id, uint256 gasLimit) external payable returns (bytes32 sendId);
 
     /// @notice Returns the current fee for `describe`, in wei. The fee increases with the length of the item's URI.
-    function describeFee(uint64 chainId, uint256 id) external view returns (uint256);
+    function describeFee(uint64 chainId, uint256 id, uint256 gasLimit) external view returns (uint256);
 
     /// @notice Returns how many units of `id` are locked for a remote chain. This covers tokens that exist on that
     /// chain, tokens in transit, and failed transfers that have not been reclaimed yet.

@@ -2,6 +2,7 @@
 pragma solidity 0.8.30;
 
 import {Create2} from "@openzeppelin/contracts/utils/Create2.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {IOutbox} from "../../crosschain/IOutbox.sol";
 import {IGameAssets, Item} from "../../game/IGameAssets.sol";
 import {AssetId} from "../../game/libraries/AssetId.sol";
@@ -36,15 +37,15 @@ contract ItemLockbox is IItemLockbox, ItemBridge {
     }
 
     /// @inheritdoc IItemLockbox
-    function describe(uint64 chainId, uint256 id) external payable returns (bytes32 sendId) {
-        (bytes memory payload, uint256 gasLimit) = _description(id);
-        return _post(chainId, payload, 0, gasLimit);
+    function describe(uint64 chainId, uint256 id, uint256 gasLimit) external payable returns (bytes32 sendId) {
+        (bytes memory payload, uint256 minGas) = _description(id);
+        return _post(chainId, payload, 0, Math.max(gasLimit, minGas));
     }
 
     /// @inheritdoc IItemLockbox
-    function describeFee(uint64 chainId, uint256 id) external view returns (uint256) {
-        (bytes memory payload, uint256 gasLimit) = _description(id);
-        return GATEWAY.quote(chainId, payload.length, gasLimit);
+    function describeFee(uint64 chainId, uint256 id, uint256 gasLimit) external view returns (uint256) {
+        (bytes memory payload, uint256 minGas) = _description(id);
+        return GATEWAY.quote(chainId, payload.length, Math.max(gasLimit, minGas));
     }
 
     /// @inheritdoc IItemLockbox
@@ -67,9 +68,9 @@ contract ItemLockbox is IItemLockbox, ItemBridge {
         ASSETS.safeTransferFrom(custodyOf(chainId), to, id, amount, "");
     }
 
-    function _description(uint256 id) private view returns (bytes memory payload, uint256 gasLimit) {
+    function _description(uint256 id) private view returns (bytes memory payload, uint256 minGas) {
         Item memory item = ASSETS.itemOf(id);
         payload = abi.encode(AssetId.itemOf(id), item.royaltyReceiver, item.royaltyBps, item.uri);
-        gasLimit = MIN_MESSAGE_GAS + GAS_PER_URI_BYTE * bytes(item.uri).length;
+        minGas = MIN_MESSAGE_GAS + GAS_PER_URI_BYTE * bytes(item.uri).length;
     }
 }

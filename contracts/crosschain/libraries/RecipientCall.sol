@@ -19,6 +19,8 @@ library RecipientCall {
         uint256 account;
         // Memory offset of the payload's length word.
         uint256 payload;
+        // Minimum gas for each call of the batch. `prepare` leaves it at zero.
+        uint256 minGas;
     }
 
     /// @notice Allocates the buffer for messages from the chain `source`.

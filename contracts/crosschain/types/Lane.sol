@@ -28,6 +28,8 @@ struct Lane {
     bool inPaused;
     // True once a fee has been paid for any outgoing message.
     bool hasFees;
+    // Minimum gas for the recipient of an incoming message.
+    uint32 minGas;
     // slot 4
     bytes32 ackAcc;
     // slot 5

@@ -16,7 +16,7 @@ export async function seedItems({ network: { home, remote, artifacts }, fund, se
     () => token.cos.connect(wallet).approve(world, MaxUint256),
     () => world.connect(wallet).buy(id, MaxUint256, AMPLE_GAS),
     () => games.assets.connect(wallet).setApprovalForAll(lockbox, true),
-    async () => lockbox.describe(chainId, id, { ...AMPLE_GAS, value: await lockbox.describeFee(chainId, id) }),
+    async () => lockbox.describe(chainId, id, 0, { ...AMPLE_GAS, value: await lockbox.describeFee(chainId, id, 0) }),
     async () => lockbox.send(chainId, wallet, id, 1, 0, 0, { ...AMPLE_GAS, value: await lockbox.fee(chainId, 0) }),
   ])
     await (await step()).wait();

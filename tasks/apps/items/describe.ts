@@ -14,12 +14,14 @@ withCommonParams(
 )
   .addParam("item", "Item ID")
   .addParam("chain", "ID of the target chain")
-  .setAction(async (args: CommonArgs & Readonly<Record<"item" | "chain", string>>, hre): Promise<void> => {
+  .addOptionalParam("gas", "Gas limit on the target chain, if the default for the URI's length is too low", "0")
+  .setAction(async (args: CommonArgs & Readonly<Record<"item" | "chain" | "gas", string>>, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const [chainId, id] = [parseChainId("chain", args.chain), parseWhole("item", args.item)];
+    const gasLimit = parseWhole("gas", args.gas);
     const { address, end } = await openBridge(session, "at home");
-    const value = await withExplainedErrors(session, () => end.describeFee(chainId, id));
-    const call = { to: address, data: end.interface.encodeFunctionData("describe", [chainId, id]), value };
+    const value = await withExplainedErrors(session, () => end.describeFee(chainId, id, gasLimit));
+    const call = { to: address, data: end.interface.encodeFunctionData("describe", [chainId, id, gasLimit]), value };
     await submit(
       session,
       `Copy the URI and royalty of item ${id} to chain ${chainId}, for a fee of ${formatEther(value)}`,

@@ -69,6 +69,20 @@ describe("Fees", () => {
       expect(await gateway.quote(REMOTE_CHAIN, 50_000n, 5_000_000n)).to.equal(feeOf(50_000n, 5_000_000n, widest));
     });
 
+    it("quotes no message that exceeds the lane's limits, because its fee could wrap around", async () => {
+      const { gateway } = await load(deployPaid);
+      for (const gas of [5_000_001n, 1n << 254n]) {
+        await expect(gateway.quote(REMOTE_CHAIN, 0n, gas))
+          .to.be.revertedWithCustomError(gateway, "GasLimitTooHigh")
+          .withArgs(gas, 5_000_000n);
+      }
+      for (const bytes of [50_001n, 1n << 254n]) {
+        await expect(gateway.quote(REMOTE_CHAIN, bytes, 0n))
+          .to.be.revertedWithCustomError(gateway, "PayloadTooLong")
+          .withArgs(bytes, 50_000n);
+      }
+    });
+
     it("is not shown for another gateway's message of the same number", async () => {
       const { gateway, target } = await load(deployPaid);
       await gateway.sendMessage(TO, "0x", [], { value: feeOf(0n) });

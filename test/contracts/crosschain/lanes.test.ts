@@ -99,6 +99,7 @@ describe("Gateway lanes", () => {
         maxGas: BigInt(LIMITS.maxGas),
         maxBytes: BigInt(LIMITS.maxBytes),
         paused: false,
+        minGas: 0n,
       });
     });
 
@@ -283,6 +284,7 @@ describe("Gateway lanes", () => {
       const calls: Readonly<Record<string, () => Promise<unknown>>> = {
         addLane: () => as.addLane(57n, OTHER_GATEWAY, LIMITS),
         setLimits: () => as.setLimits(REMOTE_CHAIN, LIMITS),
+        setMinGas: () => as.setMinGas(REMOTE_CHAIN, 1n),
         setFees: () => as.setFees(REMOTE_CHAIN, { base: 1n, perGas: 1n, perByte: 1n }),
         pauseLane: () => as.pauseLane(REMOTE_CHAIN),
         pauseAll: () => as.pauseAll(),

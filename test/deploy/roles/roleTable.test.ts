@@ -88,9 +88,14 @@ describe("role table", () => {
     const grant = accessManager.interface.encodeFunctionData("grantRole", [LANE_ADMIN_ROLE, account, 7]);
     await administer(deployment, grant);
     expect(await differences(deployment)).to.deep.equal(
-      ["Gateway.addLane", "Gateway.setFees", "Gateway.setLimits", "ItemLockbox.link", "ItemLockbox.raiseLimit"].map(
-        (name) => `extra | LANE_ADMIN | ${name} | ${account} | 7 s`,
-      ),
+      [
+        "Gateway.addLane",
+        "Gateway.setFees",
+        "Gateway.setLimits",
+        "Gateway.setMinGas",
+        "ItemLockbox.link",
+        "ItemLockbox.raiseLimit",
+      ].map((name) => `extra | LANE_ADMIN | ${name} | ${account} | 7 s`),
     );
   });
 

@@ -135,6 +135,16 @@ describe("verifyState", () => {
     expect(found.map(({ subject }) => subject)).to.have.members(["lane 56 limits", "lane 56 paused"]);
   });
 
+  it("finds a changed minimum gas of a lane", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { gateway } = deployment;
+    const data = gateway.interface.encodeFunctionData("setMinGas", [REMOTE_CHAIN, 1_000_000]);
+    await asMultisig(deployment, await gateway.getAddress(), data);
+    expect(await differences(deployment)).to.deep.equal([
+      { subject: "lane 56 minimum gas", expected: "0", found: "1000000", verdict: "different" },
+    ]);
+  });
+
   it("finds changed fees of a lane", async () => {
     const deployment = await loadFixture(deployHome);
     const { gateway } = deployment;

@@ -56,6 +56,7 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
     "GameRegistry.retireUnsafe": "1",
     "Gateway.addLane": `97,${REMOTE_GATEWAY},[4,1000000,1000]`,
     "Gateway.setLimits": "56,[2,2000000,2000]",
+    "Gateway.setMinGas": "56,1000000",
     "Gateway.setFees": "56,[1,2,3]",
     "ItemLockbox.link": `56,${somebody}`,
     "Gateway.unpauseLane": "56",

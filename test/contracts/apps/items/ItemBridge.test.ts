@@ -354,8 +354,8 @@ describe("ItemBridge", () => {
       const uri = "u".repeat(3_000);
       await f.assets.connect(f.developer).setURI(hero, uri);
       expect(await bridged.uri(hero)).to.equal("");
-      expect(await lockbox.describe.staticCall(REMOTE, hero)).to.equal(idAtHome(1n));
-      await lockbox.connect(f.carol).describe(REMOTE, hero + 1n);
+      expect(await lockbox.describe.staticCall(REMOTE, hero, 0)).to.equal(idAtHome(1n));
+      await lockbox.connect(f.carol).describe(REMOTE, hero + 1n, 0);
       await expect(f.homeGateway.deliver(idAtHome(1n), f.remoteGateway))
         .to.emit(bridged, "URI")
         .withArgs(uri, hero);
@@ -380,8 +380,16 @@ describe("ItemBridge on a real gateway", () => {
         value,
       );
     }
-    const value = await lockbox.describeFee(REMOTE_CHAIN, potion);
+    const value = await lockbox.describeFee(REMOTE_CHAIN, potion, 0);
     expect(value).to.equal(await gateway.quote(REMOTE_CHAIN, 192n, 250_000n + 750n * 22n));
-    await expect(lockbox.describe(REMOTE_CHAIN, potion, { value })).to.emit(gateway, "MessageSent");
+    await expect(lockbox.describe(REMOTE_CHAIN, potion, 0, { value })).to.emit(gateway, "MessageSent");
+  });
+
+  it("lets the caller raise the gas limit of a description", async () => {
+    const { lockbox, gateway, potion } = await loadFixture(deployPaidItemLockbox);
+    const value = await lockbox.describeFee(REMOTE_CHAIN, potion, 900_000n);
+    expect(value).to.equal(await gateway.quote(REMOTE_CHAIN, 192n, 900_000n));
+    // The gateway accepts only the exact fee for the message's gas limit.
+    await expect(lockbox.describe(REMOTE_CHAIN, potion, 900_000n, { value })).to.emit(gateway, "MessageSent");
   });
 });

@@ -1,4 +1,4 @@
-import { setBalance, takeSnapshot } from "@nomicfoundation/hardhat-network-helpers";
+import { setBalance, setCode, takeSnapshot } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress, concat, hexlify, keccak256, parseEther } from "ethers";
@@ -28,6 +28,8 @@ const alice = somebody(0);
 const receiver = bytesOf(alice.address);
 /** Code that loops until its gas is used up. */
 const BURNER = "0x635b6000566000526004601cf3";
+/** Runtime code that accepts BNB and items only if it gets 500,000 gas, and that can make no calls. */
+const EXPENSIVE_RECEIVER = "0x5a6207a1201160175763f23a6e6160e01b5f5260205ff35bfe";
 
 async function deployed() {
   const fixture = await deployVault();
@@ -303,6 +305,30 @@ describe("RollupVault: exits", () => {
       });
     });
 
+    it("can be repeated by anyone with more gas, for a receiver that cannot withdraw", async () => {
+      const { bank, bankOf, assets, sword } = await load(deployed);
+      const contract = await deploy<OperatorMock>("OperatorMock");
+      const exits = [await exitOf(bankOf, contract, BNB_ASSET, 500n), await itemExitOf(bankOf, contract, sword)];
+      await setCode(await contract.getAddress(), EXPENSIVE_RECEIVER);
+      await bankOf.finalize();
+      const ample = { gasLimit: 3_000_000 };
+      for (const { batch, exit } of exits) await bank.claimExit(batch, exit, ample);
+      expect([await bank.owed(contract, ZeroAddress), await bank.owedItems(contract, sword)]).to.deep.equal([500n, 2n]);
+
+      // An attempt with too little gas reverts, so the debt remains.
+      await expect(bank.payOwed(contract, ZeroAddress, { gasLimit: 400_000 })).to.be.reverted;
+      const sent = bank.payOwed(contract, ZeroAddress, ample);
+      await expect(sent).to.emit(bank, "PayoutWithdrawn").withArgs(contract, ZeroAddress, contract, 500);
+      await expect(sent).to.changeEtherBalances([bank, contract], [-500, 500]);
+      await expect(bank.payOwed(contract, ZeroAddress)).to.be.revertedWithCustomError(bank, "NothingOwed");
+
+      await expect(bank.payOwedItems(contract, sword, ample))
+        .to.emit(bank, "OwedItemsWithdrawn")
+        .withArgs(contract, sword, contract, 2);
+      expect(await assets.balanceOf(contract, sword)).to.equal(2);
+      await expect(bank.payOwedItems(contract, sword)).to.be.revertedWithCustomError(bank, "NothingOwed");
+    });
+
     it("wait where items are refused", async () => {
       const { bank, bankOf, assets, sword, games } = await load(deployed);
       const contract = await deploy<OperatorMock>("OperatorMock");
@@ -374,6 +400,8 @@ describe("RollupVault: exits", () => {
         abi.encodeFunctionData("refund", [0, "0x"]),
         abi.encodeFunctionData("withdraw", [games.gold.target, to]),
         abi.encodeFunctionData("withdrawOwedItems", [sword, to]),
+        abi.encodeFunctionData("payOwed", [to, games.gold.target]),
+        abi.encodeFunctionData("payOwedItems", [to, sword]),
         abi.encodeFunctionData("deposit", [GOLD_ASSET, 1, to, 0]),
         abi.encodeFunctionData("depositItems", [sword, 1, to, 0]),
         abi.encodeFunctionData("depositAllowance", [sword, 1, to, 0]),

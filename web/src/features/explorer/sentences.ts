@@ -173,6 +173,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   FeesCredited: "{payee} earned {amount_coin} for delivering messages",
   FeesSet: "The fees to {chainId_chain} were set",
   LimitsSet: "The limits of the lane to {chainId_chain} were set",
+  MinGasSet: "The minimum gas for messages from {chainId_chain} was set",
   LaneAdded: "A lane to {chainId_chain} opened",
   LanePauseSet: "The lane to {chainId_chain} was paused or unpaused",
 

@@ -53,9 +53,10 @@ async function checkItemBridgeTransfer(
   const [source, target, { name }] = [endOn(from), endOn(to), to];
   if (!isSameAddress(await source.read("counterpartOn", [to.chainId]), target.address))
     throw new UserFacingError("ItemChainNotLinked", t("The item bridge to {name} is not open.", { name }));
-  const [{ capacity }, { available }] = await Promise.all([
+  const [{ capacity }, { available }, { minGas }] = await Promise.all([
     source.read("inboundLimit", [to.chainId, id]),
     target.read("inboundLimit", [from.chainId, id]),
+    new Contract(to, to.gateway, GATEWAY).read("laneState", [from.chainId]),
     requireOpenLane(from, to, receiver),
   ]);
   const max = capacity < available ? capacity : available;
@@ -69,17 +70,16 @@ async function checkItemBridgeTransfer(
       ),
     );
   const delivery = itemDelivery(BigInt(from.chainId), source.address, { from: sender, to: receiver, id, amount });
-  await simulate(to, { ...target.call("receiveMessage", delivery), gas: ITEM_GAS }, to.gateway).catch(
-    async (error: unknown) => {
-      const { code } = asReverted(error);
-      // Only the recipient's ERC-1155 hook can revert without a known error.
-      const reason =
-        code === "ERC1155InvalidReceiver" || code === "REVERTED"
-          ? t("The recipient cannot receive items.")
-          : await explain(error);
-      throw new UserFacingError(code, t("This transfer would fail on {name}. {reason}", { name, reason }));
-    },
-  );
+  const gas = minGas > ITEM_GAS ? minGas : ITEM_GAS;
+  await simulate(to, { ...target.call("receiveMessage", delivery), gas }, to.gateway).catch(async (error: unknown) => {
+    const { code } = asReverted(error);
+    // Only the recipient's ERC-1155 hook can revert without a known error.
+    const reason =
+      code === "ERC1155InvalidReceiver" || code === "REVERTED"
+        ? t("The recipient cannot receive items.")
+        : await explain(error);
+    throw new UserFacingError(code, t("This transfer would fail on {name}. {reason}", { name, reason }));
+  });
 }
 
 /** Bridges game items to another chain, after checking that the target chain would accept them. */
