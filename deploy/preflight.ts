@@ -9,7 +9,7 @@ import {
   type ContractName,
 } from "./contracts";
 import { create2Address, saltOf, joinHex } from "./transactions/create2";
-import { creationGasOf } from "./transactions/creationGas";
+import { creationGasOf, repricingFactorOf } from "./transactions/creationGas";
 import { creationsOf } from "./creations";
 import { DeploymentError } from "./deploymentError";
 import { feesOf, priceOf, type Fees } from "./transactions/gasPrice";
@@ -78,6 +78,9 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
   const addresses: Partial<Record<ContractName, string>> = {};
   const [missing, present]: [ContractName[], ContractName[]] = [[], []];
   let [gas, expectedGas] = [0n, 0n];
+  const factor = await repricingFactorOf(provider, deployer);
+  // EIP-8037 raises the price of new state, and exempts that gas from the cap on transactions.
+  const gasCap = factor === 1n ? MAX_TRANSACTION_GAS : ((await provider.getBlock("latest"))?.gasLimit ?? 0n);
   for (const { name, args } of creationsOf(parameters, deployer, artifacts)) {
     const artifact = await artifacts(name);
     const initCode = joinHex(artifact.bytecode, encodeArguments(name, artifact, await args(addresses)));
@@ -91,9 +94,11 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
     const codeBytes = dataLength(artifact.deployedBytecode ?? artifact.bytecode);
     requireAtMost(name, "code", codeBytes, MAX_CODE_BYTES);
     requireAtMost(name, "creation code", dataLength(initCode), MAX_INIT_CODE_BYTES);
-    const { max, expected } = await creationGasOf(provider, deployer, initCode, codeBytes);
-    if (max > MAX_TRANSACTION_GAS) {
-      throw new DeploymentError(`Deploying ${name} may take ${max} gas, which exceeds the transaction gas limit.`);
+    const { max, expected } = await creationGasOf(provider, deployer, initCode, codeBytes, factor);
+    if (expected > gasCap) {
+      throw new DeploymentError(
+        `Deploying ${name} takes about ${expected} gas, but a transaction on this chain can use at most ${gasCap}.`,
+      );
     }
     gas += max;
     expectedGas += expected;
@@ -103,9 +108,9 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
   const manager = missing.includes("AccessManager") ? undefined : addresses.AccessManager;
   if (manager === undefined || (await isAdmin(manager, deployer, provider, artifacts))) {
     const lanes = BigInt(parameters.lanes.length);
-    gas += STEPS_GAS + LANE_GAS * lanes;
+    gas += (STEPS_GAS + LANE_GAS * lanes) * factor;
     expectedGas +=
-      (parameters.registry === undefined ? BUSINESS_STEPS_GAS : HOME_STEPS_GAS) + LANE_MEASURED_GAS * lanes;
+      ((parameters.registry === undefined ? BUSINESS_STEPS_GAS : HOME_STEPS_GAS) + LANE_MEASURED_GAS * lanes) * factor;
   }
   const gasPrice = priceOf(await (options.fees?.() ?? feesOf(provider, chainId)));
   const balance = await provider.getBalance(deployer);

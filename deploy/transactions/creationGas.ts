@@ -23,6 +23,21 @@ const USUAL_CONSTRUCTOR_GAS = 80_000n;
 const PROXY_WORD_GAS = 12n;
 const PROXY_GAS = 700n;
 
+/** Creation code that deploys `PROBE_BYTES` zero bytes: `PUSH2 0x1000, PUSH1 0, RETURN`. */
+const PROBE = "0x6110006000f3";
+const PROBE_BYTES = 4_096;
+
+/**
+ * Returns how many times more it costs to create state on this chain than the constants in this file assume, rounded
+ * up. The factor is 1 unless a hard fork has raised the price, as EIP-8037 does.
+ */
+export async function repricingFactorOf(provider: Provider, deployer: string): Promise<bigint> {
+  const assumed = maxGasOf(PROBE, PROBE_BYTES) - CONSTRUCTOR_GAS;
+  const estimated = await provider.estimateGas({ from: deployer, data: PROBE }).catch(() => assumed);
+  // An excess of up to a quarter is ignored, because nodes overestimate.
+  return estimated <= assumed ? 1n : (estimated + (assumed * 3n) / 4n) / assumed;
+}
+
 /** The gas needed to create one contract through the CREATE2 proxy. */
 export interface CreationGas {
   /** The gas that the creation is likely to use. */
@@ -33,18 +48,20 @@ export interface CreationGas {
 /**
  * Estimates the gas needed to create a contract through the CREATE2 proxy.
  * @param codeBytes The size of the contract's runtime code.
+ * @param factor The chain's {@link repricingFactorOf}.
  */
 export async function creationGasOf(
   provider: Provider,
   deployer: string,
   initCode: string,
   codeBytes: number,
+  factor = 1n,
 ): Promise<CreationGas> {
-  const max = maxGasOf(initCode, codeBytes);
+  const max = maxGasOf(initCode, codeBytes) * factor;
   const words = BigInt(Math.ceil(dataLength(initCode) / 32));
   // The estimate fails if the constructor calls a contract that has not been deployed yet.
   const estimated = await provider.estimateGas({ from: deployer, data: initCode }).catch(() => undefined);
-  if (estimated === undefined) return { expected: max - CONSTRUCTOR_GAS + USUAL_CONSTRUCTOR_GAS, max };
+  if (estimated === undefined) return { expected: max - (CONSTRUCTOR_GAS - USUAL_CONSTRUCTOR_GAS) * factor, max };
   const expected = estimated + words * PROXY_WORD_GAS + PROXY_GAS;
   return { expected, max: expected > max ? expected : max };
 }

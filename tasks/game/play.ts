@@ -236,12 +236,10 @@ class Player implements Seat<Table> {
       throw new TaskError(`${where}${cause.message}`, cause);
     });
     const data = engine.interface.encodeFunctionData("playGame", [this.sessionId, move]);
-    // Each of the two calls to the rules can use up to one million gas. Unused gas is not charged.
-    const gasLimit = MOVE_GAS;
     await submit(this.session, `Move ${text.trim()} in session ${this.sessionId}`, {
       to: await engine.getAddress(),
       data,
-      gasLimit,
+      minGasLimit: MOVE_GAS,
     });
   }
 
@@ -257,7 +255,7 @@ class Player implements Seat<Table> {
   private async send(what: string, name: "leaveGame" | "expireGame"): Promise<void> {
     const { engine } = this.games;
     const data = engine.interface.encodeFunctionData(name as "leaveGame", [this.sessionId]);
-    const call = { to: await engine.getAddress(), data, gasLimit: MOVE_GAS };
+    const call = { to: await engine.getAddress(), data, minGasLimit: MOVE_GAS };
     await submit(this.session, `${what} session ${this.sessionId}`, call);
   }
 
@@ -275,5 +273,8 @@ class Player implements Seat<Table> {
   }
 }
 
-/** Gas limit for a move. It covers two calls to the rules contract, plus the engine's own work. */
+/**
+ * The lowest gas limit for a move. It covers two calls to the rules contract, plus the engine's own work. Unused gas is
+ * not charged.
+ */
 const MOVE_GAS = 3_500_000n;

@@ -14,6 +14,8 @@ export interface Call {
   readonly value?: bigint;
   /** An explicit gas limit, for calls whose gas estimate is unreliable. Defaults to the estimate plus a margin. */
   readonly gasLimit?: bigint;
+  /** A lower bound for the estimated gas limit, for calls that may need more gas by the time they are mined. */
+  readonly minGasLimit?: bigint;
 }
 
 /** Extracts the transaction fields of a call, dropping any extra fields that an SDK client added. */
@@ -91,7 +93,8 @@ async function onceOnly<Result>(what: string, nonce: number, send: () => Promise
 }
 
 async function estimated(signer: TaskSigner, call: Call): Promise<bigint> {
-  return withGasMargin(await signer.estimateGas(requestOf(call)));
+  const [gas, min] = [withGasMargin(await signer.estimateGas(requestOf(call))), call.minGasLimit ?? 0n];
+  return gas > min ? gas : min;
 }
 
 /**

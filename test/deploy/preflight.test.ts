@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { setBalance, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
-import { Wallet, id, type Signer } from "ethers";
+import { Wallet, id, type Provider, type Signer } from "ethers";
 import type { ArtifactSource } from "../../deploy/contracts";
 import { CREATE2_PROXY } from "../../protocol/chains";
 import { deploy, deployChain } from "../../deploy/deployment";
@@ -33,7 +33,26 @@ function grown(field: "bytecode" | "deployedBytecode", bytes: number): ArtifactS
   };
 }
 
+/** Returns a provider for a chain on which every contract creation takes eight times as much gas. */
+function repriced(blockGasLimit: bigint): Provider {
+  const { provider } = ethers;
+  const changes: Partial<Provider> = {
+    estimateGas: async (request) => 8n * (await provider.estimateGas(request)),
+    getBlock: async (tag) => Object.create(await provider.getBlock(tag), { gasLimit: { value: blockGasLimit } }),
+  };
+  return Object.assign(Object.create(provider), changes);
+}
+
 describe("preflight", () => {
+  it("scales its estimate after a repricing of state, and is then limited by the block's gas", async () => {
+    const [parameters, { deployer }] = [await businessParameters(), await parts()];
+    const options = { deployer: await deployer.getAddress(), parameters, artifacts: testArtifacts };
+    const { gas } = await preflight({ ...options, provider: repriced(100_000_000n) });
+    expect(gas).to.be.at.least(7n * (await check(parameters)).gas);
+    const message = await errorMessageOf(preflight({ ...options, provider: repriced(20_000_000n) }));
+    expect(message).to.contain("at most 20000000");
+  });
+
   it("announces no less than a deployment takes, not half as much again, and within 3 % what it is likely to take", async () => {
     // A live chain registers no samples.
     const home = await homeParameters();

@@ -130,8 +130,8 @@ export class Deliverer {
     const waitMs = await this.followUp(before, signal);
     if (waitMs !== undefined) return waitMs;
     if (this.rehearsed.at !== at) this.rehearsed = { at, rejections: 0 };
-    const rejections = before.filter(({ status }) => status !== "delivered").length + this.rehearsed.rejections;
-    const plan = await this.plan(view, proven, { attempt: before.length, rejections });
+    const failures = before.filter(({ status }) => status !== "delivered").length;
+    const plan = await this.plan(view, proven, { attempt: before.length, failures });
     if (plan === undefined) return undefined;
     await this.send(view, plan, signal);
     return 0;
@@ -217,13 +217,15 @@ export class Deliverer {
   private async plan(
     view: TargetView,
     proven: readonly ProvenHeader[],
-    { attempt, rejections }: { readonly attempt: number; readonly rejections: number },
+    { attempt, failures }: { readonly attempt: number; readonly failures: number },
   ): Promise<Plan | undefined> {
+    const rejections = failures + this.rehearsed.rejections;
     const plans: { readonly backlog: Backlog; readonly batch: Batch }[] = [];
     for (const header of proven.filter((_, index) => index === 0 || index === proven.length - 1)) {
       if (rejections < plans.length) continue;
       const backlog = await this.backlog(view, header);
-      plans.push(...batchesOf(backlog, this.deps.options.limits).map((batch) => ({ backlog, batch })));
+      const batches = batchesOf(backlog, this.deps.options.limits, { minGas: view.minGas, failures });
+      plans.push(...batches.map((batch) => ({ backlog, batch })));
     }
     const chosen = plans[rejections % plans.length];
     if (chosen === undefined || (rejections > 0 && rejections % plans.length === 0)) {
@@ -276,7 +278,7 @@ export class Deliverer {
    * already delivered or the gateway does not accept the epoch, and throws on any other revert.
    *
    * This does not estimate gas, because estimation would execute the delivery about twenty times and the plan already
-   * includes an upper bound.
+   * includes an upper bound. If a hard fork has made that bound too low, the next attempt doubles it.
    */
   private async rehearse(plan: Plan, signal: AbortSignal): Promise<boolean> {
     const { target, clock, emit, sets } = this.deps;

@@ -97,6 +97,21 @@ export interface Batch {
   readonly gas: bigint;
 }
 
+/** What is known about the gas that a delivery needs on the target chain, beyond the constants in this file. */
+export interface GasConditions {
+  /** The target gateway's minimum gas for a message. */
+  readonly minGas: bigint;
+  /**
+   * The number of transactions that have failed to deliver this backlog. Each one doubles the gas that is allowed for
+   * the same contents, so that deliveries continue after a hard fork has made the constants in this file too low.
+   */
+  readonly failures: number;
+}
+
+const USUAL_CONDITIONS: GasConditions = { minGas: 0n, failures: 0 };
+/** After this many doublings, even the smallest delivery has the highest gas limit. */
+const MAX_DOUBLINGS = 8;
+
 /** The cost of one part of a delivery, as its size in bytes and the gas that it uses in addition to calldata gas. */
 interface Size {
   readonly bytes: number;
@@ -138,10 +153,13 @@ const add = (a: Size, b: Size, times = 1): Size => ({
  * Returns the cost of delivering one message. Its gas limit is multiplied by 64/63, because a call forwards at most
  * 63/64 of the remaining gas to the recipient (EIP-150).
  */
-const sizeOfMessage = (packed: string): Size => ({
-  bytes: 3 + dataLength(packed),
-  gas: (gasLimitOf(packed) * 64n) / 63n + GAS_PER_MESSAGE,
-});
+function sizeOfMessage(packed: string, minGas: bigint): Size {
+  const gasLimit = gasLimitOf(packed);
+  return {
+    bytes: 3 + dataLength(packed),
+    gas: ((gasLimit > minGas ? gasLimit : minGas) * 64n) / 63n + GAS_PER_MESSAGE,
+  };
+}
 
 const sizeOfResult = ({ first, last }: ResultRecord): Size => ({
   bytes: 68,
@@ -160,9 +178,14 @@ function gasOf({ bytes, gas }: Size): bigint {
  *
  * Returns undefined if there is nothing to deliver or if even the first items do not fit.
  */
-function fill({ proven, leaves, ...backlog }: Backlog, limits: DeliveryLimits): Batch | undefined {
+function fill(
+  { proven, leaves, ...backlog }: Backlog,
+  limits: DeliveryLimits,
+  { minGas, failures }: GasConditions,
+): Batch | undefined {
+  const factor = 1n << BigInt(Math.min(failures, MAX_DOUBLINGS));
   const sizes = {
-    messages: backlog.messages.slice(0, limits.maxMessages).map(({ packed }) => sizeOfMessage(packed)),
+    messages: backlog.messages.slice(0, limits.maxMessages).map(({ packed }) => sizeOfMessage(packed, minGas)),
     results: backlog.results.slice(0, limits.maxResults).map(sizeOfResult),
   };
   const taken = { messages: 0, results: 0 };
@@ -177,7 +200,9 @@ function fill({ proven, leaves, ...backlog }: Backlog, limits: DeliveryLimits): 
     const next = sizes[kind][taken[kind]];
     if (next === undefined) return false;
     const grown = add(add(size, LEAF, -1), next);
-    if (grown.bytes > limits.maxBytes || gasOf(grown) > limits.maxGas) return false;
+    // A single item cannot be split, so it is tried even if there is no room for the whole factor.
+    const gas = gasOf(grown) * (taken.messages + taken.results === 0 ? 1n : factor);
+    if (grown.bytes > limits.maxBytes || gas > limits.maxGas) return false;
     size = grown;
     taken[kind] += 1;
     return true;
@@ -185,7 +210,8 @@ function fill({ proven, leaves, ...backlog }: Backlog, limits: DeliveryLimits): 
   const kinds = (["results", "messages"] as const).filter((kind) => sizes[kind].length > 0);
   if (kinds.length === 0 || !kinds.every(take)) return undefined;
   for (const kind of kinds) while (take(kind));
-  return { ...taken, gas: gasOf(size) };
+  const gas = gasOf(size) * factor;
+  return { ...taken, gas: gas < limits.maxGas ? gas : limits.maxGas };
 }
 
 /**
@@ -193,7 +219,7 @@ function fill({ proven, leaves, ...backlog }: Backlog, limits: DeliveryLimits): 
  * the deliverer tries the next. When messages and acknowledgments do not fit together, the older kind goes first, so
  * that neither can block the other forever.
  */
-export function batchesOf(backlog: Backlog, limits: DeliveryLimits): readonly Batch[] {
+export function batchesOf(backlog: Backlog, limits: DeliveryLimits, conditions = USUAL_CONDITIONS): readonly Batch[] {
   const { maxMessages, maxResults } = limits;
   const [message, result] = [backlog.messages[0], backlog.results[0]];
   const alone = [
@@ -210,7 +236,7 @@ export function batchesOf(backlog: Backlog, limits: DeliveryLimits): readonly Ba
   ] as const;
   const batches = new Map<string, Batch>();
   for (const [messageCount, resultCount] of shapes) {
-    const batch = fill(backlog, { ...limits, maxMessages: messageCount, maxResults: resultCount });
+    const batch = fill(backlog, { ...limits, maxMessages: messageCount, maxResults: resultCount }, conditions);
     const key = `${batch?.messages}:${batch?.results}`;
     if (batch !== undefined && !batches.has(key)) batches.set(key, batch);
   }

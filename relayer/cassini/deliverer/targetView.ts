@@ -7,6 +7,8 @@ import type { TargetState } from "./deliveryPlan";
 /** State of a lane's target as reported by its gateway. */
 export interface TargetView extends TargetState {
   readonly paused: boolean;
+  /** The minimum gas with which the gateway executes a message. */
+  readonly minGas: bigint;
 }
 
 /**

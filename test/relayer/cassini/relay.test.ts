@@ -121,6 +121,24 @@ describe("runCassini over two model chains", () => {
     expect(there.executed).to.deep.equal([1n]);
   });
 
+  it("raises the gas limit of a delivery until it succeeds on a chain with higher gas costs [CASSINI-8]", async () => {
+    there.requiredGas = 900_000n;
+    here.send();
+    here.settle();
+    await Promise.all(operators.map((operator) => start(operator, { resubmissionTimeoutMs: 20 })));
+    await untilRelayed();
+    expect(there.executed).to.deep.equal([1n]);
+  });
+
+  it("allows for the target's minimum gas in the first attempt", async () => {
+    [there.minGas, there.requiredGas] = [3_000_000n, 3_000_000n];
+    here.send();
+    here.settle();
+    await Promise.all(operators.map((operator) => start(operator, { resubmissionTimeoutMs: 3_600_000 })));
+    await untilRelayed();
+    expect(there.executed).to.deep.equal([1n]);
+  });
+
   it("relays results of failed messages back", async () => {
     here.send();
     here.send({ payload: FAILING, reclaimable: true });

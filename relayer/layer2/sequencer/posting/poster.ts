@@ -23,7 +23,8 @@ import type { Sidecars } from "./sidecars";
  * reject estimates with blobs.
  */
 const BLOB_POST_GAS = 68_000n;
-const BLOB_POST_GAS_LIMIT = 150_000n;
+/** The gas limit of `postBlobs`. It leaves room for a hard fork that makes storage several times more expensive. */
+const BLOB_POST_GAS_LIMIT = 600_000n;
 /**
  * Maximum number of batches that may be waiting behind a batch for it to be posted in blobs, when the route is
  * `cheapest`. BSC accepts blobs only in every fifth block (BEP-657), but calldata in every block.

@@ -14,6 +14,7 @@ import type {
 import { headerOf, packMessage, recordOf } from "../../../../protocol/api/indexedMessage";
 import { interoperableAddress } from "../../../../protocol/crosschain/message";
 import { quorumProof } from "../../../../protocol/crosschain/quorum";
+import { decodeCallResult } from "../../../../runtime/chain/callResult";
 import { ContractRevert } from "../../../../runtime/errors";
 import { HttpError } from "../../../../runtime/http/httpError";
 import {
@@ -104,9 +105,10 @@ async function simulate(
 ) {
   const chain = chainOf(indexer, target);
   const data = QSC.encodeFunctionData("receiveMessage", [id, interoperableAddress(BigInt(source), sender), payload]);
-  // The gas of an `eth_call` must also cover the base transaction cost and calldata, at up to 40 gas per byte.
-  const gas = toQuantity(BigInt(gasLimit + 21_000 + 20 * data.length));
   try {
+    const minGas = Number(await minGasOf(indexer, source, target, signal));
+    // The gas of an `eth_call` must also cover the base transaction cost and calldata, at up to 40 gas per byte.
+    const gas = toQuantity(BigInt(Math.max(gasLimit, minGas) + 21_000 + 20 * data.length));
     const response = await chain.ask("eth_call", [{ from: chain.gateway, to: recipient, data, gas }, "latest"], signal);
     return String(response).startsWith(data.slice(0, 10).padEnd(66, "0"))
       ? undefined
@@ -115,6 +117,13 @@ async function simulate(
     if (error instanceof ContractRevert) return reasonOf(error.data);
     return /out ?of ?gas/i.test(String(error)) ? "it needs more gas than the message's gas limit" : undefined;
   }
+}
+
+/** Returns the minimum gas with which the gateway on `target` executes messages from `source`. */
+async function minGasOf(indexer: Indexer, source: number, target: number, signal: AbortSignal): Promise<bigint> {
+  const chain = chainOf(indexer, target);
+  const call = { to: chain.gateway, data: GATEWAY.encodeFunctionData("laneState", [source]) };
+  return decodeCallResult(GATEWAY, "laneState", `${await chain.ask("eth_call", [call, "latest"], signal)}`).minGas;
 }
 
 function reasonOf(data: string): string {
@@ -150,7 +159,8 @@ export async function deliveryCall(
   const header = headerOf(signed.header);
   const waiting = await backlogOf(indexer, leg, Number(leg.leg === "message" ? header.toSeq : header.ackSeq));
   const backlog = waiting && { ...waiting, proven: { header, proof, digest: "", quorum: "" } };
-  const batch = backlog && batchesOf(backlog, DEFAULT_LIMITS)[0];
+  const minGas = await minGasOf(indexer, leg.from, leg.to, signal);
+  const batch = backlog && batchesOf(backlog, DEFAULT_LIMITS, { minGas, failures: 0 })[0];
   if (!backlog || !batch) throw rejection("the signed block is not indexed yet");
   const data = GATEWAY.encodeFunctionData("deliver", [deliveryOf(backlog, batch, payout)]);
   return { chainId: leg.to, to: chainOf(indexer, leg.to).gateway, data, ...batch, gas: `${batch.gas}` };

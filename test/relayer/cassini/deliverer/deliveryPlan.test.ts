@@ -114,6 +114,23 @@ describe("batchesOf", () => {
     expect((batch?.gas ?? 0n) <= DEFAULT_LIMITS.maxGas).to.equal(true);
   });
 
+  it("count each message at the target's minimum gas or more", () => {
+    const [batch] = batchesOf(backlog({ messages: 256 }), DEFAULT_LIMITS, { minGas: 1_000_000n, failures: 0 });
+    expect(batch?.messages).to.equal(15);
+  });
+
+  it("get twice the gas per message after each failed transaction, up to the limit for one message [CASSINI-8]", () => {
+    const after = (failures: number, waiting: Waiting) =>
+      batchesOf(backlog(waiting), DEFAULT_LIMITS, { minGas: 0n, failures })[0]!;
+    expect(after(2, { messages: 3 }).gas).to.equal(4n * after(0, { messages: 3 }).gas);
+    const full = { messages: 256, othersGas: 200_000n };
+    expect(after(1, full).messages).to.be.at.most(after(0, full).messages / 2);
+    for (const waiting of [full, { ...full, results: 5 }, { results: 5 }]) {
+      const { messages, results, gas } = after(1_000, waiting);
+      expect([messages + results, gas]).to.deep.equal([1, DEFAULT_LIMITS.maxGas]);
+    }
+  });
+
   it("leave the results to the next transaction where a message needs all of the gas, and the other way round", () => {
     const waiting = { messages: 1, results: 64, gasLimit: 16_220_000n };
     expect(shapes(waiting)[0]).to.deep.equal([1, 0]);

@@ -77,6 +77,10 @@ export class FakeChain implements ChainReader, EpochReader {
   readonly failed: bigint[] = [];
   finalizedBlock = 0n;
   automine = true;
+  /** The minimum gas for incoming messages that the gateway reports. */
+  minGas = 0n;
+  /** Transactions with a lower gas limit run out of gas. */
+  requiredGas = 0n;
   /** Gateway that the lane leads to, if it is not the one at its other end. */
   leadsTo: string | undefined;
   /** Replaces the logs that the endpoints of an attempt answer. */
@@ -252,13 +256,14 @@ export class FakeChain implements ChainReader, EpochReader {
     return {
       address,
       recover: async (signal) => signal,
-      submit: async ({ key, data }) => {
+      submit: async ({ key, data, gasLimit }) => {
         const known = outcomes.get(key);
         if (known !== undefined) return known;
         this.transactions += 1;
         const before = this.snapshot();
         let succeeded = true;
         try {
+          if (gasLimit < this.requiredGas) throw new Error("out of gas");
           this.execute(data);
         } catch {
           before();
@@ -298,6 +303,7 @@ export class FakeChain implements ChainReader, EpochReader {
           5_000_000n,
           50_000n,
           false,
+          this.minGas,
         ];
       case "currentEpoch":
         return state.epoch;

@@ -106,7 +106,7 @@ describe("a batch on its way to layer 1", () => {
     expect(outcome).to.deep.equal({ kind: "posted", transactionHash: "0x01", gasUsed: 60_000n, blobs: 2 });
     const [call] = bench.sent;
     expect(call?.blobs?.map(({ blob }) => blob)).to.deep.equal(encodeBlobs(segments));
-    expect(call?.gasLimit).to.equal(150_000n);
+    expect(call?.gasLimit).to.equal(600_000n);
     const parsed = ROLLUP.parseTransaction({ data: call!.data })!;
     expect([parsed.name, parsed.args[1]]).to.deep.equal(["postBlobs", 65n]);
   });
