@@ -1,7 +1,7 @@
-import { spawn, type ChildProcess } from "node:child_process";
+import { execFileSync, spawn, type ChildProcess } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -36,6 +36,18 @@ export interface HardhatNodeOptions extends NodeOptions {
   readonly baseFee?: number;
   /** Additional settings for Hardhat's network, such as `blockGasLimit`. */
   readonly network?: HardhatNetworkUserConfig;
+}
+
+export interface GethOptions {
+  /** The path of the geth binary. */
+  readonly program: string;
+  readonly chainId: number;
+  /** True for the rules of the Amsterdam fork, and false for those of Osaka. */
+  readonly isAmsterdam: boolean;
+  /** The gas limit of blocks and of gas estimates. */
+  readonly blockGas: number;
+  /** The accounts that start with 10,000 native tokens each. */
+  readonly funded: readonly string[];
 }
 
 export interface AnvilOptions extends NodeOptions {
@@ -196,6 +208,34 @@ function startAnvilOn(port: number, program: string, options: AnvilOptions): Pro
   const files = Math.min(2 * (options.retainedStates ?? Infinity), MAX_STATE_FILES);
   args.push("--cache-path", states, "--max-persisted-states", `${files}`, ...(options.args ?? []));
   return start(program, args, port, options.chainId, {}, cleanUp);
+}
+
+/**
+ * Starts geth in development mode, in which it mines each transaction immediately.
+ */
+export function startGeth({ program, chainId, isAmsterdam, blockGas, funded }: GethOptions): Promise<LocalNode> {
+  const geth = (...args: string[]): string => execFileSync(program, args, { encoding: "utf8", stdio: "pipe" });
+  const genesis = JSON.parse(geth("--dev", "dumpgenesis")) as {
+    config: object;
+    gasLimit: string;
+    timestamp: string;
+    alloc: Record<string, object>;
+  };
+  genesis.gasLimit = `${blockGas}`;
+  genesis.timestamp = `${Math.floor(Date.now() / 1_000)}`;
+  for (const account of funded) genesis.alloc[account] = { balance: `${10n ** 22n}` };
+  // The default genesis activates Bogota, the fork after Amsterdam, which implies some of Amsterdam's gas costs.
+  genesis.config = { ...genesis.config, chainId, bogotaTime: undefined, amsterdamTime: isAmsterdam ? 0 : undefined };
+  return onFreePort((port) => {
+    const folder = mkdtempSync(join(tmpdir(), "geth-"));
+    const cleanUp = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+    writeFileSync(join(folder, "genesis.json"), JSON.stringify(genesis));
+    geth("init", "--datadir", folder, join(folder, "genesis.json"));
+    const args = ["--dev", "--datadir", folder, "--ipcdisable", "--verbosity", "2", "--cache", "128"];
+    args.push("--http", "--http.addr", "127.0.0.1", "--http.port", `${port}`, "--rpc.txfeecap", "0");
+    args.push("--miner.gaslimit", `${blockGas}`, "--rpc.gascap", `${blockGas}`);
+    return start(program, args, port, chainId, {}, cleanUp);
+  });
 }
 
 /**
