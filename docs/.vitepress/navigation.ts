@@ -39,7 +39,10 @@ const GUIDES_AND_CONCEPTS: Item[] = [
     ),
     group(
       "Operate",
-      pagesIn("guides/operate", "run-validator host-site maintenance monitoring runbook report-validator"),
+      pagesIn(
+        "guides/operate",
+        "run-validator host-site maintenance monitoring runbook gas-repricing report-validator",
+      ),
     ),
     group("Build games", pagesIn("guides/games", "rules hidden-information board items sdk")),
     group("Use the app", pagesIn("guides/use")),
