@@ -1,8 +1,8 @@
 import { strict as assert } from "node:assert";
+import { createRequire } from "node:module";
 import { setTimeout as delay } from "node:timers/promises";
 import { AbiCoder, Wallet, ZeroAddress, solidityPacked } from "ethers";
 import type { Deployment } from "../../deploy/deployment";
-import { ITEM_GAS } from "../../protocol/apps/items/itemTransfer";
 import { EXCHANGE_GAS } from "../../protocol/crosschain/exchange";
 import { headerDigest } from "../../protocol/crosschain/header";
 import { DEFAULT_GAS_LIMIT, encodeMessage, messageLeaf, type Message } from "../../protocol/crosschain/message";
@@ -11,20 +11,19 @@ import { RemoteChain, onRemote, proveQuorum, sendIdOf } from "../../test/support
 import { lockboxRolesOf } from "../../test/support/contracts/lockbox";
 import { UNLIMITED, actors, paramsOf } from "../../test/support/contracts/qsc";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters } from "../../test/support/scenes/deployment";
-import type { BridgedItems, Lockbox, OpenZeppelinERC20CrosschainMock, QSC } from "../../typechain-types";
+import type { Lockbox, OpenZeppelinERC20CrosschainMock, QSC } from "../../typechain-types";
+import { appToolFiles } from "../modules";
 import { create, formatGas, mined, say, type GethChain } from "./gethChain";
 
 /** The value that the guide to a repricing sets with `setMinGas`. */
 const MIN_GAS = 1_200_000n;
-const AMOUNT = 5n;
-/** The first stackable item of the first game. */
-const ITEM = (1n << 192n) | (1n << 128n);
+export const AMOUNT = 5n;
 const MAX_ATTEMPTS = 6;
 /** The address of every bridge's counterpart on the simulated remote chain. */
-const COUNTERPART = "0x1111111111111111111111111111111111111111";
+export const COUNTERPART = "0x1111111111111111111111111111111111111111";
 
 /** A bridge contract, described by the message of a default transfer to it and by its balances. */
-interface Bridge {
+export interface Bridge {
   readonly name: string;
   messageTo(holder: string): Pick<Message, "recipient" | "payload" | "gasLimit" | "reclaimable">;
   balanceOf(holder: string): Promise<bigint>;
@@ -112,18 +111,14 @@ async function deployTokenBridges(chain: GethChain, { gateway }: Deployment) {
   return { token, lockbox, bridges: [tokenBridge("QSC", qsc, qsc), tokenBridge("Lockbox", lockbox, token)] as const };
 }
 
-async function deployItemBridge(chain: GethChain, { gateway, accessManager }: Deployment): Promise<Bridge> {
-  const items = await create<BridgedItems>(chain, "BridgedItems", accessManager, gateway, REMOTE_CHAIN, COUNTERPART);
-  return {
-    name: "BridgedItems",
-    messageTo: (holder) => ({
-      recipient: `${items.target}`,
-      payload: solidityPacked(["address", "address", "uint256", "uint64"], [holder, holder, ITEM, AMOUNT]),
-      gasLimit: ITEM_GAS,
-      reclaimable: true,
-    }),
-    balanceOf: (holder) => items.balanceOf(holder, ITEM),
-  };
+/** Deploys the bridges of the optional applications, which export them from `repricing.ts` in `tools/apps`. */
+async function deployAppBridges(chain: GethChain, deployment: Deployment): Promise<readonly Bridge[]> {
+  const bridges: Bridge[] = [];
+  for (const file of appToolFiles("repricing.ts")) {
+    const app = createRequire(__filename)(file) as { readonly deployBridge: typeof deployStandardBridge };
+    bridges.push(await app.deployBridge(chain, deployment));
+  }
+  return bridges;
 }
 
 /** Deploys OpenZeppelin's cross-chain token, whose messages have no attributes. */
@@ -163,7 +158,7 @@ export async function checkBridges(chain: GethChain, deployment: Deployment): Pr
   const lane = new Lane(deployment);
   const { token, lockbox, bridges: tokenBridges } = await deployTokenBridges(chain, deployment);
   const standard = await deployStandardBridge(chain, deployment);
-  const bridges = [...tokenBridges, await deployItemBridge(chain, deployment), standard];
+  const bridges = [...tokenBridges, ...(await deployAppBridges(chain, deployment)), standard];
 
   for (const bridge of bridges) await lane.transfer(bridge, "default gas");
   assert((await lane.transfer(tokenBridges[0], "gas chosen by the sender", { gasLimit: MIN_GAS })).hasArrived);
@@ -186,7 +181,7 @@ export async function checkBridges(chain: GethChain, deployment: Deployment): Pr
   const { bridges: fresh } = await deployTokenBridges(chain, deployment);
   for (const bridge of [
     ...fresh,
-    await deployItemBridge(chain, deployment),
+    ...(await deployAppBridges(chain, deployment)),
     await deployStandardBridge(chain, deployment),
   ]) {
     assert((await lane.transfer(bridge, `default gas and a minimum of ${formatGas(MIN_GAS)}`)).hasArrived);
