@@ -68,7 +68,7 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         bytes32 leaf = lane.retriable[seq];
         if (leaf == 0 || leaf != keccak256(message)) revert NotRetriable(sourceChainId, seq);
         if (_expired(message)) revert MessageExpired(seq, message.deadlineOf());
-        _requireGas(message, message.gasLimitOf());
+        _requireGas(message, lane.minGas);
 
         // Effect
         delete lane.retriable[seq];
@@ -231,16 +231,15 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         address recipient = message.recipientOf();
         if (recipient == address(this) || _expired(message)) return false;
         uint256 length = buffer.fill(receiveId, message);
-        uint256 gasLimit = message.gasLimitOf();
-        if (gasLimit < buffer.minGas) gasLimit = buffer.minGas;
-        _requireGas(message, gasLimit);
-        return buffer.invoke(recipient, gasLimit, length);
+        return buffer.invoke(recipient, _requireGas(message, buffer.minGas), length);
     }
 
-    /// @dev Reverts unless enough gas is left to forward the full `gasLimit`, given that a call receives at most 63/64
-    /// of the remaining gas (EIP-150). Without this check, a deliverer could make a message fail by supplying too
-    /// little gas.
-    function _requireGas(bytes calldata message, uint256 gasLimit) private view {
+    /// @dev Returns the higher of the message's gas limit and `minGas`. Reverts unless enough gas is left to forward
+    /// that much, given that a call receives at most 63/64 of the remaining gas (EIP-150). Without this check, the
+    /// caller could make a message fail by supplying too little gas.
+    function _requireGas(bytes calldata message, uint256 minGas) private view returns (uint256 gasLimit) {
+        gasLimit = message.gasLimitOf();
+        if (gasLimit < minGas) gasLimit = minGas;
         uint256 required;
         unchecked {
             // This cannot overflow, because a message's gas limit and a lane's `minGas` have 32 bits.

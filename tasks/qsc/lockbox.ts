@@ -16,7 +16,6 @@ import { symbolOf, unitOf } from "../currency";
 import { loadDeploymentFile, openDeployment, openToken } from "../openDeployment";
 import { networkOf } from "../otherChain";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
-import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { ADMIN_ROLE, GUARDIAN_ROLE, roleName } from "../../deploy/roles/roles";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, openBuildSession, type Session } from "../session";

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { encodeDelivery } from "../../../protocol/crosschain/delivery";
+import { encodeMessage } from "../../../protocol/crosschain/message";
 import {
   LIMITS,
   PAYLOAD,
@@ -72,5 +73,16 @@ describe("Gateway.setMinGas", () => {
     await gateway.setMinGas(REMOTE_CHAIN, MIN_GAS);
     remote.send({ recipient });
     await expect(deliver(fixture, MIN_GAS)).to.be.revertedWithCustomError(gateway, "InsufficientGas");
+  });
+
+  it("applies to the retry of a message that failed before the minimum was set [MSG-15]", async () => {
+    const fixture = await load(deployGatewayWithReceiver);
+    const { gateway, remote, recipient } = fixture;
+    remote.send({ recipient, payload: PAYLOAD.needGas(400_000n), gasLimit: 250_000n });
+    await deliver(fixture);
+    await gateway.setMinGas(REMOTE_CHAIN, MIN_GAS);
+    const retry = (gasLimit: bigint) => gateway.retry(REMOTE_CHAIN, encodeMessage(remote.messages[0]!), { gasLimit });
+    await expect(retry(MIN_GAS)).to.be.revertedWithCustomError(gateway, "InsufficientGas");
+    await expect(retry(2n * MIN_GAS)).to.emit(gateway, "MessageRetried");
   });
 });

@@ -299,7 +299,10 @@ describe("Lockbox", function () {
     it("cannot be linked to another chain by a linker that outlives the admin [QSC-12]", async function () {
       const { admin, linker, bob, remote } = await loadFixture(bridged);
       await remote.connect(admin).beginDefaultAdminTransfer(ZeroAddress);
-      await expect(remote.connect(linker).link(999, bob, UNLIMITED)).to.be.revertedWithCustomError(remote, "AdminRenounced");
+      await expect(remote.connect(linker).link(999, bob, UNLIMITED)).to.be.revertedWithCustomError(
+        remote,
+        "AdminRenounced",
+      );
     });
 
     for (const name of ["lockbox", "remote"] as const)

@@ -113,7 +113,13 @@ describe("The index of a whole home chain", () => {
     );
     expect(chain?.roles.find(({ name }) => name === "RECOVERY")).to.deep.nested.include({
       "members[0].delaySeconds": 60,
-      functions: ["AccessManager.replaceGuardian", "GameRegistry.reinstate", "Gateway.raiseFloor", "Gateway.restoreEpoch", "Gateway.unpauseLane"],
+      functions: [
+        "AccessManager.replaceGuardian",
+        "GameRegistry.reinstate",
+        "Gateway.raiseFloor",
+        "Gateway.restoreEpoch",
+        "Gateway.unpauseLane",
+      ],
     });
     await manager.connect(multisig).cancel(multisig, gateway, data);
     await indexer.until<api.Roles[]>("/roles", ([first]) => first?.scheduled.length === 0);

@@ -92,6 +92,7 @@ const ENTRIES: Readonly<Record<Exclude<Queued["kind"], "Forced">, (scene: Scene)
   ListGame: (scene) => scene.gameListing(2n),
   ListItem: () => ({ ...LISTING, market: MARKET, feeBps: 100 }),
   CloseGame: () => ({ kind: "CloseGame", queuedAt: TIME, game: GAME, gameId: 1n }),
+  ReopenGame: () => ({ kind: "ReopenGame", queuedAt: TIME, game: GAME, gameId: 1n }),
 };
 
 type Call = Comparison["call"];
