@@ -39,6 +39,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run check
+      - run: npm run prove -- --quick
 
   # The two commands of the README, on the other platforms that it promises. Anvil is removed first, because neither
   # command may depend on it.
@@ -86,6 +87,22 @@ jobs:
       - run: npm ci
       - run: sudo apt-get install -y caddy
       - run: npm run test:e2e -- --shard ${{ matrix.shard }}/4
+
+  prove:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@6044e13b5dc448c55e2357c09f80417699197238 # v6.2.0
+        with:
+          node-version: 20.19.0
+          cache: npm
+      - run: npm ci
+      - run: npm run prove
+      - run: npm run prove -- --planted
 
   coverage:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

@@ -7,6 +7,8 @@ const SPECIFICATION = "docs/specification";
 const DEFINITION = /^- \*\*([A-Z]+-\d+): ([^*]+)\*\*/gm;
 /** Matches a citation at the end of a test's title, such as ` [MSG-2, MSG-5]"`. */
 const CITATION = / \[((?:[A-Z]+-\d+(?:, )?)+)\]["`]/g;
+/** Matches a citation in `test/proofs`: a fuzzed property such as `"MSG-2: `, or a proof such as `check_MSG_6_`. */
+const SOLIDITY_CITATION = /(?:"|check_)([A-Z]+)[-_](\d+)[:_]/g;
 
 /** Returns the paths of the files below a folder that end with `suffix`, relative to `root` and in order. */
 function filesBelow(root: string, folder: string, suffix: string): readonly string[] {
@@ -19,9 +21,15 @@ function filesBelow(root: string, folder: string, suffix: string): readonly stri
 /** Returns the test files that cite each invariant, by its ID. */
 function citations(root: string): ReadonlyMap<string, ReadonlySet<string>> {
   const files = new Map<string, Set<string>>();
+  const cite = (id: string, file: string) => files.set(id, (files.get(id) ?? new Set<string>()).add(file));
   for (const file of filesBelow(root, "test", ".ts")) {
     for (const [, ids = ""] of readFileSync(join(root, file), "utf8").matchAll(CITATION)) {
-      for (const id of ids.split(", ")) files.set(id, (files.get(id) ?? new Set<string>()).add(file));
+      for (const id of ids.split(", ")) cite(id, file);
+    }
+  }
+  for (const file of filesBelow(root, "test", ".sol")) {
+    for (const [, area, number] of readFileSync(join(root, file), "utf8").matchAll(SOLIDITY_CITATION)) {
+      cite(`${area}-${number}`, file);
     }
   }
   return files;
@@ -60,6 +68,7 @@ export function invariantsPage(root: string): string {
     `The specification states ${defined.size} invariants. Each has a stable ID, and each test that checks one has that ID in its\n` +
       "title. To run the tests of an invariant, pass its ID to `npm test`, or to `npm run test:e2e` for files in `test/e2e`:",
     '```sh\nnpm test -- test/contracts/crosschain --grep "MSG-2\\b"\n```',
+    "The Solidity files in the lists are [fuzzing campaigns and proofs](testing.md#invariant-fuzzing), which `npm run prove` runs.",
     "`npm run snapshot -- audit` generates this page, and `npm test` fails if it is out of date.",
   ];
   return `${[...introduction, ...sections].join("\n\n")}\n`;

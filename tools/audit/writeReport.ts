@@ -24,6 +24,8 @@ const STEPS: readonly Step[] = [
   snapshot("Code sizes", "size"),
   snapshot("Storage layouts", "layout"),
   { title: "Gas by function", command: "npm run gas", summary: /\d+ passing/ },
+  { title: "Invariant fuzzing and proofs", command: "npm run prove", summary: /^Result: .*/m },
+  { title: "Planted bugs", command: "npm run prove -- --planted", summary: /^Result: .*/m },
   { title: "Coverage", command: "npm run coverage", summary: /^[\d.]+ % of lines.*/m, product: "coverage" },
 ];
 

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { readArguments } from "../arguments";
+import { isInstalled } from "../installedTools";
 
 // Entry point of `npm run docs`. It installs the site's tools, generates the reference, and serves the site. With the
 // argument `build`, it writes the site to `dist/docs` instead of serving it.
@@ -19,15 +19,9 @@ function step(title: string, run: () => { readonly status: number | null }): voi
 
 const node = (...args: readonly string[]) => spawnSync(process.execPath, args, { cwd: ROOT, stdio: "inherit" });
 
-/** Returns true if npm has installed the site's tools since their lockfile last changed. */
-function isInstalled(): boolean {
-  const installed = join(DOCS, "node_modules/.package-lock.json");
-  return existsSync(installed) && statSync(installed).mtimeMs >= statSync(join(DOCS, "package-lock.json")).mtimeMs;
-}
-
 function main(): void {
   const { subjects, options } = readArguments({ port: 7_470 }, ["build"]);
-  if (!isInstalled()) {
+  if (!isInstalled(DOCS)) {
     // Run npm through a shell, because it is a batch file on Windows.
     step("Installing the site's tools", () => spawnSync("npm ci", { cwd: DOCS, stdio: "inherit", shell: true }));
   }

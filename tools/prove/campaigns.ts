@@ -1,0 +1,66 @@
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { run, type Output } from "./programs";
+import type { Suite } from "./suites";
+
+export interface Fuzzing {
+  readonly seed: number;
+  /** The number of call sequences. Each starts from a fresh deployment. */
+  readonly runs: number;
+}
+
+/** The number of actions in a run. */
+export const DEPTH = 60;
+const STATES_FILE = "states.txt";
+
+function fuzz(folder: string, suite: Suite, { seed, runs }: Fuzzing, env: NodeJS.ProcessEnv = {}): Output {
+  writeFileSync(join(folder, STATES_FILE), "");
+  // Forge would replay a stored failure instead of starting from the seed.
+  rmSync(join(folder, "cache/invariant"), { recursive: true, force: true });
+  return run("forge", ["test", "--match-path", suite.file, "--fuzz-seed", `${seed}`], {
+    cwd: folder,
+    env: { STATES_FILE, FOUNDRY_INVARIANT_RUNS: `${runs}`, FOUNDRY_INVARIANT_DEPTH: `${DEPTH}`, ...env },
+  });
+}
+
+/**
+ * Counts the runs that reached each state, rarest first.
+ *
+ * @param report One line for each run and state that the run considered: 1 if it was reached or 0 if not, and its name.
+ * @param required States that count even if no run considered them.
+ */
+export function countStates(report: string, required: readonly string[]): readonly (readonly [string, number])[] {
+  const counts = new Map(required.map((state) => [state, 0]));
+  for (const [, flag, state = ""] of report.matchAll(/^([01]) (.+)$/gm)) {
+    counts.set(state, (counts.get(state) ?? 0) + Number(flag));
+  }
+  return [...counts].sort((a, b) => a[1] - b[1]);
+}
+
+/** Runs a campaign. It fails if a property is violated, or if it misses a state that makes the properties meaningful. */
+export function runCampaign(folder: string, suite: Suite, fuzzing: Fuzzing): Output {
+  const { passed, text } = fuzz(folder, suite, fuzzing);
+  const calls = /\[PASS\] invariant_properties.*calls: (\d+)/.exec(text)?.[1];
+  if (!passed || calls === undefined) return { passed: false, text };
+  const states = countStates(readFileSync(join(folder, STATES_FILE), "utf8"), suite.states);
+  const missed = states.filter(([, count]) => count === 0).map(([state]) => `"${state}"`);
+  if (missed.length > 0) {
+    return { passed: false, text: `The campaign is vacuous, because no run reached ${missed.join(", ")}.` };
+  }
+  const [rarest, count] = states[0] ?? [];
+  const reach = `All ${states.length} states were reached, the rarest ("${rarest}") in ${count} runs.`;
+  return { passed, text: `${suite.properties.length} properties held in ${calls} actions. ${reach}` };
+}
+
+/** Runs a campaign with one planted bug, and passes if `property` fails. The other properties are switched off. */
+export function catchByFuzzing(
+  folder: string,
+  suite: Suite,
+  plant: number,
+  property: string,
+  fuzzing: Fuzzing,
+): Output {
+  const env = { PLANT: `${plant}`, PROPERTY: property, FOUNDRY_INVARIANT_SHRINK_RUN_LIMIT: "0" };
+  const { text } = fuzz(folder, suite, fuzzing, env);
+  return { passed: text.includes(`[FAIL: ${property}]`), text };
+}

@@ -1,0 +1,42 @@
+import { existsSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import * as z from "zod";
+import { run, type Output } from "./programs";
+import type { Suite } from "./suites";
+
+const PROVEN = 0;
+const COUNTEREXAMPLE = 1;
+/** More iterations than any loop in the proofs needs. A proof that reaches this bound fails. */
+const MAX_LOOP = 40;
+
+const resultSchema = z.object({ name: z.string(), exitcode: z.number(), num_bounded_loops: z.number().nullable() });
+const reportSchema = z.object({ test_results: z.record(z.string(), z.array(resultSchema)) });
+
+function halmos(folder: string, suite: Suite, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
+  const report = join(folder, "halmos.json");
+  rmSync(report, { force: true });
+  const options = ["--loop", `${MAX_LOOP}`, "--solver-timeout-assertion", "10m", "--no-status"];
+  const { text } = run("halmos", ["--contract", suite.contract, "--json-output", report, ...options, ...args], {
+    cwd: folder,
+    env,
+  });
+  if (!existsSync(report)) return { text, results: [] };
+  const { test_results: results } = reportSchema.parse(JSON.parse(readFileSync(report, "utf8")));
+  return { text, results: Object.values(results).flat() };
+}
+
+/** Runs the proofs of a suite. A proof that times out, or that leaves a path or a loop unexplored, fails. */
+export function runProofs(folder: string, suite: Suite): Output {
+  const { text, results } = halmos(folder, suite, []);
+  const proven = results.filter(({ exitcode, num_bounded_loops: cut }) => exitcode === PROVEN && cut === 0);
+  const open = suite.properties.filter((property) => !proven.some(({ name }) => name.startsWith(`${property}(`)));
+  if (open.length > 0) return { passed: false, text: `${text}\nNot proven: ${open.join(", ")}.` };
+  return { passed: true, text: `${proven.length} properties are proven.` };
+}
+
+/** Runs one proof with one planted bug, and passes if Halmos finds a counterexample. */
+export function catchByProof(folder: string, suite: Suite, plant: number, property: string): Output {
+  const { text, results } = halmos(folder, suite, ["--function", property, "--early-exit"], { PLANT: `${plant}` });
+  const result = results.find(({ name }) => name.startsWith(`${property}(`));
+  return { passed: result?.exitcode === COUNTEREXAMPLE, text };
+}

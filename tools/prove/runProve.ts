@@ -1,0 +1,93 @@
+import { randomInt } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { readArguments } from "../arguments";
+import { build } from "./build";
+import { DEPTH, catchByFuzzing, runCampaign, type Fuzzing } from "./campaigns";
+import { plantAll, plantingGaps } from "./plant";
+import { PLANTS, plantsOf } from "./plants/all";
+import { ROOT, installForge, installHalmos, type Output } from "./programs";
+import { catchByProof, runProofs } from "./proofs";
+import { readSuites, type Method, type Suite } from "./suites";
+
+// Entry point of `npm run prove`. It runs the invariant campaigns and the symbolic proofs in `test/proofs`. With
+// `--planted`, it checks instead that each of their properties fails when a bug is planted in the contracts.
+
+const QUICK_RUNS = 32;
+const FULL_RUNS = 512;
+const FIXED_SEED = 1;
+
+/** Runs one check, prints its result and returns whether it passed. */
+function report(title: string, check: () => Output): boolean {
+  const started = process.uptime();
+  const { passed, text } = check();
+  const seconds = Math.round(process.uptime() - started);
+  console.log(`${passed ? "ok" : "FAILED"} ${title} (${seconds} s)${text === "" ? "" : `\n   ${text}`}`);
+  return passed;
+}
+
+function checkContracts(method: Method, suites: readonly Suite[], fuzzing: Fuzzing): readonly boolean[] {
+  const folder = build(method, suites);
+  return suites.map((suite) =>
+    report(suite.name, () => (method === "symbolic" ? runProofs(folder, suite) : runCampaign(folder, suite, fuzzing))),
+  );
+}
+
+function checkPlants(method: Method, suites: readonly Suite[], all: readonly Suite[], fuzzing: Fuzzing): boolean[] {
+  // The bugs of all suites are planted, so that selecting other suites later needs no new build.
+  const plants = plantsOf(all, method);
+  const sources = plantAll(plants, (file) => readFileSync(join(ROOT, file), "utf8"));
+  const folder = build(method, suites, sources);
+  const detect = method === "symbolic" ? catchByProof : catchByFuzzing;
+  return suites.flatMap((suite) =>
+    (PLANTS[suite.name] ?? []).flatMap((plant) =>
+      plant.breaks.map((property) =>
+        report(`${suite.name}: ${property}`, () => {
+          const { passed, text } = detect(folder, suite, plants.indexOf(plant) + 1, property, fuzzing);
+          return { passed, text: passed ? "" : `${text}\nThe property missed the bug in contracts/${plant.at}.` };
+        }),
+      ),
+    ),
+  );
+}
+
+function main(): void {
+  const all = readSuites(ROOT);
+  const names = all.map(({ name }) => name);
+  const { subjects, options } = readArguments({ quick: false, planted: false, seed: 0, runs: 0 }, names);
+  const fuzzing = {
+    seed: options.seed || (options.quick || options.planted ? FIXED_SEED : randomInt(1, 2 ** 32)),
+    runs: options.runs || (options.quick && !options.planted ? QUICK_RUNS : FULL_RUNS),
+  };
+  const named = all.filter(({ name }) => subjects.length === 0 || subjects.includes(name));
+  const selected = named.filter(({ method }) => !options.quick || method === "invariants");
+  if (selected.length === 0) throw new Error("--quick runs only the invariant campaigns, but none is selected.");
+  const gaps = options.planted ? plantingGaps(all, PLANTS) : [];
+  if (gaps.length > 0) throw new Error(gaps.join("\n"));
+
+  const methods = new Set(selected.map(({ method }) => method));
+  installForge();
+  if (methods.has("symbolic")) installHalmos();
+  if (methods.has("invariants"))
+    console.log(`Fuzzing with --seed ${fuzzing.seed} --runs ${fuzzing.runs}, ${DEPTH} actions per run.`);
+  const results = [...methods].flatMap((method) => {
+    const suites = selected.filter((suite) => suite.method === method);
+    return options.planted ? checkPlants(method, suites, all, fuzzing) : checkContracts(method, suites, fuzzing);
+  });
+
+  const count = (method: Method): number =>
+    new Set(selected.flatMap((suite) => (suite.method === method ? suite.properties : []))).size;
+  const passed = `${results.filter(Boolean).length} of ${results.length}`;
+  const outcome = options.planted
+    ? `${passed} planted bugs were detected`
+    : `${passed} suites passed, with ${count("invariants")} fuzzed and ${count("symbolic")} symbolic properties`;
+  console.log(`Result: ${outcome} (${Math.round(process.uptime())} s).`);
+  if (results.includes(false)) process.exitCode = 1;
+}
+
+try {
+  main();
+} catch (error) {
+  console.error((error as Error).message);
+  process.exitCode = 1;
+}
