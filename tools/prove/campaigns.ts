@@ -11,12 +11,13 @@ export interface Fuzzing {
 
 /** The number of actions in a run. */
 export const DEPTH = 60;
+const FIRST_RUNS = 8;
 const STATES_FILE = "states.txt";
 
 function fuzz(folder: string, suite: Suite, { seed, runs }: Fuzzing, env: NodeJS.ProcessEnv = {}): Output {
   writeFileSync(join(folder, STATES_FILE), "");
   // Forge would replay a stored failure instead of starting from the seed.
-  rmSync(join(folder, "cache/invariant"), { recursive: true, force: true });
+  rmSync(join(folder, "cache/invariant/failures", suite.contract), { recursive: true, force: true });
   return run("forge", ["test", "--match-path", suite.file, "--fuzz-seed", `${seed}`], {
     cwd: folder,
     env: { STATES_FILE, FOUNDRY_INVARIANT_RUNS: `${runs}`, FOUNDRY_INVARIANT_DEPTH: `${DEPTH}`, ...env },
@@ -61,6 +62,9 @@ export function catchByFuzzing(
   fuzzing: Fuzzing,
 ): Output {
   const env = { PLANT: `${plant}`, PROPERTY: property, FOUNDRY_INVARIANT_SHRINK_RUN_LIMIT: "0" };
-  const { text } = fuzz(folder, suite, fuzzing, env);
-  return { passed: text.includes(`[FAIL: ${property}]`), text };
+  // Forge completes all of its runs if a property fails only at the end of one, so start with a few.
+  for (let runs = FIRST_RUNS; ; runs *= 4) {
+    const { passed, text } = fuzz(folder, suite, { ...fuzzing, runs: Math.min(runs, fuzzing.runs) }, env);
+    if (!passed || runs >= fuzzing.runs) return { passed: text.includes(`[FAIL: ${property}]`), text };
+  }
 }

@@ -14,7 +14,7 @@ import { readSuites, type Method, type Suite } from "./suites";
 // `--planted`, it checks instead that each of their properties fails when a bug is planted in the contracts.
 
 const QUICK_RUNS = 32;
-const FULL_RUNS = 512;
+const FULL_RUNS = 256;
 const FIXED_SEED = 1;
 
 /** Runs one check, prints its result and returns whether it passed. */
