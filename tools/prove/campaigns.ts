@@ -38,7 +38,7 @@ export function countStates(report: string, required: readonly string[]): readon
   return [...counts].sort((a, b) => a[1] - b[1]);
 }
 
-/** Runs a campaign. It fails if a property is violated, or if it misses a state that makes the properties meaningful. */
+/** Runs a campaign. It fails if a property is violated, or if no run reaches one of its required states. */
 export function runCampaign(folder: string, suite: Suite, fuzzing: Fuzzing): Output {
   const { passed, text } = fuzz(folder, suite, fuzzing);
   const calls = /\[PASS\] invariant_properties.*calls: (\d+)/.exec(text)?.[1];

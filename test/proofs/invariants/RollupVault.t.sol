@@ -22,9 +22,9 @@ import {StateTree} from "../support/StateTree.sol";
 import {Transition} from "../support/Transition.sol";
 import {LedgerCampaign} from "./LedgerCampaign.sol";
 
-/// @notice Fuzzes `RollupVault` together with `Rollup`. The campaign acts as an honest sequencer, which posts the states
-/// that the real transition produces. Every run ends with a freeze, after which all funds must be able to leave. The
-/// last actor rejects every payment.
+/// @notice Fuzzes `RollupVault` together with `Rollup`. The campaign acts as an honest sequencer, which posts the
+/// states that the real transition produces. Every run ends with a freeze, after which all funds must be able to leave.
+/// The last actor rejects every payment.
 contract RollupVaultCampaign is LedgerCampaign {
     using Leaf for bytes;
 

@@ -15,8 +15,8 @@ import {StateTree} from "../support/StateTree.sol";
 contract VerifierProofs is Proof {
     RollupVerifier private _verifier;
 
-    /// @notice A leaf that the empty tree does not have fails with `WrongRoot`, whatever the segment is. The error shows
-    /// that the leaf was rejected before the segment could use it.
+    /// @notice A leaf that the empty tree does not have fails with `WrongRoot`, whatever the segment is. The error
+    /// shows that the leaf was rejected before the segment could use it.
     /// @custom:halmos --array-lengths leaf={1,25,56,73,160}
     function check_ROLLUP_3_witnessIsCheckedBeforeUse(uint8 kind, bytes32 fields, bytes calldata leaf) external view {
         (bool ok, bytes memory error) = _execute(0, leaf, new bytes32[](32), abi.encodePacked(uint8(0), kind, fields));
@@ -38,7 +38,8 @@ contract VerifierProofs is Proof {
         assert(!ok || keccak256(shown) == keccak256(leaf));
     }
 
-    /// @notice A witness passes exactly if it has one leaf for each index, and its indices are ascending 32-bit numbers.
+    /// @notice A witness passes exactly if it has one leaf for each index, and its indices are ascending 32-bit
+    /// numbers.
     /// @custom:halmos --array-lengths indices={0,1,2,3,4}
     function check_ROLLUP_3_witnessNamesEachLeafOnce(uint256[] calldata indices) external view {
         for (uint256 count = 0; count <= 4; ++count) {
