@@ -23,10 +23,10 @@ const STEPS: readonly Step[] = [
   { title: "Static analysis", command: "npm run slither", summary: /^Slither .*/m, product: "slither.triage.json" },
   snapshot("Code sizes", "size"),
   snapshot("Storage layouts", "layout"),
+  { title: "Coverage", command: "npm run coverage", summary: /^[\d.]+ % of lines.*/m, product: "coverage" },
   { title: "Gas by function", command: "npm run gas", summary: /\d+ passing/ },
   { title: "Invariant fuzzing and proofs", command: "npm run prove", summary: /^Result: .*/m },
   { title: "Planted bugs", command: "npm run prove -- --planted", summary: /^Result: .*/m },
-  { title: "Coverage", command: "npm run coverage", summary: /^[\d.]+ % of lines.*/m, product: "coverage" },
 ];
 
 const DOCUMENTS = ["audit-guide", "scope", "threat-model", "known-issues", "admin-powers", "invariants", "testing"];
