@@ -1,5 +1,6 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Detector } from "./plant";
 import { run, type Output } from "./programs";
 import type { Suite } from "./suites";
 
@@ -53,18 +54,25 @@ export function runCampaign(folder: string, suite: Suite, fuzzing: Fuzzing): Out
   return { passed, text: `${suite.properties.length} properties held in ${calls} actions. ${reach}` };
 }
 
-/** Runs a campaign with one planted bug, and passes if `property` fails. The other properties are switched off. */
-export function catchByFuzzing(
-  folder: string,
-  suite: Suite,
-  plant: number,
-  property: string,
-  fuzzing: Fuzzing,
-): Output {
-  const env = { PLANT: `${plant}`, PROPERTY: property, FOUNDRY_INVARIANT_SHRINK_RUN_LIMIT: "0" };
-  // Forge completes all of its runs if a property fails only at the end of one, so start with a few.
-  for (let runs = FIRST_RUNS; ; runs *= 4) {
-    const { passed, text } = fuzz(folder, suite, { ...fuzzing, runs: Math.min(runs, fuzzing.runs) }, env);
-    if (!passed || runs >= fuzzing.runs) return { passed: text.includes(`[FAIL: ${property}]`), text };
-  }
+/**
+ * Returns a detector that fuzzes with one bug and one property switched on. It first makes the same runs without any
+ * bug, and throws if they fail. That control checks all properties, so the suite's bugs share it.
+ */
+export function fuzzingDetector(folder: string, suite: Suite, { seed, runs: maxRuns }: Fuzzing): Detector {
+  let controlledRuns = 0;
+  const control = (runs: number): void => {
+    if (runs <= controlledRuns) return;
+    const { passed, text } = fuzz(folder, suite, { seed, runs });
+    if (!passed) throw new Error(`${text}\n${suite.name} fails without a planted bug.`);
+    controlledRuns = runs;
+  };
+  return (plant, property) => {
+    const env = { PLANT: `${plant}`, PROPERTY: property, FOUNDRY_INVARIANT_SHRINK_RUN_LIMIT: "0" };
+    // Forge completes all of its runs if a property fails only at the end of one, so start with a few.
+    for (let runs = Math.min(FIRST_RUNS, maxRuns); ; runs = Math.min(4 * runs, maxRuns)) {
+      control(runs);
+      const { passed, text } = fuzz(folder, suite, { seed, runs }, env);
+      if (!passed || runs === maxRuns) return { passed: text.includes(`[FAIL: ${property}]`), text };
+    }
+  };
 }

@@ -1,3 +1,4 @@
+import type { Output } from "./programs";
 import type { Suite } from "./suites";
 
 /** A bug that is planted in a copy of a contract, to show that a property can fail. */
@@ -13,6 +14,9 @@ export interface Plant {
   readonly code?: string;
   readonly bug: string;
 }
+
+/** Runs a suite with the bug that has the number `plant`, and passes if `property` fails because of that bug. */
+export type Detector = (plant: number, property: string) => Output;
 
 /** The planted bugs of each suite, by the suite's name. */
 export type Plants = Readonly<Record<string, readonly Plant[]>>;

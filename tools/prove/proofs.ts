@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
+import type { Detector } from "./plant";
 import { run, type Output } from "./programs";
 import type { Suite } from "./suites";
 
@@ -9,7 +10,12 @@ const COUNTEREXAMPLE = 1;
 /** More iterations than any loop in the proofs needs. A proof that reaches this bound fails. */
 const MAX_LOOP = 40;
 
-const resultSchema = z.object({ name: z.string(), exitcode: z.number(), num_bounded_loops: z.number().nullable() });
+const resultSchema = z.object({
+  name: z.string(),
+  exitcode: z.number(),
+  num_bounded_loops: z.number().nullable(),
+  models: z.array(z.object({ is_valid: z.boolean() })).nullable(),
+});
 const reportSchema = z.object({ test_results: z.record(z.string(), z.array(resultSchema)) });
 
 function halmos(folder: string, suite: Suite, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
@@ -34,9 +40,18 @@ export function runProofs(folder: string, suite: Suite): Output {
   return { passed: true, text: `${proven.length} properties are proven.` };
 }
 
-/** Runs one proof with one planted bug, and passes if Halmos finds a counterexample. */
-export function catchByProof(folder: string, suite: Suite, plant: number, property: string): Output {
-  const { text, results } = halmos(folder, suite, ["--function", property, "--early-exit"], { PLANT: `${plant}` });
-  const result = results.find(({ name }) => name.startsWith(`${property}(`));
-  return { passed: result?.exitcode === COUNTEREXAMPLE, text };
+/**
+ * Returns a detector that runs one proof with one bug, and requires a counterexample that Halmos marks as valid. That
+ * mark rules out its approximations of arithmetic, but hashes and `ecrecover` stay abstract in every counterexample.
+ * Throws unless the suite is first proven without any bug.
+ */
+export function proofDetector(folder: string, suite: Suite): Detector {
+  const control = runProofs(folder, suite);
+  if (!control.passed) throw new Error(`${control.text}\n${suite.name} fails without a planted bug.`);
+  return (plant, property) => {
+    const { text, results } = halmos(folder, suite, ["--function", property, "--early-exit"], { PLANT: `${plant}` });
+    const result = results.find(({ name }) => name.startsWith(`${property}(`));
+    const isValid = result?.models?.some((model) => model.is_valid) ?? false;
+    return { passed: result?.exitcode === COUNTEREXAMPLE && isValid, text };
+  };
 }

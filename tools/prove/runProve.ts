@@ -3,11 +3,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readArguments } from "../arguments";
 import { build } from "./build";
-import { DEPTH, catchByFuzzing, runCampaign, type Fuzzing } from "./campaigns";
+import { DEPTH, fuzzingDetector, runCampaign, type Fuzzing } from "./campaigns";
 import { plantAll, plantingGaps } from "./plant";
 import { PLANTS, plantsOf } from "./plants/all";
 import { ROOT, installForge, installHalmos, type Output } from "./programs";
-import { catchByProof, runProofs } from "./proofs";
+import { proofDetector, runProofs } from "./proofs";
 import { readSuites, type Method, type Suite } from "./suites";
 
 // Entry point of `npm run prove`. It runs the invariant campaigns and the symbolic proofs in `test/proofs`. With
@@ -38,17 +38,17 @@ function checkPlants(method: Method, suites: readonly Suite[], all: readonly Sui
   const plants = plantsOf(all, method);
   const sources = plantAll(plants, (file) => readFileSync(join(ROOT, file), "utf8"));
   const folder = build(method, suites, sources);
-  const detect = method === "symbolic" ? catchByProof : catchByFuzzing;
-  return suites.flatMap((suite) =>
-    (PLANTS[suite.name] ?? []).flatMap((plant) =>
+  return suites.flatMap((suite) => {
+    const detect = method === "symbolic" ? proofDetector(folder, suite) : fuzzingDetector(folder, suite, fuzzing);
+    return (PLANTS[suite.name] ?? []).flatMap((plant) =>
       plant.breaks.map((property) =>
         report(`${suite.name}: ${property}`, () => {
-          const { passed, text } = detect(folder, suite, plants.indexOf(plant) + 1, property, fuzzing);
+          const { passed, text } = detect(plants.indexOf(plant) + 1, property);
           return { passed, text: passed ? "" : `${text}\nThe property missed the bug in contracts/${plant.at}.` };
         }),
       ),
-    ),
-  );
+    );
+  });
 }
 
 function main(): void {

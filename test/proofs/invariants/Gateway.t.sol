@@ -220,10 +220,17 @@ contract GatewayCampaign is Campaign {
     function _finish() internal override {
         for (uint256 i = 0; i < 2; ++i) _setPaused(i, false);
         _drain();
+        for (uint256 i = 0; i < 2; ++i) {
+            Side storage side = _sides[i];
+            _check(
+                side.delivered == side.messages.length && side.recorded == side.acks.length,
+                "MSG-13: Both lanes can be drained"
+            );
+        }
         for (uint256 i = 0; i < 2 * ACTORS; ++i) _withdraw(_sides[i % 2], _actor(i / 2));
         _check(
             address(_sides[0].gateway).balance + address(_sides[1].gateway).balance == 0,
-            "MSG-13: Both lanes can be drained, and all fees withdrawn"
+            "MSG-10: All fees can be withdrawn in the end"
         );
         _sendMessage(0);
         VM.warp(_validUntil[_epoch] + _draw(2));

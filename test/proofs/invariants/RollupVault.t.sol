@@ -24,7 +24,7 @@ import {LedgerCampaign} from "./LedgerCampaign.sol";
 
 /// @notice Fuzzes `RollupVault` together with `Rollup`. The campaign acts as an honest sequencer, which posts the
 /// states that the real transition produces. Every run ends with a freeze, after which all funds must be able to leave.
-/// The last actor rejects every payment.
+/// The last actor rejects every payment, except in `_payOwed`.
 contract RollupVaultCampaign is LedgerCampaign {
     using Leaf for bytes;
 
@@ -99,13 +99,13 @@ contract RollupVaultCampaign is LedgerCampaign {
         _refund(_entries.length - 1 - _draw(_oneIn(2) ? 2 : _entries.length));
         if (_oneIn(3)) _withdrawOwed();
         if (_oneIn(3)) _fill(_leaves);
+        if (_oneIn(2)) _payOwed();
     }
 
     function _deploy() internal override {
         (_transition, _token, _games) = (new Transition(), new Token(), new GameStandIn());
         _hostile = _actor(ACTORS - 1);
-        VM.etch(_hostile, hex"5f5ffd");
-        _token.blockReceiver(_hostile);
+        _setRejecting(true);
         _deployRollup(address(new OpenAuthority()));
 
         // Batch 0 is only a placeholder here, and batch 1 opens the L1 queue.
@@ -145,6 +145,7 @@ contract RollupVaultCampaign is LedgerCampaign {
             if (!_isPaid[index]) _claim(_batches.length - 1, leaves, index, false);
         }
         for (uint256 i = _consumed; i < _entries.length; ++i) _refund(i);
+        if (_oneIn(2)) _payOwed();
         _withdrawOwed();
         uint256[3] memory retained = _retained();
         for (uint256 asset = 0; asset < 3; ++asset) {
@@ -305,6 +306,32 @@ contract RollupVaultCampaign is LedgerCampaign {
         _send(_hostile, address(_vault), 0, abi.encodeCall(_vault.withdraw, (address(0), _actor(1))));
         _send(_hostile, address(_vault), 0, abi.encodeCall(_vault.withdraw, (address(_token), _actor(1))));
         _send(_hostile, address(_vault), 0, abi.encodeCall(_vault.withdrawOwedItems, (ITEM_ID, _actor(1))));
+    }
+
+    /// @dev Has another account send the hostile actor its deferred payments, which it usually accepts this time.
+    function _payOwed() private {
+        bool accepts = !_oneIn(4);
+        _setRejecting(!accepts);
+        for (uint256 asset = 0; asset < 3; ++asset) {
+            (uint256 owed, uint256 worth) = (_owedTo(_hostile, asset), _worthOf(_hostile, asset));
+            bytes memory data =
+                asset == ITEMS
+                    ? abi.encodeCall(_vault.payOwedItems, (_hostile, ITEM_ID))
+                    : abi.encodeCall(_vault.payOwed, (_hostile, asset == 0 ? address(0) : address(_token)));
+            bool ok = _send(_actor(0), address(_vault), 0, data);
+            _check(
+                _owedTo(_hostile, asset) == (accepts ? 0 : owed) && _worthOf(_hostile, asset) == worth,
+                "ROLLUP-4: A deferred payment reaches its owner, or stays owed"
+            );
+            _reach(ok && asset != ITEMS, "a deferred payment is sent to its owner");
+            _reach(ok && asset == ITEMS, "deferred items are sent to their owner");
+        }
+        _setRejecting(true);
+    }
+
+    function _setRejecting(bool rejects) private {
+        VM.etch(_hostile, rejects ? bytes(hex"5f5ffd") : bytes(""));
+        _token.blockReceiver(rejects ? _hostile : address(0));
     }
 
     function _claimCall(

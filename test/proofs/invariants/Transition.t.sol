@@ -139,6 +139,8 @@ contract TransitionCampaign is LedgerCampaign {
             spent += had - has;
         }
         if (segment.slot == 0) return;
+        uint256 owner = leaves[segment.account].get(Leaf.OWNER);
+        _check(next[segment.account].get(Leaf.OWNER) == owner, "ROLLUP-12: A key cannot change the owner");
         uint256 budget = leaves[segment.account].get(Leaf.KEY_BUDGET);
         _check(next[segment.account].get(Leaf.KEY_BUDGET) + spent <= budget, "ROLLUP-12: A key spends only its budget");
         _reach(spent != 0, "a session key spends");

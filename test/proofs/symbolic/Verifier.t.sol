@@ -15,8 +15,8 @@ import {StateTree} from "../support/StateTree.sol";
 contract VerifierProofs is Proof {
     RollupVerifier private _verifier;
 
-    /// @notice A leaf that the empty tree does not have fails with `WrongRoot`, whatever the segment is. The error
-    /// shows that the leaf was rejected before the segment could use it.
+    /// @notice A leaf that the empty tree does not have fails with `WrongRoot`, for every 34-byte segment that
+    /// consumes no L1 queue entry. The error shows that the leaf was rejected before the segment could use it.
     /// @custom:halmos --array-lengths leaf={1,25,56,73,160}
     function check_ROLLUP_3_witnessIsCheckedBeforeUse(uint8 kind, bytes32 fields, bytes calldata leaf) external view {
         (bool ok, bytes memory error) = _execute(0, leaf, new bytes32[](32), abi.encodePacked(uint8(0), kind, fields));
@@ -64,16 +64,16 @@ contract VerifierProofs is Proof {
 
     /// @notice The decoder never reverts, and never accepts a transaction that extends beyond the segment. This leaves
     /// out the types with an amount in floating-point form or a field of variable length, and the prefix of a
-    /// `SessionOpen`.
-    /// @custom:halmos --array-lengths body={1,5,69,73,140}
+    /// `SessionOpen`. Decoding starts at offset 1, after the segment's count of L1 queue entries.
+    /// @custom:halmos --array-lengths body={2,6,70,74,141}
     function check_ROLLUP_2_decoderStaysInTheSegment(bytes calldata body) external view {
-        uint256 kind = uint8(body[0]) % LedgerTransaction.TYPES;
+        uint256 kind = uint8(body[1]) % LedgerTransaction.TYPES;
         uint256 skipped = (1 << LedgerTransaction.TRANSFER) | (1 << LedgerTransaction.TRANSFER_TO_NEW);
         skipped |= (1 << LedgerTransaction.SESSION_OPEN) | (1 << LedgerTransaction.SESSION_MOVE);
         skipped |= (1 << LedgerTransaction.ITEM_OFFER) | (1 << LedgerTransaction.ITEM_BUY);
-        require((skipped >> kind) & 1 == 0 && body[0] != 0x80);
+        require((skipped >> kind) & 1 == 0 && body[1] != 0x80);
         (bool ok, uint256 end) = abi.decode(_mustReturn(abi.encodeCall(this.decode, (body))), (bool, uint256));
-        assert(!ok || (end != 0 && end <= body.length));
+        assert(!ok || (end > 1 && end <= body.length));
     }
 
     function requireAscending(Leaves memory leaves) external pure {
@@ -81,7 +81,7 @@ contract VerifierProofs is Proof {
     }
 
     function decode(bytes memory body) external pure returns (bool ok, uint256 end) {
-        (ok, , end) = LedgerTransaction.readSigned(body, 0);
+        (ok, , end) = LedgerTransaction.readSigned(body, 1);
     }
 
     function _deploy() internal override {

@@ -100,6 +100,12 @@ export const CROSSCHAIN_PLANTS: Plants = {
       bug: "lane.sum(first, last + 1)",
     },
     {
+      breaks: ["MSG-10: All fees can be withdrawn in the end"],
+      at: "crosschain/libraries/FeeLedger.sol:add",
+      code: "before + units",
+      bug: "units",
+    },
+    {
       breaks: ["MSG-11: Each fee is credited once, to its deliverer"],
       at: "crosschain/Outbox.sol:_credit",
       code: "payout == address(0)",
@@ -112,10 +118,11 @@ export const CROSSCHAIN_PLANTS: Plants = {
       bug: "last != inSeq",
     },
     {
-      breaks: ["MSG-13: Both lanes can be drained, and all fees withdrawn"],
-      at: "crosschain/libraries/FeeLedger.sol:add",
-      code: "before + units",
-      bug: "units",
+      // A message that fails blocks its lane.
+      breaks: ["MSG-13: Both lanes can be drained"],
+      at: "crosschain/Inbox.sol:_executeBatch",
+      code: "failures |= 1 << i;",
+      bug: "revert();",
     },
   ],
   Quorum: [

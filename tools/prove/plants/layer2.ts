@@ -46,6 +46,12 @@ export const LAYER2_PLANTS: Plants = {
       bug: "",
     },
     {
+      breaks: ["ROLLUP-12: A key cannot change the owner"],
+      at: "layer2/libraries/LedgerAccounts.sol:changeOwner",
+      code: "LedgerAuthority.OWNER_ONLY",
+      bug: "LedgerAuthority.ALL_SCOPES",
+    },
+    {
       breaks: ["A stranger cannot act for an account"],
       at: "layer2/libraries/LedgerAuthority.sol:nonceAfter",
       code: "uint160(step.sender) == signer",
@@ -70,6 +76,18 @@ export const LAYER2_PLANTS: Plants = {
       at: "layer2/RollupVault.sol:claimExit",
       code: "to == address(0)",
       bug: "true",
+    },
+    {
+      breaks: ["ROLLUP-4: A deferred payment reaches its owner, or stays owed"],
+      at: "layer2/RollupVault.sol:payOwed",
+      code: "_setOwed(account, token, 0);",
+      bug: "",
+    },
+    {
+      breaks: ["ROLLUP-4: A deferred payment reaches its owner, or stays owed"],
+      at: "layer2/RollupVault.sol:payOwedItems",
+      code: "_sendOwedItems(account, id, account)",
+      bug: "_sendOwedItems(account, id, msg.sender)",
     },
     {
       breaks: ["ROLLUP-4: A forged leaf is never paid"],
@@ -144,6 +162,19 @@ export const LAYER2_PLANTS: Plants = {
       at: "layer2/libraries/LedgerLeaves.sol:_set",
       code: "leaf.length < offset + size",
       bug: "false",
+    },
+    {
+      // Clears the byte that follows the field.
+      breaks: ["check_ROLLUP_3_writeStaysInItsField"],
+      at: "layer2/libraries/LedgerLeaves.sol:set",
+      code: "_set(leaf, field >> SIZE_BITS, field & SIZE_MASK, value);",
+      bug: "_set(leaf, field >> SIZE_BITS, (field & SIZE_MASK) + 1, value << 8);",
+    },
+    {
+      // Clears the first byte of the array that follows the leaf in memory.
+      breaks: ["check_ROLLUP_3_writeStaysInItsField"],
+      at: "layer2/libraries/LedgerLeaves.sol:_set",
+      bug: "assembly { mstore8(add(add(leaf, 64), and(add(mload(leaf), 31), not(31))), 0) }",
     },
     {
       breaks: ["check_ROLLUP_2_decoderStaysInTheSegment"],

@@ -1,6 +1,6 @@
 import type { Plants } from "../plant";
 
-/** Bugs in the staking pools and in delegation. The properties that both pools share are tested with `COSStaking`. */
+/** Bugs in the staking pools and in delegation. The code that both pools share is tested with `COSStaking`. */
 export const STAKING_PLANTS: Plants = {
   COSStaking: [
     {
@@ -106,6 +106,12 @@ export const STAKING_PLANTS: Plants = {
       at: "staking/NodeStaking.sol:unbind",
       code: "BOND_SECONDS",
       bug: "BOND_SECONDS - 1",
+    },
+    {
+      breaks: ["STAKE-11: The paid rate is capped"],
+      at: "staking/NodeStaking.sol:_paidOf",
+      code: "weight < FLOOR_WEIGHT",
+      bug: "weight == 0",
     },
   ],
   Delegation: [
