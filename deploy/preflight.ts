@@ -118,14 +118,7 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
   const gasPrice = priceOf(await (options.fees?.() ?? feesOf(provider, chainId)));
   const balance = await provider.getBalance(deployer);
   const cost = gas * gasPrice;
-  if (balance < cost) {
-    throw new DeploymentError(
-      `The deployer ${deployer} holds ${formatEther(balance)} in native tokens, but the deployment may cost ` +
-        `${formatEther(cost)} (${gas} gas at ` +
-        `${formatUnits(gasPrice, "gwei")} gwei). Send it ${formatEther(cost - balance)} more, then run the ` +
-        `command again.`,
-    );
-  }
+  requireBalance(deployer, balance, gas, gasPrice);
   return {
     accounts,
     missing,
@@ -137,6 +130,18 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
     expectedCost: expectedGas * gasPrice,
     balance,
   };
+}
+
+function requireBalance(deployer: string, balance: bigint, gas: bigint, gasPrice: bigint): void {
+  const cost = gas * gasPrice;
+  if (balance < cost) {
+    throw new DeploymentError(
+      `The deployer ${deployer} holds ${formatEther(balance)} in native tokens, but the deployment may cost ` +
+        `${formatEther(cost)} (${gas} gas at ` +
+        `${formatUnits(gasPrice, "gwei")} gwei). Send it ${formatEther(cost - balance)} more, then run the ` +
+        `command again.`,
+    );
+  }
 }
 
 /** Catches values that pass parameter validation but are too large to encode as constructor arguments. */

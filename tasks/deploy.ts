@@ -6,7 +6,7 @@ import { deployerOf, type DeploymentEvent } from "../deploy/deploymentRun";
 import { feesOf, noMoreThan } from "../deploy/transactions/gasPrice";
 import { buildOrigin } from "../deploy/deploymentFile/origin";
 import { checkExposure } from "../deploy/parameters/exposure";
-import { preflight } from "../deploy/preflight";
+import { preflight, type Preflight } from "../deploy/preflight";
 import {
   fileDeploymentStore,
   memoryDeploymentStore,
@@ -37,19 +37,11 @@ withSessionParams(
     // Set fees explicitly on a local chain too, where Hardhat would raise the gas price with each transaction, far
     // above the estimate shown.
     const fees = session.fees ?? (() => feesOf(provider, session.chainId));
-    const { accounts, missing, present, gas, gasPrice, cost, balance, ...likely } = await withExplainedErrors(
-      session,
-      () => preflight({ deployer: account.address, provider, parameters, artifacts, fees }),
+    const plan = await withExplainedErrors(session, () =>
+      preflight({ deployer: account.address, provider, parameters, artifacts, fees }),
     );
-    if (parameters.live) {
-      for (const description of accounts.descriptions) say(`  ${description}`);
-      for (const caution of accounts.cautions) say(`  caution: ${caution}`);
-    }
-    say(`  ${missing.length} contracts to create, ${present.length} exist`);
-    say(
-      `  about ${likely.expectedGas} gas at ${formatUnits(gasPrice, "gwei")} gwei: ${formatEther(likely.expectedCost)} ` +
-        `native tokens; at most ${gas} gas: ${formatEther(cost)} native tokens`,
-    );
+    for (const line of describePlan(plan, parameters.live)) say(`  ${line}`);
+    const { gas, gasPrice, balance } = plan;
     if (gas > 0n) {
       const exposure = await withExplainedErrors(session, async () => checkExposure(parameters, await session.time()));
       for (const line of exposure) say(`  ${line}`);
@@ -98,3 +90,14 @@ withSessionParams(
     await session.said();
     return deploymentFile;
   });
+
+/** Returns the lines that the deployer reviews. The accounts of a local chain are not worth listing. */
+function describePlan(plan: Preflight, live: boolean): readonly string[] {
+  const { accounts, missing, present, gas, gasPrice, cost, expectedGas, expectedCost } = plan;
+  return [
+    ...(live ? [...accounts.descriptions, ...accounts.cautions.map((caution) => `caution: ${caution}`)] : []),
+    `${missing.length} contracts to create, ${present.length} exist`,
+    `about ${expectedGas} gas at ${formatUnits(gasPrice, "gwei")} gwei: ${formatEther(expectedCost)} native tokens; ` +
+      `at most ${gas} gas: ${formatEther(cost)} native tokens`,
+  ];
+}

@@ -10,8 +10,7 @@ import { COS_SUPPLY } from "../../deploy/parameters/token";
 import { PARAMETERS_ROLE, TREASURER_ROLE } from "../../deploy/roles/roles";
 import { verifyTokenPlan } from "../../deploy/verify/verifyTokenPlan";
 import { airdropFile, writeAirdropFile } from "../../protocol/token/airdropList";
-import { deployMainnet, executeDelayed, fundedAccount, giveCos } from "../support/scenes/mainnet";
-import type { Call, Mainnet } from "../support/scenes/mainnet";
+import { deployMainnet, executeDelayed, fundedAccount, giveCos, type Call } from "../support/scenes/mainnet";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { differences, errorMessageOf, run } from "../tasks/support";
 

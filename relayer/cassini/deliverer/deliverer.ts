@@ -130,8 +130,10 @@ export class Deliverer {
     const waitMs = await this.followUp(before, signal);
     if (waitMs !== undefined) return waitMs;
     if (this.rehearsed.at !== at) this.rehearsed = { at, rejections: 0 };
-    const failures = before.filter(({ status }) => status !== "delivered").length;
-    const plan = await this.plan(view, proven, { attempt: before.length, failures });
+    const rejections = before.filter(({ status }) => status !== "delivered").length + this.rehearsed.rejections;
+    // Only a transaction that was mined can have run out of gas. One that a node rejected needs no higher gas limit.
+    const failures = before.filter((row) => row.status === "failed" && row.transactionHash !== undefined).length;
+    const plan = await this.plan(view, proven, { attempt: before.length, rejections, failures });
     if (plan === undefined) return undefined;
     await this.send(view, plan, signal);
     return 0;
@@ -217,9 +219,8 @@ export class Deliverer {
   private async plan(
     view: TargetView,
     proven: readonly ProvenHeader[],
-    { attempt, failures }: { readonly attempt: number; readonly failures: number },
+    { attempt, rejections, failures }: Readonly<Record<"attempt" | "rejections" | "failures", number>>,
   ): Promise<Plan | undefined> {
-    const rejections = failures + this.rehearsed.rejections;
     const plans: { readonly backlog: Backlog; readonly batch: Batch }[] = [];
     for (const header of proven.filter((_, index) => index === 0 || index === proven.length - 1)) {
       if (rejections < plans.length) continue;

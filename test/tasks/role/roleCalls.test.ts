@@ -35,6 +35,8 @@ const OUT_OF_REACH = [
   "Files.rule",
   // It needs a link: see itemBridge.test.ts.
   "ItemLockbox.raiseLimit",
+  // It needs a guardian that the security council has revoked: see council.test.ts.
+  "AccessManager.replaceGuardian",
   // It would take the contract from the manager that the next call goes through.
   "AccessManager.updateAuthority",
 ];
@@ -86,6 +88,7 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
     "Rollup.setL1QueueGasPrice": "2",
     "RollupVault.listAsset": await token.getAddress(),
     "RollupVault.setPostingRepayment": `${somebody},3`,
+    "AccessManager.appointCouncil": somebody,
     "AccessManager.grantRole": `8,${somebody},100`,
     "AccessManager.revokeRole": `8,${deployment.parameters.multisig}`,
     "AccessManager.setRoleAdmin": "6,8",
