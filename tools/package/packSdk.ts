@@ -51,6 +51,8 @@ const IMPORT = /(from "|import\(")(\.[^"]+)"/g;
 const DOC_COMMENT = /^ *\/\*\*[\s\S]*?\*\/\n?/gm;
 /** Matches a line comment, such as the bundler's note of a source file that the package does not contain. */
 const LINE_COMMENT = /^ *\/\/ .*\n/gm;
+/** Matches a list of imports or exports that spans several lines, an empty line, or a line's indentation. */
+const SHORTENABLE = /^(?:import|export) \{\n[^}]*\}|^\n|^(?: {2})+/gm;
 /** Matches indentation. It is stripped from type declarations, because editors format declarations themselves. */
 const INDENTATION = /^ +/gm;
 /** Matches consecutive private members of a declared class. The first is enough to keep the class's type nominal. */
@@ -123,10 +125,29 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
     logLevel: "warning",
   });
   for (const path of Object.keys(metafile.outputs)) {
-    writeFileSync(path, readFileSync(path, "utf8").replace(DOC_COMMENT, "").replace(LINE_COMMENT, ""));
+    writeFileSync(path, compact(readFileSync(path, "utf8").replace(DOC_COMMENT, "").replace(LINE_COMMENT, "")));
   }
   const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);
   return new Set(imports.filter(({ external }) => external === true).map(({ path }) => packageOf(path)));
+}
+
+/**
+ * Shortens a module's whitespace without changing how it reads: it indents with tabs, removes empty lines, and puts each
+ * list of imports or exports on one line. The contents of template literals stay as they are.
+ */
+function compact(code: string): string {
+  const source = ts.createSourceFile("module.js", code, ts.ScriptTarget.Latest);
+  const literals: (readonly [start: number, end: number])[] = [];
+  const visit = (node: ts.Node): void => {
+    if (ts.isTemplateLiteral(node)) literals.push([node.getStart(source), node.end]);
+    else node.forEachChild(visit);
+  };
+  visit(source);
+  return code.replace(SHORTENABLE, (match, at: number) => {
+    if (literals.some(([start, end]) => start <= at && at < end)) return match;
+    if (match.endsWith("}")) return match.replace(/\s+/g, " ");
+    return match === "\n" ? "" : "\t".repeat(match.length / 2);
+  });
 }
 
 /** Returns the package name of an import path, such as `@scure/bip39` for `@scure/bip39/wordlists/english.js`. */

@@ -29,7 +29,6 @@ describe("REPORT_GAS=true npx hardhat test", () => {
       methods.filter((method) => /\.(approve|delegate|poke|transfer)$/.test(method)),
       output,
     ).to.have.members([
-      // The deployment makes this call.
       "Vault.approve",
       "COSToken.approve",
       "COSStaking.delegate",

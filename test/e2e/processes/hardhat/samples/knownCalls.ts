@@ -1,15 +1,17 @@
 import { setCode, takeSnapshot } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers } from "hardhat";
-import { deployHome } from "../../../../support/scenes/deployment";
+import { deployUnfinishedHome } from "../../../../support/scenes/deployment";
 
 // Run by `gasReport.test.ts`, which expects each of these calls under its contract in the gas table.
 
 describe("Known calls", () => {
   it("go to contracts that the CREATE2 proxy has deployed, and whose functions other contracts have too", async () => {
-    const { contracts } = (await deployHome()).deploymentFile;
+    const { contracts } = (await deployUnfinishedHome()).deploymentFile;
     const cos = await ethers.getContractAt("COSToken", contracts.COSToken!.address);
     const cosStaking = await ethers.getContractAt("COSStaking", contracts.COSStaking!.address);
     const nodeStaking = await ethers.getContractAt("NodeStaking", contracts.NodeStaking!.address);
+    const vault = await ethers.getContractAt("Vault", contracts.EcosystemVault!.address);
+    await vault.approve(cos, cosStaking, 1);
     await cos.approve(cosStaking, 1);
     await cosStaking.delegate(nodeStaking);
     await cosStaking.poke(1);
