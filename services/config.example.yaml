@@ -7,6 +7,15 @@
 # Name of the site in the web app. Defaults to the name of the home chain.
 # e.g. name: My arcade
 
+# The origin at which players reach the site. The sequencer probes it, and suspends timeouts while it is unreachable.
+# e.g. origin: https://play.example
+# The origin that serves game boards and uploaded files. It must have its own registrable domain, so a subdomain of
+# `origin` is not enough. Without it, the site serves only its sample games.
+# e.g. filesOrigin: https://play-files.example
+# File with the secret that signs client tokens and seat tokens. It is created if it does not exist. The reverse proxy
+# needs the same secret, and so do all sites that share an origin. The default is `token-secret` in `directory`.
+# e.g. tokenSecretFile: keys/token-secret
+
 # The home chain, followed by any remote chains that the wallet's bridge supports. Each entry accepts the chain settings
 # of relayer/config.example.yaml and the additional ones below. If you change the chains, their order or their
 # lockboxes, you must rebuild the indexer's database (docs/guides/operate/host-site.md#rebuild-the-indexer).

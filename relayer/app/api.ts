@@ -10,6 +10,8 @@ export interface ApiDeps {
   readonly log: Log;
   /** Trusted reverse proxies. */
   readonly proxies?: readonly string[];
+  /** The file with the secret that signs the site's tokens. Without it, every client counts as anonymous. */
+  readonly tokenSecretFile?: string | undefined;
   /** Functions that register the HTTP routes of the relayer's roles. */
   readonly routes?: readonly ((api: FastifyInstance) => void)[];
 }
@@ -18,8 +20,10 @@ export interface ApiDeps {
  * Builds the relayer's HTTP API, which consists of each role's routes and the health, readiness and metrics endpoints.
  * The caller must start listening.
  */
-export function buildApi({ metrics, readiness, log, proxies = [], routes = [] }: ApiDeps): FastifyInstance {
-  const api = createHttpApi(proxies, log);
+export function buildApi(deps: ApiDeps): FastifyInstance {
+  const { metrics, readiness, log, proxies = [], tokenSecretFile, routes = [] } = deps;
+  const api = createHttpApi(proxies, log, tokenSecretFile);
+  metrics.http.observe(api);
   for (const add of routes) add(api);
 
   api.get("/health", async () => ({ alive: true }));

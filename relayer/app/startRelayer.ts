@@ -25,7 +25,7 @@ export async function startRelayer(config: RelayerConfig, log: Log, prompt: KeyO
     const roles = await startRoles(context, closables);
     const monitor = startMonitor(context, roles);
     const routes = roles.flatMap((role) => role.routes ?? []);
-    const api = buildApi({ metrics, log, routes, readiness: monitor.readiness, proxies: config.api.proxies });
+    const api = buildApi({ ...config.api, metrics, log, routes, readiness: monitor.readiness });
     closables.unshift({ name: "api", close: () => api.close() });
     const address = await listen(api, config.api, "api.port");
     const parts = [monitor, ...txManagers.values(), ...roles].map(

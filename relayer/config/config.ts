@@ -131,6 +131,8 @@ export interface RelayerConfig {
     readonly channels: boolean;
     /** Reverse proxies whose `X-Forwarded-For` is trusted. */
     readonly proxies: readonly string[];
+    /** The file with the secret that signs a site's tokens. Only the services of a site have one. */
+    readonly tokenSecretFile?: string;
   };
   readonly peers: { readonly static: readonly string[]; readonly fromRegistry: boolean };
   readonly logLevel: "trace" | "debug" | "info" | "warn" | "error";

@@ -15,7 +15,11 @@ export class HttpError extends Error {
 export const notFound = (code: string, message: string): HttpError => new HttpError(404, code, message);
 
 export const rateLimited = (): HttpError =>
-  new HttpError(429, "RATE_LIMITED", "There are too many requests from your IP address. Try again later.");
+  new HttpError(429, "RATE_LIMITED", "You have sent too many requests. Try again later.");
+
+/** The error for a request that needs a client token and has none. The SDK then obtains one and tries again. */
+export const tokenRequired = (): HttpError =>
+  new HttpError(401, "TOKEN_REQUIRED", "This request needs a client token. Get one from /tokens/challenge.");
 
 /**
  * Parses part of a request with a schema.

@@ -2,11 +2,12 @@ import { STATUS_CODES, type IncomingMessage, type Server } from "node:http";
 import type { Duplex } from "node:stream";
 import proxyAddr from "@fastify/proxy-addr";
 import { WebSocket, WebSocketServer } from "ws";
-import { clientIp } from "./clientIp";
+import { identifyClient, type Client } from "./client";
+import { ClientCounter, type ClientCapacity } from "./clientLimits";
 
-/** Default maximum number of connections, in total and per IP address (see `clientIp`). */
+/** Default maximum number of connections, in total and for each client and IP address. */
 const MAX_CONNECTIONS = 2_000;
-const MAX_PER_IP = 64;
+const CAPACITY: ClientCapacity = { perClient: 64, perAddress: 256 };
 /** Unsent bytes after which a slow client is disconnected; it can subscribe again and request what it missed. */
 const MAX_BUFFERED = 4 * 1_048_576;
 /**
@@ -32,14 +33,14 @@ export function rejectUpgrade(socket: Duplex, status: number): void {
 }
 
 /**
- * Passes a server's upgrade requests for the path `served` to `take`, together with the client's IP address. Upgrade
+ * Passes a server's upgrade requests for the path `served` to `take`, together with their sender. Upgrade
  * requests for a path that nothing serves get a 404 response.
  */
 export function onUpgrade(
   server: Server,
   served: string,
   proxies: readonly string[],
-  take: (request: IncomingMessage, socket: Duplex, head: Buffer, address: string) => void,
+  take: (request: IncomingMessage, socket: Duplex, head: Buffer, client: Client) => void,
 ): void {
   const isProxy = proxyAddr.compile([...proxies]);
   const paths = (pathsOf.get(server) ?? new Set<string>()).add(served);
@@ -49,19 +50,19 @@ export function onUpgrade(
     const [path] = (request.url ?? "/").split("?", 1);
     if (path !== served) return void (paths.has(path ?? "") || rejectUpgrade(socket, 404));
     // Upgrades bypass routes, so compute the equivalent of `request.ip`. An already closed socket has no address.
-    take(request, socket, head, proxyAddr(request, isProxy) ?? "unknown");
+    take(request, socket, head, identifyClient(server, request, proxyAddr(request, isProxy) ?? "unknown"));
   });
 }
 
 /**
- * Handles the connections and messages of a `SocketServer`'s clients. Each client is identified by a number that is
- * never reused.
+ * Handles the connections and messages of a `SocketServer`'s clients. Each connection is identified by a number that
+ * is never reused.
  */
 export interface SocketHandler {
-  opened?(client: number, source: string, request: IncomingMessage): void;
+  opened?(connection: number, client: Client, request: IncomingMessage): void;
   /** A client's next message waits until the promise resolves; if it rejects, the client is disconnected. */
-  received(client: number, source: string, text: string): Promise<void>;
-  closed(client: number): void;
+  received(connection: number, client: Client, text: string): Promise<void>;
+  closed(connection: number): void;
 }
 
 export interface SocketSettings {
@@ -72,13 +73,13 @@ export interface SocketSettings {
   readonly proxies: readonly string[];
   /** Optional overrides for the default limits. */
   readonly maxConnections?: number;
-  readonly maxPerIp?: number;
+  readonly capacity?: ClientCapacity;
   readonly maxBuffered?: number;
 }
 
 interface Connection {
   readonly socket: WebSocket;
-  readonly source: string;
+  readonly client: Client;
   alive: boolean;
   /** Messages that the handler has not finished processing. These are at most the messages from one network read. */
   readonly untaken: string[];
@@ -94,6 +95,7 @@ export class SocketServer {
   private readonly upgrades: WebSocketServer;
   private readonly connections = new Map<number, Connection>();
   private readonly pulse = setInterval(() => this.ping(), PING_MS).unref();
+  private readonly open: ClientCounter;
   private count = 0;
 
   constructor(
@@ -101,24 +103,25 @@ export class SocketServer {
     private readonly settings: SocketSettings,
     private readonly handler: SocketHandler,
   ) {
+    this.open = new ClientCounter(settings.capacity ?? CAPACITY);
     this.upgrades = new WebSocketServer({ noServer: true, maxPayload: settings.maxBytes, autoPong: false });
-    onUpgrade(server, settings.path, settings.proxies, (request, socket, head, address) =>
-      this.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, clientIp(address), request)),
+    onUpgrade(server, settings.path, settings.proxies, (request, socket, head, client) =>
+      this.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, client, request)),
     );
   }
 
-  /** Sends a text to those of the clients that are still connected. */
-  send(clients: readonly number[], text: string): void {
-    for (const client of clients) {
-      const socket = this.connections.get(client)?.socket;
+  /** Sends a text on those of the connections that are still open. */
+  send(connections: readonly number[], text: string): void {
+    for (const id of connections) {
+      const socket = this.connections.get(id)?.socket;
       if (socket?.readyState !== WebSocket.OPEN) continue;
       if (socket.bufferedAmount > (this.settings.maxBuffered ?? MAX_BUFFERED)) socket.terminate();
       else socket.send(text);
     }
   }
 
-  drop(client: number): void {
-    this.connections.get(client)?.socket.terminate();
+  drop(connection: number): void {
+    this.connections.get(connection)?.socket.terminate();
   }
 
   /**
@@ -135,37 +138,38 @@ export class SocketServer {
     this.upgrades.close();
   }
 
-  private add(socket: WebSocket, source: string, request: IncomingMessage): void {
+  private add(socket: WebSocket, client: Client, request: IncomingMessage): void {
     // Needed for rejected connections too: an invalid frame emits an error, and an unhandled one ends the process.
     socket.on("error", () => socket.terminate());
-    const countFromIp = [...this.connections.values()].filter((other) => other.source === source).length;
-    const { maxConnections = MAX_CONNECTIONS, maxPerIp = MAX_PER_IP } = this.settings;
-    if (this.connections.size >= maxConnections || countFromIp >= maxPerIp) return socket.close(TOO_MANY, "too many");
-    const client = this.count++;
-    const connection: Connection = { socket, source, alive: true, untaken: [], taken: Promise.resolve() };
-    this.connections.set(client, connection);
-    this.handler.opened?.(client, source, request);
+    const { maxConnections = MAX_CONNECTIONS } = this.settings;
+    const release = this.open.total < maxConnections ? this.open.acquire(client) : undefined;
+    if (release === undefined) return socket.close(TOO_MANY, "too many");
+    const id = this.count++;
+    const connection: Connection = { socket, client, alive: true, untaken: [], taken: Promise.resolve() };
+    this.connections.set(id, connection);
+    this.handler.opened?.(id, client, request);
     socket.on("pong", () => (connection.alive = true));
     socket.on("ping", (data) => {
       if (socket.bufferedAmount < MAX_BUFFERED_FOR_PONG) socket.pong(data);
     });
     socket.on("close", async () => {
       await connection.taken;
-      this.connections.delete(client);
-      this.handler.closed(client);
+      release();
+      this.connections.delete(id);
+      this.handler.closed(id);
     });
     socket.on("message", (data, isBinary) => {
       if (isBinary) return socket.close(1_003, "texts only");
       if (socket.readyState !== WebSocket.OPEN) return;
-      if (connection.untaken.push(String(data)) === 1) connection.taken = this.pass(client, connection);
+      if (connection.untaken.push(String(data)) === 1) connection.taken = this.pass(id, connection);
     });
   }
 
   /** Passes a client's messages to the handler one at a time, and pauses the socket until they are processed. */
-  private async pass(client: number, { socket, source, untaken }: Connection): Promise<void> {
+  private async pass(id: number, { socket, client, untaken }: Connection): Promise<void> {
     socket.pause();
     try {
-      for (const text of untaken) await this.handler.received(client, source, text);
+      for (const text of untaken) await this.handler.received(id, client, text);
     } catch {
       socket.close(RESTARTING, "restarting");
     } finally {

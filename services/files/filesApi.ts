@@ -9,6 +9,7 @@ import { EDGE } from "../../protocol/apps/world/scene";
 import { clientIp } from "../../runtime/http/clientIp";
 import { FILE_HEADERS, FILE_SERVER_HEADERS } from "../../runtime/http/fileHeaders";
 import { createHttpApi } from "../../runtime/http/httpApi";
+import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import type { FileServer } from "./fileServer";
 import { missing } from "./store/fileStore";
@@ -65,7 +66,9 @@ const originOf = ({ protocol, host }: FastifyRequest): string => `${protocol}://
 
 /** Builds the HTTP API of a file server. See docs/specification/services/files.md#http-api. */
 export function buildFiles(fileServer: FileServer): FastifyInstance {
-  const [app, { games, allowance }] = [createHttpApi(fileServer.settings.proxies, fileServer.ports.log), fileServer];
+  const { games, allowance, settings, ports } = fileServer;
+  const app = createHttpApi(settings.proxies, ports.log, settings.tokenSecretFile);
+  serveMetrics(app);
   [app.server.requestTimeout, app.server.timeout] = [uploadMs(MAX_FILE_BYTES), IDLE_TIMEOUT_MS];
   app.addHook("onRequest", async (request, reply) => {
     const { url, method } = request;

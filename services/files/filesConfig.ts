@@ -51,4 +51,6 @@ export interface FilesConfig extends Readonly<z.output<typeof filesSettings>>, L
   readonly directory: string;
   /** Trusted reverse proxies. */
   readonly proxies: readonly string[];
+  /** The file with the secret that signs the site's tokens. Without it, every client counts as anonymous. */
+  readonly tokenSecretFile?: string | undefined;
 }

@@ -23,6 +23,8 @@ export interface IdentityConfig extends Readonly<z.output<typeof identitySetting
   readonly store: StoreLocation;
   /** Trusted reverse proxies. */
   readonly proxies: readonly string[];
+  /** The file with the secret that signs the site's tokens. Without it, every client counts as anonymous. */
+  readonly tokenSecretFile?: string | undefined;
   readonly chainId: number;
   /** URL of the `files` service, which serves the games' manifests. */
   readonly files: string;

@@ -3,6 +3,7 @@ import { LRUCache } from "lru-cache";
 import type { HostedGame } from "../../protocol/api/hostedGames";
 import { fetchFor } from "../../runtime/http/clientIp";
 import { createHttpApi } from "../../runtime/http/httpApi";
+import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { HttpError } from "../../runtime/http/httpError";
 import { listen, type Listening } from "../../runtime/http/listen";
 import { RateLimit } from "../../runtime/http/rateLimit";
@@ -35,7 +36,8 @@ export async function startIdentity(
 ): Promise<Started> {
   const upstreams = new Upstreams(config, clock, log);
   const engine = openEngine<IdentityTables>(config.store, (error) => log.warn({ error }, "store connection failed"));
-  const app = createHttpApi(config.proxies, log);
+  const app = createHttpApi(config.proxies, log, config.tokenSecretFile);
+  serveMetrics(app);
   const closables = [
     { name: "identity", close: () => app.close() },
     { name: "store", close: () => engine.close() },

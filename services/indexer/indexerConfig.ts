@@ -44,6 +44,8 @@ export interface IndexerConfig
   extends Readonly<z.output<typeof indexerSettings>>, Listening, Pick<RelayerConfig, "peers"> {
   /** Reverse proxies whose `X-Forwarded-For` is trusted. */
   readonly proxies: readonly string[];
+  /** The file with the secret that signs the site's tokens. Without it, every client counts as anonymous. */
+  readonly tokenSecretFile?: string | undefined;
   readonly chains: readonly IndexerChainConfig[];
   readonly store: StoreLocation;
   /** Folder for layer 2's re-executed state. */

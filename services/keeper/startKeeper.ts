@@ -6,6 +6,7 @@ import { FairQueue } from "../../runtime/async/fairQueue";
 import { repeat } from "../../runtime/async/loop";
 import { loadPrivateKey } from "../../runtime/config/keystore";
 import { createHttpApi } from "../../runtime/http/httpApi";
+import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
@@ -28,6 +29,7 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
   try {
     const deps = await openKeeper(config, log, clock, closables);
     const api = createHttpApi([LOOPBACK], log).get("/health", async () => ({ alive: true }));
+    serveMetrics(api);
     const closing = new AbortController();
     const workers: { round(signal: AbortSignal): Promise<void> }[] = [];
     for (const { contract, addRoutes, open } of JOBS) {

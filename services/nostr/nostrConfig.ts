@@ -23,6 +23,8 @@ export interface NostrConfig extends Readonly<z.output<typeof nostrSettings>> {
   readonly keyFile: string;
   /** Trusted reverse proxies. */
   readonly proxies: readonly string[];
+  /** The file with the secret that signs the site's tokens. Without it, every client counts as anonymous. */
+  readonly tokenSecretFile?: string | undefined;
   readonly chainId: number;
   /** Address of `GameAssets`. */
   readonly assets: string;

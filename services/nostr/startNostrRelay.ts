@@ -2,6 +2,7 @@ import type { FastifyInstance } from "fastify";
 import { CHAT_LIMITS } from "../../protocol/nostr/chat";
 import { MAX_FRAME_BYTES, NOSTR_PATH } from "../../protocol/nostr/nostr";
 import { createHttpApi } from "../../runtime/http/httpApi";
+import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { listen, type Listening } from "../../runtime/http/listen";
 import { SocketServer } from "../../runtime/http/socketServer";
 import { untilAborted, type Started } from "../../runtime/lifecycle";
@@ -27,7 +28,8 @@ const MAX_BUFFERED = 262_144;
  * or the key file cannot be used.
  */
 export async function startNostrRelay(config: NostrConfig & StorageConfig & Listening, log: Log): Promise<Started> {
-  const app = createHttpApi(config.proxies, log);
+  const app = createHttpApi(config.proxies, log, config.tokenSecretFile);
+  serveMetrics(app);
   app.get("/health", async () => ({ alive: true }));
   const { openEventStorage } = await import("./storage/openEventStorage");
   const { storage, close } = await openEventStorage(config, log, {
@@ -86,10 +88,13 @@ function serveSockets(app: FastifyInstance, relay: NostrRelay, config: NostrConf
   const connections = new Map<number, ReturnType<NostrRelay["accept"]>>();
   const settings = {
     ...{ path: NOSTR_PATH, maxBytes, proxies: config.proxies, maxBuffered: MAX_BUFFERED },
-    ...{ maxConnections: config.connections, maxPerIp: config.connectionsPerIp },
+    ...{
+      maxConnections: config.connections,
+      capacity: { perClient: config.connectionsPerIp, perAddress: config.connectionsPerIp },
+    },
   };
   const sockets: SocketServer = new SocketServer(app.server, settings, {
-    opened(client, source, { headers }) {
+    opened(client, { address: source }, { headers }) {
       const names = config.names.length > 0 ? config.names : [hostNameOf(`http://${headers.host}`)];
       const send = (text: string): void => sockets.send([client], text);
       connections.set(client, relay.accept({ source, names, send, drop: () => sockets.drop(client) }));

@@ -16,7 +16,6 @@ export interface Service {
   readonly server: (site: SiteConfig) => Listening | undefined;
   /** The route that responds with 200 while the service is working, and otherwise reports `reasons`. */
   readonly ready: "/ready" | "/health";
-  readonly hasMetrics: boolean;
   readonly start: (site: SiteConfig, log: Log, signal: AbortSignal) => Promise<Started>;
 }
 
@@ -25,7 +24,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
   sequencer: {
     description: "order, execute and post layer 2 transactions",
     server: ({ sequencer }) => sequencer?.api,
-    ...{ ready: "/ready", hasMetrics: true },
+    ready: "/ready",
     async start(site, log, signal) {
       if (site.sequencer === undefined)
         throw configError([
@@ -39,7 +38,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     description:
       "open accounts for new players, fill fast withdrawals, and force transactions that the sequencer omits",
     server: ({ sponsor }) => sponsor.relayer.api,
-    ...{ ready: "/ready", hasMetrics: true },
+    ready: "/ready",
     async start(site, log, signal) {
       const games = await listedGames(site, signal);
       return (await import("../sponsor/startSponsor")).startSponsor({ ...site.sponsor, games }, log);
@@ -48,7 +47,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
   keeper: {
     description: "execute due savings payments and passed proposals, and submit votes in secret polls",
     server: ({ keeper }) => keeper,
-    ...{ ready: "/health", hasMetrics: false },
+    ready: "/health",
     async start({ keeper }, log) {
       if (keeper === undefined) throw configError(["keeper: set keeper.sender to run the keeper."]);
       return (await import("../keeper/startKeeper")).startKeeper(keeper, log);
@@ -57,13 +56,13 @@ export const SERVICES: Readonly<Record<string, Service>> = {
   indexer: {
     description: "index the chains and layer 2, and serve the explorer's API",
     server: ({ indexer }) => indexer,
-    ...{ ready: "/ready", hasMetrics: false },
+    ready: "/ready",
     start: async (site, log) => (await import("../indexer/startIndexer")).startIndexer(site.indexer, log, systemClock),
   },
   files: {
     description: "store and serve the files of games, parcels, creations and accounts",
     server: ({ files }) => files,
-    ...{ ready: "/health", hasMetrics: false },
+    ready: "/health",
     async start({ files, indexer, chains: [home] }, log) {
       const access = new ChainAccess(home);
       const contracts: Readonly<Record<string, { readonly address: string } | undefined>> =
@@ -80,19 +79,19 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     description:
       "run the Nostr relay for chat and presence in the world, and give ticket holders the keys to locked files",
     server: ({ nostr }) => nostr,
-    ...{ ready: "/health", hasMetrics: false },
+    ready: "/health",
     start: async (site, log) => (await import("../nostr/startNostrRelay")).startNostrRelay(site.nostr, log),
   },
   identity: {
     description: "sign players in to games on other origins, as an OpenID provider",
     server: ({ identity }) => identity,
-    ...{ ready: "/health", hasMetrics: false },
+    ready: "/health",
     start: async (site, log) => (await import("../identity/startIdentity")).startIdentity(site.identity, log),
   },
   web: {
     description: "serve the web app and proxy its API requests",
     server: ({ web }) => web,
-    ...{ ready: "/health", hasMetrics: false },
+    ready: "/health",
     async start(site, log, signal) {
       const network = await describeNetwork(site, await siteFacts(site, signal), signal);
       return (await import("../web/startWeb")).startWeb({ ...site.web, network: () => network }, log);

@@ -3,6 +3,7 @@ import { dirname, join, resolve } from "node:path";
 import * as z from "zod";
 import { GAMES, type GameName } from "../../protocol/api/siteNetwork";
 import { isTestChain } from "../../protocol/chains";
+import { secureUrl } from "../../protocol/game/manifest";
 import { floorAmount } from "../../protocol/layer2/wireFormat";
 import { chainFrom, postgresUrl, resolveConfig } from "../../relayer/app/loadConfig";
 import type { ChainConfig, RelayerConfig, RollupConfig } from "../../relayer/config/config";
@@ -28,6 +29,10 @@ const port = z.int(PORT).min(1, PORT).max(65_535, PORT);
 const listening = { host: z.string().min(1).default(LOOPBACK), port: port.optional() };
 const postgres = z.string().min(1).optional();
 const label = z.string().min(1).max(40);
+const publicOrigin = secureUrl.refine(
+  (url) => URL.parse(url)?.origin === url,
+  "expected an origin without a path, such as https://play.example",
+);
 const { chains, sender, peers, logLevel, rollup } = documentSchema.shape;
 
 const token = z.strictObject({
@@ -61,6 +66,9 @@ const ownSequencer = sequencerSchema
 /** Schema of `site.yaml`, documented in `../config.example.yaml`. */
 export const siteSchema = z.strictObject({
   name: label.optional(),
+  origin: publicOrigin.optional(),
+  filesOrigin: publicOrigin.optional(),
+  tokenSecretFile: z.string().min(1).optional(),
   chains: z.array(siteChainSchema).min(1, "must list at least the home chain").max(255),
   directory: z.string().min(1).default("data/site"),
   postgres,
@@ -104,10 +112,12 @@ export type SiteGames = Readonly<Record<GameName, number>>;
  */
 export interface SiteConfig extends Pick<
   SiteFile,
-  "name" | "games" | "shopkeeper" | "tournaments" | "tokens" | "logLevel"
+  "name" | "origin" | "filesOrigin" | "games" | "shopkeeper" | "tournaments" | "tokens" | "logLevel"
 > {
   readonly path: string;
   readonly directory: string;
+  /** The file with the secret that signs client tokens and seat tokens. The first service to start creates it. */
+  readonly tokenSecretFile: string;
   /** The home chain comes first. */
   readonly chains: readonly [SiteChain, ...SiteChain[]];
   readonly rollup: Pick<RollupConfig, "address" | "startBlock">;
@@ -150,12 +160,14 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     host: given.host ?? LOOPBACK,
     port: given.port ?? file.web.port + offset,
   });
-  const relayerOf = relayerConfigs(file, folder, directory);
+  const tokenSecretFile = resolve(folder, file.tokenSecretFile ?? join(directory, "token-secret"));
+  const behindWeb = { proxies: [LOOPBACK], tokenSecretFile };
+  const relayerOf = relayerConfigs(file, folder, directory, tokenSecretFile);
   const sequencer =
     typeof file.sequencer === "string" ? undefined : relayerOf("sequencer", file.sequencer, place(2, file.sequencer));
   const sequencerUrl = sequencer === undefined ? (file.sequencer as string).replace(/\/+$/, "") : urlOf(sequencer.api);
   const indexer: IndexerConfig = {
-    ...{ ...file.indexer, ...place(3, file.indexer), proxies: [LOOPBACK], peers: file.peers },
+    ...{ ...file.indexer, ...place(3, file.indexer), ...behindWeb, peers: file.peers },
     chains: chains.map((chain, position) => indexerChainOf(chain, position, file.chains[position]?.lockboxes)),
     store: shared ?? { sqlite: join(directory, "indexer/indexer.sqlite") },
     directory: join(directory, "indexer"),
@@ -175,13 +187,13 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   const s3 = file.files.s3 && { ...file.files.s3, secretFile: resolve(folder, file.files.s3.secretFile) };
   const files = {
     ...{ ...file.files, ...place(5, file.files), s3 },
-    ...{ proxies: [LOOPBACK], directory: join(directory, "files") },
+    ...{ ...behindWeb, directory: join(directory, "files") },
   };
   const [rpcUrl, ...others] = chains.map(({ chainId, endpoints }, at) => {
     return [`${chainId}`, file.chains[at]?.visitorRpcUrl ?? (endpoints[0]?.url as string)] as const;
   });
   const nostr = {
-    ...{ ...file.nostr, ...place(6, file.nostr), proxies: [LOOPBACK], sequencer: sequencerUrl },
+    ...{ ...file.nostr, ...place(6, file.nostr), ...behindWeb, sequencer: sequencerUrl },
     ...{ chainId: Number(chains[0].chainId), rpcUrl: rpcUrl?.[1] as string },
     assets: chains[0].deploymentFile.contracts.GameAssets?.address as string,
     keyFile: resolve(folder, file.nostr.keyFile ?? join(directory, "nostr/key-server.key")),
@@ -189,11 +201,11 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     store: shared ?? { sqlite: join(directory, "nostr/chat.sqlite") },
   };
   const identity = {
-    ...{ ...identityOf(file, folder), ...place(8, file.identity), proxies: [LOOPBACK], files: urlOf(files) },
+    ...{ ...identityOf(file, folder), ...place(8, file.identity), ...behindWeb, files: urlOf(files) },
     ...{ chainId: nostr.chainId, store: shared ?? { sqlite: join(directory, "identity/identity.sqlite") } },
   };
   const web = {
-    ...{ nostr: urlOf(nostr), identity: urlOf(identity) },
+    ...{ nostr: urlOf(nostr), identity: urlOf(identity), tokenSecretFile },
     ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
     fallback: { peers: files.peers, denylist: files.denylist },
     ...{ ...file.web, rpcUrl: rpcUrl?.[1] as string, otherChains: Object.fromEntries(others) },
@@ -202,7 +214,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     airdrops: file.web.airdrops && resolve(folder, file.web.airdrops),
   };
   return {
-    ...{ ...file, path: resolve(path), directory, chains, monitor: place(1, file.monitor) },
+    ...{ ...file, path: resolve(path), directory, tokenSecretFile, chains, monitor: place(1, file.monitor) },
     ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, indexer, files, nostr, identity, web },
     keeper: file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer),
   };
@@ -270,7 +282,7 @@ function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
 }
 
 /** Returns a function that configures a service as a relayer of the home chain. */
-function relayerConfigs(file: SiteFile, folder: string, directory: string) {
+function relayerConfigs(file: SiteFile, folder: string, directory: string, tokenSecretFile: string) {
   const NO_ROLES = documentSchema.shape.roles.parse({});
   return (
     name: "sequencer" | "sponsor" | "keeper",
@@ -281,7 +293,7 @@ function relayerConfigs(file: SiteFile, folder: string, directory: string) {
     const sequencer = "batch" in given ? { ...given, directory: join(directory, name, "log") } : undefined;
     // Local requests come from the address that the server listens on, so that address is trusted as a proxy too.
     const proxies = [LOOPBACK, ...(isIP(host) === 0 ? [] : [host]), ...(sequencer?.proxies ?? [])];
-    return resolveConfig(
+    const config = resolveConfig(
       {
         ...{ operator: name, send: true, sender: given.sender, store, peers: file.peers, logLevel: file.logLevel },
         roles: { ...NO_ROLES, sequencer: name === "sequencer", challenger: name === "sponsor" },
@@ -291,5 +303,6 @@ function relayerConfigs(file: SiteFile, folder: string, directory: string) {
       },
       folder,
     );
+    return { ...config, api: { ...config.api, tokenSecretFile } };
   };
 }

@@ -59,9 +59,7 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
     return reply.status(found.ready ? 200 : 503).send(found);
   });
   api.get("/metrics", async (_request, reply) => {
-    const asked = children
-      .filter(({ hasMetrics }) => hasMetrics)
-      .map(async ({ name, url }) => [name, (await ask(`${url}/metrics`))?.text ?? ""] as const);
+    const asked = children.map(async ({ name, url }) => [name, (await ask(`${url}/metrics`))?.text ?? ""] as const);
     const own = new SiteMetrics();
     for (const [service, { ready, restarts }] of Object.entries((await report()).services)) {
       own.ready.set({ service }, Number(ready));

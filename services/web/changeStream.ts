@@ -44,7 +44,7 @@ export function addChangeStream(
     }
     topicsOf.delete(page);
   };
-  const received = async (page: number, _source: string, text: string): Promise<void> => {
+  const received = async (page: number, _client: unknown, text: string): Promise<void> => {
     const topics = topicList.parse(JSON.parse(text));
     forget(page);
     topicsOf.set(page, topics);

@@ -3,22 +3,23 @@ import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { FastifyInstance } from "fastify";
 import { NOSTR_PATH } from "../../protocol/nostr/nostr";
+import { headersFor } from "../../runtime/http/client";
 import { onUpgrade, rejectUpgrade } from "../../runtime/http/socketServer";
 
 const HANDSHAKE_MS = 5_000;
 const PASSED = ["host", "sec-websocket-key", "sec-websocket-version"];
 
 /**
- * Proxies WebSocket connections on `/nostr` to the Nostr relay, together with the client's IP address. The relay
- * applies the rate limits. The handshake response is rebuilt here. After it, bytes are copied unchanged, which is safe
+ * Proxies WebSocket connections on `/nostr` to the Nostr relay, together with the client's IP address and token.
+ * The relay applies the rate limits. The handshake response is rebuilt here. After it, bytes are copied unchanged, which is safe
  * because no browser interprets them as a page.
  */
 export function addNostrTunnel(app: FastifyInstance, nostr: string, proxies: readonly string[]): void {
   const open = new Set<Duplex>();
-  onUpgrade(app.server, NOSTR_PATH, proxies, (asked, socket, head, address) => {
+  onUpgrade(app.server, NOSTR_PATH, proxies, (asked, socket, head, client) => {
     const headers = {
       ...Object.fromEntries(Object.entries(asked.headers).filter(([name]) => PASSED.includes(name))),
-      ...{ connection: "upgrade", upgrade: "websocket", "x-forwarded-for": address },
+      ...{ connection: "upgrade", upgrade: "websocket", ...headersFor(client) },
     };
     const end = (): void => void socket.destroy();
     const reject = (): void => rejectUpgrade(socket, 502);

@@ -24,6 +24,8 @@ export const webSettings = z.strictObject({
 export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Listening {
   /** Folder of the built web app. */
   readonly appDirectory: string;
+  /** The file with the secret that signs the site's tokens. Without it, every client counts as anonymous. */
+  readonly tokenSecretFile?: string | undefined;
   /** Returns the response to `GET /network`. */
   readonly network: () => Network;
   /** URLs of the other services. */

@@ -8,6 +8,9 @@ import { MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { KEEPER_PATH } from "../../protocol/apps/polls/polls";
 import { NOSTR_PATH } from "../../protocol/nostr/nostr";
 import { keepAllHeaders } from "../../runtime/http/clientIp";
+import { acceptTokens } from "../../runtime/http/client";
+import { tokensFrom } from "../../runtime/http/tokens";
+import { serveMetrics } from "../../runtime/metrics/httpMetrics";
 import { registerErrorHandlers, sendHttpError, notFound } from "../../runtime/http/httpError";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
@@ -78,6 +81,8 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     schemaController: WITHOUT_SCHEMAS,
   });
   keepAllHeaders(app.server);
+  acceptTokens(app.server, tokensFrom(config.tokenSecretFile));
+  serveMetrics(app);
   limitRequestTimes(app);
 
   app.setNotFoundHandler(async (request, reply) => {

@@ -2,6 +2,9 @@ import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest }
 import * as z from "zod";
 import type { Page } from "../../../protocol/api/indexerApi";
 import { clientIp, keepAllHeaders } from "../../../runtime/http/clientIp";
+import { acceptTokens } from "../../../runtime/http/client";
+import { tokensFrom } from "../../../runtime/http/tokens";
+import { serveMetrics } from "../../../runtime/metrics/httpMetrics";
 import { closingSignal } from "../../../runtime/http/closingSignal";
 import { isRetriable } from "../../../runtime/errors";
 import {
@@ -44,6 +47,8 @@ export function buildIndexerApi(indexer: Indexer, log: Log): FastifyInstance {
     schemaController: WITHOUT_SCHEMAS,
   });
   keepAllHeaders(app.server);
+  acceptTokens(app.server, tokensFrom(config.tokenSecretFile));
+  serveMetrics(app);
   const rate = new RateLimit(config.requestsPerSecond, BURST_SECONDS * config.requestsPerSecond, clock);
   const charge = (client: string, text: string): void => rate.charge(client, text.length / CHARACTERS_PER_REQUEST);
   registerErrorHandlers(app, log);

@@ -7,6 +7,7 @@ import { LOBBY_PATH, ticketMessage, type FromLobby, type ToLobby } from "../../.
 import { FIRST_RATING } from "../../../protocol/game/rating";
 import { MAX_PLAYERS } from "../../../protocol/layer2/transition/seats";
 import { ipWithin, fetchFor } from "../../../runtime/http/clientIp";
+import type { Client } from "../../../runtime/http/client";
 import { parseRequest } from "../../../runtime/http/httpError";
 import { RateLimit } from "../../../runtime/http/rateLimit";
 import { SocketServer } from "../../../runtime/http/socketServer";
@@ -69,7 +70,7 @@ export function addLobby(
     new SequencerApi(config.sequencer, fetchFor(ipWithin(source))).session(index);
   const chainTime = (source: string) => readChainTime(app, source, clock);
   const lobby = new Lobby({ clock, send, session, chainTime, draw: (bound) => randomInt(bound) });
-  const received = async (client: number, source: string, text: string): Promise<void> => {
+  const received = async (client: number, { address: source }: Client, text: string): Promise<void> => {
     if (!rate.allows(source)) throw new RangeError("too many messages");
     const given = message.parse(JSON.parse(text));
     if (given.type === "seated") return lobby.seated(client, given.session);

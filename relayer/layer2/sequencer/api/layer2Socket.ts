@@ -8,6 +8,7 @@ import type { JsonValue } from "./leafJson";
 import type { SubmissionRate } from "./submissionRate";
 import { ownersOf, receiptJson, resultJson, sessionJson, type PendingState } from "./apiJson";
 import { clientMessage, type Topics } from "./requestMessages";
+import type { Client as Sender } from "../../../../runtime/http/client";
 import type { SocketHandler } from "../../../../runtime/http/socketServer";
 
 /** The maximum number of topics that one connection can subscribe to. */
@@ -73,7 +74,7 @@ export class Layer2Socket implements SocketHandler {
     deps.sequencer.onNotification((notification) => this.tell(notification));
   }
 
-  async received(id: number, source: string, text: string): Promise<void> {
+  async received(id: number, { address: source }: Sender, text: string): Promise<void> {
     const client = this.clients.get(id) ?? { id, source, topics: new Set() };
     this.clients.set(id, client);
     // Do not await the response, so that the client's next submission need not wait for this one's receipts.

@@ -1,0 +1,74 @@
+import { randomBytes } from "node:crypto";
+import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { createSigner, createVerifier } from "fast-jwt";
+import { configError } from "../config/settings";
+import type { Clock } from "../ports";
+import { systemClock } from "../systemClock";
+
+const SECRET = /^[0-9a-f]{64}$/;
+
+/**
+ * Issues and verifies a site's client tokens and seat tokens. They are JSON Web Tokens (RFC 7519) signed with HS256, so
+ * the reverse proxy can verify them with the same secret.
+ */
+export class Tokens {
+  private readonly sign: (claims: object) => string;
+  private readonly verify: (token: string) => { readonly sub?: unknown; readonly exp?: unknown };
+
+  constructor(
+    secret: string,
+    private readonly clock: Pick<Clock, "now"> = systemClock,
+  ) {
+    this.sign = createSigner({ key: secret, algorithm: "HS256", noTimestamp: true });
+    // The expiry is checked in `subjectOf`, because the library cannot be given a clock.
+    this.verify = createVerifier({ key: secret, algorithms: ["HS256"], ignoreExpiration: true });
+  }
+
+  /** Returns a token for `subject` that expires after the given number of seconds. */
+  issue(subject: string, seconds: number): string {
+    return this.sign({ sub: subject, exp: Math.floor(this.clock.now() / 1_000) + seconds });
+  }
+
+  /** Returns the subject of a token, or undefined if the token is malformed, forged or expired. */
+  subjectOf(token: string): string | undefined {
+    try {
+      const { sub, exp } = this.verify(token);
+      return typeof sub === "string" && typeof exp === "number" && 1_000 * exp > this.clock.now() ? sub : undefined;
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+/**
+ * Reads the secret that signs a site's tokens, and creates the file if it does not exist. Processes that start at the
+ * same time all get the same secret.
+ * @throws CONFIG_INVALID if the file does not contain 64 hexadecimal digits.
+ */
+export function loadTokenSecret(path: string): string {
+  if (!existsSync(path)) createSecret(path);
+  const secret = readFileSync(path, "utf8").trim();
+  if (SECRET.test(secret)) return secret;
+  throw configError([
+    `tokenSecretFile: ${path} must contain 64 lowercase hexadecimal digits. Generate them with: openssl rand -hex 32`,
+  ]);
+}
+
+/** Returns the tokens that are signed with the secret in a file, or undefined if no file is configured. */
+export const tokensFrom = (secretFile: string | undefined): Tokens | undefined =>
+  secretFile === undefined ? undefined : new Tokens(loadTokenSecret(secretFile));
+
+function createSecret(path: string): void {
+  const draft = `${path}.${randomBytes(8).toString("hex")}`;
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(draft, `${randomBytes(32).toString("hex")}\n`, { mode: 0o600, flush: true });
+  try {
+    // Unlike a rename, a link fails if another process has created the file in the meantime.
+    linkSync(draft, path);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
+  } finally {
+    rmSync(draft);
+  }
+}
