@@ -280,7 +280,9 @@ interface IRollup is IPayouts {
 
     /// @notice Commits to a fraud proof, which can be submitted two or more blocks later. The delay protects the
     /// prover's reward from front-running. Anyone can call this.
-    /// @param commitment `keccak256(abi.encode(batchHash, segment, prover, salt))`.
+    /// @dev The commitment covers the witness, so it can be made only by someone who is able to execute the segment.
+    /// Otherwise, a bot could commit to every segment in advance, and then copy a proof from the mempool.
+    /// @param commitment `keccak256(abi.encode(batchHash, segment, witness, prover, salt))`.
     function commitProof(bytes32 commitment) external;
 
     /// @notice Proves a batch invalid, rolls back to its parent and slashes its poster's bond. Half of the bond is

@@ -136,10 +136,10 @@ contract Rollup is IRollup, L1Queue, PosterBonds, BatchRateLimiter, EIP712 {
         Batch calldata batch = proof.batch;
         bytes32 batchHash = _requireCanonical(batch);
         if (_isFinal(batch)) revert BatchIsFinal(batch.number);
-        _requireCommitment(keccak256(abi.encode(batchHash, proof.segment, proof.prover, proof.salt)));
         bytes32 parentHash = proof.parent.batchHash();
         if (parentHash != batch.parent) revert WrongParent(parentHash, batch.parent);
         if (_isValid(proof)) revert BatchIsValid(batch.number, proof.segment);
+        _requireCommitment(keccak256(abi.encode(batchHash, proof.segment, proof.witness, proof.prover, proof.salt)));
 
         // Effect
         isProvenInvalid[batchHash] = true;

@@ -45,7 +45,7 @@ async function certifiedForgery() {
   expect(rootOfPath({ index, leaf: hexlify(encodeLeaf(FORGED_EXIT)), siblings })).to.equal(last.batch.state.root);
 
   const { address: challenger } = await fundedAccount("challenger");
-  await rollup.commitProof(commitmentOf(invalid.hash, 0, challenger));
+  await rollup.commitProof(commitmentOf(invalid, 0, challenger));
   await mine();
   // The challenger uses almost the whole challenge window.
   await time.setNextBlockTimestamp(invalid.batch.postedAt + (await rollup.CHALLENGE_SECONDS()) - 1n);

@@ -5,7 +5,7 @@ import { encodeTransaction } from "../../protocol/layer2/transactions/transactio
 import { DAY, HOUR, MINUTE, expectRevertsUntil, sendAt, timeOf } from "../support/boundary";
 import { signBits } from "../support/contracts/crosschain";
 import { segmentOf } from "../support/layer2/ledger";
-import { IDLE, Layer2, claimOn, commit, commitmentOf, type ClaimStruct } from "../support/layer2/rollup";
+import { IDLE, Layer2, claimOn, commit, commitmentOf, commitmentTo, type ClaimStruct } from "../support/layer2/rollup";
 import { withdraw } from "../support/layer2/vault";
 import { executeDelayed } from "../support/scenes/mainnet";
 import {
@@ -110,26 +110,29 @@ describe("Mainnet values: the rollup", () => {
       await commit(layer2.fixture, invalid, 0);
       const copy = () => rollup.proveFraud(layer2.proofOf(invalid, 0, attacker));
       await expect(copy()).to.be.revertedWithCustomError(rollup, "NoCommitment");
-      await rollup.commitProof(commitmentOf(invalid.hash, 0, attacker));
+      await rollup.commitProof(commitmentOf(invalid, 0, attacker));
       await expect(copy()).to.be.revertedWithCustomError(rollup, "CommitmentTooYoung");
       await rollup.proveFraud(layer2.proofOf(invalid, 0, prover));
       expect(await rollup.owed(prover, ZeroAddress)).to.equal(parseEther("50"));
     });
 
-    it("goes to an attacker who commits to every segment in advance, and then copies the proof", async () => {
-      const { rollup, layer2, prover, stranger } = await load();
+    it("does not go to an attacker who commits to every segment without executing it, and then copies the proof", async () => {
+      const { rollup, bank, layer2, prover, stranger } = await load();
       const attacker = await stranger.getAddress();
-      const draft = await layer2.draft([segmentOf(0), segmentOf(0), segmentOf(0)]);
+      await deposit(layer2, bank, stranger, AMOUNT);
+      const draft = await layer2.draft([segmentOf(0), segmentOf(0), segmentOf(1)]);
       const invalid = await layer2.post(Layer2.lie(draft, 2));
-      // The commitments need only the batch's hash and its number of segments, which are public.
+      // The batch's hash and its number of segments are public, but the witnesses require a copy of the state.
+      const guess = { indices: [], leaves: [], siblings: [], entries: [] };
       for (let segment = 0; segment < invalid.batch.segments; segment++) {
-        await rollup.connect(stranger).commitProof(commitmentOf(invalid.hash, segment, attacker));
+        await rollup.connect(stranger).commitProof(commitmentTo(invalid.hash, segment, guess, attacker));
       }
       await commit(layer2.fixture, invalid, 2);
       const pending = layer2.proofOf(invalid, 2, prover);
-      await rollup.connect(stranger).proveFraud({ ...pending, prover: attacker });
-      await expect(rollup.proveFraud(pending)).to.be.revertedWithCustomError(rollup, "NotCanonical");
-      expect(await rollup.owed(attacker, ZeroAddress)).to.equal(parseEther("50"));
+      const copy = rollup.connect(stranger).proveFraud({ ...pending, prover: attacker });
+      await expect(copy).to.be.revertedWithCustomError(rollup, "NoCommitment");
+      await rollup.proveFraud(pending);
+      expect(await rollup.owed(prover, ZeroAddress)).to.equal(parseEther("50"));
     });
   });
 

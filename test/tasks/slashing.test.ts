@@ -159,7 +159,7 @@ describe("validator:slash", () => {
     const { signers, signatures } = proveQuorum(attesters(), await rollup.certificateDigest(lie.hash, 3, 1));
     const { hash: transaction, from } = await rollup.certify(lie.batch, 1, signers, signatures);
     await errorMessageOf(slash("", { transaction }));
-    await rollup.commitProof(commitmentOf(lie.hash, 0, from));
+    await rollup.commitProof(commitmentOf(lie, 0, from));
     await mine();
     await rollup.proveFraud(layer2.proofOf(lie, 0, from));
     expect(await slash("", { transaction })).to.deep.equal(Array(3).fill(OFFENCE.invalidCertificate));
@@ -172,7 +172,7 @@ describe("validator:slash", () => {
     const descendant = await layer2.run([bodyOf(layer2, 0)]);
     const { signers, signatures } = proveQuorum(attesters(), await rollup.certificateDigest(descendant.hash, 4, 1));
     const { hash: transaction, from } = await rollup.certify(descendant.batch, 1, signers, signatures);
-    await rollup.commitProof(commitmentOf(lie.hash, 0, from));
+    await rollup.commitProof(commitmentOf(lie, 0, from));
     await mine();
     await rollup.proveFraud(layer2.proofOf(lie, 0, from));
 

@@ -75,7 +75,7 @@ export class Challenger {
       segment,
       salt: hexlify(randomBytes(32)),
     });
-    const commitment = commitmentOf(hash, segment, claim);
+    const commitment = commitmentOf(found, claim);
     const commit = ROLLUP.encodeFunctionData("commitProof", [commitment]);
     const committed = await this.send(`rollup:commit:${commitment}`, commit, signal);
     if (typeof committed === "string") return this.rejected(found, committed);

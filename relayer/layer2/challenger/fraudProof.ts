@@ -9,6 +9,8 @@ import { abiBatch, abiState } from "../contract/rollupCalls";
 
 const coder = AbiCoder.defaultAbiCoder();
 const OPENING = ["tuple(bytes32[] segmentHashes, bytes32 bodyHashBefore, bytes body, bytes32 claimed)"];
+const WITNESS = "tuple(uint256[] indices, bytes[] leaves, bytes32[] siblings, bytes[] entries)";
+const COMMITMENT = ["bytes32", "uint256", WITNESS, "address", "bytes32"];
 
 /** Encodes the proof of one segment's contents (its opening) for a batch that was posted in calldata. */
 function calldataOpening(crypto: LedgerCrypto, { segments }: PostedBatch, at: number): string {
@@ -30,12 +32,19 @@ export interface ProofClaim {
   readonly salt: string;
 }
 
+const abiWitness = ({ leaves, siblings, entries }: InvalidSegment["witness"]) => ({
+  indices: leaves.map(({ index }) => index),
+  leaves: leaves.map(({ bytes }) => hexlify(bytes)),
+  siblings: siblings.map((sibling) => hexlify(sibling)),
+  entries: entries.map((entry) => hexlify(entry)),
+});
+
 /**
  * Computes the commitment that a prover publishes before revealing a fraud proof. It prevents others from copying the
  * proof and taking the reward.
  */
-export function commitmentOf(batchHash: string, segment: number, { prover, salt }: ProofClaim): string {
-  return keccak256(coder.encode(["bytes32", "uint256", "address", "bytes32"], [batchHash, segment, prover, salt]));
+export function commitmentOf({ batch, segment, witness }: InvalidSegment, { prover, salt }: ProofClaim): string {
+  return keccak256(coder.encode(COMMITMENT, [batch.hash, segment, abiWitness(witness), prover, salt]));
 }
 
 /** Encodes the `proveFraud` call for an invalid segment. */
@@ -51,12 +60,7 @@ export async function fraudProofCall(
     segment,
     before: abiState(before),
     opening: inCalldata ? calldataOpening(crypto, posted, segment) : await blobOpening(blobProver, posted, segment),
-    witness: {
-      indices: witness.leaves.map(({ index }) => index),
-      leaves: witness.leaves.map(({ bytes }) => hexlify(bytes)),
-      siblings: witness.siblings.map((sibling) => hexlify(sibling)),
-      entries: witness.entries.map((entry) => hexlify(entry)),
-    },
+    witness: abiWitness(witness),
     ...claim,
   };
   return ROLLUP.encodeFunctionData("proveFraud", [proof]);

@@ -150,7 +150,7 @@ describe("proving fraud", () => {
     const bodies = [bodyOf(layer2, 1), bodyOf(layer2, 0, [ALICE.key, TRANSFER, 0n])];
     const posted = await layer2.run(bodies);
     const proverAddress = await prover.getAddress();
-    for (const at of [0, 1, 2]) await commit(played, posted, at);
+    for (const at of [0, 1]) await commit(played, posted, at);
     const proof = layer2.proofOf(posted, 0, proverAddress);
     const second = layer2.proofOf(posted, 1, proverAddress);
     const rejected = (changed: typeof proof, error: string, contract: { interface: object } = rollup) =>
@@ -218,7 +218,7 @@ describe("proving fraud", () => {
     // The copy names the thief as prover: that commitment does not exist, or is too young.
     const thief = await stranger.getAddress();
     const copy = { ...proof, prover: thief };
-    const commitment = commitmentOf(posted.hash, 1, thief);
+    const commitment = commitmentOf(posted, 1, thief);
     await expect(rollup.connect(stranger).proveFraud(copy))
       .to.be.revertedWithCustomError(rollup, "NoCommitment")
       .withArgs(commitment);
@@ -231,11 +231,26 @@ describe("proving fraud", () => {
     expect(await rollup.owed(thief, ZeroAddress)).to.equal(0);
   });
 
+  it("does not accept a commitment that was made with another witness", async () => {
+    const played = await loadPlayed();
+    const { rollup, layer2, prover } = played;
+    const draft = await layer2.draft([bodyOf(layer2, 0, [ALICE.key, TRANSFER, 0n])]);
+    const posted = await layer2.post(Layer2.lie(draft, 0));
+    const proof = layer2.proofOf(posted, 0, await prover.getAddress());
+    for (const part of ["indices", "leaves", "siblings"]) {
+      await commit(played, posted, 0, { ...proof.witness, [part]: [] });
+    }
+    await commit(played, posted, 0, { ...proof.witness, entries: ["0x00"] });
+    await expect(rollup.proveFraud(proof))
+      .to.be.revertedWithCustomError(rollup, "NoCommitment")
+      .withArgs(commitmentOf(posted, 0, proof.prover));
+  });
+
   it("counts a commitment from when it was made first", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover, stranger } = played;
     const posted = await postInvalid(played);
-    const commitment = commitmentOf(posted.hash, 1, await prover.getAddress());
+    const commitment = commitmentOf(posted, 1, await prover.getAddress());
     const committing = await rollup.connect(prover).commitProof(commitment);
     await expect(committing)
       .to.emit(rollup, "ProofCommitted")
@@ -327,7 +342,7 @@ describe("proving fraud", () => {
     const receiver = await deploy<OperatorMock>("OperatorMock");
     const posted = await postInvalid(played);
     const call = rollup.interface.encodeFunctionData("commitProof", [
-      commitmentOf(posted.hash, 1, await receiver.getAddress()),
+      commitmentOf(posted, 1, await receiver.getAddress()),
     ]);
     await receiver.execute(rollup, call);
     await mine(2);

@@ -504,7 +504,7 @@ export class Layer2 {
 
   /** Fraud proof of a segment, whether it is false or not. */
   proofOf(posted: PostedBatch, at: number, prover: string, salt = SALT) {
-    const { before, witness, entries } = posted.segments[at]!;
+    const { before } = posted.segments[at]!;
     const parent = this.batches[Number(posted.batch.number) - 2]?.batch ?? this.fixture.beginning;
     return {
       batch: posted.batch,
@@ -512,12 +512,7 @@ export class Layer2 {
       segment: BigInt(at),
       before: structOf(before),
       opening: Layer2.openingOf(posted, at),
-      witness: {
-        indices: witness.leaves.map(({ index }) => BigInt(index)),
-        leaves: witness.leaves.map(({ bytes }) => hexlify(bytes)),
-        siblings: witness.siblings.map((sibling) => hexlify(sibling)),
-        entries: entries.map((entry) => hexlify(entry)),
-      },
+      witness: witnessOf(posted, at),
       prover,
       salt,
     };
@@ -588,10 +583,28 @@ export async function postIdle(
 
 export const SALT = id("salt");
 
-export function commitmentOf(batchHash: string, segment: bigint | number, prover: string, salt = SALT): string {
-  const types = ["bytes32", "uint256", "address", "bytes32"];
-  return ethers.keccak256(AbiCoder.defaultAbiCoder().encode(types, [batchHash, segment, prover, salt]));
+type Witness = ReturnType<typeof witnessOf>;
+
+function witnessOf(posted: PostedBatch, at: number) {
+  const { witness, entries } = posted.segments[at]!;
+  return {
+    indices: witness.leaves.map(({ index }) => BigInt(index)),
+    leaves: witness.leaves.map(({ bytes }) => hexlify(bytes)),
+    siblings: witness.siblings.map((sibling) => hexlify(sibling)),
+    entries: entries.map((entry) => hexlify(entry)),
+  };
 }
+
+/** Returns the commitment to a fraud proof with the given witness. */
+export function commitmentTo(batchHash: string, segment: number, witness: Witness, prover: string): string {
+  const witnessType = "tuple(uint256[] indices, bytes[] leaves, bytes32[] siblings, bytes[] entries)";
+  const types = ["bytes32", "uint256", witnessType, "address", "bytes32"];
+  return ethers.keccak256(AbiCoder.defaultAbiCoder().encode(types, [batchHash, segment, witness, prover, SALT]));
+}
+
+/** Returns the commitment to the fraud proof that `Layer2.proofOf` makes. */
+export const commitmentOf = (posted: PostedBatch, segment: number, prover: string): string =>
+  commitmentTo(posted.hash, segment, witnessOf(posted, segment), prover);
 
 /** Options of a transaction with blobs. */
 export const blobTransaction = (sidecars: readonly BlobLike[]) => ({
@@ -602,9 +615,14 @@ export const blobTransaction = (sidecars: readonly BlobLike[]) => ({
   gasLimit: 3_000_000,
 });
 
-export async function commit({ rollup, prover }: RollupFixture, posted: PostedBatch, segment: number): Promise<void> {
+export async function commit(
+  { rollup, prover }: RollupFixture,
+  posted: PostedBatch,
+  segment: number,
+  witness = witnessOf(posted, segment),
+): Promise<void> {
   const provider = prover.provider as typeof ethers.provider;
-  const commitment = commitmentOf(posted.hash, segment, await prover.getAddress());
+  const commitment = commitmentTo(posted.hash, segment, witness, await prover.getAddress());
   await (await rollup.connect(prover).commitProof(commitment)).wait();
   await provider.send("evm_mine", []);
 }

@@ -81,7 +81,7 @@ describe("layer2:challenge", () => {
     const { file, rollup, layer2 } = await loadPosted();
     const [, , , , , , , prover] = await ethers.getSigners();
     const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
-    await rollup.connect(prover!).commitProof(commitmentOf(lie.hash, 0, prover!.address));
+    await rollup.connect(prover!).commitProof(commitmentOf(lie, 0, prover!.address));
     await ethers.provider.send("evm_mine", []);
     await rollup.connect(prover!).proveFraud(layer2.proofOf(lie, 0, prover!.address));
     const half = (await rollup.BOND()) / 2n;

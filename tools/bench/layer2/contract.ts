@@ -213,7 +213,7 @@ async function prove(
   proof: ReturnType<Layer2["proofOf"]>,
 ): Promise<number> {
   const { rollup, prover, sequencer } = layer2.fixture;
-  await commit(layer2.fixture, posted, at);
+  await commit(layer2.fixture, posted, at, proof.witness);
   const sent = await rollup.connect(prover).proveFraud(proof, { gasLimit: 16_700_000 });
   const { gasUsed } = (await sent.wait())!;
   layer2.forgetFrom(posted);

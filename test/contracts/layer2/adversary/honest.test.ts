@@ -72,7 +72,7 @@ async function honestBatches() {
 async function commitAll({ rollup, prover }: RollupFixture, posted: PostedBatch): Promise<void> {
   const address = await prover.getAddress();
   for (const segment of posted.segments.keys()) {
-    await rollup.connect(prover).commitProof(commitmentOf(posted.hash, segment, address));
+    await rollup.connect(prover).commitProof(commitmentOf(posted, segment, address));
   }
   await mine(2);
 }
@@ -225,10 +225,6 @@ describe("an honest sequencer", () => {
       const { rollup, prover, sequencer } = fixture;
       const posted = layer2.batches.at(-1) as PostedBatch;
       await commitAll(fixture, posted);
-      await rollup
-        .connect(prover)
-        .commitProof(commitmentOf(posted.hash, posted.batch.segments, await prover.getAddress()));
-      await mine(2);
       const proof = spoil(layer2.proofOf(posted, 0, await prover.getAddress()), layer2);
       const parts = [rollup, fixture.verifier, fixture.calldataSegments];
       const errors = new Set(parts.flatMap((part) => part.interface.fragments.map((each) => each.format("full"))));

@@ -16,7 +16,7 @@ import {
   HOUR,
   PARAMS,
   SALT,
-  commitmentOf,
+  commitmentTo,
   deployRollup,
   hashOf,
   stateHashOf,
@@ -120,10 +120,10 @@ class Model {
   rejectsProof(known: Known, commitment: string, now: bigint, block: number): string | undefined {
     if (!this.isCanonical(known)) return "NotCanonical";
     if (this.isFinal(known, now)) return "BatchIsFinal";
+    if (this.isValid(known)) return "BatchIsValid";
     const made = this.commitments.get(commitment);
     if (made === undefined) return "NoCommitment";
-    if (block < made + PROOF_DELAY) return "CommitmentTooYoung";
-    return this.isValid(known) ? "BatchIsValid" : undefined;
+    return block < made + PROOF_DELAY ? "CommitmentTooYoung" : undefined;
   }
 
   rejectsFreeze(last: Known, next: Known, now: bigint): string | undefined {
@@ -260,11 +260,18 @@ class Run {
     return some[some.length - 1 - random.below(Math.min(4, some.length))];
   }
 
+  private witnessOf({ batch, parent, body }: Known) {
+    const from = Number(parent!.batch.state.queue);
+    const to = Math.min(Number(batch.state.queue), from + body);
+    const entries = this.model.entries.slice(from, to).map(({ bytes }) => ethers.hexlify(bytes));
+    return { indices: [], leaves: [], siblings: [], entries };
+  }
+
   private async commit(): Promise<void> {
     const { rollup, prover } = this.fixture;
     const known = this.batch();
     if (known === undefined) return;
-    const commitment = commitmentOf(known.hash, 0, await prover.getAddress());
+    const commitment = commitmentTo(known.hash, 0, this.witnessOf(known), await prover.getAddress());
     const { blockNumber } = (await this.send("commitProof", undefined, () =>
       rollup.connect(prover).commitProof(commitment),
     ))!;
@@ -280,17 +287,14 @@ class Run {
     const { batch, parent, body } = known;
     const proverAddress = await prover.getAddress();
     const block = (await ethers.provider.getBlockNumber()) + 1;
-    const rejection = model.rejectsProof(known, commitmentOf(known.hash, 0, proverAddress), now, block);
+    const witness = this.witnessOf(known);
+    const rejection = model.rejectsProof(known, commitmentTo(known.hash, 0, witness, proverAddress), now, block);
     const coder = AbiCoder.defaultAbiCoder();
     const hash = ethers.keccak256(concat([stateHashOf(batch.state), ethers.keccak256(Uint8Array.of(body))]));
     const opening = coder.encode(
       ["tuple(bytes32[],bytes32,bytes,bytes32)"],
       [[[hash], ethers.ZeroHash, Uint8Array.of(body), ethers.ZeroHash]],
     );
-    const from = Number(parent!.batch.state.queue);
-    const to = Math.min(Number(batch.state.queue), from + body);
-    const entries = model.entries.slice(from, to).map(({ bytes }) => bytes);
-    const witness = { indices: [], leaves: [], siblings: [], entries };
     const { state: before } = parent!.batch;
     const proof = {
       batch,
