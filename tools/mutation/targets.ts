@@ -41,7 +41,7 @@ export const TARGETS: readonly Target[] = [
       ),
     ],
     contracts: { Gateway: "crosschain/Gateway.sol" },
-    tests: tests("crosschain", "send fees results deliver lanes quorum retry partial attacks"),
+    tests: tests("crosschain", "send fees results deliver lanes quorum retry partial minGas attacks"),
   },
   {
     sources: ["SignerSet", "CompactSignature", "RecipientCall"].map((name) => `crosschain/libraries/${name}.sol`),
