@@ -56,7 +56,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
     "Concepts",
     pagesIn(
       "concepts",
-      "messaging bridging games rollup withdrawals free-moves state-channels accounts validators economics",
+      "messaging bridging games rollup withdrawals free-moves abuse-protection state-channels accounts validators economics",
     ),
   ),
   group("Specification", [

@@ -27,7 +27,7 @@ export async function servedMetrics(): Promise<ReadonlyMap<string, ReadonlySet<s
 export function problemsOf(expression: string, served: ReadonlyMap<string, ReadonlySet<string>>): readonly string[] {
   const problems: string[] = [];
   for (const [, name = "", , matchers = ""] of expression.matchAll(
-    /\b((?:relayer|site|process|nodejs)_\w+|up\b|ALERTS\b)(\{([^}]*)\})?/g,
+    /\b((?:relayer|site|http|process|nodejs)_\w+|up\b|ALERTS\b)(\{([^}]*)\})?/g,
   )) {
     if (BUILT_IN.has(name)) continue;
     const labels = served.get(name);
