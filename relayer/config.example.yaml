@@ -129,6 +129,9 @@ chains:
 #     # Directory of the write-ahead log. Each sequencer needs its own, on a durable disk. A second process that uses
 #     # the same directory does not start.
 #     directory: data/sequencer
+#     # The origin at which players reach the sequencer. The sequencer probes it every second, and suspends timeouts
+#     # while it is unreachable. Without it, players can lose on time while your reverse proxy is down.
+#     origin: https://layer2.example
 #     # How batch data is published, which is `calldata`, `blobs` (EIP-4844) or `cheapest`. Calldata stays available,
 #     # but BSC nodes delete blobs after about 18 days (BEP-336). `cheapest` compares both prices for each batch. It
 #     # uses calldata while batches are backed up, because BSC accepts blobs only in every fifth block.

@@ -36,7 +36,7 @@ async function main(): Promise<void> {
   await watch(server, table, session, signal);
 }
 
-function show({ position, seat = 0, due }: TableView): void {
+function show({ position, seat = 0, due, isProvisional }: TableView): void {
   if (position === undefined) return;
   const view = ticTacToe.read(getBytes(position.state));
   const [share, isMyTurn] = [ticTacToe.result(view)?.[seat], position.canPlay && due.includes(seat)];
@@ -45,7 +45,10 @@ function show({ position, seat = 0, due }: TableView): void {
     cell.disabled = !isMyTurn || view.cells[at] !== undefined;
   });
   if (share === undefined) say(isMyTurn ? "Your turn." : "Their turn.");
-  else say(share === 5_000 ? "A draw." : share > 0 ? "You win." : "You lose.");
+  else
+    say(
+      `${share === 5_000 ? "A draw." : share > 0 ? "You win." : "You lose."}${isProvisional ? " (Provisional)" : ""}`,
+    );
 }
 
 main().catch((error: Error) => say(`That did not work (${error.message}). Load the page again.`));

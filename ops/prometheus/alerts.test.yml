@@ -665,6 +665,24 @@ tests:
             exp_annotations:
               summary: The sequencer's batches are not being posted to layer 1
               runbook: docs/guides/operate/runbook.md#batchesnotposted
+  - name: TimeoutsSuspended fires within a minute, and not for a short outage
+    interval: 15s
+    input_series:
+      - series: relayer_l2_timeouts_suspended_seconds_total{job="relayer",instance="relayer:7400",cause="unreachable"}
+        values: 0x8 5x12 20+15x20
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: TimeoutsSuspended
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: TimeoutsSuspended
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              instance: relayer:7400
+            exp_annotations:
+              summary: The sequencer has suspended timeouts because moves may not reach it
+              runbook: docs/guides/operate/runbook.md#timeoutssuspended
   - name: SequencerBusy fires
     interval: 1m
     input_series:

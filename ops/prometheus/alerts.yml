@@ -338,6 +338,14 @@ groups:
         annotations:
           summary: "The sequencer's batches are not being posted to layer 1"
           runbook: docs/guides/operate/runbook.md#batchesnotposted
+      - alert: TimeoutsSuspended
+        expr: >-
+          sum by (instance) (increase(relayer_l2_timeouts_suspended_seconds_total[1m])) > 20
+        labels:
+          severity: critical
+        annotations:
+          summary: "The sequencer has suspended timeouts because moves may not reach it"
+          runbook: docs/guides/operate/runbook.md#timeoutssuspended
       - alert: SequencerBusy
         expr: >-
           sum by (instance) (increase(relayer_l2_rejections_total{code="BUSY"}[10m])) > 100

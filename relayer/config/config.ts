@@ -47,6 +47,8 @@ export type DataRoute = "calldata" | "blobs" | "cheapest";
 export interface SequencerConfig {
   readonly directory: string;
   readonly mode: DataRoute;
+  /** The origin at which players reach the sequencer. If it is set, timeouts are suspended while it is unreachable. */
+  readonly origin?: string | undefined;
   /** The address of the `COSStaking` contract. If undefined, staking COS grants no transaction quota. */
   readonly staking: string | undefined;
   readonly batch: {

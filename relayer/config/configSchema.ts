@@ -101,6 +101,12 @@ const percent = z.number("Expected a percentage of the batch rate limit").positi
 
 export const sequencerSchema = z.strictObject({
   directory: z.string().min(1).default("data/sequencer"),
+  origin: httpUrl
+    .refine(
+      (url) => URL.parse(url)?.origin === url,
+      "Expected an origin without a path, such as https://layer2.example",
+    )
+    .optional(),
   mode: z.enum(["calldata", "blobs", "cheapest"], "Expected calldata, blobs or cheapest").default("calldata"),
   batch: z
     .strictObject({

@@ -3,17 +3,20 @@ import { TimedOut, within } from "../../runtime/async/abort";
 import { chainOf, followsRollup, type RollupConfig } from "../config/config";
 import { RelayerError } from "../../runtime/errors";
 import { HttpError } from "../../runtime/http/httpError";
+import { tokensFrom } from "../../runtime/http/tokens";
 import type { Context, Role } from "../role/role";
 import { Checkpoints } from "./replica/checkpoints";
 import type { RollupProgress } from "./follower/nodeMessages";
 import { nodeRoutes } from "./peers/nodeRoutes";
+import { OutageMonitor, TIMEOUT_STATUS_PATH } from "./probe/outageMonitor";
+import { newProbeKey, ping } from "./probe/ping";
 import { snapshotFilesOf } from "./follower/snapshots/snapshotFiles";
 import { SOCKET } from "./sequencer/api/requestMessages";
 import { SocketServer } from "../../runtime/http/socketServer";
 import { forwardRequests } from "./thread/forwardRequests";
 import { Layer2Thread } from "./thread/layer2Thread";
 import { mainCalls } from "./thread/mainCalls";
-import type { MainCalls } from "./thread/threadCalls";
+import type { Layer2Settings, MainCalls } from "./thread/threadCalls";
 
 const NAME = "layer 2";
 /** How long a sequencer waits for an unreachable chain at startup. */
@@ -35,7 +38,7 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
 
   const { roles, api, peers } = config;
   const accounts = { signer: context.signer?.address, sender: context.txManagers.get(chainId)?.address };
-  const settings = { roles, api, peers, rollup, chain: chainOf(config, chainId), ...accounts };
+  const settings = { roles, api, peers, rollup, chain: chainOf(config, chainId), ...accounts, probeKey: newProbeKey() };
   // Start this from the main thread. As a child of the L2 thread, it could be killed inside SQLite, aborting the
   // process.
   const checkpoints = new Checkpoints();
@@ -54,16 +57,33 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
     throw new RelayerError("ENDPOINT_UNAVAILABLE", message, { cause: error });
   });
   const progress = progressOf(thread);
+  const outages = outageMonitor(context, settings, thread);
   return {
     name: NAME,
     routes: (app) => {
       nodeRoutes(app, { ...served, progress });
+      if (outages !== undefined) app.get(TIMEOUT_STATUS_PATH, async () => outages.status);
       if (rollup.sequencer !== undefined && accounts.sender !== undefined) sockets = forward(app, thread, api.proxies);
     },
     check: () => within(RESPONSE_TIMEOUT_MS, NEVER, (signal) => thread.ask("check", signal)),
-    run: (signal) => thread.run(signal),
+    run: async (signal) => void (await Promise.all([thread.run(signal), outages?.run(signal)])),
     close: () => thread.close().finally(() => checkpoints.close()),
   };
+}
+
+/** Creates the monitor that probes the sequencer, or returns undefined if this process runs no sequencer. */
+function outageMonitor(
+  { log, metrics, clock }: Context,
+  { rollup, sender, api, probeKey: key }: Layer2Settings,
+  thread: Layer2Thread,
+): OutageMonitor | undefined {
+  if (rollup.sequencer === undefined || sender === undefined) return undefined;
+  const [{ origin }, tokens] = [rollup.sequencer, tokensFrom(api.tokenSecretFile)];
+  return new OutageMonitor({
+    ...{ log, metrics, clock },
+    probe: origin === undefined ? undefined : { origin, send: (signal) => ping({ origin, key, tokens }, signal) },
+    report: (hasSucceeded, signal) => thread.ask("probed", hasSucceeded, signal),
+  });
 }
 
 /** Returns a function that queries the L2 thread for its progress. Concurrent callers share one pending request. */

@@ -64,6 +64,11 @@ export class Metrics {
   readonly l2Transactions = this.counter("l2_transactions_total", "Layer 2 transactions acknowledged", []);
   readonly l2Refusals = this.counter("l2_rejections_total", "Layer 2 transactions rejected", ["code"]);
   readonly l2Waiting = this.gauge("l2_waiting", "Layer 2 transactions waiting for execution", []);
+  readonly l2TimeoutsSuspended = this.counter(
+    "l2_timeouts_suspended_seconds_total",
+    "Time for which the sequencer has suspended timeouts because moves might not arrive",
+    ["cause"],
+  );
   readonly l2Batch = this.gauge("l2_batch", "Latest batch of this sequencer by stage", ["stage"]);
   readonly l2PostingGas = this.counter("l2_posting_gas_total", "Gas used to post batches", []);
   readonly l2PostingBlobs = this.counter("l2_posting_blobs_total", "Blobs used to post batches", []);

@@ -8,6 +8,7 @@ import {
   type PostgresPoolClient,
 } from "kysely";
 import { Pool, types, type PoolClient } from "pg";
+import { RelayerError, describeError } from "../errors";
 import type { SqlEngine } from "./sqlEngine";
 import { PostgresNotifier } from "./postgresNotifier";
 
@@ -19,6 +20,13 @@ const CONNECTIONS = 10;
 const IDLE_TRANSACTION_MS = 20_000;
 /** Time without a response after which the database server is considered unavailable. */
 const RESPONSE_TIMEOUT_MS = 30_000;
+
+/**
+ * Matches the codes of errors that do not depend on the statement. They are those of the network, and PostgreSQL's for
+ * a broken connection (08), a lack of resources (53), a shutdown (57P), an idle transaction that was ended (25P03), and
+ * a server that has become a read-only replica (25006).
+ */
+const OUTAGE_CODES = /^(E[A-Z_]+$|08|53|57P|25P03|25006)/;
 
 /** Parses `int8` as bigint; leaves other types to pg. */
 const bigintTypes: typeof types = Object.assign(Object.create(types) as typeof types, {
@@ -99,22 +107,29 @@ class BoundedDriver extends PostgresDriver {
  */
 function withoutBroken(pool: Pool): PostgresPool {
   return {
-    connect: async () => bounded(await pool.connect()),
+    connect: async () => bounded(await pool.connect().catch(rethrow)),
     end: () => pool.end(),
   } as PostgresPool;
+}
+
+/** Throws an error again, as a retriable `STORE_UNAVAILABLE` if the database could not be reached or did not respond. */
+function rethrow(error: unknown): never {
+  const { code } = error as { readonly code?: unknown };
+  if (code !== undefined && !OUTAGE_CODES.test(String(code))) throw error;
+  throw new RelayerError("STORE_UNAVAILABLE", describeError(error) || String(code), { retriable: true, cause: error });
 }
 
 function bounded(client: PoolClient): PostgresPoolClient {
   let isTimedOut = false;
   return {
     query: async (text: string, parameters: readonly unknown[]) => {
-      if (isTimedOut) throw new Error("the database connection was abandoned after a timeout");
+      if (isTimedOut) rethrow(new Error("the database connection was abandoned after a timeout"));
       try {
         return await client.query(text, [...parameters]);
       } catch (error) {
         // Errors returned by the server have a code, so an error without one means that no response arrived.
         isTimedOut = !(error instanceof Error && "code" in error);
-        throw error;
+        return rethrow(error);
       }
     },
     release: () => client.release(isTimedOut),

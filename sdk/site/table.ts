@@ -14,6 +14,7 @@ import { noteAfter, parseSavedMoves, withMove, type SavedMove } from "./savedMov
 import { isFast } from "./tableSettings";
 import { POSTING_TIMEOUT_SECONDS, PostedWatch, type PostedSources } from "./postedWatch";
 import { progressOf } from "./postedApi";
+import { PostedResult, type ResultSource } from "./postedResult";
 
 const POLL_MS = 500;
 /**
@@ -24,7 +25,7 @@ const CALM_MS = 30_000;
 const CERTIFICATE_MS = 3_000;
 const MAX_PAUSE_MS = 8_000;
 /** The rejection codes that are temporary. The move is sent again after such a rejection. */
-const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "BUSY", "RATE_LIMITED", "WRONG_TIME"];
+const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "BUSY", "L1_UNAVAILABLE", "RATE_LIMITED", "WRONG_TIME"];
 
 /** A snapshot of a layer 2 game for display, from the perspective of one player or a spectator. */
 export interface TableView {
@@ -32,7 +33,7 @@ export interface TableView {
    * The stage of the game:
    * - `waiting`: the session has free seats, or has not been loaded yet.
    * - `playing`: the game is in progress.
-   * - `over`: the game has a result. See `isPaid` for the payout.
+   * - `over`: the game has a result. See `isProvisional` for whether it can still change, and `isPaid` for the payout.
    * - `gone`: the session ended without a result, ended too long ago to be looked up, or never existed.
    */
   readonly phase: "waiting" | "playing" | "over" | "gone";
@@ -44,13 +45,19 @@ export interface TableView {
    * The data to send to the game's board, or `undefined` before the game starts. It already includes the player's own
    * move while that move is being sent.
    */
-  readonly position?: Position;
+  readonly position?: Position | undefined;
   /** The seats whose turn it may be. If the rules let several players move at once, this lists all seats. */
   readonly due: readonly number[];
   /** True if the player can resign now by playing the empty move (`0x`). */
   readonly canResign: boolean;
   /** True once the pot has been paid out. */
   readonly isPaid: boolean;
+  /**
+   * True while the result and the payout are only the sequencer's word, because no batch on layer 1 contains them yet.
+   * If the sequencer loses its data in that time, the game resumes and the table sends the player's moves again. Without
+   * the `forcing` option, a result is never confirmed, so this stays true.
+   */
+  readonly isProvisional: boolean;
   /** True if this session key cannot play the player's seat, for example because another device took it. */
   readonly isElsewhere: boolean;
   /** True while the player's move is being sent. */
@@ -73,7 +80,7 @@ export interface TableView {
 }
 
 /** What a `Table` needs to check the sequencer against posted batches, and to bypass it through layer 1. */
-export interface Forcing extends PostedSources {
+export interface Forcing extends PostedSources, ResultSource {
   /** Asks the sponsor to force a signed move, given in hex, through layer 1. */
   readonly ask: (signed: string) => Promise<void>;
   /** How long to retry a failing sequencer before forcing the move, in milliseconds. */
@@ -129,7 +136,7 @@ export class Table {
   /** The current view, which is the one last passed to `onView`. */
   view: TableView = {
     ...{ phase: "waiting", due: [], canResign: false, isPaid: false, isElsewhere: false, isSending: false },
-    ...{ differs: false, awaitsCertificate: false },
+    ...{ differs: false, awaitsCertificate: false, isProvisional: false },
   };
   /**
    * Set this to true while a push connection calls `poll` and `compare` for every change. The table then polls much
@@ -137,6 +144,7 @@ export class Table {
    */
   isTold = false;
   private readonly posted: PostedWatch;
+  private readonly result: PostedResult;
   /** Serializes the updates to `saved` and to the view. */
   private readonly mutex = new Mutex();
   private saved: readonly SavedMove[] = [];
@@ -156,6 +164,7 @@ export class Table {
   /** Creates a table. No request is made until `follow` is called. */
   constructor(private readonly options: TableOptions) {
     this.posted = new PostedWatch(options.rules, options.forcing ?? {}, () => this.now());
+    this.result = new PostedResult(options.forcing ?? {});
     this.posted.isFast = options.agreed !== undefined && isFast(options.agreed);
   }
 
@@ -183,7 +192,7 @@ export class Table {
         const isLate = performance.now() - failingSince >= (this.options.forcing?.afterMs ?? Infinity);
         if (isLate || this.isForceWanted) await this.force();
       }
-      if ((this.view.phase === "gone" || this.view.isPaid) && this.posted.table === undefined) return;
+      if (await this.hasEnded()) return;
       if (!again) await this.pause(this.pauseMs(failures));
     }
   }
@@ -247,6 +256,13 @@ export class Table {
     this.wake();
   }
 
+  /** Returns true if there is nothing left to follow. A posted result replaces the one that the sequencer reported. */
+  private async hasEnded(): Promise<boolean> {
+    if (this.posted.table !== undefined) return false;
+    if (this.view.isPaid && (await this.result.read())) await this.end(this.result.state);
+    return this.view.phase === "gone" || (this.view.isPaid && !this.result.isAwaited);
+  }
+
   private get name(): string {
     return `table:${this.options.session.opening}:${this.options.player?.account.index}`;
   }
@@ -264,6 +280,7 @@ export class Table {
     const { differs, awaitsCertificate, phase, isPaid } = this.view;
     if (failures > 0) return Math.min(POLL_MS * 2 ** (failures - 1), MAX_PAUSE_MS);
     if (differs || awaitsCertificate || this.signed?.acknowledgedAt) return this.isTold ? CERTIFICATE_MS : POLL_MS;
+    if (isPaid && this.result.isAwaited) return CERTIFICATE_MS;
     return this.isTold && (phase !== "over" || isPaid) ? CALM_MS : POLL_MS;
   }
 
@@ -324,7 +341,8 @@ export class Table {
     const { player, rules } = this.options;
     const own = session.players.find(({ account }) => account === player?.account.index);
     const [seat, isElsewhere] = [own?.player, own !== undefined && player !== undefined && !playsAt(player, own)];
-    if (session.phase === "waiting") return this.show({ phase: "waiting", session, seat, isElsewhere });
+    if (session.phase === "waiting")
+      return this.show({ phase: "waiting", session, seat, isElsewhere, position: undefined, isPaid: false });
     const nonce = Number(own?.nonce);
     const open = isElsewhere ? undefined : this.saved.find((each) => each.nonce === nonce && !each.isReplaced);
     const next = open && (await this.after(session, seat as number, open.move));
@@ -439,10 +457,11 @@ export class Table {
    * @param state The final game state, if the session was paid out according to its outcome.
    */
   private async end(state: string | undefined): Promise<void> {
-    const { session, phase } = this.view;
+    const { session } = this.view;
     if (state !== undefined && session !== undefined) await this.take({ ...session, phase: "running", state });
-    const isOver = state !== undefined && session !== undefined ? this.view.phase === "over" : phase === "over";
-    this.show(isOver ? { isPaid: true, isSending: false } : { phase: "gone", isSending: false });
+    // A provisional result that the sequencer no longer reports may have been lost together with its table.
+    const isOver = this.view.phase === "over" && (state !== undefined || !this.result.isAwaited);
+    this.show({ isPaid: isOver, isSending: false, ...(!isOver && { phase: "gone" }) });
     this.isOld = true;
   }
 
@@ -458,7 +477,8 @@ export class Table {
   }
 
   private show(change: Partial<TableView>): void {
-    this.view = { ...this.view, ...change };
+    const isProvisional = (change.phase ?? this.view.phase) === "over" && this.result.state === undefined;
+    this.view = { ...this.view, ...change, isProvisional };
     this.options.onView(this.view);
   }
 

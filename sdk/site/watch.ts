@@ -1,9 +1,11 @@
+import type { GameResult } from "../../protocol/api/indexerApi";
 import { CHANGES_PATH, type Change, type ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { wordToHex } from "../../protocol/hex";
+import { tableName } from "../../protocol/layer2/tableName";
 import { pause } from "../chain/pause";
 import type { SessionId } from "../layer2/terms";
 import { PostedApi } from "./postedApi";
-import { chainSeconds, socketAt, type Server } from "./server";
+import { ask, chainSeconds, socketAt, type Server } from "./server";
 import { askToForce } from "./sponsor";
 import type { Forcing, Table } from "./table";
 
@@ -19,7 +21,7 @@ const IDLE_TIMEOUT_MS = 60_000;
  *
  * The table then checks the sequencer against the posted batches, as reported by the site's indexer. If the two
  * disagree, it uses the sponsor's copy of the state. If the sequencer fails to accept a move for 30 seconds, the site's
- * sponsor is asked to force the move through layer 1.
+ * sponsor is asked to force the move through layer 1. A finished table is followed until the indexer has its result.
  */
 export const forcingAt = (server: Server, network: ReadyNetwork, session: SessionId): Forcing => ({
   ask: (signed) => askToForce(server, signed),
@@ -27,6 +29,7 @@ export const forcingAt = (server: Server, network: ReadyNetwork, session: Sessio
   afterMs: 30_000,
   posted: () => new PostedApi(server).table(session),
   witness: () => new PostedApi(server, "sponsor").table(session),
+  result: async () => (await ask<GameResult>(server, `/api/results/${tableName(session)}`)).state,
   now: () => chainSeconds(network),
   certifiedAbove: network.certifiedAbove === undefined ? undefined : BigInt(network.certifiedAbove),
 });
@@ -35,7 +38,7 @@ type Watched = Pick<Table, "follow" | "poll" | "compare" | "isTold">;
 
 /**
  * Runs `table.follow` and feeds it the changes that the site pushes over a WebSocket. While the socket is down, the
- * table polls and the socket is reconnected. Resolves when the session has ended or `signal` is aborted.
+ * table polls and the socket is reconnected. Resolves when `follow` does.
  *
  * @param session The session that `table` follows.
  */

@@ -60,7 +60,7 @@ export const siteChainSchema = chains.element.extend({
 });
 
 const ownSequencer = sequencerSchema
-  .omit({ directory: true })
+  .omit({ directory: true, origin: true })
   .extend({ sender: sender.unwrap(), ...listening, proxies: trustedProxies });
 
 /** Schema of `site.yaml`, documented in `../config.example.yaml`. */
@@ -290,7 +290,8 @@ function relayerConfigs(file: SiteFile, folder: string, directory: string, token
     { host, port }: Listening,
     store: ConfigFile["store"] = { sqlite: join(directory, name, "store.sqlite") },
   ): RelayerConfig => {
-    const sequencer = "batch" in given ? { ...given, directory: join(directory, name, "log") } : undefined;
+    const sequencer =
+      "batch" in given ? { ...given, origin: file.origin, directory: join(directory, name, "log") } : undefined;
     // Local requests come from the address that the server listens on, so that address is trusted as a proxy too.
     const proxies = [LOOPBACK, ...(isIP(host) === 0 ? [] : [host]), ...(sequencer?.proxies ?? [])];
     const config = resolveConfig(

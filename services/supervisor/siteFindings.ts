@@ -16,6 +16,7 @@ import { listedChains } from "./describeNetwork";
 import { servicesOf } from "./services";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { ask, type SiteReport } from "./supervise";
+import { probeFinding, readTimeoutStatus, timeoutsFinding } from "./timeoutFindings";
 
 /**
  * Checks the local requirements: free ports, a built web app, and complete wallet settings in the configuration file.
@@ -117,10 +118,12 @@ async function serviceFindings(site: SiteConfig, report: SiteReport | undefined)
   return Promise.all(findings);
 }
 
-/** Checks a running site: its services, the rollup and the quorum. */
+/** Checks a running site: its services, its timeouts, the rollup and the quorum. */
 export async function statusFindings(site: SiteConfig, signal: AbortSignal): Promise<readonly Finding[]> {
+  const report = await siteReport(site);
   return [
-    ...(await serviceFindings(site, await siteReport(site))),
+    ...(await serviceFindings(site, report)),
+    ...(report && site.sequencer ? [await timeoutsFinding(await readTimeoutStatus(site.sequencer.api))] : []),
     ...(await Promise.all([
       servedFinding(new ChainAccess(site.chains[0]), site.rollup.address, signal),
       quorumFinding(site, signal),
@@ -133,6 +136,7 @@ export async function doctorFindings(site: SiteConfig, keys: KeyOptions, signal:
   const report = await siteReport(site);
   return [
     ...(await (report === undefined ? machineFindings(site) : serviceFindings(site, report))),
+    ...(site.sequencer ? [await probeFinding(site.origin, await readTimeoutStatus(site.sequencer.api))] : []),
     ...(await chainFindings(site, keys, signal)),
     await quorumFinding(site, signal),
   ];

@@ -23,6 +23,7 @@ export type RejectionCode =
   | "STAKE_TOO_HIGH"
   | "TABLES_FULL"
   | "RATE_LIMITED"
+  | "L1_UNAVAILABLE"
   | "BUSY";
 
 /** The reason why a transaction was rejected, with a message that tells the signer what to do. */
@@ -70,6 +71,9 @@ export const REMEDIES: Readonly<Record<RejectionCode, string>> = {
   RATE_LIMITED:
     "The transaction quota is used up. Wait, or stake COS to raise it. A seated player can move again within " +
     "half a turn.",
+  L1_UNAVAILABLE:
+    "The sequencer cannot reach layer 1, so it accepts no transactions and times nobody out. Send the same " +
+    "transaction again in a few seconds.",
   BUSY: "The sequencer cannot accept transactions right now. Try again in a second.",
 };
 

@@ -18,6 +18,7 @@ import { ChainStates } from "./recovery/chainStates";
 import type { EmitSequencer } from "./sequencerEvents";
 import { Layer1 } from "./posting/layer1";
 import { hardLimits, workLimits } from "./batches/batchLimits";
+import { STALL_MS } from "./intake/outages";
 import { Poster } from "./posting/poster";
 import { Sequencer, type SequencerOptions } from "./sequencer";
 import { Sidecars } from "./posting/sidecars";
@@ -179,6 +180,8 @@ export function optionsOf(
     quotas,
     fastStakes: config.fastStakes,
     receipts: config.receipts,
+    isProbed: config.origin !== undefined,
+    stallMs: STALL_MS,
     maxUnposted: config.maxUnposted,
     // Post well within `openSeconds`, after which anyone may post batches.
     heartbeatSeconds: Math.floor(Number(openSeconds) / 4),

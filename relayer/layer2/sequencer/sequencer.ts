@@ -16,7 +16,7 @@ import { diagnose } from "./intake/diagnosis";
 import { lockDirectory } from "./storage/directoryLock";
 import { Intake, type Candidate, type SubmissionResult } from "./intake/intake";
 import type { Change } from "./execution/draft";
-import type { Engine, SealedBatch } from "./execution/engine";
+import type { BatchHeader, Engine, SealedBatch } from "./execution/engine";
 import { Mempool, type MempoolLimits } from "./intake/mempool";
 import type { OwnerIndex } from "./execution/ownerIndex";
 import { leafOf, nonceOf, receiptOf } from "./batches/pendingState";
@@ -27,6 +27,7 @@ import { Progress, Receipts, type Receipt } from "./execution/receipts";
 import { Recovery, type RecoveredState, type RecoveryDeps } from "./recovery/recovery";
 import { rejected, type RejectedTransaction } from "./rejections";
 import { NO_HALT, isHalted, type Halt } from "../../../protocol/layer2/transition/gameClock";
+import { Reachability, Stalls, type Outage } from "./intake/outages";
 import { ROUND_MS } from "./intake/timeouts";
 import { hasCapacity } from "../../../protocol/layer2/ledger/ledgerView";
 import { Sealer, type SealerOptions } from "./sealer";
@@ -38,6 +39,10 @@ export interface SequencerOptions extends SealerOptions {
   readonly fastStakes: ReadonlyMap<number, bigint>;
   /** Maximum number of receipts cached in memory. */
   readonly receipts: number;
+  /** If true, timeouts run only while `probed` reports that players can reach the sequencer. */
+  readonly isProbed: boolean;
+  /** Time after which an unfinished write to the log or step of the execution counts as an outage. */
+  readonly stallMs: number;
 }
 
 export interface SequencerDeps extends RecoveryDeps {
@@ -94,6 +99,8 @@ export class Sequencer {
   private readonly sealer: Sealer;
   private readonly listeners = new Set<(notification: SequencerNotification) => void>();
   private readonly searches: RateLimit;
+  private readonly reachability: Reachability;
+  private readonly stalls: Stalls;
   /** Wakes the execution loop when there may be work to do. */
   private readonly notifier = new Notifier();
   private recovered: RecoveredState | undefined;
@@ -117,6 +124,8 @@ export class Sequencer {
     this.recovery = new Recovery(options, { ...deps, emit }, { receipts, progress });
     this.sealer = new Sealer(options, deps, progress, (changes) => this.publish({ receipts: [], changes }));
     this.searches = new RateLimit(SEARCHES_PER_SECOND, SEARCHES_AT_ONCE, deps.clock);
+    this.reachability = new Reachability(deps.clock);
+    this.stalls = new Stalls(options.stallMs, deps.clock, () => this.recovered?.timeouts.suspend());
     this.intake = new Intake({
       ...deps,
       searches: this.searches,
@@ -125,7 +134,8 @@ export class Sequencer {
       mempool: this.mempool,
       pending: () => this.pending(),
       receiptOf: (hash) => this.receipts.get(hash),
-      closed: () => this.isFull(),
+      closed: () => this.whyClosed(),
+      drop: (candidate) => this.reject(candidate, rejected("BUSY")),
       onWaiting: () => this.notifier.notify(),
     });
   }
@@ -156,6 +166,14 @@ export class Sequencer {
         "the sequencer is not accepting transactions yet, because the pending state of layer 2 is being recovered",
       );
     }
+  }
+
+  /** Records the result of a probe of the public origin, and returns the current outage, if there is one. */
+  probed(hasSucceeded: boolean): Outage | undefined {
+    // Check first, because this result may be the one that ends an outage in which no round has run.
+    this.checkOutage();
+    this.reachability.record(hasSucceeded);
+    return this.checkOutage();
   }
 
   /** Returns a sealed batch that is still in memory. */
@@ -251,17 +269,35 @@ export class Sequencer {
   }
 
   private timeOut(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
-    const { timeouts, engine, nextHeader, batcher } = recovered;
+    const { timeouts, engine, nextHeader } = recovered;
     const step = async (until: AbortSignal): Promise<void> => {
       // Prefer the open batch's time. A timeout based on a later time would be rejected and keep that batch open.
       const header = engine.open?.header ?? nextHeader.known(...this.sealer.nextBatch(recovered));
-      const isServing = !this.isFull() && batcher.budget.allowance(engine, "seat") !== undefined;
-      if (isServing && header !== undefined && !isHalted(header.movesHalt, header.time)) {
+      if (this.checkOutage() === undefined && header !== undefined && !isHalted(header.movesHalt, header.time)) {
         await timeouts.round(header, (transaction) => orAborted(this.intake.submitOwn(transaction), until));
       }
       await this.deps.clock.sleep(ROUND_MS, until);
     };
     return this.repeat("timeouts", step, (error) => !isRetriable(error), signal);
+  }
+
+  /**
+   * Returns the reason why a player's move may be unable to arrive, and suspends timeouts if there is one. It is called
+   * before every round and before every timeout, whoever sent it.
+   */
+  private checkOutage(): Outage | undefined {
+    const outage = this.outage();
+    if (outage !== undefined) this.recovered?.timeouts.suspend();
+    return outage;
+  }
+
+  private outage(): Outage | undefined {
+    if (this.recovered === undefined) return "recovering";
+    const { nextHeader, batcher, engine } = this.recovered;
+    if (nextHeader.isUnavailable) return "layer1";
+    if (this.stalls.isStalled) return "stalled";
+    if (this.isFull() || batcher.budget.allowance(engine, "seat") === undefined) return "full";
+    return this.options.isProbed && !this.reachability.isReachable ? "unreachable" : undefined;
   }
 
   private repeat(
@@ -280,20 +316,21 @@ export class Sequencer {
   private async execute(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
     const { engine, log } = recovered;
     const notifier = this.notifier.listen();
+    const open = () => this.attempt("queue", () => this.openIfNeeded(recovered, signal));
     while (!signal.aborted) {
-      if (engine.open === undefined && !(await this.attempt("queue", () => this.openIfNeeded(recovered, signal)))) {
+      if (engine.open === undefined && !(await this.stalls.watch(open))) {
         await notifier.wait(this.options.pollMs, signal);
         continue;
       }
       if (this.sealer.sealIsDue(recovered)) {
-        await this.sealer.seal(recovered);
+        await this.stalls.watch(() => this.sealer.seal(recovered));
         continue;
       }
       if (this.mempool.length === 0 || this.chunks >= MAX_CHUNKS) {
         await notifier.wait(Math.max(1, this.sealer.nextSealMs(recovered)), signal);
         continue;
       }
-      await this.executeChunk(recovered, signal);
+      await this.stalls.watch(() => this.executeChunk(recovered, signal));
       // Yield to the event loop. Otherwise requests and timers could wait until the mempool is empty.
       await setImmediate();
     }
@@ -341,7 +378,7 @@ export class Sequencer {
 
   private rejectWaiting(): void {
     for (let next = this.mempool.next(); next !== undefined; next = this.mempool.next()) {
-      this.reject(next, rejected("BUSY"));
+      this.reject(next, this.whyClosed() ?? rejected("BUSY"));
     }
   }
 
@@ -360,8 +397,8 @@ export class Sequencer {
     const changes = unpublished.splice(0);
     const receipts = accepted.map(({ receipt }) => receipt);
     this.chunks += 1;
-    log
-      .durable()
+    this.stalls
+      .watch(() => log.durable())
       .then(
         () => {
           for (const receipt of receipts) this.receipts.put(receipt);
@@ -384,7 +421,7 @@ export class Sequencer {
     priority: Priority,
     signal: AbortSignal,
   ): Promise<SubmissionResult> {
-    const { assembler, engine, reservations, timeouts } = recovered;
+    const { assembler, engine, reservations } = recovered;
     const { hash, signed, applicant } = candidate;
     const { transaction } = signed;
     const leaf = (index: number): Leaf | undefined => leafOf(engine, index);
@@ -392,7 +429,8 @@ export class Sequencer {
       const { header } = engine.open as NonNullable<Engine["open"]>;
       const leavesLeft = recovered.batcher.budget.allowance(engine, priority);
       if (leavesLeft === undefined) return { hash, rejected: rejected("BUSY") };
-      const isHeld = transaction.kind === "SessionTimeout" && !timeouts.allows(transaction.session, header);
+      const isHeld =
+        transaction.kind === "SessionTimeout" && !this.allowsTimeout(recovered, transaction.session, header);
       const state = { leaf, clock: header.time, reservations };
       const seat = isHeld ? rejected("WRONG_TIME") : admitSeat(state, transaction, applicant, this.options.fastStakes);
       if (seat !== undefined && "code" in seat) {
@@ -421,6 +459,11 @@ export class Sequencer {
     }
   }
 
+  private allowsTimeout({ timeouts }: RecoveredState, session: number, header: BatchHeader): boolean {
+    this.checkOutage();
+    return timeouts.allows(session, header);
+  }
+
   /** Runs `step`. If it fails with a retriable error, reports the error and returns undefined. */
   private async attempt<Value>(part: string, step: () => Promise<Value>): Promise<Value | undefined> {
     try {
@@ -436,7 +479,8 @@ export class Sequencer {
   private async openIfNeeded(recovered: RecoveredState, signal: AbortSignal): Promise<boolean> {
     const { engine } = recovered;
     // L1 queue entries wait too. A batch opened now would have a stale timestamp once the rate limit lets it be posted.
-    if (recovered.batcher.budget.allowance(engine, "seat") === undefined) {
+    // While layer 1 is unavailable, only `readAhead` keeps trying, so that no transaction waits for a failing request.
+    if (recovered.batcher.budget.allowance(engine, "seat") === undefined || recovered.nextHeader.isUnavailable) {
       this.rejectWaiting();
       return false;
     }
@@ -456,6 +500,14 @@ export class Sequencer {
     const { recovered } = this;
     if (recovered === undefined) return undefined;
     return { leaf: (index: number) => leafOf(recovered.engine, index), reservations: recovered.reservations };
+  }
+
+  /** Returns the reason why no transaction is accepted now. An open batch accepts them even without layer 1. */
+  private whyClosed(): RejectedTransaction | undefined {
+    const { recovered } = this;
+    const needsLayer1 = recovered?.engine.open === undefined || this.isFull();
+    if (needsLayer1 && recovered?.nextHeader.isUnavailable === true) return rejected("L1_UNAVAILABLE");
+    return this.isFull() ? rejected("BUSY") : undefined;
   }
 
   private isFull(): boolean {

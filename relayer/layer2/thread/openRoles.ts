@@ -65,7 +65,7 @@ export async function openRoles(
     const { serveSequencer } = await import("./serveSequencer");
     const own = { ...rollup, pollMs: chain.pollMs, config: config.sequencer, emit: ports.emitSequencer };
     const shared = { reader, store, txManager, clock, runner, blobProver, recovery: ofSequencer };
-    sequencer = await serveSequencer({ ...own, ...shared }, ports, signal);
+    sequencer = await serveSequencer({ ...own, ...shared, probeKey: settings.probeKey }, ports, signal);
   }
   const closing = new AbortController();
   let parts: readonly Promise<void>[] = [];

@@ -1,6 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import type { SocketHandler } from "../../../runtime/http/socketServer";
+import { pingRoute } from "../probe/ping";
 import { assembleSequencer, type RunningSequencer, type SequencerRunDeps } from "../sequencer/runSequencer";
 import type { ForwardedResponse, ForwardedRequest } from "./forwardRequests";
 import type { ThreadPorts } from "./threadPorts";
@@ -16,13 +17,14 @@ export interface ServedSequencer extends Pick<RunningSequencer, "sequencer" | "w
  * until `signal` aborts.
  */
 export async function serveSequencer(
-  deps: SequencerRunDeps,
+  deps: SequencerRunDeps & { readonly probeKey: string },
   { log, sendToSockets }: Pick<ThreadPorts, "log" | "sendToSockets">,
   signal: AbortSignal,
 ): Promise<ServedSequencer> {
   const { sequencer, routes, sockets, work } = await assembleSequencer(deps, signal);
   const api = createHttpApi([], log);
   routes(api);
+  pingRoute(api, deps.probeKey);
   await api.ready();
   return { sequencer, work, sockets: sockets(sendToSockets), respond: (request) => handleRequest(api, request) };
 }

@@ -9,6 +9,7 @@ import type { FollowerEvent } from "../follower/followerEvents";
 import type { Layer2Store } from "../layer2Store";
 import type { SendText } from "../sequencer/api/layer2Socket";
 import type { SocketHandler } from "../../../runtime/http/socketServer";
+import type { Outage } from "../sequencer/intake/outages";
 import type { SequencerEvent } from "../sequencer/sequencerEvents";
 import type { ForwardedResponse, ForwardedRequest } from "./forwardRequests";
 import type { TxManagerCalls } from "./remoteTxManager";
@@ -35,6 +36,8 @@ export interface Layer2Settings extends Pick<RelayerConfig, "roles" | "api" | "p
   readonly signer: string | undefined;
   /** Address of the sending account; undefined if sending is off. */
   readonly sender: string | undefined;
+  /** The key with which the sequencer responds to this process's probe. */
+  readonly probeKey: string;
 }
 
 /** Functions that the main thread exposes to the L2 thread. */
@@ -63,6 +66,8 @@ export type ThreadCalls = {
   readonly exit: () => void;
   /** Rejects with the reason if the sequencer is not accepting transactions. */
   readonly check: (signal: AbortSignal) => Promise<void>;
+  /** Passes on the result of a probe, and returns the sequencer's current outage. It needs a sequencer. */
+  readonly probed: (hasSucceeded: boolean, signal: AbortSignal) => Outage | undefined;
   readonly progress: (signal: AbortSignal) => RollupProgress | undefined;
   /** Replaces the list of peer URLs obtained from the validator registry. */
   readonly announce: (peerUrls: readonly string[]) => void;

@@ -23,6 +23,7 @@ const calls: ThreadCalls = {
   close: async () => roles?.close(),
   exit: () => process.exit(0),
   check: async () => roles?.sequencer?.sequencer.requireTaking(),
+  probed: (hasSucceeded) => sequencer().sequencer.probed(hasSucceeded),
   progress: () => roles?.runner.progress,
   announce: (peerUrls) => peers.announce(peerUrls),
   request: (request) => sequencer().respond(request),

@@ -72,6 +72,7 @@ describe("Two people without a wallet", () => {
     await spectator.page.route(session, (route) => route.fulfill({ json: running }), { times: 1 });
     await spectator.page.reload();
     await spectator.page.getByText("The payout was 0.2 BNB on a wager of 0.1 BNB.").waitFor(SLOW);
+    await second.getByText("This result is on-chain.").waitFor(SLOW);
     await spectator.leave();
   });
 

@@ -14,7 +14,7 @@ import {
   type Target,
 } from "../../../protocol/crosschain/header";
 import type { TransactionAttempt, TransactionRequest } from "../../../runtime/txManager/transactionStore";
-import { RelayerError } from "../../../runtime/errors";
+import { RelayerError, isRetriable } from "../../../runtime/errors";
 import type { Schema, StoreEngine } from "../../../relayer/store/schema";
 import { laneId } from "../../../relayer/store/repositories/laneRepository";
 import { migrate, storeVersion } from "../../../relayer/store/migrate";
@@ -822,6 +822,29 @@ describe("Store", () => {
         await slow;
       } finally {
         await engine.close();
+      }
+    });
+
+    it("fails with a retriable error if the connection breaks, and with another if the statement is wrong", async () => {
+      const engine = openPostgres<Schema>((await freshLocation()).postgres, () => undefined, {
+        queryTimeoutMs: SHORT_MS,
+      });
+      const nowhere = openPostgres<Schema>("postgres://127.0.0.1:9/none", () => undefined);
+      try {
+        const asked = [
+          sql`select pg_terminate_backend(pg_backend_pid())`.execute(engine.db),
+          sql`select pg_sleep(60)`.execute(engine.db),
+          sql`select 1`.execute(nowhere.db),
+          sql`select 1 / 0`.execute(engine.db),
+        ];
+        expect(await Promise.all(asked.map((each) => each.catch(isRetriable)))).to.deep.equal([
+          true,
+          true,
+          true,
+          false,
+        ]);
+      } finally {
+        await Promise.all([engine.close(), nowhere.close()]);
       }
     });
 

@@ -41,6 +41,8 @@ class Game {
   /** Seconds that the chain's clock is ahead. */
   late = 0;
   session!: SessionId;
+  /** Resolves when the page that was opened last stops following the table. */
+  ended: Promise<void> | undefined;
   private readonly store = memoryKeyStore();
   private readonly followed: (() => Promise<void>)[] = [];
 
@@ -70,7 +72,7 @@ class Game {
       ...{ onView: () => undefined, ...more },
     });
     const closed = new AbortController();
-    const following = table.follow(closed.signal);
+    const following = (this.ended = table.follow(closed.signal));
     this.followed.push(async () => {
       closed.abort();
       await following;
@@ -382,6 +384,68 @@ describe("A seat at a table", () => {
       await until(() => table.view.differs && table.view.phase === "playing");
       await table.play({ move: "0x04" });
       await until(() => game.handed.length > 0);
+    }),
+  );
+
+  for (const [kind, moveSeconds] of Object.entries({ fast: 60, protected: 7_200 })) {
+    it(
+      `keeps the result of a ${kind} table provisional until it is posted, and sends lost moves again [WEBAPP-14]`,
+      withGame(async (game) => {
+        await game.mark(0, 0, 4, 1, 8);
+        let posted: string | undefined;
+        const result = async () => posted ?? Promise.reject(new Error("not posted"));
+        const table = await game.open({ result }, { agreed: { stake: `${STAKE}`, moveSeconds } });
+        // The sequencer acknowledges the winning move and reports the payout, but has lost both after a restart.
+        let isAcknowledged = false;
+        const { index, opening } = game.session;
+        const ending = { index, kind: "FinishedSession", opening: `${opening}`, game: 1, seats: [], state: "0x022007" };
+        game.fetcher = async (url, init) => {
+          if (init.method === "POST") {
+            isAcknowledged = true;
+            return unavailable(url, init);
+          }
+          if (!isAcknowledged) return fetch(url, init);
+          return url.includes("/sessions/") ? Response.json({}, { status: 404 }) : Response.json(ending);
+        };
+        await table.play({ move: "0x02" });
+        await until(() => table.view.isPaid);
+        expect(table.view).to.include({ phase: "over", isProvisional: true });
+        game.fetcher = fetch;
+        await until(async () => (table.poll(), (await game.scene.api.finished(game.session)) !== undefined));
+        await until(() => table.view.isPaid);
+        expect(table.view.isProvisional).to.equal(true);
+        posted = ending.state;
+        table.compare();
+        await until(() => !table.view.isProvisional);
+        expect(table.view).to.include({ phase: "over", isPaid: true });
+        await game.ended;
+      }),
+    );
+  }
+
+  it(
+    "withdraws a provisional result if the sequencer has lost the whole table [WEBAPP-14]",
+    withGame(async (game) => {
+      await game.mark(0, 0, 4, 1, 8);
+      const table = await game.open({ result: () => Promise.reject(new Error("not posted")) });
+      await table.play({ move: "0x02" });
+      await until(() => table.view.isPaid);
+      game.fetcher = async () => Response.json({}, { status: 404 });
+      table.poll();
+      await game.ended;
+      expect(table.view).to.include({ phase: "gone", isPaid: false });
+    }),
+  );
+
+  it(
+    "explains that the sequencer cannot reach layer 1, and sends the move again",
+    withGame(async (game) => {
+      const table = await game.open();
+      game.fetcher = rejecting("L1_UNAVAILABLE");
+      await table.play({ move: "0x04" });
+      await until(() => table.view.delay === "L1_UNAVAILABLE");
+      game.fetcher = fetch;
+      await until(() => markAt(table, 4) === 0);
     }),
   );
 

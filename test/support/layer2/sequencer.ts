@@ -214,6 +214,9 @@ export const OPTIONS: Omit<SequencerOptions, "directory"> = {
   quotas: { signerPercent: 100, ipPercent: 100, burstSeconds: 10, dailyGas: 1e10, sponsored: new Set() },
   fastStakes: new Map([[0, 10n ** 16n]]),
   receipts: 10_000,
+  isProbed: false,
+  // Tests move their clocks by many seconds at once, also in the middle of a step.
+  stallMs: Infinity,
   maxUnposted: 16,
   heartbeatSeconds: 3_600,
   checkpointBytes: 1_000_000,

@@ -98,7 +98,7 @@ function Shell() {
       </header>
       {isUnavailable.value && (
         <p class="halt" role="alert">
-          {t("This site’s server is not responding. Your funds and moves are safe. Reconnecting…")}
+          {t("This site’s server is not responding. Reconnecting…")}
         </p>
       )}
       {network.value?.state === "ready" && <Halts />}
@@ -149,7 +149,7 @@ function Boundary({ children }: { readonly children: ComponentChildren }) {
     <section role="alert">
       <h1>{t("Something went wrong")}</h1>
       <p>
-        {t("Your funds and moves are safe. If this happens again, tell the site operator: {error}", {
+        {t("If this happens again, tell the site operator: {error}", {
           error: String(error).slice(0, 200),
         })}
       </p>

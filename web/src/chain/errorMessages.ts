@@ -8,10 +8,11 @@ import { t } from "../ui/language";
  */
 const SENTENCES: Readonly<Record<string, string>> = {
   SERVER_UNAVAILABLE: t("The server is not responding. Try again in a moment."),
-  UPSTREAM_UNAVAILABLE: t("The game server is not responding. Your funds are safe. Try again in a moment."),
-  RPC_UNAVAILABLE: t("The blockchain node is not responding. Your funds are safe. Try again in a moment."),
-  SEQUENCER_UNAVAILABLE: t("The game server is not responding. Your funds are safe. Try again in a moment."),
+  UPSTREAM_UNAVAILABLE: t("The game server is not responding. Try again in a moment."),
+  RPC_UNAVAILABLE: t("The blockchain node is not responding. Try again in a moment."),
+  SEQUENCER_UNAVAILABLE: t("The game server is not responding. Try again in a moment."),
   BUSY: t("The game server is starting or busy. Try again in a moment."),
+  L1_UNAVAILABLE: t("The game server cannot reach the blockchain. Try again in a moment."),
   RATE_LIMITED: t("Too many requests. Wait a few seconds and try again."),
   STILL_SEATED: t(
     "You have a game in progress. Finish it first, because your hidden moves are stored only in this browser.",
@@ -63,7 +64,7 @@ export function formatError(error: unknown): string {
     return t("The passkey prompt was cancelled, or this device has no passkey for this site.");
   if (error instanceof DOMException && error.name === "SecurityError")
     return t("This site’s passkeys are configured for a different domain. Tell the site operator.");
-  return SENTENCES[codeOf(error) ?? ""] ?? t("Something went wrong. Your funds and moves are safe. Reload the page.");
+  return SENTENCES[codeOf(error) ?? ""] ?? t("Something went wrong. Reload the page.");
 }
 
 /** Returns the innermost error code in a chain of causes. */

@@ -40,19 +40,30 @@ export function parentOf({ open, sealed, consumed }: Engine, sealedTime: bigint)
  */
 export class NextHeader {
   private last: { readonly parent: Parent; readonly header: BatchHeader; readonly readAt: number } | undefined;
+  private hasFailed = false;
 
   constructor(
     private readonly queue: QueueSource,
     private readonly clock: Pick<Clock, "now" | "monotonic">,
   ) {}
 
+  /** True if the latest attempt to read layer 1 failed, and the cached header is too old to open a batch with. */
+  get isUnavailable(): boolean {
+    return this.hasFailed && this.clock.monotonic() - (this.last?.readAt ?? -Infinity) >= FRESH_MS;
+  }
+
   /** Builds and caches a header from the current layer 1 state, with at most `max` L1 queue entries. */
   async read(parent: Parent, max: number, signal: AbortSignal): Promise<BatchHeader> {
-    const view = await this.queue.queue(parent.queue, max + 1, signal);
-    const halt = (at: bigint): Promise<Halt> => this.queue.movesHaltAt(at, signal);
-    const header = await headerFor(parent, view, max, halt, this.clock.now());
-    this.last = { parent, header, readAt: this.clock.monotonic() };
-    return header;
+    try {
+      const view = await this.queue.queue(parent.queue, max + 1, signal);
+      const halt = (at: bigint): Promise<Halt> => this.queue.movesHaltAt(at, signal);
+      const header = await headerFor(parent, view, max, halt, this.clock.now());
+      [this.last, this.hasFailed] = [{ parent, header, readAt: this.clock.monotonic() }, false];
+      return header;
+    } catch (error) {
+      this.hasFailed = !signal.aborted;
+      throw error;
+    }
   }
 
   /** Returns the cached header, or undefined if it is stale, has a different parent, or has more than `max` entries. */

@@ -75,8 +75,10 @@ export interface IntakeDeps extends DiagnosisDeps {
   /** Returns the pending L2 state, or undefined while it is unavailable. */
   readonly pending: () => Pending | undefined;
   readonly receiptOf: (hash: Uint8Array) => Receipt | undefined;
-  /** Returns true while the sequencer is not accepting transactions. */
-  readonly closed: () => boolean;
+  /** Returns the reason while the sequencer is not accepting transactions, and otherwise undefined. */
+  readonly closed: () => RejectedTransaction | undefined;
+  /** Rejects a transaction that was dropped from the full mempool. */
+  readonly drop: (candidate: Candidate) => void;
   readonly onWaiting: () => void;
 }
 
@@ -145,7 +147,8 @@ export class Intake {
     const { crypto, mempool, closed } = this.deps;
     const bytes = encodeTransaction(transaction);
     const hash = crypto.keccak256(bytes);
-    if (closed()) return Promise.resolve({ hash, rejected: rejected("BUSY") });
+    const why = closed();
+    if (why !== undefined) return Promise.resolve({ hash, rejected: why });
     return new Promise((settle) => {
       const candidate: Candidate = {
         ...{ signed: { transaction, signature: undefined }, bytes, hash, settle, isReserved: false },
@@ -171,9 +174,10 @@ export class Intake {
     const state = pending();
     const read = transactions.map((bytes) => this.read(bytes));
     const isAlone = transactions.length === 1 && !this.lines.has(source);
-    if (state === undefined || closed() || (this.checking + transactions.length > MAX_VERIFYING && !isAlone)) {
+    const why = closed();
+    if (state === undefined || why !== undefined || (this.checking + transactions.length > MAX_VERIFYING && !isAlone)) {
       return read.map(async (each) =>
-        each instanceof Uint8Array ? malformed(each) : { hash: each.hash, rejected: rejected("BUSY") },
+        each instanceof Uint8Array ? malformed(each) : { hash: each.hash, rejected: why ?? rejected("BUSY") },
       );
     }
     this.checking += transactions.length;
@@ -297,10 +301,7 @@ export class Intake {
   }
 
   private enqueue(candidate: Candidate): void {
-    for (const dropped of this.deps.mempool.add(candidate)) {
-      dropped.executed(false);
-      dropped.settle({ hash: dropped.hash, rejected: rejected("BUSY") });
-    }
+    for (const dropped of this.deps.mempool.add(candidate)) this.deps.drop(dropped);
     this.deps.onWaiting();
   }
 

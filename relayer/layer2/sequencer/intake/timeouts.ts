@@ -18,7 +18,10 @@ const ROUND_GAS = 2_000_000;
 const CALLS = 3;
 /** Maximum number of sessions that never started whose wagers are refunded in one round. */
 const REFUNDS_IN_ROUND = 32;
-/** Minimum time without a round that counts as a sequencer outage. */
+/**
+ * Minimum time without a round that counts as a sequencer outage. It is also how long a rejected move counts as an
+ * outage for its session.
+ */
 const OUTAGE_MS = 10_000;
 /**
  * Maximum grace period after an outage. After this long, a timeout for a deadline that fell within the outage counts as
@@ -38,6 +41,11 @@ interface Running {
   /** The Unix time in seconds at which one of the session's reserved moves was last rejected. */
   rejectedAt: bigint;
   /**
+   * Milliseconds without an outage since the current deadline passed, or undefined if no round has seen it pass. This
+   * time counts toward the grace period, so that repeated outages cannot postpone a timeout forever.
+   */
+  overdueMs: number | undefined;
+  /**
    * Remaining timeouts that the sequencer will submit for this session. The limit is one per player, because a game's
    * rules may continue the game after any number of timeouts.
    */
@@ -48,7 +56,8 @@ interface Running {
 
 /**
  * Ends game sessions that are overdue or never started, so that players are paid without taking any action. After a
- * sequencer outage of any length, players first get a grace period to make their moves.
+ * sequencer outage of any length, players first get a grace period to make their moves. The grace period is cumulative:
+ * it also ends once the sequencer has been available for that long in total since the deadline.
  */
 export class Timeouts {
   private readonly running = new Map<number, Running>();
@@ -88,8 +97,10 @@ export class Timeouts {
       const { opening, players, moveSeconds } = after;
       const deadline = hasEnded(after) ? 0n : after.deadline;
       const known = this.running.get(index);
-      if (known?.opening === opening) known.deadline = deadline;
-      else {
+      if (known?.opening === opening) {
+        if (known.deadline !== deadline) known.overdueMs = undefined;
+        known.deadline = deadline;
+      } else {
         const { callGas } = this.leaf(after.game) as LeafOf<"Game">;
         const grace = BigInt(Math.min(moveSeconds, Number(MAX_GRACE_SECONDS)));
         this.running.set(index, {
@@ -98,6 +109,7 @@ export class Timeouts {
           grace,
           deadline,
           rejectedAt: 0n,
+          overdueMs: undefined,
           left: players,
           isTimedOut: false,
         });
@@ -112,6 +124,11 @@ export class Timeouts {
     }
   }
 
+  /** Records that moves may be unable to arrive. The outage lasts until the next round. */
+  suspend(): void {
+    this.alive = { monotonic: -Infinity, now: -Infinity };
+  }
+
   /** Records that a reserved move was rejected, which counts as an outage for that session. */
   rejected(session: number): void {
     const running = this.running.get(session);
@@ -119,14 +136,16 @@ export class Timeouts {
   }
 
   /**
-   * Returns whether a session may be timed out. Returns false during the grace period after an outage, when no timeout
-   * is accepted from any sender.
+   * Returns whether a session may be timed out. Returns false during an outage and its grace period, when no timeout is
+   * accepted from any sender.
    */
   allows(session: number, { queueTime }: Clocks): boolean {
     const running = this.running.get(session);
     if (running === undefined) return true;
-    const since = running.rejectedAt > this.servingSince ? running.rejectedAt : this.servingSince;
-    return !this.isInterrupted() && queueTime > since + running.grace;
+    if (this.isInterrupted() || this.isRejecting(running)) return false;
+    const { rejectedAt, grace, overdueMs = 0 } = running;
+    const since = rejectedAt > this.servingSince ? rejectedAt : this.servingSince;
+    return queueTime > since + grace || overdueMs > 1_000 * Number(grace);
   }
 
   /**
@@ -135,12 +154,27 @@ export class Timeouts {
    */
   async round(header: Clocks, submit: (transaction: Transaction) => Promise<SubmissionResult>): Promise<void> {
     this.time = header.time;
+    this.countOverdue(header);
     this.serve();
     // An outage may also begin while a round is waiting for a submission's result.
     const send: typeof submit = (transaction) => submit(transaction).finally(() => this.serve());
     await this.timeOutRunning(header, send);
     const stale = [...this.waiting].filter(([, startBy]) => startBy < header.time).slice(0, REFUNDS_IN_ROUND);
     await Promise.all(stale.map(([session]) => send({ kind: "SessionTimeout", session })));
+  }
+
+  /** Adds the time since the previous round to the overdue sessions, unless there was an outage in between. */
+  private countOverdue({ movesHalt, queueTime }: Clocks): void {
+    const now = gameTime(movesHalt, queueTime);
+    const elapsed = this.isInterrupted() ? 0 : this.clock.monotonic() - this.alive.monotonic;
+    for (const running of this.running.values()) {
+      if (running.deadline >= now || this.isRejecting(running)) continue;
+      running.overdueMs = running.overdueMs === undefined ? 0 : running.overdueMs + elapsed;
+    }
+  }
+
+  private isRejecting({ rejectedAt }: Running): boolean {
+    return rejectedAt > 0n && 1_000 * Number(this.present() - rejectedAt) <= OUTAGE_MS;
   }
 
   /** Times out and settles overdue sessions, those of the cheapest games first. */

@@ -25,7 +25,8 @@ describe("intake", () => {
       sponsored: new Set(),
       pending: () => state,
       receiptOf: () => undefined,
-      closed: () => false,
+      closed: () => undefined,
+      drop: () => undefined,
       onWaiting: () => undefined,
     });
     const submit = (nonce: bigint) =>

@@ -26,12 +26,14 @@ interface EndingProps {
   readonly result: Pick<GameResult, "table" | "sessionId" | "seats" | "shares" | "stake" | "paid" | "moveSeconds">;
   readonly seat: number | undefined;
   readonly isPaid: boolean;
+  /** True until a batch on layer 1 contains the result. */
+  readonly isProvisional?: boolean;
   /** True if the game ended while this page was open. */
   readonly isFresh?: boolean;
 }
 
 /** Shows a game's result and payout, with buttons for a rematch, a new game and the replay. */
-export function Ending({ game, result, seat, isPaid, isFresh = false }: EndingProps) {
+export function Ending({ game, result, seat, isPaid, isProvisional, isFresh = false }: EndingProps) {
   const { shares, seats, paid, stake, sessionId } = result;
   const place = seat === undefined ? undefined : placeOf(shares, seat);
   useEffect(() => void (isFresh && place && sound(place === "lost" ? "lost" : "won")), []);
@@ -52,6 +54,9 @@ export function Ending({ game, result, seat, isPaid, isFresh = false }: EndingPr
   return (
     <section class="ending" role="status">
       <h2>{title}</h2>
+      <p class="muted">
+        {isProvisional ? t("Provisional until it is on-chain. Keep this page open.") : t("This result is on-chain.")}
+      </p>
       {stake !== "0" && <p key={isPaid}>{isPaid ? payment : t("Paying out the pot…")}</p>}
       <div class="actions">
         {seat !== undefined && isPaid && <Rematch game={game} result={result} isFresh={isFresh} />}

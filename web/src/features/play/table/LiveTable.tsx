@@ -40,7 +40,7 @@ interface LiveTableProps {
   readonly playerAccount: PlayerAccount | undefined;
 }
 
-/** Shows a live game table, from the first move until the pot is paid out. */
+/** Shows a live game table, from the first move until its result is posted on layer 1. */
 export function LiveTable({ game, session: first, playerAccount }: LiveTableProps) {
   const { table, view, problem } = useTable(game, first, playerAccount);
   const { session = first, seat, position, due = [], phase } = view ?? {};
@@ -93,7 +93,12 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
       <Failure problem={problem ?? (result ? uncounted : undefined)} />
       {view && <Trouble view={view} table={table} />}
       {result ? (
-        <Ending {...{ game, result, seat }} isPaid={view?.isPaid === true} isFresh={hasRun.current} />
+        <Ending
+          {...{ game, result, seat }}
+          isPaid={view?.isPaid === true}
+          isProvisional={view?.isProvisional !== false}
+          isFresh={hasRun.current}
+        />
       ) : (
         <div class="status">
           <p class="turn" role="status">
@@ -147,7 +152,7 @@ function Trouble({ view, table }: { readonly view: TableView; readonly table: Ta
       {unavailableSince !== undefined && !isUnavailable.value && (
         <Failure
           problem={t(
-            "The game server has not responded since {time}. Your funds and moves are safe, and the game will resume automatically.",
+            "The game server has not responded since {time}. Keep this page open, so that it can send your moves again.",
             { time: timeText(unavailableSince / 1_000) },
           )}
         />

@@ -7,6 +7,7 @@ import { t } from "../../../ui/language";
 const DELAYS: Readonly<Record<string, string>> = {
   RATE_LIMITED: t("you are moving faster than the game server allows"),
   BUSY: t("the game server is busy"),
+  L1_UNAVAILABLE: t("the game server cannot reach the blockchain"),
   WRONG_TIME: t("games are paused, or this game has run out of time"),
 };
 

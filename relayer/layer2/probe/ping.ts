@@ -1,0 +1,67 @@
+import { createHmac, randomBytes } from "node:crypto";
+import * as http from "node:http";
+import * as https from "node:https";
+import type { FastifyInstance } from "fastify";
+import * as z from "zod";
+import { SEAT_SUBJECT } from "../../../protocol/api/tokens";
+import { parseRequest } from "../../../runtime/http/httpError";
+import { readResponseText } from "../../../runtime/http/httpRequest";
+import type { Tokens } from "../../../runtime/http/tokens";
+
+const PATH = "/rollup/ping";
+/** Lifetime of a probe's seat token. It allows for a reverse proxy whose clock is ahead. */
+const TOKEN_SECONDS = 300;
+const MAX_RESPONSE_BYTES = 1_024;
+
+const query = z.object({ nonce: z.string().max(64).default("") });
+
+/** Returns a random key with which one process recognizes the responses of its own sequencer. */
+export const newProbeKey = (): string => randomBytes(32).toString("hex");
+
+const responseTo = (nonce: string, key: string) => ({ proof: createHmac("sha256", key).update(nonce).digest("hex") });
+
+/** Adds the route that the probe requests. Register it in the thread that executes transactions. */
+export function pingRoute(api: FastifyInstance, key: string): void {
+  api.get(PATH, async (request) => responseTo(parseRequest(query, request.query).nonce, key));
+}
+
+/** Where a probe is sent, and how its response is recognized. */
+export interface PingTarget {
+  /** The origin at which players reach the sequencer. */
+  readonly origin: string;
+  /** The key that was passed to `pingRoute`. */
+  readonly key: string;
+  /** The site's tokens. Without them, the probe is an anonymous request. */
+  readonly tokens: Pick<Tokens, "issue"> | undefined;
+}
+
+/**
+ * Requests the sequencer's own ping route in the way that a seated player sends a move. The request uses a new
+ * connection, because an open one would hide an expired certificate or a proxy that accepts no more connections.
+ * @throws If the response was not computed for this request with `key`. A cached response, an error page and the
+ *   response of another sequencer all fail.
+ */
+export async function ping({ origin, key, tokens }: PingTarget, signal: AbortSignal): Promise<void> {
+  const nonce = randomBytes(16).toString("hex");
+  const url = new URL(`${PATH}?nonce=${nonce}`, origin);
+  const headers = {
+    "user-agent": "cos-gamenet-probe",
+    ...(tokens && { authorization: `Bearer ${tokens.issue(`${SEAT_SUBJECT}probe`, TOKEN_SECONDS)}` }),
+  };
+  // Like a browser, try both IPv6 and IPv4. A proxy may listen on only one of a name's addresses.
+  const options = { agent: false, autoSelectFamily: true, headers, signal };
+  const body = await new Promise<http.IncomingMessage>((resolve, reject) => {
+    (url.protocol === "https:" ? https : http)
+      .get(url, options, resolve)
+      // The error for a name with several addresses has no message.
+      .on("error", (error) => reject(error instanceof AggregateError ? error.errors[0] : error))
+      .on("close", () => reject(new Error("the connection was closed without a response")));
+  });
+  try {
+    if (body.statusCode !== 200) throw new Error(`the response has HTTP status ${body.statusCode}`);
+    const text = await readResponseText({ status: 200, body }, MAX_RESPONSE_BYTES);
+    if (text !== JSON.stringify(responseTo(nonce, key))) throw new Error("the response is not from this sequencer");
+  } finally {
+    body.destroy();
+  }
+}

@@ -1,0 +1,93 @@
+import type { AddressInfo } from "node:net";
+import { expect } from "chai";
+import fastify, { type FastifyInstance } from "fastify";
+import { OutageMonitor } from "../../../../relayer/layer2/probe/outageMonitor";
+import { newProbeKey, ping, pingRoute } from "../../../../relayer/layer2/probe/ping";
+import type { Outage } from "../../../../relayer/layer2/sequencer/intake/outages";
+import { TimedOut } from "../../../../runtime/async/abort";
+import { Tokens } from "../../../../runtime/http/tokens";
+import { createLog } from "../../../../runtime/log/log";
+import { Metrics } from "../../../../runtime/metrics/metrics";
+
+describe("the sequencer's probe", () => {
+  const [key, tokens, { signal }] = [newProbeKey(), new Tokens("secret"), new AbortController()];
+  let app: FastifyInstance;
+
+  beforeEach(() => void (app = fastify()));
+  afterEach(() => app.close());
+
+  /** Starts the server on IPv4 only, and returns a function that resolves to true if a probe succeeds. */
+  async function serve(): Promise<() => Promise<boolean>> {
+    await app.listen({ host: "127.0.0.1", port: 0 });
+    const origin = `http://localhost:${(app.server.address() as AddressInfo).port}`;
+    return () =>
+      ping({ origin, key, tokens }, signal).then(
+        () => true,
+        () => false,
+      );
+  }
+
+  it("uses a new connection and a seat token each time, and fails once nothing listens", async () => {
+    const [subjects, sockets] = [[] as unknown[], new Set<unknown>()];
+    app.addHook("onRequest", async ({ headers, socket }) => {
+      subjects.push(tokens.subjectOf(headers.authorization?.replace("Bearer ", "") ?? ""));
+      sockets.add(socket);
+    });
+    pingRoute(app, key);
+    const succeeds = await serve();
+    expect([await succeeds(), await succeeds(), sockets.size]).to.deep.equal([true, true, 2]);
+    expect(subjects).to.deep.equal(["seat:probe", "seat:probe"]);
+    await app.close();
+    expect(await succeeds()).to.equal(false);
+  });
+
+  it("fails on a cached response", async () => {
+    let cached: unknown;
+    app.addHook("onSend", async (_request, _reply, payload) => (cached ??= payload));
+    pingRoute(app, key);
+    const succeeds = await serve();
+    expect([await succeeds(), await succeeds()]).to.deep.equal([true, false]);
+  });
+
+  for (const [name, route] of Object.entries<() => unknown>({
+    "another sequencer's response": () => pingRoute(app, newProbeKey()),
+    "a page with status 200": () => app.get("/*", async () => "<h1>Down for maintenance</h1>"),
+    "an error page": () => app.get("/*", (_request, reply) => reply.status(503).send("down")),
+    "an echo of its request": () => app.get("/*", async ({ query }) => query),
+    "a connection that is closed": () => app.get("/*", ({ socket }) => void socket.destroy()),
+  })) {
+    it(`fails on ${name}`, async () => {
+      route();
+      expect(await (await serve())()).to.equal(false);
+    });
+  }
+});
+
+describe("the outage monitor", () => {
+  it("counts the seconds of each outage, and logs a long one once", async () => {
+    const [metrics, lines, end] = [new Metrics(), [] as { readonly level: string }[], new AbortController()];
+    let now = 0;
+    const sleep = async (milliseconds: number): Promise<void> => void ((now += milliseconds) >= 60_000 && end.abort());
+    const errors = new Set<string | undefined>();
+    const monitor: OutageMonitor = new OutageMonitor({
+      ...{ metrics, clock: { now: () => now, monotonic: () => now, sleep } },
+      log: createLog({ operator: "test", level: "info" }, { write: (line) => lines.push(JSON.parse(line)) }),
+      probe: {
+        origin: "https://play.example",
+        send: async () => (now >= 10_000 && now < 40_000 ? Promise.reject(new Error("refused")) : undefined),
+      },
+      report: async (hasSucceeded): Promise<Outage | undefined> => {
+        errors.add(monitor.status.probeError);
+        if (now < 2_000) throw new Error("the thread is being restarted");
+        if (now >= 50_000 && now < 53_000) throw new TimedOut(2_000);
+        return hasSucceeded ? undefined : "unreachable";
+      },
+    });
+    await monitor.run(end.signal);
+    const { values } = await metrics.l2TimeoutsSuspended.get();
+    const seconds = Object.fromEntries(values.map(({ labels, value }) => [labels.cause, value]));
+    expect(seconds).to.deep.equal({ recovering: 2, unreachable: 30, stalled: 3, layer1: 0, full: 0 });
+    expect(lines.map(({ level }) => level)).to.deep.equal(["warn", "info"]);
+    expect([...errors]).to.deep.equal([undefined, "refused"]);
+  });
+});

@@ -1,0 +1,176 @@
+import { expect } from "chai";
+import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
+import { NO_HALT } from "../../../../../protocol/layer2/transition/gameClock";
+import { Reachability, STALL_MS } from "../../../../../relayer/layer2/sequencer/intake/outages";
+import { Timeouts } from "../../../../../relayer/layer2/sequencer/intake/timeouts";
+import { rejected } from "../../../../../relayer/layer2/sequencer/rejections";
+import { WriteAheadLog } from "../../../../../relayer/layer2/sequencer/storage/writeAheadLog";
+import { retriableError } from "../../../../../runtime/errors";
+import { until, type StartOptions } from "../../../../support/layer2/sequencer";
+import { SequencerScene, gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";
+
+describe("the probe's results", () => {
+  it("count as reachable after three successes in a row, until one fails or is missing", () => {
+    let now = 0;
+    const reachability = new Reachability({ monotonic: () => now });
+    const after = (hasSucceeded: boolean, milliseconds = 1_000): boolean => {
+      now += milliseconds;
+      reachability.record(hasSucceeded);
+      return reachability.isReachable;
+    };
+    const results = [true, true, true, false, true, true, true].map((each) => after(each));
+    expect(results).to.deep.equal([false, false, true, false, false, false, true]);
+    now += 5_000;
+    expect([reachability.isReachable, after(true, 0)]).to.deep.equal([false, false]);
+  });
+});
+
+describe("the grace period", () => {
+  /** Returns the second in which a player who never moves is timed out, if that happens within a day. */
+  async function timedOutAt(moveSeconds: number, each: (second: number, timeouts: Timeouts) => boolean) {
+    let [second, at] = [0, undefined as number | undefined];
+    const session = { ...runningSession(10_000), moveSeconds, deadline: BigInt(moveSeconds) };
+    const clock = { now: () => 1_000 * second, monotonic: () => 1_000 * second };
+    const timeouts = new Timeouts((index) => (index === 1 ? session : gameLeaf(index)), clock, 1);
+    const reachability = new Reachability(clock);
+    timeouts.update([{ index: 1, after: session }]);
+    for (; second < 86_400 && at === undefined; second++) {
+      reachability.record(each(second, timeouts));
+      const header = { time: BigInt(second), queueTime: BigInt(second), movesHalt: NO_HALT };
+      if (!reachability.isReachable) timeouts.suspend();
+      else await timeouts.round(header, async () => ((at = second), { hash: undefined, rejected: rejected("BUSY") }));
+    }
+    return at;
+  }
+
+  it("ends although the proxy is down for 12 seconds in every 37 [SEQ-8]", async () => {
+    // The sequencer is available for 22 seconds of each period, so a minute takes until the third period.
+    expect(await timedOutAt(60, (second) => second % 37 >= 12)).to.be.within(60 + 2 * 37, 60 + 3 * 37);
+  });
+
+  it("ends at a protected table although the proxy is down once in every grace period [SEQ-8]", async () => {
+    expect(await timedOutAt(3_600, (second) => second % 900 >= 12)).to.be.within(3_600 + 960, 3_600 + 1_020);
+  });
+
+  it("follows an outage of one second [SEQ-8]", async () => {
+    expect(await timedOutAt(60, (second) => second !== 59)).to.be.above(120);
+  });
+
+  it("does not pass while a table's moves are rejected, and ends if that happens only now and then", async () => {
+    const rejecting = (isNow: (second: number) => boolean) =>
+      timedOutAt(60, (second, timeouts) => (isNow(second) && timeouts.rejected(1), true));
+    expect(await rejecting((second) => second < 500)).to.be.above(559);
+    expect(await rejecting((second) => second % 40 === 0)).to.be.within(120, 160);
+  });
+});
+
+describe("a table with turns of a minute", () => {
+  let scene: SequencerScene;
+  let session: number;
+
+  afterEach(() => scene.stop());
+
+  const timeOut = (): Promise<string> => scene.submit(encodeTransaction({ kind: "SessionTimeout", session }));
+
+  /** Lets time pass in steps of two seconds, each with the result of a probe. */
+  async function probe(seconds: number, hasSucceeded: boolean): Promise<void> {
+    for (let left = seconds; left > 0; left -= 2) {
+      scene.jump(2);
+      scene.running.sequencer.probed(hasSucceeded);
+      await scene.polled();
+    }
+  }
+
+  /** Starts the table after the grace period of the sequencer's own start. */
+  async function begin(options: StartOptions = {}): Promise<void> {
+    scene = await SequencerScene.open(2, options);
+    await probe(70, true);
+    session = await scene.table(0, 1, { moveSeconds: 60, lifeSeconds: 6_000 });
+  }
+
+  /** Checks that the player gets another turn after the outage, and is timed out after that. */
+  async function expectGrace(): Promise<void> {
+    await probe(56, true);
+    expect(await timeOut()).to.equal("WRONG_TIME");
+    await probe(20, true);
+    await scene.reaches(session, { kind: "FinishedSession" });
+  }
+
+  it("is timed out promptly while the probe succeeds", async () => {
+    await begin({ isProbed: true });
+    await probe(66, true);
+    await scene.reaches(session, { kind: "FinishedSession" });
+  });
+
+  it("is not timed out by anyone while the proxy is down for 70 seconds [SEQ-8]", async () => {
+    await begin({ isProbed: true });
+    await probe(70, false);
+    expect([scene.running.sequencer.probed(false), await timeOut()]).to.deep.equal(["unreachable", "WRONG_TIME"]);
+    await expectGrace();
+  });
+
+  it("takes no timeout from the opponent after a single failed probe [SEQ-8]", async () => {
+    await begin({ isProbed: true });
+    await probe(58, true);
+    await probe(4, false);
+    expect(await timeOut()).to.equal("WRONG_TIME");
+    expect(await scene.move(0, session)).to.equal("taken");
+  });
+
+  it("is not timed out when the results of the probe stop arriving [SEQ-8]", async () => {
+    await begin({ isProbed: true });
+    await scene.pass(70);
+    expect(await timeOut()).to.equal("WRONG_TIME");
+  });
+
+  it("is not timed out after the log has stalled for 64 seconds [SEQ-8]", async () => {
+    await begin({ stallMs: STALL_MS });
+    const { durable } = WriteAheadLog.prototype;
+    let [resume, isWaiting] = [(): void => undefined, false];
+    const stall = new Promise<void>((resolve) => (resume = resolve));
+    WriteAheadLog.prototype.durable = function (this: WriteAheadLog) {
+      isWaiting = true;
+      return stall.then(() => durable.call(this));
+    };
+    const moved = scene.move(0, session);
+    try {
+      await until(() => isWaiting && (scene.leaf(session) as { state: Uint8Array }).state[0] === 1);
+      await scene.pass(64);
+      expect(scene.running.sequencer.probed(true)).to.equal("stalled");
+    } finally {
+      WriteAheadLog.prototype.durable = durable;
+      resume();
+    }
+    expect(await moved).to.equal("taken");
+    await scene.posted();
+    await probe(10, true);
+    expect(await timeOut()).to.equal("WRONG_TIME");
+  });
+
+  it("gets L1_UNAVAILABLE for a move while layer 1 cannot be read, and no timeout [SEQ-8]", async () => {
+    await begin();
+    await scene.posted();
+    const { chain, running } = scene;
+    const queue = chain.queue.bind(chain);
+    chain.queue = () => queue(0n, 0).then(() => Promise.reject(retriableError("no endpoint responds")));
+    await scene.polled();
+    const waiting = scene.sign(0, scene.moving(session));
+    await scene.pass(70);
+    expect(running.sequencer.probed(true)).to.equal("layer1");
+    expect([await scene.submit(waiting), await scene.pay(1)]).to.deep.equal(["L1_UNAVAILABLE", "L1_UNAVAILABLE"]);
+    chain.queue = queue;
+    await scene.polled();
+    expect(await scene.pay(1)).to.equal("taken");
+    await expectGrace();
+  });
+
+  it("is not timed out after a reserved move was dropped from the full mempool [SEQ-8]", async () => {
+    const mempool = { transactions: 16, bytes: 4_096 };
+    await begin({ mempool });
+    await probe(58, true);
+    mempool.transactions = 0;
+    expect(await scene.move(0, session)).to.equal("BUSY");
+    mempool.transactions = 16;
+    await expectGrace();
+  });
+});
