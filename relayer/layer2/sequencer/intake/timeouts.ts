@@ -142,10 +142,10 @@ export class Timeouts {
   allows(session: number, { queueTime }: Clocks): boolean {
     const running = this.running.get(session);
     if (running === undefined) return true;
-    if (this.isInterrupted() || this.isRejecting(running)) return false;
+    if (this.isInterrupted()) return false;
     const { rejectedAt, grace, overdueMs = 0 } = running;
     const since = rejectedAt > this.servingSince ? rejectedAt : this.servingSince;
-    return queueTime > since + grace || overdueMs > 1_000 * Number(grace);
+    return queueTime > since + grace || (overdueMs > 1_000 * Number(grace) && !this.isRejecting(running));
   }
 
   /**

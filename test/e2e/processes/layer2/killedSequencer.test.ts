@@ -181,6 +181,9 @@ describe("a sequencer process that is killed, or started twice", function () {
 
     await payments.arePosted(nodes, SENDERS);
     expect(sequencer.isRunning()).to.equal(true);
+    // The probe has reached the new thread, so timeouts run again.
+    const probed = JSON.stringify({ origin: sequencer.url });
+    await until(async () => (await (await get("/timeouts")).text()) === probed, sequencer.said);
     expect(await (await get("/metrics")).text()).to.match(/relayer_rejections_total\{part="layer 2 thread".*\} 2\n/);
     await sequencer.stop();
     await until(() => sequencer.said().includes('"exitCode":0'), sequencer.said);

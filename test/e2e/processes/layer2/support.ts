@@ -123,6 +123,7 @@ export class Layer1Process {
         pollMs: POLL_MS,
         sequencer: {
           directory: join(this.directory, choice.folder ?? name, "log"),
+          origin: url,
           mode,
           batch: { ageMs },
           takeOver,
